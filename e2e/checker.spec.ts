@@ -236,7 +236,7 @@ test("invalid input is rejected with a message and line number, and the text is 
   await expect(page.getByRole("button", { name: "Check", exact: true })).toBeDisabled();
   await expect(check.field).toHaveValue(broken);
   await check.paste("dear diary");
-  await expect(page.getByRole("alert")).toContainText("understood are");
+  await expect(page.getByRole("alert")).toContainText("supported formats are");
 });
 
 test("a slow check can be stopped and another one started", async ({ page }) => {

@@ -1,6 +1,6 @@
 /**
- * How well clients are served: availability on each side of a partition, and latency, also side by side for each
- * setting under which it was measured (the "else" of PACELC, Abadi 2012: what consistency costs when nothing is broken).
+ * Client-facing metrics: availability on each side of a partition, and latency for each setting under which it was
+ * measured (the "else" of PACELC, Abadi 2012: what consistency costs when nothing is broken).
  */
 import type { NodeId } from "../sim/behavior.ts";
 import type { Metric, MetricValue } from "../sim/monitor.ts";
@@ -11,7 +11,7 @@ import { returnIn, type Return } from "./online/history.ts";
 
 // ── Availability ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Operations older than this do not count, and of each client no more than so many. */
+/** Availability counts only operations from the last `WINDOW`, and at most `MAX_COUNT` per client. */
 const WINDOW: Micros = 6 * SECOND;
 const MAX_COUNT = 8;
 
@@ -22,14 +22,17 @@ interface Outcome {
 
 interface Service {
   readonly outcomes: ReadonlyMap<NodeId, readonly Outcome[]>;
-  /** Kept here, so that the memory changes when the network does, and the page sees that they are new. */
+  /** Stored in the state so that a network change produces a new state object, which makes the page update. */
   readonly sides: Sides;
 }
 
 /** Each node's horizontal position, from 0 to 1. It orders the sides of a partition from left to right. */
 type Positions = Readonly<Record<NodeId, { readonly x: number }>>;
 
-/** The share of operations that were answered, on each side of what is cut; one reading while nothing is. */
+/**
+ * Creates a metric for the percentage of recent operations that succeeded. It reports one value per side of a
+ * partition, or a single value if the network is connected.
+ */
 export function availability(clientKind: string, layout: Positions): Metric<Service> {
   return {
     id: "availability",
@@ -90,10 +93,10 @@ function middle(side: readonly NodeId[], layout: Positions): number {
 
 type Sides = readonly (readonly NodeId[])[];
 
-/** Networks are immutable, so each is looked at once. */
+/** Caches the sides of each network. Networks are immutable, so entries never go stale. */
 const known = new WeakMap<Network, Sides>();
 
-/** Groups of nodes that can still reach each other, both ways and through others. */
+/** Returns the groups of nodes that are connected by two-way links, directly or through other nodes. */
 function sidesOf(network: Network, world: World): Sides {
   let sides = known.get(network);
   if (sides === undefined) {
@@ -116,22 +119,25 @@ function sidesOf(network: Network, world: World): Sides {
 
 // ── Latency ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A median is over so many of the last operations. */
+/** The number of recent operations that each median covers. */
 const SAMPLE = 5;
 
 interface Latencies {
-  /** By series, the last durations. */
+  /** The most recent durations of each series, by series ID. */
   readonly series: ReadonlyMap<string, readonly Micros[]>;
 }
 
 export interface LatencySeries {
   readonly id: string;
   readonly label: string;
-  /** Whether an answered operation belongs to it. */
+  /** Returns true if a successful operation belongs to this series. */
   counts(op: Return): boolean;
 }
 
-/** Medians of the latest answered operations, one reading for each series; a series that has none says so. */
+/**
+ * Creates a metric for the median latency of recent successful operations, in ms. It reports one value per series,
+ * which is null if the series has no operations yet.
+ */
 export function latencies(id: string, series: readonly LatencySeries[]): Metric<Latencies> {
   return {
     id,
@@ -165,7 +171,7 @@ export function latencies(id: string, series: readonly LatencySeries[]): Metric<
   };
 }
 
-/** In whole milliseconds; null of nothing. */
+/** Returns the median in whole milliseconds, or null for an empty list. */
 function median(durations: readonly Micros[]): number | null {
   if (durations.length === 0) return null;
   const sorted = durations.toSorted((a, b) => a - b);

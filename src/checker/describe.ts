@@ -1,4 +1,4 @@
-/** Operations and verdicts in sentences, at both levels. */
+/** Describes operations and verdicts in English, at the ELI5 and expert levels. */
 import { formatSeconds } from "../sim/time.ts";
 import { actionsOf, type History, type HistoryOperation } from "./operation.ts";
 import { equal, isMap } from "./value.ts";
@@ -8,7 +8,12 @@ interface Explanation {
   readonly expert: string;
 }
 
-/** @param ofMemory whether memory ran out before states or time did. @param keys those that are undecided. */
+/**
+ * Explains why a search ended without a verdict.
+ *
+ * @param ofMemory Whether the search hit the memory limit rather than the state or time limit.
+ * @param keys The keys that are still undecided.
+ */
 export function outOfBudget(ofMemory: boolean, keys: readonly string[] = []): Explanation {
   const more = keys.length > 5 ? ` and ${keys.length - 5} more` : "";
   const which =
@@ -16,12 +21,12 @@ export function outOfBudget(ofMemory: boolean, keys: readonly string[] = []): Ex
       ? ""
       : ` Undecided keys: ${keys.slice(0, 5).join(", ")}${more}. No other key has a violation.`;
   return {
-    eli5: `There are too many possible orders; the search ended before it knew.${which}`,
-    expert: `${ofMemory ? "The memory limit was reached" : "The budget was spent"} before an order was found or all orders were ruled out.${which}`,
+    eli5: `There are too many possible orders, so the search stopped without an answer.${which}`,
+    expert: `${ofMemory ? "The memory limit was reached" : "The search budget ran out"} before an order was found or all orders were ruled out.${which}`,
   };
 }
 
-/** What a register could hold while an operation ran, beside what that found. */
+/** Describes the values that a register could have held while `op` ran, compared with the value that `op` saw. */
 export function describePossible(
   op: HistoryOperation,
   possible: readonly unknown[],
@@ -32,12 +37,12 @@ export function describePossible(
   return `During this ${op.f} the register could hold only ${list}, not ${formatValue(seen)}.`;
 }
 
-/** What each `f` does, as a clause: who, and a value where there is one; and as a noun. */
+/** The wording for each function `f`: a clause template ({0} is the process, {1} is the value) and a noun. */
 const WORDS: Readonly<Record<string, readonly [clause: string, noun: string]>> = {
   read: ["{0} read {1}", "read"],
   get: ["{0} read {1}", "read"],
-  contains: ["{0} asked for {1}", "look for"],
-  balance: ["{0} read the balance {1}", "look at the balance"],
+  contains: ["{0} asked for {1}", "lookup"],
+  balance: ["{0} read the balance {1}", "balance check"],
   write: ["{0} wrote {1}", "write"],
   put: ["{0} wrote {1}", "write"],
   append: ["{0} appended {1}", "append"],
@@ -47,7 +52,7 @@ const WORDS: Readonly<Record<string, readonly [clause: string, noun: string]>> =
   dequeue: ["{0} dequeued {1}", "dequeue"],
   drain: ["{0} drained {1}", "drain"],
   acquire: ["{0} took the lock {1}", "lock"],
-  release: ["{0} gave the lock back {1}", "release"],
+  release: ["{0} released the lock {1}", "release"],
   add: ["{0} added {1}", "add"],
   remove: ["{0} removed {1}", "removal"],
   transfer: ["{0} transferred {1}", "transfer"],
@@ -55,20 +60,20 @@ const WORDS: Readonly<Record<string, readonly [clause: string, noun: string]>> =
 };
 
 const LOOKS = new Set(["read", "get"]);
-/** What answers nil when there is nothing. */
+/** Functions that return nil when there is no value. */
 const MAY_ANSWER_NIL = new Set([...LOOKS, "dequeue"]);
 const WRITES = new Set(["write", "put"]);
 const LONG = 40;
 
-/** A process by its name; one that is only a number is called a process. */
+/** Formats a process name. A purely numeric name gets a prefix, as in "process 3". */
 export function nameOf(process: string): string {
   return /^\d+$/.test(process) ? `process ${process}` : process;
 }
 
-/** A value as sentences show it. */
+/** Formats a value for an explanation, abbreviating long values. */
 export function formatValue(value: unknown): string {
   if (value === null || value === undefined) return "nil";
-  // Balances are compared account by account, so none is cut out.
+  // Readers compare balances account by account, so show all of them.
   if (
     isMap(value) &&
     Object.keys(value).length <= 12 &&
@@ -82,7 +87,7 @@ export function formatValue(value: unknown): string {
   return text.length > LONG ? `${text.slice(0, LONG / 2)}…${text.slice(-LONG / 2)}` : text;
 }
 
-/** A whole clause: `c2 read 1`, `process 3 set 1 to 4`. */
+/** Describes an operation as a clause, such as `c2 read 1` or `process 3 set 1 to 4`. */
 export function describeHistoryOperation(op: HistoryOperation, withKey = false): string {
   const who = nameOf(op.process);
   const where = withKey && op.key !== null ? ` (${op.key})` : "";
@@ -102,14 +107,14 @@ export function describeHistoryOperation(op: HistoryOperation, withKey = false):
   const silent = (value ?? null) === null && !(answers(op) && MAY_ANSWER_NIL.has(op.f));
   const known = WORDS[op.f];
   const clause = known ? known[0] : `{0} ${op.f} {1}`;
-  // Functions: a value may have a dollar sign, which means something to "replace".
+  // Pass functions to `replace`, because it treats a dollar sign in a replacement string as a pattern.
   const told = silent
     ? clause.replace(" {1}", "")
     : clause.replace("{1}", () => formatValue(value));
   return `${told.replace("{0}", () => who)}${where}`;
 }
 
-/** The same with its key, and how it ended where that was not ok. */
+/** Describes an operation with its key, and adds the outcome if it wasn't ok. */
 export function describeWithOutcome(op: HistoryOperation): string {
   return (
     describeHistoryOperation(op, true) +
@@ -119,12 +124,12 @@ export function describeWithOutcome(op: HistoryOperation): string {
   );
 }
 
-/** What happened, as something that somebody did: `c1's write of 2`. */
+/** Describes an operation as a possessive phrase, such as `c1's write of 2`. */
 function possessivePhrase(op: HistoryOperation): string {
   return `${nameOf(op.process)}'s ${nounPhrase(op)}`;
 }
 
-/** `write of 2`. */
+/** Describes an operation as a noun phrase, such as `write of 2`. */
 function nounPhrase(op: HistoryOperation): string {
   if (op.label !== undefined) return op.label;
   if (op.f === "cas" && Array.isArray(op.input))
@@ -143,25 +148,29 @@ function at(op: HistoryOperation, which: "called" | "returned"): string {
   return time === undefined || time === null ? "" : ` at ${formatSeconds(time)}`;
 }
 
-/** @param sources what the culprits' answers come from; null where that was not found out. */
+/**
+ * Returns the closing sentence of an expert explanation, which says that no valid order exists.
+ *
+ * @param sources The operations that produced the values in `evidence`, or null if they weren't determined.
+ */
 function proof(
   evidence: readonly HistoryOperation[],
   sources: readonly number[] | null,
   kept: "real time" | "programs",
 ): string {
   const count = evidence.length + (sources?.length ?? 0);
-  if (count === 1) return "Nothing that happened explains it.";
-  const order = kept === "real time" ? "real time" : "each process's own order";
-  const whatever = sources === null ? ", whatever the others did" : "";
-  return `No order of these ${count} operations that keeps ${order} explains every answer${whatever}.`;
+  if (count === 1) return "No other operation explains it.";
+  const order = kept === "real time" ? "real time" : "program order";
+  const whatever = sources === null ? ", regardless of the other operations" : "";
+  return `No order of these ${count} operations that respects ${order} explains every result${whatever}.`;
 }
 
 /**
- * Why a history is not linearizable.
+ * Explains why a history is not linearizable.
  *
- * @param culprits operations that together have no order.
- * @param last the one whose answer left the history without order; null when that could not be found out.
- * @param held a sentence on what the object could hold, or nothing.
+ * @param evidence A set of operations that has no valid order.
+ * @param last The operation whose result first made the history invalid, or null if it wasn't determined.
+ * @param held A sentence about the values that the object could have held, or an empty string.
  */
 export function accuse(
   history: History,
@@ -175,7 +184,7 @@ export function accuse(
   const end = `${held} ${proof(evidence, sources, "real time")}`.trim();
   if (accused.outcome === "fail" && !isRefusedCas(accused))
     return {
-      eli5: `${nameOf(accused.process)} was told that its ${nounPhrase(accused)} had failed, and yet it was seen.`,
+      eli5: `${nameOf(accused.process)} was told that its ${nounPhrase(accused)} had failed, but somebody saw its effect.`,
       expert: `${possessivePhrase(accused)} was reported to have failed${at(accused, "returned")}, but its effect had been seen. ${end}`,
     };
   const out = outOfThinAir(history, accused);
@@ -183,13 +192,13 @@ export function accuse(
   const before = acknowledgedBefore(evidence, accused);
   if (before === undefined)
     return {
-      eli5: `${said}, and that cannot be, whatever happened first.`,
-      expert: `${said}, which cannot be placed. ${end}`,
+      eli5: `${said}, which is impossible no matter what happened first.`,
+      expert: `${said}, which doesn't fit anywhere in the order. ${end}`,
     };
   if (LOOKS.has(before.f))
     return {
-      eli5: `${said}, although ${describeHistoryOperation(before)} before.`,
-      expert: `${said} although ${describeHistoryOperation(before)}${at(before, "returned") || " before"}. ${end}`,
+      eli5: `${said}, although ${describeHistoryOperation(before)} earlier.`,
+      expert: `${said} although ${describeHistoryOperation(before)}${at(before, "returned") || " earlier"}. ${end}`,
     };
   return {
     eli5: `${said}, although ${nameOf(before.process)} had been told${at(before, "returned")} that its ${nounPhrase(before)} was done.`,
@@ -197,7 +206,7 @@ export function accuse(
   };
 }
 
-/** Why a history is not sequentially consistent. */
+/** Explains why a history is not sequentially consistent. */
 export function accuseWithoutTime(
   history: History,
   evidence: readonly HistoryOperation[],
@@ -222,7 +231,10 @@ function latest(ops: readonly HistoryOperation[]): HistoryOperation {
   return ops.reduce((a, b) => ((b.returned ?? Infinity) > (a.returned ?? Infinity) ? b : a));
 }
 
-/** Said of a register's read of a value that nobody wrote. */
+/**
+ * If `op` read a register value that no successful write could have supplied, returns a clause saying so. Otherwise
+ * returns null.
+ */
 function outOfThinAir(history: History, op: HistoryOperation): string | null {
   if (op.f !== "read" || op.output === null || op.output === undefined) return null;
   const others = history.operations.filter(
@@ -244,7 +256,10 @@ function outOfThinAir(history: History, op: HistoryOperation): string | null {
   return null;
 }
 
-/** What contradicts the accused: the last change with another value, else the last look, that had ended before it. */
+/**
+ * Finds the operation that contradicts the offender. Among those that returned before the offender was called and have
+ * a different value, this is the latest update or, failing that, the latest read.
+ */
 function acknowledgedBefore(
   evidence: readonly HistoryOperation[],
   accused: HistoryOperation,
@@ -261,7 +276,7 @@ function acknowledgedBefore(
   return before.find((op) => !LOOKS.has(op.f)) ?? before[0];
 }
 
-/** Whether one operation's value is the very value that the other is about. */
+/** Returns true if the offender is a read and `op` read or wrote the same value. */
 function saysTheSame(op: HistoryOperation, accused: HistoryOperation): boolean {
   if (!LOOKS.has(accused.f)) return false;
   const value = LOOKS.has(op.f) ? op.output : WRITES.has(op.f) ? op.input : undefined;

@@ -1,28 +1,28 @@
 import type { Fault, History, HistoryOperation } from "./operation.ts";
 import type { Verdict } from "./verdict.ts";
 
-/** The part of a history that a picture shows: all that verdicts speak of, and what lies around. */
+/** The part of a history that a diagram shows: the operations that the verdicts refer to, plus some context. */
 export interface Excerpt {
-  /** In the order of calls; their ids are those of the whole history. */
+  /** The operations in call order. They keep their IDs from the full history. */
   readonly operations: readonly HistoryOperation[];
-  /** How many the whole history has. */
+  /** The number of operations in the full history. */
   readonly of: number;
   readonly faults?: readonly Fault[];
 }
 
-/** A line of a file, by its number from 1. */
+/** A line quoted from the input file. Line numbers start at 1. */
 export interface Quote {
   readonly line: number;
   readonly text: string;
   readonly accused: boolean;
 }
 
-/** Of a longer line only so many characters are quoted. */
+/** Quoted lines are truncated to this many characters. */
 const QUOTED = 400;
 
 /**
- * Every operation that a verdict names as a culprit, and `room` operations of the same keys around the first verdict's
- * accused one; where there is none, the latest.
+ * Selects the operations to draw: the evidence of every verdict, plus `room` operations on the same keys, centered on
+ * the first verdict's offending operation. If there is no offending operation, takes the most recent ones.
  */
 export function excerptOf(
   { operations, faults = [] }: History,
@@ -41,7 +41,10 @@ export function excerptOf(
   return { operations: operations.filter((op) => shown.has(op.id)), of, faults };
 }
 
-/** The lines on which the culprits ended: these have the answers. Lines that hold only a bracket, or many operations, are left out. */
+/**
+ * Quotes the input lines on which the evidence operations returned, since those lines contain the results. Skips lines
+ * that hold only a bracket or several operations.
+ */
 export function quotesOf(
   { operations }: History,
   { evidence = [], last }: Verdict,

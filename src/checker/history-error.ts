@@ -1,13 +1,16 @@
 import type { ParseOptions } from "./parse-options.ts";
 
-/** A history that cannot be judged: one sentence, and the line that it is about (from 1; 0 when it is none). */
+/**
+ * Thrown for a history that can't be checked. Carries a one-sentence reason and a 1-based line number (0 if no line
+ * applies).
+ */
 export class HistoryError extends Error {
   override readonly name = "HistoryError";
 
   constructor(
     readonly line: number,
     readonly sentence: string,
-    /** The choice with which the file would be accepted. */
+    /** Parse options that would make the file acceptable. */
     readonly remedy?: ParseOptions,
   ) {
     super(line > 0 ? `line ${line}: ${sentence}` : sentence);

@@ -1,4 +1,4 @@
-/** An object that was not empty when its history began. */
+/** Tests for objects that have an initial value. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -10,7 +10,7 @@ import type { HistoryOperation } from "./operation.ts";
 import { smallHistory } from "./testing/histories.ts";
 import type { Consistency } from "./verdict.ts";
 
-/** The same operations after others, which one process did before anybody else asked. */
+/** Returns a history in which one process runs the `first` operations sequentially before any of `then`. */
 function after(
   first: readonly HistoryOperation[],
   then: readonly HistoryOperation[],
@@ -48,7 +48,7 @@ const CHANGES: Readonly<Record<string, readonly Partial<HistoryOperation>[]>> = 
 };
 
 test.each(Object.entries(CHANGES))(
-  "%s: what it was at first counts as if it had been done before anybody asked",
+  "%s: an initial value is equivalent to operations that finish before the history starts",
   (id, changes) => {
     const model = modelNamed(id)!;
     const seen = { yes: 0, no: 0, unknown: 0 };
@@ -79,7 +79,7 @@ test.each(Object.entries(CHANGES))(
   },
 );
 
-/** Netsplit's JSON: what was there before, then what clients asked, one after another. */
+/** Checks a Netsplit JSON history that consists of a setup operation followed by sequential client operations. */
 function checked(consistency: Consistency, before: object, ...operations: readonly object[]) {
   const items = [before, ...operations].map((item, i) => ({
     client: i === 0 ? null : "c1",
@@ -106,17 +106,17 @@ test.each<Consistency>([
   "pram",
   "read-your-writes",
   "eventual",
-])("%s: the first value can be read until it is overwritten", (consistency) => {
+])("%s: the initial value can be read until it is overwritten", (consistency) => {
   expect(checked(consistency, START, read("first"), WRITE, read("next"))).toBe("yes");
   expect(checked(consistency, START, WRITE, read("first"))).toBe("no");
 });
 
-test("nothing is read where something was", () => {
+test("reading nil is a violation if the key has an initial value", () => {
   expect(checked("linearizable", START, read(null))).toBe("no");
   expect(checked("causal-memory", START, read(null))).toBe("no");
 });
 
-test("nobody pays more than an account held at first", () => {
+test("an account can't pay more than its initial balance", () => {
   const accounts = { operation: { f: "balance", key: "alice" }, value: 10 };
   const pay = (amount: number) => ({
     operation: { f: "transfer", value: { from: "alice", to: "bob", amount } },
@@ -125,14 +125,14 @@ test("nobody pays more than an account held at first", () => {
   expect(checked("linearizable", accounts, pay(6), pay(5))).toBe("no");
 });
 
-test("a beginning that no object can have is refused", () => {
+test("rejects an impossible initial state", () => {
   const taken = { operation: { f: "dequeue" }, value: 1 };
   expect(() => checked("linearizable", taken, { operation: { f: "enqueue", value: 1 } })).toThrow(
     "a queue cannot begin with this dequeue",
   );
 });
 
-test("a client that asks several things at once counts as several processes", () => {
+test("a client with overlapping operations counts as several processes", () => {
   const operation = (called: number, returned: number) => ({
     client: "c1",
     operation: { f: "write", value: called },
@@ -146,7 +146,7 @@ test("a client that asks several things at once counts as several processes", ()
   expect(history.operations.map(({ process }) => process)).toEqual(["c1", "c1/2", "c1", "c1/2"]);
 });
 
-test("a write that answers nothing is told with what it wrote", () => {
+test("describes a write with no result by the value that it wrote", () => {
   const one = { client: "c1", called: 1, returned: 2, outcome: "ok" };
   const items = [
     { ...one, operation: { f: "write", key: "x", value: "new" }, value: null },

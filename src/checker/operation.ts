@@ -1,55 +1,62 @@
 /**
- * A history as judges take it whole: client operations as intervals, in Jepsen's terms. Where it comes from (a run, a
- * file) and which system made it does not matter to them.
+ * The history format that the offline checkers use: client operations as intervals, in Jepsen's terms. It is the same
+ * for any system, whether the history comes from a run or a file.
  */
 import type { Outcome } from "../sim/behavior.ts";
 import type { Micros } from "../sim/time.ts";
 
 /** One client operation. */
 export interface HistoryOperation {
-  /** Its place in the history's list, from 0, in the order of calls. */
+  /** The operation's 0-based index in the history, which is in call order. */
   readonly id: number;
-  /** Who asked; a process has at most one operation open. */
+  /** The calling process. A process has at most one pending operation. */
   readonly process: string;
-  /** `read`, `write`, `cas`, `append`, `enqueue`, …; what exists the model says. */
+  /** The function name, such as `read`, `write`, `cas`, `append`, or `enqueue`. The model defines the valid names. */
   readonly f: string;
-  /** The object that it is about; null where the history has only one. */
+  /** The object that the operation targets, or null if the history has only one object. */
   readonly key: string | null;
-  /** The argument: the value written, `[from, to]` of a cas; null when there is none. */
+  /** The argument, such as the value written or a cas's `[from, to]`. Null if there is none. */
   readonly input: unknown;
-  /** What it answered; undefined unless it was ok and answered something. */
+  /** The result. Undefined unless the operation succeeded and returned something, or is a rejected cas (false). */
   readonly output: unknown;
-  /** `fail`: it certainly had no effect. `unknown`: it may have its effect at any time after the call, or never. */
+  /**
+   * `fail` means that the operation definitely had no effect. `unknown` means that it may take effect at any time after
+   * the call, or never.
+   */
   readonly outcome: Outcome;
-  /** Places among all calls and returns of the history, in the order of time; `returned` is null when it never did. */
+  /**
+   * Positions in the chronological order of all calls and returns. `returned` is null if the operation never returned.
+   */
   readonly called: number;
   readonly returned: number | null;
-  /** Simulated µs, where the history comes from a run. */
+  /** The call and return times in µs, if known. They are simulated µs if the history comes from a run. */
   readonly time?: { readonly called: Micros; readonly returned: Micros | null };
-  /** The line of its call in a file, from 1. */
+  /** The 1-based line of the call in the input file. */
   readonly line?: number;
-  /** The line of its end, which has the answer, where that is another line. */
+  /** The line of the return, which contains the result, if it differs from `line`. */
   readonly endLine?: number;
-  /** Request and answer in short, where the values are too nested to be read: `put x 1 → revision 7`. */
+  /**
+   * A short summary of the request and result, such as `put x 1 → revision 7`, for values that are too nested to read.
+   */
   readonly label?: string;
 }
 
-/** A time in which the test disturbed the system: what Jepsen's nemesis did. */
+/** A period during which Jepsen's nemesis injected a fault. */
 export interface Fault {
   readonly label: string;
-  /** Places among calls and returns; `to` is null when it lasts to the end. */
+  /** Positions in the order of calls and returns. `to` is null if the fault lasts until the end. */
   readonly from: number;
   readonly to: number | null;
-  /** In µs, where the history has times. */
+  /** The start and end in µs, if the history has timestamps. */
   readonly time?: { readonly from: Micros; readonly to: Micros | null };
 }
 
-/** A whole history. */
+/** A complete history of client operations. */
 export interface History {
   readonly operations: readonly HistoryOperation[];
-  /** What made the object what it was before anybody asked, one after another. Left out: it began empty. */
+  /** Setup operations that are applied in order to produce the initial state. If omitted, the object starts empty. */
   readonly initially?: readonly HistoryOperation[];
-  /** The kind of object that its author had in mind, when that can be told. */
+  /** The ID of the intended model, if known. */
   readonly model?: string;
   readonly faults?: readonly Fault[];
 }
@@ -57,12 +64,12 @@ export interface History {
 /** One operation of a transaction, as Elle writes it: `["append", "x", 1]`, `["r", "x", [1]]`, `["w", "x", 1]`. */
 export type MicroOperation = readonly [f: "append" | "r" | "w", key: string, value: unknown];
 
-/** What a transaction did, with the answers of its reads where it has any. */
+/** Returns a transaction's steps, including the results of its reads if it succeeded. */
 export function actionsOf(op: HistoryOperation): readonly MicroOperation[] {
   return ((op.outcome === "ok" ? op.output : undefined) ??
     op.input ??
     []) as readonly MicroOperation[];
 }
 
-/** Functions that take no argument: a value beside them is their answer. */
+/** Functions that take no argument, so any value recorded with them is their result. */
 export const QUERIES: ReadonlySet<string> = new Set(["read", "get", "dequeue", "drain", "balance"]);

@@ -1,15 +1,21 @@
-/** What a file does not say about itself, and its reader can choose. */
+/** Options for interpreting a history file, covering what the file itself doesn't specify. */
 export interface ParseOptions {
-  /** The id of a model. Left out: guessed from the operations. */
+  /** The model ID. If omitted, the model is detected from the operations. */
   readonly model?: string;
-  /** What every key held at first, or a map of keys to that, in EDN or JSON. Left out or empty: nothing. */
+  /**
+   * The initial value of every key, or a map from keys to initial values, in EDN or JSON. If omitted or empty, keys
+   * start empty.
+   */
   readonly initial?: string;
   /**
-   * What `:fail` says of a compare-and-set. `no-effect` (the default, and Jepsen's meaning): it did not happen.
-   * `mismatch`: it also found another value than it expected, unless the line names an error. Porcupine reads
-   * Jepsen's etcd logs of 2014 that way.
+   * How to interpret `:fail` on a compare-and-set. With `no-effect` (the default, and Jepsen's meaning), it didn't
+   * happen. With `mismatch`, it also saw a value other than the expected one, unless the line gives an error. Porcupine
+   * interprets Jepsen's 2014 etcd logs this way.
    */
   readonly failedCas?: "no-effect" | "mismatch";
-  /** Accepts a history without calls: each operation may have begun as soon as its process was free. */
+  /**
+   * Whether to accept a history with no invocations, assuming that each operation could have begun as soon as its
+   * process was free.
+   */
   readonly withoutCalls?: boolean;
 }

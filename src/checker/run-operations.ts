@@ -3,7 +3,10 @@ import type { TraceEvent } from "../sim/trace.ts";
 import { valueIn } from "./online/history.ts";
 import type { ClientOperation } from "./formats/client-operations.ts";
 
-/** What a run's clients have asked up to now, in the terms of the judges' models, after what their object was at first. */
+/**
+ * Returns a run's client operations so far, translated for the checker's models and preceded by the operations that set
+ * up the initial state.
+ */
 export function historyIn(run: Run): ClientOperation[] {
   const { initially = [], asModeled } = run.scenario.object ?? {};
   const before = initially.map((item): ClientOperation => ({
@@ -22,7 +25,7 @@ export function historyIn(run: Run): ClientOperation[] {
   ];
 }
 
-/** The client operations among a run's trace events, in the order of their calls, those that are still open too. */
+/** Extracts the client operations from trace events, in call order, including those that are still pending. */
 export function operationsIn(events: Iterable<TraceEvent>): ClientOperation[] {
   const found = new Map<number, ClientOperation>();
   for (const event of events) {

@@ -1,9 +1,12 @@
 /**
- * Values as histories carry them: whatever a file or a run holds. They are compared by what they are made of, since
- * two readings of the same file never give the same object twice.
+ * Utilities for the arbitrary values in a history. Values are compared structurally, because equal values parsed from a
+ * file are distinct objects.
  */
 
-/** A text that two values share exactly when they are equal: JSON with the names of objects in order. */
+/**
+ * Returns a canonical string that is the same for two values if and only if they are equal. The format is JSON with
+ * sorted object keys.
+ */
 export function textOf(value: unknown): string {
   if (value === undefined) return "undefined";
   if (value === null || typeof value === "number") return String(value);

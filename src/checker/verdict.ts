@@ -1,6 +1,9 @@
-/** What a judge says of a whole history. */
+/** The types that describe the result of checking a complete history. */
 
-/** What may be asked of a history, weakest last in each family, by the literature's names. */
+/**
+ * The consistency models that can be checked, named as in the literature and ordered from strongest to weakest within
+ * each family.
+ */
 export type Consistency =
   | "linearizable"
   | "sequential"
@@ -21,68 +24,77 @@ export type Consistency =
   | "read-committed"
   | "read-uncommitted";
 
-/** Never a guess: `unknown` when the budget was spent, or the question has no meaning for this history. */
+/**
+ * A checker never guesses. It answers `unknown` if the budget runs out or the consistency model doesn't apply to the
+ * history.
+ */
 export type Answer = "yes" | "no" | "unknown";
 
 export interface Verdict {
   readonly consistency: Consistency;
   readonly answer: Answer;
-  /** Yes: operation ids in an order that explains everything, where one order does (linearizable, sequential, serializable). */
+  /**
+   * For "yes", the operation IDs in a valid order, if the model is defined by a single order (linearizable, sequential,
+   * serializable).
+   */
   readonly witness?: readonly number[];
   /**
-   * No: ids of operations that together have no order. None of them can be left out, where the budget sufficed to find
-   * out: with its end unheard (it may happen at any time after its call, or never) the rest has one. Sources apart.
-   * A long history is proved from its last certain state instead (`linearizable/window.ts`), and what one pass finds by
-   * the operations that its sentence names (`one-pass/`).
+   * For "no", the IDs of operations that together have no valid order. Apart from `sources`, the set is minimal unless
+   * the budget ran out: making any one outcome unknown would allow a valid order. There are two exceptions. For a long
+   * history, the evidence starts from the last known state (`offline/linearizable/window.ts`), and for a precheck, it
+   * is the operations named in the message (`offline/prechecks/`).
    */
   readonly evidence?: readonly number[];
   /**
-   * No: those of the culprits that are there only because others' answers come from them, such as the enqueue of what was
-   * dequeued; when they ended does not matter. Missing where there are too many for anybody to look at.
+   * For "no", the evidence operations that are included only because they produced a value that another one saw, such
+   * as the enqueue of a dequeued element. Their return times don't matter. Omitted if there are too many to show.
    */
   readonly sources?: readonly number[];
-  /** No: the accused operation. A search names the last to return in the smallest prefix that cannot be explained. */
+  /**
+   * For "no", the ID of the offending operation. For a search, this is the last operation to return in the shortest
+   * invalid prefix.
+   */
   readonly last?: number;
   /**
-   * No: orders of the culprits as one would try them by hand, longest first. After each, none of those that are
-   * left can come next. At most a handful, for a picture; none where there are too many operations for one.
+   * For "no", a few partial orders of the evidence for the diagram, longest first. Each one is a dead end that no
+   * remaining operation can extend. Empty if there are too many operations to draw.
    */
   readonly tried?: readonly (readonly number[])[];
-  /** No, of transactions: dependencies that form a cycle. Each begins where the one before ends. */
+  /** For "no" on transactions, the dependencies that form a cycle. Each one starts where the previous one ends. */
   readonly cycle?: readonly Arrow[];
   /** The anomaly's name in the literature: `CyclicCO`, `G1c`, `G-single`, `stale read`. */
   readonly anomaly?: string;
-  /** One sentence each; empty for yes. */
+  /** The explanation at each level. Both are empty for "yes". */
   readonly eli5: string;
   readonly expert: string;
-  /** How many states were looked at. */
+  /** The number of states explored. */
   readonly explored: number;
 }
 
-/** One transaction must come before another. */
+/** A dependency that requires one transaction to precede another. */
 export interface Arrow {
-  /** Operation ids. */
+  /** `from` and `to` are operation IDs. */
   readonly from: number;
   readonly to: number;
   readonly kind: "ww" | "wr" | "rw" | "real time" | "session";
-  /** Why, as a clause. */
+  /** A clause that explains the dependency. */
   readonly reason: string;
 }
 
-/** How much may be spent on a verdict. */
+/** The resource limits for one verdict. */
 export interface Budget {
-  /** States that may be looked at, at most. */
+  /** The maximum number of states to explore. */
   readonly states: number;
-  /** Bytes that a search may use to remember states, by its own estimate. Left out: {@link MEMORY}. */
+  /** The maximum bytes that a search may use for visited states, by its own estimate. Defaults to {@link MEMORY}. */
   readonly memory?: number;
-  /** Asked now and then: true ends the search, which then answers `unknown`. */
+  /** Polled periodically. Returning true cancels the search, which then answers `unknown`. */
   stop?(): boolean;
-  /** Told now and then how many operations of the history have been placed at most, of how many. */
+  /** Called periodically with the most operations that the search has placed so far and the total number to place. */
   progress?(placed: number, of: number): void;
 }
 
-/** With the history and garbage, a process then stays under 1 GB. */
+/** The default memory limit in bytes. It keeps the process under 1 GB, including the history and garbage. */
 export const MEMORY = 256_000_000;
 
-/** Enough for every history that a person looks at. */
+/** The default budget, which is enough for any history small enough to read by hand. */
 export const DEFAULT_BUDGET: Budget = { states: 20_000_000 };

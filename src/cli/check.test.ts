@@ -39,7 +39,7 @@ describe("check", () => {
   test("explains a read that returns two written values", async () => {
     const both = STALE.replace(/:f :read, :value 1/, ":f :read, :value [1 2]");
     expect(await checkText(both, "--model", "register")).toContain(
-      "several values at once, and a register has one",
+      "several values at once, but a register holds only one",
     );
   });
 
@@ -58,7 +58,7 @@ describe("check", () => {
       [5, "process 1 read 1"],
     ]);
     expect(outcome.message).toBe(
-      "process 1 read 1 although process 0's write of 2 had been acknowledged. During this read the register could hold only 2, not 1. No order of these 3 operations that keeps real time explains every answer.",
+      "process 1 read 1 although process 0's write of 2 had been acknowledged. During this read the register could hold only 2, not 1. No order of these 3 operations that respects real time explains every result.",
     );
     expect(await checkText(STALE)).toContain("> lines 5–6       process 1 read 1\n");
   });

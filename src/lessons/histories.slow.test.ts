@@ -67,7 +67,7 @@ test.each(Object.values(lessons).map((scenario) => [scenario.id, scenario] as co
     for (let seed = 1; seed <= 3; seed++)
       if (WITHOUT_MODEL.includes(id)) {
         expect(() => answerOf(scenario, seed, END)).toThrow(
-          /no model knows .*; there are models of/,
+          /no model supports .*; the models are/,
         );
       } else if (!NOT_LINEARIZABLE.includes(id)) {
         expect(answerOf(scenario, seed, END), `seed ${seed}`).toBe("yes");

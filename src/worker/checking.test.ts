@@ -137,7 +137,7 @@ describe("a text", () => {
   test("that is no history is refused in one sentence", () => {
     const told = replies({ type: "read", text: "dear diary", reading: {} });
     expect(told).toHaveLength(1);
-    expect(reply(told, "refused").sentence).toContain("understood are");
+    expect(reply(told, "refused").sentence).toContain("supported formats are");
   });
 
   test("that is not well-formed is refused with its line", () => {

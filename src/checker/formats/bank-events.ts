@@ -1,12 +1,12 @@
 import { isMap } from "../value.ts";
 import type { HistoryEvent } from "./events.ts";
 
-/** So many balances are filled in at most: a file comes from strangers. */
+/** The maximum number of balances to fill in. Input files are untrusted, so the work must be bounded. */
 const MAX_BALANCES = 5_000_000;
 
 /**
- * A read of Jepsen's bank covers all accounts, so one that it leaves out adds 0 to the total.
- * Returns the events with those zeros; null when none is missing or this is no bank.
+ * Fills in a balance of 0 for each account that a read omits. A read in Jepsen's bank test covers all accounts, so a
+ * missing one adds 0 to the total. Returns null if nothing is missing or the history is not a bank history.
  */
 export function withMissingAccounts(
   events: readonly HistoryEvent[],

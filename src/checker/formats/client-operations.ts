@@ -5,22 +5,25 @@ import { HistoryError } from "../history-error.ts";
 import { QUERIES, type History, type HistoryOperation } from "../operation.ts";
 import { equal } from "../value.ts";
 
-/** A client operation as a run's `history()` tells it; `returned` and `outcome` are null while it is open. Times in simulated µs. */
+/**
+ * A client operation from a run's `history()`. `returned` and `outcome` are null while it is pending. Times are in
+ * simulated µs.
+ */
 export interface ClientOperation {
-  /** Null: nobody asked. It tells what the object was before the run, as the operation that would have made it so. */
+  /** Null for a synthetic operation that sets up the object's state before the run. */
   readonly client: string | null;
   readonly operation: Request;
   readonly called: Micros;
   readonly returned: Micros | null;
   readonly outcome: Outcome | null;
   readonly value?: unknown;
-  /** Where it begins in a file, from 1. */
+  /** The line where the operation starts in the input file, counting from 1. */
   readonly line?: number;
-  /** The numbers of its trace events, where it is known: they tell which of two things of one moment came first. */
+  /** The IDs of the call and return trace events, if known. They break ties between equal timestamps. */
   readonly events?: readonly [called: EventId, returned: EventId | null];
 }
 
-/** A call or a return: its moment, and its turn among those of the same moment. */
+/** A call or return, with its time and a tiebreaker that orders events with the same time. */
 interface Moment {
   readonly time: Micros;
   readonly turn: number;
@@ -29,8 +32,9 @@ interface Moment {
 }
 
 /**
- * A run's operations, in the order of their calls, as judges take them. Where only times are known, operations that touch count
- * as concurrent; those of one client still come one after another. What never returned may have its effect at any time, or never.
+ * Converts a run's client operations, given in call order, to a history. If only timestamps are known, operations whose
+ * endpoints coincide count as concurrent, unless they belong to the same client. An operation that never returned may
+ * take effect at any time after its call, or never.
  */
 export function historyOf(all: readonly ClientOperation[]): History {
   const client = onObjects(all.filter(isAsked));
@@ -81,7 +85,10 @@ function whatOf(op: ClientOperation) {
   };
 }
 
-/** Names who asked, in the order of calls, as a process that has one operation open at a time: a client that has several open counts as several. */
+/**
+ * Returns a function that assigns a process name to each operation, in call order. A process has at most one pending
+ * operation, so a client with overlapping operations is split into several processes (`c1`, `c1/2`, …).
+ */
 export function processNamer(): (
   client: string,
   called: number,
@@ -98,7 +105,10 @@ export function processNamer(): (
   };
 }
 
-/** Where operations name the object that they are about, one that names none concerns the service itself: it adds a server. */
+/**
+ * Drops keyless operations if any operation has a key. In that case, keyless ones are administrative, such as adding a
+ * server.
+ */
 function onObjects(all: readonly Asked[]): readonly Asked[] {
   const named = all.filter(({ operation }) => operation.key !== undefined);
   return named.length === 0 ? all : named;
@@ -126,7 +136,10 @@ function momentsOf(client: readonly Asked[]): Moment[] {
   return moments;
 }
 
-/** What asks without a value answers with one, if only nil; what says one may get none back. */
+/**
+ * Returns an operation's output. A successful query always has one, even if it's nil. An operation with an argument has
+ * none if it returned nil or echoed the argument.
+ */
 function answerOf({ operation, outcome, value }: ClientOperation): unknown {
   if (outcome === "fail") return operation.f === "cas" ? value : undefined;
   if (outcome !== "ok") return undefined;
@@ -134,7 +147,12 @@ function answerOf({ operation, outcome, value }: ClientOperation): unknown {
   return value === null || equal(value, operation.value) ? undefined : value;
 }
 
-/** Client operations out of a file's JSON. @param lines the line on which each begins. @throws HistoryError */
+/**
+ * Parses client operations from the items of a JSON file.
+ *
+ * @param lines The line on which each item starts.
+ * @throws HistoryError if an item is malformed.
+ */
 export function readClientOperations(items: readonly unknown[], lines: readonly number[]): History {
   const operations = items.map((item, i): ClientOperation => {
     const line = lines[i] ?? 0;
@@ -145,7 +163,7 @@ export function readClientOperations(items: readonly unknown[], lines: readonly 
 
 function clientOperation(item: unknown, line: number): ClientOperation {
   const wrong = (sentence: string) => new HistoryError(line, sentence);
-  if (typeof item !== "object" || item === null) throw wrong("an operation is an object");
+  if (typeof item !== "object" || item === null) throw wrong("an operation must be an object");
   const {
     client,
     operation,
@@ -156,7 +174,7 @@ function clientOperation(item: unknown, line: number): ClientOperation {
     events,
   } = item as Partial<Record<keyof ClientOperation, unknown>>;
   if (typeof client !== "string" && client !== null)
-    throw wrong("an operation has a client, like “c1”, or null for what was there before");
+    throw wrong("an operation needs a client, like “c1”, or null if it sets the initial state");
   if (
     typeof operation !== "object" ||
     operation === null ||
@@ -164,14 +182,14 @@ function clientOperation(item: unknown, line: number): ClientOperation {
     typeof operation.f !== "string" ||
     ("key" in operation && typeof operation.key !== "string")
   )
-    throw wrong('an operation says what was asked, like {"f": "read", "key": "x"}');
-  if (!isTime(called)) throw wrong("“called” is a time in µs");
+    throw wrong('an operation needs a request, like {"f": "read", "key": "x"}');
+  if (!isTime(called)) throw wrong("“called” must be a time in µs");
   if (returned !== null && (!isTime(returned) || returned < called))
-    throw wrong("“returned” is a time in µs, not before “called”, or null");
+    throw wrong("“returned” must be null or a time in µs no earlier than “called”");
   if (outcome !== null && outcome !== "ok" && outcome !== "fail" && outcome !== "unknown")
-    throw wrong("“outcome” is ok, fail, unknown or null");
+    throw wrong("“outcome” must be ok, fail, unknown, or null");
   if ((outcome === "ok" || outcome === "fail") && returned === null)
-    throw wrong(`an operation that is ${outcome} has returned at some time`);
+    throw wrong(`an operation with outcome ${outcome} needs a “returned” time`);
   return {
     client,
     operation: operation as Request,

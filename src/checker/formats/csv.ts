@@ -1,4 +1,4 @@
-/** Jepsen's events as a table: a header that names the columns, then an event a line. */
+/** Parses Jepsen events from CSV: a header that names the columns, then one event per line. */
 import { HistoryError } from "../history-error.ts";
 import type { HistoryEvent } from "./events.ts";
 import { eventOf } from "./jepsen-maps.ts";
@@ -7,14 +7,18 @@ import { readValue } from "./value.ts";
 const NEEDED = ["process", "type", "f", "value"];
 const OPTIONAL = ["key", "time", "index"];
 const EXAMPLE =
-  "CSV has the header “process,type,f,value” (also “key”, and “time” in ns), then a line for each call and each end, like “0,invoke,write,1” and “0,ok,write,1”";
+  "CSV needs the header “process,type,f,value” (optionally “key”, and “time” in ns), then one line per call and one per return, like “0,invoke,write,1” and “0,ok,write,1”";
 const CELL = /,\s*(?:"((?:[^"]|"")*)"|([^,]*))/g;
 
 export function looksLikeCsv(first: string): boolean {
   return cellsOf(first).length > 2;
 }
 
-/** @throws HistoryError with an example. */
+/**
+ * Parses the lines of a CSV file into events.
+ *
+ * @throws HistoryError if a column is missing or a row is malformed.
+ */
 export function readCsv(lines: readonly string[]): HistoryEvent[] {
   const [header, ...rows] = lines.flatMap((text, i) =>
     text.trim() === "" ? [] : [{ line: i + 1, cells: cellsOf(text) }],

@@ -1,11 +1,12 @@
 /**
- * EDN as histories use it (github.com/edn-format/edn): every value with the line it begins on. Keywords and symbols
- * become their names, vectors, lists and sets arrays, maps objects; tags are passed over. Integers beyond 2^53 and
- * symbolic values (`##Inf`, `##NaN`) become texts. White space is what `\s` means, here and in the other formats.
- * Clojure also prints regular expressions, vars and namespaced maps into an operation's error; these are read too.
+ * A parser for the subset of EDN that histories use (github.com/edn-format/edn), with line tracking. Keywords and
+ * symbols become strings; vectors, lists, and sets become arrays; maps become objects; and tags are ignored. Integers
+ * beyond 2^53 and symbolic values (`##Inf`, `##NaN`) become strings. Whitespace is anything that `\s` matches, as in
+ * the other formats. The parser also accepts the regular expressions, vars, and namespaced maps that Clojure prints in
+ * an operation's error.
  *
- * Our own, because the library at hand (edn-data) takes 33 µs for a line, reads an unfinished or wrongly closed map as
- * nothing at all, and knows no lines.
+ * We don't use the edn-data library because it takes 33 µs per line, silently drops an unfinished or mismatched map,
+ * and doesn't report line numbers.
  */
 import { HistoryError } from "../history-error.ts";
 import { integerOf } from "./integer.ts";
@@ -34,10 +35,10 @@ const CHARACTERS: Readonly<Record<string, string>> = {
 
 export class EdnReader {
   private at = 0;
-  /** The line of {@link at}. */
+  /** The line number at position {@link at}. */
   line: number;
 
-  /** @param line where the text begins in its file. */
+  /** @param line The line of the file on which `text` starts. */
   constructor(
     private readonly text: string,
     line = 1,
@@ -45,13 +46,17 @@ export class EdnReader {
     this.line = line;
   }
 
-  /** Whether a value follows. @throws HistoryError */
+  /**
+   * Returns true if there is more input to read.
+   *
+   * @throws HistoryError if a discarded (`#_`) value is malformed.
+   */
   more(): boolean {
     this.skip();
     return this.at < this.text.length;
   }
 
-  /** Steps over a character if it comes next: the bracket round a whole file. */
+  /** Consumes `character` and returns true if it comes next, such as the bracket around a whole file. */
   takes(character: string): boolean {
     this.skip();
     if (this.text[this.at] !== character) return false;
@@ -59,14 +64,18 @@ export class EdnReader {
     return true;
   }
 
-  /** The next value. @throws HistoryError naming the line where something is wrong. */
+  /**
+   * Parses the next value.
+   *
+   * @throws HistoryError with the line of the syntax error.
+   */
   value(depth = 0): unknown {
     this.skip();
-    if (depth > MAX_DEPTH) throw this.wrong(`more than ${MAX_DEPTH} brackets are open`);
+    if (depth > MAX_DEPTH) throw this.wrong(`brackets are nested more than ${MAX_DEPTH} deep`);
     const character = this.text[this.at];
     switch (character) {
       case undefined:
-        throw this.wrong("the text ends where a value should be");
+        throw this.wrong("expected a value, but the input ended");
       case '"':
         return this.string();
       case "(":
@@ -79,7 +88,7 @@ export class EdnReader {
       case ")":
       case "]":
       case "}":
-        throw this.wrong(`“${character}” closes nothing`);
+        throw this.wrong(`“${character}” has no matching opening bracket`);
       case "#":
         return this.dispatch(depth);
       case "\\":
@@ -97,9 +106,8 @@ export class EdnReader {
     }
     if (this.text[this.at] === "#") return `#${this.word()}`;
     if (this.text[this.at] === '"') return this.string(true);
-    // A tag says how its value is meant; what a history needs is the value.
-    if (!/[A-Za-z:']/.test(this.text[this.at] ?? ""))
-      throw this.wrong("“#” is followed by nothing");
+    // Ignore the tag, because the checker needs only the tagged value.
+    if (!/[A-Za-z:']/.test(this.text[this.at] ?? "")) throw this.wrong("expected a tag after “#”");
     const tag = this.word();
     return tag.startsWith("'") ? tag.slice(1) : this.value(depth + 1);
   }
@@ -130,14 +138,18 @@ export class EdnReader {
     return map;
   }
 
-  /** @param isRegex keeps backslashes as they are. */
+  /**
+   * Parses a string literal.
+   *
+   * @param isRegex Whether to keep backslashes instead of interpreting escapes.
+   */
   private string(isRegex = false): string {
     const began = this.line;
     let text = "";
     let from = ++this.at;
     for (; ; this.at++) {
       const code = this.text.charCodeAt(this.at);
-      if (Number.isNaN(code)) throw new HistoryError(began, "a text is not closed");
+      if (Number.isNaN(code)) throw new HistoryError(began, "a string is not closed");
       if (code === NEWLINE) this.line++;
       if (code === QUOTE) return text + this.text.slice(from, this.at++);
       if (code !== 92) continue;
@@ -148,7 +160,7 @@ export class EdnReader {
         text += this.unicode(this.text.slice(this.at + 1, this.at + 5));
         this.at += 4;
       } else if (Object.hasOwn(ESCAPES, escape)) text += ESCAPES[escape];
-      else throw this.wrong(`“\\${escape}” means nothing in a text`);
+      else throw this.wrong(`“\\${escape}” is not a valid escape sequence`);
       from = this.at + 1;
     }
   }
@@ -170,7 +182,7 @@ export class EdnReader {
   private token(): unknown {
     const word = this.word();
     if (word.startsWith(":")) {
-      if (word.length === 1) throw this.wrong("“:” is followed by nothing");
+      if (word.length === 1) throw this.wrong("expected a keyword after “:”");
       return word.slice(1);
     }
     if (word === "nil") return null;
@@ -181,7 +193,7 @@ export class EdnReader {
     return word;
   }
 
-  /** Up to where a word ends. */
+  /** Consumes and returns the characters up to the next delimiter. */
   private word(): string {
     const from = this.at;
     WORD.lastIndex = from;
@@ -189,11 +201,11 @@ export class EdnReader {
     return this.text.slice(from, this.at);
   }
 
-  /** Steps over blanks, commas, comments and values that are left out (`#_`). */
+  /** Skips whitespace, commas, comments, and discarded values (`#_`). */
   private skip(): void {
     for (;;) {
       const code = this.text.charCodeAt(this.at);
-      // Printable ASCII other than “#”, “,” and “;”: by far the most frequent case.
+      // Fast path for the most common case: printable ASCII other than “#”, “,”, and “;”.
       if (code > 32 && code < 127 && code !== 35 && code !== 44 && code !== 59) return;
       if (code === NEWLINE) {
         this.line++;

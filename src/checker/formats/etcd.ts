@@ -1,4 +1,7 @@
-/** The reports of etcd's robustness tests: `client-N/operations.json`, with the types of its `tests/robustness/model`. */
+/**
+ * Parses the reports of etcd's robustness tests (`client-N/operations.json`), whose types are defined in etcd's
+ * `tests/robustness/model`.
+ */
 import { HistoryError } from "../history-error.ts";
 import type { EtcdAnswer, EtcdRequest, EtcdStep } from "../models/etcd.ts";
 import type { History } from "../operation.ts";
@@ -6,9 +9,13 @@ import { nameOf } from "./jepsen-maps.ts";
 import { fieldsOf, type JsonItems } from "./json.ts";
 import { readPorcupine, type Exchange } from "./porcupine.ts";
 
-export const ETCD_REMARK = "Reads of past revisions, compactions and watches are not judged.";
+export const ETCD_REMARK = "Reads of past revisions, compactions, and watches are not checked.";
 
-/** @throws HistoryError, also for the file of one client among several. */
+/**
+ * Converts an etcd report to a history.
+ *
+ * @throws HistoryError if the report is malformed or covers only one of several clients.
+ */
 export function readEtcd(json: JsonItems): History {
   const history = readPorcupine(json, exchangeOf);
   const { operations } = history;
@@ -19,7 +26,7 @@ export function readEtcd(json: JsonItems): History {
   )
     throw new HistoryError(
       0,
-      "this is one client's part of an etcd report; join all parts first, with “cat client-*/operations.json”",
+      "this is one client's part of an etcd report; concatenate all parts first with “cat client-*/operations.json”",
     );
   return history;
 }
@@ -100,7 +107,7 @@ function requestOf(input: unknown, line: number): EtcdRequest | null {
     default:
       throw new HistoryError(
         line,
-        `etcd's request “${nameOf(Type)}” is not understood; understood are range, txn, leaseGrant, leaseRevoke, compact and defragment`,
+        `unsupported etcd request “${nameOf(Type)}”; expected range, txn, leaseGrant, leaseRevoke, compact, or defragment`,
       );
   }
 }
@@ -114,14 +121,17 @@ function stepOf(operation: unknown, line: number): EtcdStep {
   if (typeof key === "string" && Type === "delete-operation") return { type: "delete", key };
   throw new HistoryError(
     line,
-    'an operation of etcd is like {"Type": "put-operation", "Put": {"Key": "x", …}}',
+    'an etcd operation must look like {"Type": "put-operation", "Put": {"Key": "x", …}}',
   );
 }
 
 function rangeOf(range: unknown, line: number): EtcdStep {
   const { Start: key, End = "", Limit = 0 } = fieldsOf(range);
   if (typeof key !== "string")
-    throw new HistoryError(line, 'a range of etcd is like {"Start": "x", "End": "", "Limit": 0}');
+    throw new HistoryError(
+      line,
+      'an etcd range must look like {"Start": "x", "End": "", "Limit": 0}',
+    );
   return { type: "range", key, end: nameOf(End), limit: Number(Limit) };
 }
 
@@ -130,7 +140,7 @@ function describeStep(step: EtcdStep): string {
   return "key" in step ? `${step.type} ${step.key}` : `${step.type} lease ${step.lease}`;
 }
 
-/** Of a long value the report keeps only a hash. */
+/** Returns a value as a string. For long values, the report stores only a hash. */
 function valueOf(value: unknown): string {
   const { Value = "", Hash = 0 } = fieldsOf(value);
   return Hash === 0 ? nameOf(Value) : `hash ${nameOf(Hash)}`;

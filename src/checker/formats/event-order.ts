@@ -1,9 +1,12 @@
-/** The order in which events happened, where a file's lines were merged or shuffled. */
+/** Restores the order of events in a file whose lines were merged or shuffled. */
 import { NEMESIS, type HistoryEvent } from "./events.ts";
 
 type Events = readonly HistoryEvent[];
 
-/** By `:index` if each line has its own. Otherwise by lines, unless their times rule that out. */
+/**
+ * Sorts events by `:index` if every line has a unique one. Otherwise keeps the line order, unless it is implausible and
+ * sorting by timestamp fixes that.
+ */
 export function inHistoryOrder(written: Events): {
   readonly events: Events;
   readonly remark: string;
@@ -26,8 +29,8 @@ export function inHistoryOrder(written: Events): {
 }
 
 /**
- * Whether each process's calls and returns alternate, and no operation comes after one that it precedes in time.
- * Jepsen's workers read the clock before they log, so smaller differences are normal.
+ * Returns true if each process's calls and returns alternate, and no operation is listed after one that it precedes in
+ * time. Jepsen's workers read the clock before they log, so smaller discrepancies are normal.
  */
 function isPlausible(events: Events): boolean {
   const open = new Map<string, { called: number; earliestReturn: number }>();
@@ -47,7 +50,10 @@ function isPlausible(events: Events): boolean {
   return true;
 }
 
-/** At equal times calls come first, so that operations which touch are concurrent. Each process keeps its own order. */
+/**
+ * Sorts events by time, preserving each process's own order. On a tie, calls come before returns, so operations whose
+ * endpoints coincide are concurrent.
+ */
 function byTime(events: Events): Events {
   const last = new Map<string, { time: number | null; turn: number }>();
   return events

@@ -4,34 +4,35 @@ import type { ParseOptions } from "../parse-options.ts";
 import { equal } from "../value.ts";
 import { faultsOf, type NemesisLine } from "./nemesis.ts";
 
-/** One line of a history as Jepsen writes it down: an operation begins or ends. */
+/** One line of a Jepsen history: the invocation or completion of an operation. */
 export interface HistoryEvent {
   readonly process: string;
   readonly type: "invoke" | "ok" | "fail" | "info";
   readonly f: string;
   readonly key: string | null;
-  /** Undefined when the line has none. */
+  /** Undefined if the line has no value. */
   readonly value: unknown;
-  /** The line says why it failed. */
+  /** True if the line gives a reason for the failure. */
   readonly excused: boolean;
-  /** In µs since the test began, where it is known. */
+  /** The time in µs since the test began, or null if unknown. */
   readonly time: number | null;
   readonly line: number;
-  /** Its number in the history, where the line has one. */
+  /** The event's `:index`, if the line has one. */
   readonly index?: number;
 }
 
-/** Jepsen's own hand in the test, which is no client. */
+/** The process name of Jepsen's fault injector, which is not a client. */
 export const NEMESIS = "nemesis";
-/** The process of lines that name none. */
+/** The process name for lines that don't specify one. */
 export const UNNAMED = "the client";
 
 type Growing = { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] };
 
 /**
- * Operations out of their beginnings and ends.
+ * Builds a history by pairing each invocation with its completion.
  *
- * @throws HistoryError for an end without a beginning, a process with two operations open, an end of something else.
+ * @throws HistoryError if a completion has no invocation or doesn't match it, or if a process has two pending
+ *   operations.
  */
 export function operationsOf(
   events: readonly HistoryEvent[],
@@ -51,13 +52,13 @@ export function operationsOf(
     if (process === UNNAMED && (type === "invoke") === (mine !== undefined))
       throw new HistoryError(
         line,
-        "the map has no :process, so calls and their ends cannot be matched",
+        "the map has no :process, so calls can't be matched with their returns",
       );
     if (type === "invoke") {
       if (mine)
         throw new HistoryError(
           line,
-          `process ${process} calls ${f}, but its ${mine.f} of line ${mine.line} is still open`,
+          `process ${process} calls ${f}, but its ${mine.f} on line ${mine.line} is still pending`,
         );
       const op: Growing = {
         id: operations.length,
@@ -79,12 +80,12 @@ export function operationsOf(
     if (!mine)
       throw new HistoryError(
         line,
-        `process ${process} returns from ${f} without having called it; give the history from its start, in order or with :index or :time on every line`,
+        `process ${process} returns from ${f} without having called it; provide the whole history, in order or with :index or :time on every line`,
       );
     if (mine.f !== f || (event.key !== null && mine.key !== event.key))
       throw new HistoryError(
         line,
-        `process ${process} returns from ${told(f, event.key)}, but what it called in line ${mine.line} is ${told(mine.f, mine.key)}`,
+        `process ${process} returns from ${told(f, event.key)}, but its call on line ${mine.line} was ${told(mine.f, mine.key)}`,
       );
     open.delete(process);
     mine.returned = place++;
@@ -110,7 +111,7 @@ export function operationsOf(
   };
 }
 
-/** Whether times say more than the order of lines: they span a microsecond for each event at least. */
+/** Returns true if the timestamps add information to the line order, meaning they span at least 1 µs per event. */
 function tellsApart(events: readonly HistoryEvent[]): boolean {
   let [first, last] = [Infinity, -Infinity];
   for (const { time } of events) {
@@ -129,7 +130,10 @@ function told(f: string, key: string | null): string {
   return key === null ? f : `${f} of ${key}`;
 }
 
-/** Jepsen repeats the argument where there is no answer. Knossos copies the answer of a read to its call. */
+/**
+ * Extracts an operation's output from its completion. Jepsen echoes the argument when there is no output, and Knossos
+ * copies a read's output to its invocation.
+ */
 function answerOf(op: HistoryOperation, value: unknown): unknown {
   if (op.f === "txn") return value;
   if (QUERIES.has(op.f)) return value === undefined ? op.input : value;

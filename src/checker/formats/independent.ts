@@ -2,9 +2,9 @@ import { nameOf } from "./jepsen-maps.ts";
 import type { HistoryEvent } from "./events.ts";
 
 /**
- * Jepsen's `independent` tests keep the key in the value: `[key value]`. Told by its reads, which ask for `[key nil]`,
- * or by a cas of `[key [expected new]]`;
- * then every value of a client is such a pair.
+ * Unpacks the `[key value]` pairs that Jepsen's `independent` tests use as values. The format is detected when every
+ * call's value is a pair and there is a read of `[key nil]` or a cas of `[key [expected new]]`. Otherwise, returns the
+ * events unchanged.
  */
 export function withIndependentKeys(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const calls = events.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
@@ -26,7 +26,7 @@ export function withIndependentKeys(events: readonly HistoryEvent[]): readonly H
   });
 }
 
-/** Whether all writes are pairs that were not taken as `[key value]`. */
+/** Returns true if every write's value is a pair that was not unpacked as `[key value]`. */
 export function mayHaveKeys(events: readonly HistoryEvent[]): boolean {
   const writes = events.filter(({ type, f }) => type === "invoke" && f === "write");
   return writes.length > 0 && writes.every(({ key, value }) => key === null && isPair(value));

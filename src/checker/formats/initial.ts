@@ -10,10 +10,10 @@ import { readValue } from "./value.ts";
 type Setup = Pick<HistoryOperation, "f"> & Partial<HistoryOperation>;
 
 /**
- * The history of an object that began with a value.
+ * Returns the history with setup operations that give the object an initial value.
  *
- * @param text the value of every key or account, or a map of keys to values; empty for none.
- * @throws HistoryError when the object cannot hold it.
+ * @param text One value for every key or account, or a map from keys to values. Empty for no initial value.
+ * @throws HistoryError if the text is malformed or the model can't hold the value.
  */
 export function withInitial(history: History, model: AnyModel, text: string): History {
   if (text.trim() === "") return history;
@@ -57,7 +57,7 @@ function keysOf({ operations }: History, { id }: AnyModel): ReadonlySet<string |
   if (actions.some(([f]) => f === "append"))
     throw new HistoryError(
       0,
-      "lists that transactions append to begin empty; leave out the initial value",
+      "lists that transactions append to start empty; omit the initial value",
     );
   return new Set(actions.map(([, key]) => key));
 }
@@ -68,7 +68,7 @@ function accountsOf({ f, key, input, output }: HistoryOperation): string[] {
   return f === "read" ? Object.keys(fieldsOf(output)) : [key ?? ""];
 }
 
-/** The operations after which a key holds the value. */
+/** Returns the operations that initialize a key to `value`. */
 function setupOf({ id }: AnyModel, key: string | null, value: unknown): Setup[] {
   switch (id) {
     case "register":
@@ -82,13 +82,13 @@ function setupOf({ id }: AnyModel, key: string | null, value: unknown): Setup[] 
     case "bank":
     case "overdraft-bank":
       if (typeof value !== "number")
-        throw new HistoryError(0, `the initial value of a ${id} is a number`);
+        throw new HistoryError(0, `the initial value of a ${id} must be a number`);
       return [isBank({ id }) ? { f: "balance", output: value } : { f: "add", input: value }];
     case "set":
     case "queue":
     case "unordered-queue":
       if (!Array.isArray(value))
-        throw new HistoryError(0, `the initial value of this ${id} is a list, like [1 2]`);
+        throw new HistoryError(0, `the initial value of this ${id} must be a list, like [1 2]`);
       return value.map((input: unknown) => ({ f: id === "set" ? "add" : "enqueue", input }));
     default:
       throw new HistoryError(0, `the model “${id}” takes no initial value`);

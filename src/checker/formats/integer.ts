@@ -1,6 +1,6 @@
 /**
- * An integer as it is written. One that a number cannot hold exactly (beyond 2^53) stays a text, so that two different ones
- * stay different.
+ * Parses an integer. If a number can't represent it exactly (beyond 2^53), returns the original string so that distinct
+ * integers stay distinct.
  */
 export function integerOf(digits: string): number | string {
   const number = Number(digits);

@@ -4,7 +4,12 @@ import { UNNAMED, type HistoryEvent } from "./events.ts";
 
 const TYPES = ["invoke", "ok", "fail", "info"] as const;
 
-/** One of Jepsen's maps, `{:process 0, :type :invoke, :f :read, :value nil}`, read by either notation. @throws HistoryError */
+/**
+ * Converts a Jepsen map parsed from EDN or JSON, such as `{:process 0, :type :invoke, :f :read, :value nil}`, to an
+ * event.
+ *
+ * @throws HistoryError if the map is not a valid event.
+ */
 export function eventOf(map: unknown, line: number): HistoryEvent {
   if (typeof map !== "object" || map === null || Array.isArray(map))
     throw new HistoryError(line, "expected a map like {:process 0, :type :invoke, :f :read}");
@@ -13,14 +18,14 @@ export function eventOf(map: unknown, line: number): HistoryEvent {
   if (kind === undefined && "valid?" in map)
     throw new HistoryError(
       0,
-      "this is Jepsen's results.edn, its verdict; the operations are in history.edn in the same folder",
+      "this is Jepsen's results.edn, not a history; the operations are in history.edn in the same folder",
     );
   if (kind === undefined)
     throw new HistoryError(
       line,
       type === undefined
-        ? "the map has no :type (invoke, ok, fail or info)"
-        : `“${short(type)}” is no type of event; there are invoke, ok, fail and info`,
+        ? "the map has no :type (invoke, ok, fail, or info)"
+        : `“${short(type)}” is not an event type; expected invoke, ok, fail, or info`,
     );
   return {
     process: nameOf(process ?? UNNAMED),
@@ -35,7 +40,7 @@ export function eventOf(map: unknown, line: number): HistoryEvent {
   };
 }
 
-/** Out of nanoseconds; beyond 2^53 they come as a text. Null when it is no time. */
+/** Converts nanoseconds (a string if beyond 2^53) to µs. Returns null if the value is not a time. */
 function microsecondsOf(time: unknown): number | null {
   const nanoseconds = typeof time === "string" && time !== "" ? Number(time) : time;
   return typeof nanoseconds === "number" && Number.isFinite(nanoseconds)
@@ -43,7 +48,7 @@ function microsecondsOf(time: unknown): number | null {
     : null;
 }
 
-/** A process or a key by its text. */
+/** Converts a process or key to a string. */
 export function nameOf(value: unknown): string {
   return typeof value === "string" ? value : textOf(value);
 }

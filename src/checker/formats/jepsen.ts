@@ -1,4 +1,4 @@
-/** What Jepsen's events mean, in any notation. */
+/** Interprets Jepsen events, whichever format they were parsed from. */
 import { HistoryError } from "../history-error.ts";
 import type { History } from "../operation.ts";
 import type { ParseOptions } from "../parse-options.ts";
@@ -8,14 +8,18 @@ import { NEMESIS, operationsOf, type HistoryEvent } from "./events.ts";
 import { mayHaveKeys, withIndependentKeys } from "./independent.ts";
 import { withTransactions } from "./transaction-events.ts";
 
-/** Maelstrom's workloads that no model describes, by a function that each has. */
+/** The Maelstrom workloads that have no model, keyed by a function that identifies each one. */
 const WITHOUT_MODEL = new Map([
   ["poll", "kafka"],
   ["echo", "echo"],
   ["generate", "unique-ids"],
 ]);
 
-/** The history, and what its reader should know about how it was read. @throws HistoryError */
+/**
+ * Builds a history from events, along with notes for the user on how they were interpreted.
+ *
+ * @throws HistoryError if the events don't form a history that can be checked.
+ */
 export function historyOfEvents(
   written: readonly HistoryEvent[],
   reading: ParseOptions,
@@ -25,18 +29,18 @@ export function historyOfEvents(
   const clients = events.filter(({ process }) => process !== NEMESIS);
   const remarks = [ordered.remark];
   if (clients.length === 0)
-    throw new HistoryError(0, "no line of it is a client's operation, like “0 :invoke :write 3”");
+    throw new HistoryError(0, "no line is a client operation, like “0 :invoke :write 3”");
   const foreign = clients.find(({ f }) => WITHOUT_MODEL.has(f));
   if (foreign)
     throw new HistoryError(
       foreign.line,
-      `there is no model for the ${WITHOUT_MODEL.get(foreign.f)} workload, so see its verdict in results.edn; Maelstrom's lin-kv, txn, broadcast, set and counter workloads can be judged`,
+      `there is no model for the ${WITHOUT_MODEL.get(foreign.f)} workload, so see results.edn for its result; Maelstrom's lin-kv, txn, broadcast, set, and counter workloads can be checked`,
     );
   if (!clients.some(({ type }) => type === "invoke")) {
     if (reading.withoutCalls !== true)
       throw new HistoryError(
         0,
-        "there are no :invoke lines, so it is not known when operations began; each can be taken to begin as soon as its process was free",
+        "there are no :invoke lines, so start times are unknown; the checker can assume that each operation began as soon as its process was free",
         { withoutCalls: true },
       );
     events = withEarliestCalls(events);
@@ -44,7 +48,7 @@ export function historyOfEvents(
   }
   if (clients.some(({ f }) => f === "broadcast")) {
     events = events.map((event) => (event.f === "broadcast" ? { ...event, f: "add" } : event));
-    remarks.push("A broadcast counts as an add; Maelstrom asks only for eventual consistency.");
+    remarks.push("A broadcast counts as an add; Maelstrom requires only eventual consistency.");
   }
   events = withIndependentKeys(events);
   if (mayHaveKeys(events))
@@ -58,7 +62,10 @@ export function historyOfEvents(
   return { history: operationsOf(filled ?? events, reading), remark: remarks.join(" ").trim() };
 }
 
-/** Gives each end the earliest call that it can have had, so that a "no" holds whenever the real calls were. */
+/**
+ * Adds the earliest possible invocation for each completion, so any violation found holds regardless of the real call
+ * times.
+ */
 function withEarliestCalls(ends: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const start: HistoryEvent[] = [];
   const afterLast = new Map<string, HistoryEvent[]>();

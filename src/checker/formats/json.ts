@@ -1,16 +1,16 @@
 import { HistoryError } from "../history-error.ts";
 import { integerOf } from "./integer.ts";
 
-/** A JSON text's items, each with the line on which it begins. */
+/** The items of a JSON document and the line on which each one starts. */
 export interface JsonItems {
   readonly items: readonly unknown[];
   readonly lines: readonly number[];
 }
 
 /**
- * Reads a JSON array, an object whose `operations` are one, or objects one after another.
+ * Parses a JSON array, an object with an `operations` array, or a sequence of objects.
  *
- * @throws HistoryError naming the line that is no JSON.
+ * @throws HistoryError with the line of the syntax error.
  */
 export function readJson(text: string): JsonItems {
   const whole = parsed(text);
@@ -23,7 +23,7 @@ export function readJson(text: string): JsonItems {
     const part = text.slice(at, starts[i + 1]?.at).trimEnd();
     const { value, problem } = parsed(part);
     if (problem !== null)
-      throw new HistoryError(line - 1 + lineOf(part, problem), "this is no JSON");
+      throw new HistoryError(line - 1 + lineOf(part, problem), "this is not valid JSON");
     return value;
   });
   return { items, lines: starts.map(({ line }) => line) };
@@ -37,7 +37,10 @@ function parsed(text: string): { readonly value: unknown; readonly problem: stri
   }
 }
 
-/** What JSON itself does not allow or keep: white space of every kind, and integers beyond 2^53, which become texts. */
+/**
+ * Matches input that needs preprocessing: whitespace that JSON doesn't allow, and integers that may exceed 2^53, which
+ * are converted to strings.
+ */
 const SPECIAL = /\d{16}|[^\S \t\r\n]/;
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?|[^\S \t\r\n]/g;
 
@@ -59,13 +62,15 @@ function isWrapped(value: unknown): value is { readonly operations: readonly unk
   );
 }
 
-/** The line of the place that a complaint of `JSON.parse` names; the last when it names none. */
+/**
+ * Returns the line of the position in a `JSON.parse` error message, or the last line if the message has no position.
+ */
 function lineOf(text: string, problem: string): number {
   const place = /position (\d+)/.exec(problem);
   return text.slice(0, place ? Number(place[1]) : text.length).split("\n").length;
 }
 
-/** Where the objects begin that lie so many brackets deep. */
+/** Returns the offset and line of each object or array that starts at the given nesting depth. */
 function startsOf(text: string, depth: number) {
   const starts: { at: number; line: number }[] = [];
   let line = 1;
@@ -93,7 +98,7 @@ function startsOf(text: string, depth: number) {
   return starts;
 }
 
-/** The fields of an object; none for any other value. */
+/** Returns the value as a record if it is an object, otherwise an empty record. */
 export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
 }

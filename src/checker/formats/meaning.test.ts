@@ -1,14 +1,14 @@
-/** A file means what its makers mean. */
+/** Tests that files are interpreted the way the tools that wrote them intend. */
 import { describe, expect, test } from "vitest";
 import { inTurn, checked } from "../testing/logs.ts";
 import { readHistory } from "./read-history.ts";
 
-test("a read's answer counts also when its call carries it", () => {
+test("checks a read's result even when its call includes it", () => {
   expect(checked(inTurn("0 write 1", "0 read 1")).answer).toBe("yes");
   expect(checked(inTurn("0 read 1")).answer).toBe("no");
 });
 
-test("a failed cas did not happen; it is a mismatch only by choice, and without an error", () => {
+test("treats a failed cas as a mismatch only on request, and only if it has no error", () => {
   const text = `${inTurn("0 write 1")}0 :invoke :cas [1 2]\n0 :fail :cas [1 2]`;
   expect(checked(text).answer).toBe("yes");
   expect(checked(text, { failedCas: "mismatch" }).answer).toBe("no");
@@ -25,11 +25,11 @@ test.each([
   ["bank", inTurn("0 read {0 10, 1 10}")],
   ["set", inTurn("0 broadcast 1", "1 read [1]")],
   ["cas-register", inTurn("0 write [7 1]", "0 cas [7 [1 2]]", "0 read [7 2]")],
-])("%s, by its shape: %j", (model, text) => {
+])("detects %s from the shape of the values: %j", (model, text) => {
   expect(checked(text)).toMatchObject({ model, answer: "yes" });
 });
 
-test("a queue that only breaks the order is offered the model without order", () => {
+test("suggests the unordered model for a queue that violates only FIFO order", () => {
   const text = inTurn("0 enqueue 1", "0 enqueue 2", "0 dequeue 2");
   expect(checked(text)).toMatchObject({
     answer: "no",
@@ -38,13 +38,13 @@ test("a queue that only breaks the order is offered the model without order", ()
   expect(checked(text + inTurn("0 dequeue 2")).suggestion).toBe(null);
 });
 
-test("lines are taken in the order of their indexes", () => {
+test("sorts lines by index", () => {
   const text =
     "{:index 1 :process 0 :type :ok :f :write :value 1}\n{:index 0 :process 0 :type :invoke :f :write :value 1}";
   expect(checked(text).answer).toBe("yes");
 });
 
-test("without calls, only what no timing explains is a violation", () => {
+test("without calls, reports only violations that no timing could explain", () => {
   const text = "0 :ok :write 1\n1 :ok :read nil\n";
   expect(() => checked(text)).toThrow("there are no :invoke lines");
   expect(checked(text, { withoutCalls: true }).answer).toBe("yes");
@@ -58,13 +58,13 @@ describe("an initial value", () => {
     ['"a"', ["0 get a"]],
     ["10", ["0 txn [[:r 1 10] [:r 2 10]]"]],
     ['{"1":10,"2":20}', ["0 txn [[:r 1 10] [:r 2 20]]"]],
-  ])("%s is offered for %j", (initial, operations) => {
+  ])("%s is suggested for %j", (initial, operations) => {
     const { suggestion } = checked(inTurn(...operations));
     expect(suggestion?.reading).toEqual({ initial });
     expect(checked(inTurn(...operations), { initial }).answer).toBe("yes");
   });
 
-  test("is no excuse for a value that comes later, nor for another violation", () => {
+  test("is not suggested for a value read after a write, and doesn't hide another violation", () => {
     expect(checked(inTurn("0 write 1", "0 read 7")).suggestion).toBe(null);
     expect(
       checked(inTurn("0 read 0", "0 write 1", "0 write 2", "0 read 1")).suggestion?.sentence,
@@ -83,7 +83,7 @@ describe("an initial value", () => {
   });
 });
 
-test("the nemesis's lines become faults", () => {
+test("converts nemesis lines to faults", () => {
   const actions = ["start-partition", "kill", "stop-partition", "bump-clock", "start", "pause"];
   const text = actions
     .map((f) => `:nemesis :info :${f} nil\n`.repeat(2) + inTurn("0 write 1"))
@@ -96,7 +96,7 @@ test("the nemesis's lines become faults", () => {
   ]);
 });
 
-/** An operation's two lines, with times in ms. */
+/** Returns an operation's invoke and ok lines. Times are in ms. */
 function timed(process: number, what: string, called: number, returned: number): string[] {
   return [`:invoke :time ${called}`, `:ok :time ${returned}`].map(
     (end) => `{:process ${process} :f ${what} :type ${end}000000}`,
@@ -107,17 +107,20 @@ test.each([
   ["1", 3, "yes"],
   ["nil", 3, "no"],
   ["nil", 2, "yes"],
-])("times decide when lines contradict them: a read of %s from %i ms", (value, called, answer) => {
-  const lines = [
-    ...timed(0, `:read :value ${value}`, called, 4),
-    ...timed(1, ":write :value 1", 1, 2),
-  ];
-  expect(checked(lines.join("\n")).answer).toBe(answer);
-  expect(checked(lines.toReversed().join("\n")).answer).toBe(answer);
-  expect(readHistory(lines.toReversed().join("\n")).remark).toContain("sorted by :time");
-});
+])(
+  "uses timestamps when they contradict the line order: a read of %s at %i ms",
+  (value, called, answer) => {
+    const lines = [
+      ...timed(0, `:read :value ${value}`, called, 4),
+      ...timed(1, ":write :value 1", 1, 2),
+    ];
+    expect(checked(lines.join("\n")).answer).toBe(answer);
+    expect(checked(lines.toReversed().join("\n")).answer).toBe(answer);
+    expect(readHistory(lines.toReversed().join("\n")).remark).toContain("sorted by :time");
+  },
+);
 
-test("a call that was logged a little late keeps its place", () => {
+test("keeps the line order for a call that was logged slightly late", () => {
   expect(
     checked(
       [...timed(1, ":write :value 1", 2, 3), ...timed(0, ":read :value nil", 1, 4)].join("\n"),
@@ -125,7 +128,7 @@ test("a call that was logged a little late keeps its place", () => {
   ).toBe("no");
 });
 
-test("independent groups of transactions have keys of their own", () => {
+test("gives independent groups of transactions separate keys", () => {
   const write = "0 write [1 [[:w :x 1]]]";
   expect(checked(inTurn(write, "0 read [1 [[:r :x 1]]]")).answer).toBe("yes");
   expect(checked(inTurn(write, "0 read [2 [[:r :x 1]]]")).answer).toBe("no");
@@ -151,11 +154,11 @@ test.each(["linearizable", "snapshot-isolation"] as const)(
   },
 );
 
-test("garbage after a transaction's write is not offered as an initial value", () => {
+test("doesn't suggest garbage read after a transaction's write as an initial value", () => {
   expect(checked(inTurn("0 txn [[:w x 2]]", "0 txn [[:r x 3]]")).suggestion).toBe(null);
 });
 
-test("what Clojure prints into an error does not stop the reader", () => {
+test("parses the Clojure syntax that appears in errors", () => {
   const text = String.raw`{:process 0 :type :invoke :f :read :error [#"a\d\"" #'a/b #:db{:code 1}]}`;
   expect(readHistory(text).history.operations).toHaveLength(1);
 });
@@ -163,6 +166,6 @@ test("what Clojure prints into an error does not stop the reader", () => {
 test.each([
   ["No operation succeeded", "0 :invoke :write 1\n0 :fail :write 1"],
   ["Each pair counts as one value", inTurn("0 write [1 5]", "0 read [1 5]")],
-])("the reader is warned: %s", (remark, text) => {
+])("warns the user: %s", (remark, text) => {
   expect(readHistory(text).remark).toContain(remark);
 });

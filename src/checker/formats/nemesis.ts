@@ -1,15 +1,15 @@
 /**
- * Faults from the lines of Jepsen's nemesis. It writes two lines for an action, before and after it. Tests name their
- * actions freely; the usual pairs are `start` and `stop`, `start-x` and `stop-x`, `kill` and `start`, `pause` and
- * `resume`. Any other action is shown for as long as it took.
+ * Derives faults from the log lines of Jepsen's nemesis, which writes one line before each action and one after. Tests
+ * choose their own action names, but the usual pairs are `start` and `stop`, `start-x` and `stop-x`, `kill` and
+ * `start`, and `pause` and `resume`. Any other action becomes a fault that lasts as long as the action took.
  */
 import type { Fault } from "../operation.ts";
 
 export interface NemesisLine {
   readonly f: string;
-  /** Between the places of the clients' calls and returns around it. */
+  /** The line's position in the event order, halfway between the client events before and after it. */
   readonly place: number;
-  /** In µs, where it is known. */
+  /** The time in µs, or null if unknown. */
   readonly time: number | null;
 }
 

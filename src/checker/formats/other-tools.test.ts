@@ -1,4 +1,4 @@
-/** Files as other tools write them. */
+/** Tests for parsing files written by other tools. */
 import { describe, expect, test } from "vitest";
 import { checked } from "../testing/logs.ts";
 import { readHistory } from "./read-history.ts";
@@ -38,13 +38,13 @@ test.each([
   ["like “0,invoke,write,1”", "client,start,end,op\n1,2,3,put"],
   ["put a value with commas in quotes", "process,type,f,value\n0,invoke,cas,[1,2]"],
   ["no model for the kafka workload", "0 :invoke :poll [[:poll]]"],
-  ["no line of it is a client's operation", "INFO jepsen.core - Running test"],
+  ["no line is a client operation", "INFO jepsen.core - Running test"],
   [
-    "“Version” is not understood",
+    "“Version” is not supported",
     '{"Input": {"Op": 1, "Key": "x", "Version": 1}, "Call": 1, "Return": 2}',
   ],
-  ["line 2: this is no JSON", '{"type": "invoke"}\n{"type": "o'],
-])("refused with: %s", (sentence, text) => {
+  ["line 2: this is not valid JSON", '{"type": "invoke"}\n{"type": "o'],
+])("rejects with: %s", (sentence, text) => {
   expect(() => readHistory(text)).toThrow(sentence);
 });
 
@@ -149,12 +149,12 @@ describe("etcd's robustness reports", () => {
     expect(checked(report(...operations))).toMatchObject({ model: "etcd", answer });
   });
 
-  test("a lost put is proved by two operations, however many came before", () => {
+  test("proves a lost put with two operations, regardless of the history's length", () => {
     const puts = Array.from({ length: 30 }, (_, i) => put(`v${i}`, i + 2));
     expect(checked(report(...puts, get(null, 31))).evidence).toEqual([29, 30]);
   });
 
-  test("one client's file is not taken for the whole", () => {
+  test("rejects a report that covers only one client", () => {
     expect(() => checked(report(get("a", 12)))).toThrow("cat client-*/operations.json");
   });
 });

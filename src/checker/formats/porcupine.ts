@@ -1,6 +1,7 @@
 /**
- * Porcupine's `Operation` as Go writes it in JSON: `ClientId`, `Input`, `Call`, `Output`, `Return`. Input and output
- * belong to the test. Understood are the key–value ones of Porcupine's own tests and MIT's 6.824, and etcd's.
+ * Parses Porcupine's `Operation` type as Go serializes it to JSON: `ClientId`, `Input`, `Call`, `Output`, and `Return`.
+ * Each test defines its own input and output types. We support etcd's and the key–value types of Porcupine's own tests
+ * and MIT's 6.824.
  */
 import { HistoryError } from "../history-error.ts";
 import type { History, HistoryOperation } from "../operation.ts";
@@ -8,16 +9,21 @@ import { processNamer } from "./client-operations.ts";
 import { nameOf } from "./jepsen-maps.ts";
 import { fieldsOf, type JsonItems } from "./json.ts";
 
-/** What an operation asked and heard. */
+/** An operation's request and response. */
 export type Exchange = Pick<
   HistoryOperation,
   "f" | "key" | "input" | "output" | "outcome" | "label"
 >;
 
-/** By their numbers in `Op`. */
+/** Function names, indexed by the numeric `Op` field. */
 const FUNCTIONS = ["get", "put", "append"];
 
-/** @param exchangeOf answers null for an operation that is left out. @throws HistoryError */
+/**
+ * Converts Porcupine operations to a history.
+ *
+ * @param exchangeOf Parses one operation's input and output, or returns null to skip the operation.
+ * @throws HistoryError if an operation is malformed.
+ */
 export function readPorcupine(
   { items, lines }: JsonItems,
   exchangeOf: (input: unknown, output: unknown, line: number) => Exchange | null,
@@ -34,7 +40,7 @@ export function readPorcupine(
       return [{ call, end, op: { ...exchange, process: nameOf(ClientId ?? 0), line } }];
     })
     .sort((a, b) => Number(a.call - b.call));
-  // Calls come first: as in Porcupine, operations that touch are concurrent.
+  // Calls sort before returns, so operations whose endpoints coincide are concurrent, as in Porcupine.
   const moments = [
     ...records.map(({ call }, id) => ({ time: call, slot: 2 * id })),
     ...records.flatMap(({ end }, id) => (end === null ? [] : [{ time: end, slot: 2 * id + 1 }])),
@@ -49,20 +55,24 @@ export function readPorcupine(
   };
 }
 
-/** Nanoseconds since 1970 do not fit a number. */
+/** Parses a timestamp as a bigint, because nanoseconds since 1970 don't fit in a number. */
 function timeOf(value: unknown, line: number): bigint {
   const digits = nameOf(value);
   if (!/^-?\d{1,20}$/.test(digits))
-    throw new HistoryError(line, "“Call” and “Return” are whole numbers");
+    throw new HistoryError(line, "“Call” and “Return” must be integers");
   return BigInt(digits);
 }
 
-/** @throws HistoryError */
+/**
+ * Parses the input and output of a key–value operation.
+ *
+ * @throws HistoryError if either has an unsupported shape.
+ */
 export function keyValueExchange(input: unknown, output: unknown, line: number): Exchange {
   const { Op, Key, Value = null, ...more } = fieldsOf(input);
   const { Value: answer = null, ...besides } = fieldsOf(output);
   const f = typeof Op === "number" ? FUNCTIONS[Op] : nameOf(Op).toLowerCase();
-  // A further field, such as a version or an error, may change what the operation means.
+  // Reject extra fields, such as a version or an error, because they could change the operation's meaning.
   const [other] = Object.keys({ ...more, ...besides });
   if (
     f === undefined ||
@@ -73,7 +83,7 @@ export function keyValueExchange(input: unknown, output: unknown, line: number):
   )
     throw new HistoryError(
       line,
-      `${other === undefined ? "this operation" : `“${other}”`} is not understood; “Input” is like {"Op": 1, "Key": "x", "Value": "a"} (0 get, 1 put, 2 append) and “Output” like {"Value": "a"}`,
+      `${other === undefined ? "this operation" : `“${other}”`} is not supported; “Input” must look like {"Op": 1, "Key": "x", "Value": "a"} (0 get, 1 put, 2 append) and “Output” like {"Value": "a"}`,
     );
   const reads = f === "get";
   return {

@@ -20,13 +20,13 @@ function complaint(text: string): string {
   return "";
 }
 
-/** Texts are written alike in both; nothing is nil. */
+/** Serializes a value to EDN. Strings are written as in JSON, and null becomes nil. */
 function ednOf(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(ednOf).join(" ")}]`;
   return value === null ? "nil" : JSON.stringify(value);
 }
 
-/** An operation without its number and places. */
+/** Returns an operation's fields without its ID and positions. */
 function told(op: HistoryOperation): unknown[] {
   return [op.process, op.f, op.key, op.input, op.output, op.outcome];
 }
@@ -49,16 +49,16 @@ describe("EDN", () => {
 
   test.each([
     ["{:a 1", "line 1: “{” is not closed"],
-    ["[1\n2\n}", "line 3: “}” closes nothing"],
+    ["[1\n2\n}", "line 3: “}” has no matching opening bracket"],
     ["{:a}", "line 1: a map has a key without a value"],
-    ['\n"abc', "line 2: a text is not closed"],
-    [String.raw`"\q"`, "line 1: “\\q” means nothing in a text"],
-    ["[".repeat(200), "line 1: more than 100 brackets are open"],
-  ])("%s is refused", (text, sentence) => {
+    ['\n"abc', "line 2: a string is not closed"],
+    [String.raw`"\q"`, "line 1: “\\q” is not a valid escape sequence"],
+    ["[".repeat(200), "line 1: brackets are nested more than 100 deep"],
+  ])("rejects %s", (text, sentence) => {
     expect(() => read(text)).toThrow(sentence);
   });
 
-  test("whatever JSON can say between texts, numbers and lists, EDN says too", () => {
+  test("round-trips strings, integers, booleans, nil, and lists", () => {
     const value = fc.letrec((tie) => ({
       any: fc.oneof(fc.string(), fc.integer(), fc.boolean(), fc.constant(null), tie("list")),
       list: fc.array(tie("any"), { maxLength: 4 }),
@@ -88,7 +88,7 @@ describe("formats", () => {
       ].join("\n"),
     );
     expect(format).toBe("Jepsen log");
-    expect(note).toBe("Taken as “cas-register”, because its functions are write, cas and read.");
+    expect(note).toBe("Detected “cas-register” because its functions are write, cas and read.");
     expect(history.operations.map(told)).toEqual([
       ["0", "write", null, 3, undefined, "ok"],
       ["1", "cas", null, [0, 4], undefined, "fail"],
@@ -105,7 +105,7 @@ describe("formats", () => {
     ]);
   });
 
-  test("Jepsen's EDN: one vector, times, keys in the values, a failure that says why", () => {
+  test("Jepsen's EDN: one vector, timestamps, keys inside values, and a failure with a reason", () => {
     const { history, format } = readHistory(`[
       {:process 0, :type :invoke, :f :cas, :value [7 [1 2]], :time 1000000000}
       {:process 0, :type :fail, :f :cas, :value [7 [1 2]], :error :no-leader, :time 2000000000}
@@ -212,12 +212,12 @@ describe("formats", () => {
     expect(format).toBe("Netsplit JSON");
     expect(history.operations.map(told)).toEqual(historyOf(netsplit).operations.map(told));
     const rows = text.split("\n");
-    // The client's name stands on the first line of its operation, or on the next.
+    // The client's name is on the first or second line of its operation.
     for (const { line, process } of history.operations)
       expect(rows.slice(line! - 1, line! + 1).join("")).toContain(process);
   });
 
-  test("operations that touch are concurrent, those of one client are not", () => {
+  test("operations whose endpoints coincide are concurrent unless they have the same client", () => {
     const { operations } = historyOf(netsplit);
     const [first, second, read] = operations as [
       HistoryOperation,
@@ -230,7 +230,7 @@ describe("formats", () => {
     expect(read.time).toEqual({ called: 10, returned: 40 });
   });
 
-  test("what is told as Jepsen does, in EDN and JSON, gets the verdict that it had", () => {
+  test("a history keeps its verdict after a round trip through Jepsen's EDN and JSON", () => {
     const model = modelNamed("cas-register")!;
     fc.assert(
       fc.property(smallHistory("cas-register"), (operations) => {
@@ -275,8 +275,8 @@ describe("formats", () => {
   });
 });
 
-describe("what is kept as it was written", () => {
-  test("Jepsen's log lines of every vintage, among lines about other things", () => {
+describe("input fidelity", () => {
+  test("Jepsen log lines from every version, mixed with unrelated lines", () => {
     const text = [
       "2020-09-11 15:37:05,001{GMT}\tINFO\t[jepsen test runner] jepsen.core: Relative time begins now",
       "INFO  jepsen.util - 0\t:invoke\t:write\t3",
@@ -307,7 +307,7 @@ describe("what is kept as it was written", () => {
     );
   });
 
-  test("digits in a JSON text, and numbers with a fraction", () => {
+  test("digits in a JSON string, and fractional numbers", () => {
     const text = `[{"client": "c1", "operation": {"f": "write", "key": "x", "value": "a 12345678901234567"},
       "called": 1.2345678901234567, "returned": 1234567.8900000001, "outcome": "ok"}]`;
     const [op] = readHistory(text).history.operations;
@@ -317,7 +317,7 @@ describe("what is kept as it was written", () => {
     });
   });
 
-  test("symbolic values of EDN", () => {
+  test("EDN symbolic values", () => {
     const text = "{:process 0, :type :invoke, :f :write, :value ##NaN, :latency ##-Inf}";
     expect(readHistory(text).history.operations[0]!.input).toBe("##NaN");
   });
@@ -326,11 +326,11 @@ describe("what is kept as it was written", () => {
     "{:process\u00a00,\u2003:type :invoke, :f :write, :value\u00a01}\u00a0",
     '\ufeff{"process":\u00a00, "type": "invoke", "f": "write",\u2003"value": 1}',
     "0\u00a0:invoke\t:write\u2003 1",
-  ])("white space of every kind is white space in %j", (text) => {
+  ])("accepts Unicode whitespace in %j", (text) => {
     expect(readHistory(text).history.operations).toMatchObject([{ process: "0", input: 1 }]);
   });
 
-  test("times that span next to nothing are none: the order of lines tells more", () => {
+  test("ignores timestamps that span too little time to add to the line order", () => {
     const line = (type: string, time: number) =>
       `{:process 0, :type :${type}, :f :write, :value 1, :time ${time}}`;
     const timeOf = (factor: number) =>
@@ -341,54 +341,54 @@ describe("what is kept as it was written", () => {
   });
 });
 
-describe("what is refused", () => {
+describe("invalid input", () => {
   const call = "{:process 0, :type :invoke, :f :read, :value nil}";
 
   test.each([
-    ["", "there is nothing in it; understood are"],
+    ["", "the history is empty; supported formats are"],
     [
       "Dear reader,\nthis is a letter.",
-      "line 1: this is no history that is understood; understood are Jepsen's",
+      "line 1: unrecognized history format; supported formats are Jepsen's",
     ],
     [
       `${call}\n{:process 1, :type :ok, :f :read, :value 1}`,
-      "line 2: process 1 returns from read without having called it; give the history from its start, in order or with :index or :time on every line",
+      "line 2: process 1 returns from read without having called it; provide the whole history, in order or with :index or :time on every line",
     ],
-    [`${call}\n${call}`, "line 2: process 0 calls read, but its read of line 1 is still open"],
+    [`${call}\n${call}`, "line 2: process 0 calls read, but its read on line 1 is still pending"],
     [
       `${call}\n{:process 0, :type :ok, :f :write, :value 1}`,
-      "line 2: process 0 returns from write, but what it called in line 1 is read",
+      "line 2: process 0 returns from write, but its call on line 1 was read",
     ],
     [
       "{:process 0, :type :invoke, :f :raed}",
-      "line 1: no model knows the function “raed”; did you mean “read”?",
+      "line 1: no model supports the function “raed”; did you mean “read”?",
     ],
     [
       `${call}\n{:process 1, :type :invoke, :f :enqueue, :value 1}`,
-      "line 2: no model knows the function “enqueue” beside read",
+      "line 2: no model supports the function “enqueue” together with read",
     ],
-    ["{:process 0, :type :begin, :f :read}", "line 1: “begin” is no type of event"],
+    ["{:process 0, :type :begin, :f :read}", "line 1: “begin” is not an event type"],
     ["{:type :invoke, :f :read}\n{:type :invoke, :f :read}", "line 2: the map has no :process"],
     ["{:process 0, :type :invoke}", "line 1: the map has no function :f"],
     [`[${call}`, "“]” is missing at the end"],
-    [`[${call}]\n${call}`, "line 2: something follows the end of the history"],
-    ["0 :invoke :read nil\nwhat", "line 2: expected a process, a type, a function and a value"],
-    ['[{"client": "c1"}]', "line 1: an operation says what was asked"],
-    ['[{"client": "c1",\n"operation"]', "line 2: this is no JSON"],
+    [`[${call}]\n${call}`, "line 2: unexpected text after the end of the history"],
+    ["0 :invoke :read nil\nwhat", "line 2: expected a process, a type, a function, and a value"],
+    ['[{"client": "c1"}]', "line 1: an operation needs a request"],
+    ['[{"client": "c1",\n"operation"]', "line 2: this is not valid JSON"],
     [
       "{:process 0 :type :invoke :f :txn :value [[:increment :x]]}",
-      "line 1: a transaction is a list like",
+      "line 1: a transaction must be a list of",
     ],
   ])("%s", (text, sentence) => {
     expect(complaint(text)).toContain(sentence);
   });
 
-  test("more than can be read", () => {
-    expect(complaint("\n".repeat(1_000_001).concat("x"))).toContain("at most 1000000 are read");
-    expect(complaint("x".repeat(50_000_001))).toContain("at most 50000000 are read");
+  test("rejects input over the size limits", () => {
+    expect(complaint("\n".repeat(1_000_001).concat("x"))).toContain("the limit is 1000000");
+    expect(complaint("x".repeat(50_000_001))).toContain("the limit is 50000000");
   });
 
-  test("an operation that the chosen model does not understand", () => {
+  test("rejects an operation that the chosen model doesn't support", () => {
     const { history } = readHistory(`${call}\n{:process 1, :type :invoke, :f :cas, :value 3}`);
     expect(() => fitModel(history, modelNamed("cas-register")!)).toThrow(
       "line 2: a cas takes two values",
@@ -398,7 +398,7 @@ describe("what is refused", () => {
     );
   });
 
-  test("nothing else than a sentence, whatever the text", () => {
+  test("throws only HistoryError for arbitrary text", () => {
     const pieces = fc.constantFrom(
       "{",
       "}",
@@ -429,6 +429,6 @@ describe("what is refused", () => {
   });
 });
 
-test("models have names of their own", () => {
+test("model IDs are unique", () => {
   expect(new Set(MODELS.map((model) => model.id)).size).toBe(MODELS.length);
 });

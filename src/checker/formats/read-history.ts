@@ -1,6 +1,4 @@
-/**
- * Other people's histories. What a file is, is found out from how it begins; what it means, from its functions.
- */
+/** A parsed history file. The format is detected from how the file starts, and the model from the functions it uses. */
 import { unknownWord } from "../../sim/suggest.ts";
 import { HistoryError } from "../history-error.ts";
 import { modelFor } from "../models/for-history.ts";
@@ -22,39 +20,37 @@ import { keyValueExchange, readPorcupine } from "./porcupine.ts";
 
 export interface ReadHistory {
   readonly history: History;
-  /** What the file was taken for. */
+  /** The name of the detected file format. */
   readonly format: string;
   readonly model: AnyModel;
-  /** One sentence: how the model was guessed; empty when it was chosen. */
+  /** A sentence explaining how the model was detected. Empty if the user chose the model. */
   readonly note: string;
-  /** What else its reader should know about how it was read; mostly empty. */
+  /** Other notes for the user on how the file was interpreted. Usually empty. */
   readonly remark: string;
 }
 
 type Parsed = Pick<ReadHistory, "history" | "format" | "remark">;
 
-/** Larger files are refused. In characters. */
+/** The maximum file size, in characters. Larger files are rejected. */
 export const LARGEST = 50_000_000;
 const MAX_LINES = 1_000_000;
 
 export const FORMATS =
-  "Jepsen's and Maelstrom's logs, EDN, JSON and CSV, Elle's transactions, Porcupine's key–value histories, etcd's robustness reports, and Netsplit's JSON";
+  "Jepsen's and Maelstrom's logs, EDN, JSON, and CSV, Elle's transactions, Porcupine's key–value histories, etcd's robustness reports, and Netsplit's JSON";
 
-/** @throws HistoryError in one sentence, with the line where it is about one. */
+/**
+ * Parses a history in any supported format and selects its model.
+ *
+ * @throws HistoryError with a one-sentence message and, if applicable, the line number.
+ */
 export function readHistory(text: string, reading: ParseOptions = {}): ReadHistory {
   if (text.length > LARGEST)
-    throw new HistoryError(
-      0,
-      `the history has ${text.length} characters; at most ${LARGEST} are read`,
-    );
+    throw new HistoryError(0, `the history has ${text.length} characters; the limit is ${LARGEST}`);
   if (text.trim() === "")
-    throw new HistoryError(0, `there is nothing in it; understood are ${FORMATS}`);
+    throw new HistoryError(0, `the history is empty; supported formats are ${FORMATS}`);
   const lines = text.split("\n");
   if (lines.length > MAX_LINES)
-    throw new HistoryError(
-      0,
-      `the history has ${lines.length} lines; at most ${MAX_LINES} are read`,
-    );
+    throw new HistoryError(0, `the history has ${lines.length} lines; the limit is ${MAX_LINES}`);
   const { history, format, remark } = readAs(text, lines, reading);
   const { model, note } =
     reading.model === undefined
@@ -95,7 +91,7 @@ function readAs(text: string, lines: readonly string[], reading: ParseOptions): 
   if (looksLikeCsv(first)) return { ...historyOfEvents(readCsv(lines), reading), format: "CSV" };
   throw new HistoryError(
     lines.indexOf(first) + 1,
-    `this is no history that is understood; understood are ${FORMATS}`,
+    `unrecognized history format; supported formats are ${FORMATS}`,
   );
 }
 
@@ -114,7 +110,7 @@ function readAsJson(text: string, reading: ParseOptions): Parsed {
   return { history: readClientOperations(items, lines), format: "Netsplit JSON", remark: "" };
 }
 
-/** Maps one after another, or all of them in one vector or list. */
+/** Parses EDN events, given either as a sequence of maps or inside a single vector or list. */
 function readEdn(text: string): HistoryEvent[] {
   const reader = new EdnReader(text);
   const events: HistoryEvent[] = [];
@@ -122,7 +118,7 @@ function readEdn(text: string): HistoryEvent[] {
   while (reader.more()) {
     if (close !== null && reader.takes(close)) {
       if (reader.more())
-        throw new HistoryError(reader.line, "something follows the end of the history");
+        throw new HistoryError(reader.line, "unexpected text after the end of the history");
       return events;
     }
     const { line } = reader;

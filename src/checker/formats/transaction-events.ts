@@ -2,7 +2,7 @@ import { HistoryError } from "../history-error.ts";
 import { NEMESIS, type HistoryEvent } from "./events.ts";
 import { nameOf } from "./jepsen-maps.ts";
 
-/** What a transaction does, by Elle's names and the long ones. */
+/** Maps the names of transaction steps, short or long, to Elle's names. */
 const ACTIONS: ReadonlyMap<unknown, string> = new Map([
   ["append", "append"],
   ["r", "r"],
@@ -12,9 +12,10 @@ const ACTIONS: ReadonlyMap<unknown, string> = new Map([
 ]);
 
 /**
- * Transactions are known by their values, `[[:r x nil] [:w y 1]]`. Tests call them `:txn`, `:read`, `:write` or nothing.
+ * Normalizes transactions to the function `txn`. They are detected by their values, such as `[[:r x nil] [:w y 1]]`,
+ * because tests label them `:txn`, `:read`, `:write`, or not at all.
  *
- * @throws HistoryError for a `:txn` of another shape, and for any other line without a function.
+ * @throws HistoryError if a transaction is malformed or any other line has no function.
  */
 export function withTransactions(written: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const events = written.map(withQualifiedKeys);
@@ -32,7 +33,7 @@ export function withTransactions(written: readonly HistoryEvent[]): readonly His
     } else if (!isActions(value))
       throw new HistoryError(
         line,
-        "a transaction is a list like [[:append x 1] [:r y nil]], of :append, :r and :w",
+        "a transaction must be a list of :append, :r, and :w steps, like [[:append x 1] [:r y nil]]",
       );
     const actions = value.map(([name, key, item]) => [
       ACTIONS.get(name),
@@ -43,7 +44,10 @@ export function withTransactions(written: readonly HistoryEvent[]): readonly His
   });
 }
 
-/** In Jepsen's `independent` tests, `[7 [[:r x nil]]]` reads the x of group 7. That becomes the key `7/x`. */
+/**
+ * Prefixes keys with their group. In Jepsen's `independent` tests, `[7 [[:r x nil]]]` reads x in group 7, which becomes
+ * the key `7/x`.
+ */
 function withQualifiedKeys(event: HistoryEvent): HistoryEvent {
   if (!Array.isArray(event.value) || event.value.length !== 2) return event;
   const [group, actions] = event.value as readonly unknown[];

@@ -2,8 +2,8 @@ import type { HistoryOperation } from "../operation.ts";
 import type { Model } from "./model.ts";
 
 /**
- * An account. What it held at first the history does not say; the first look at it does. Until then `held` is null,
- * and what moved is kept: the sum, and the least that it came to.
+ * The state of one account. The history doesn't give the opening balance, so `held` is null until the first read. Until
+ * then, `moved` tracks the net change and `least` tracks the lowest that the net change has been.
  */
 interface Account {
   readonly held: number | null;
@@ -15,11 +15,11 @@ export type Accounts = Readonly<Record<string, Account>>;
 
 const FRESH: Account = { held: null, moved: 0, least: 0 };
 
-/** Accounts between which money moves. Nobody can spend what is not there. */
+/** Models bank accounts with transfers and no overdrafts. */
 export const bank: Model<Accounts> = {
   id: "bank",
   title: "Bank accounts",
-  help: "transfer {from, to, amount}, deposit and withdraw on an account (the key), balance of one, read of all; no account goes below zero.",
+  help: "transfer {from, to, amount}, deposit and withdraw on an account (the key), balance (one account), and read (all accounts); no account goes below zero.",
   functions: ["transfer", "deposit", "withdraw", "balance", "read"],
   initial: {},
   partition: "whole",
@@ -40,9 +40,9 @@ export const bank: Model<Accounts> = {
     if ((op.f === "deposit" || op.f === "withdraw") && typeof op.input !== "number")
       return `a ${op.f} takes a number`;
     if (op.outcome !== "ok") return null;
-    if (op.f === "balance" && typeof op.output !== "number") return "a balance is a number";
+    if (op.f === "balance" && typeof op.output !== "number") return "a balance must be a number";
     if (op.f === "read" && !isBalances(op.output))
-      return "a bank's read answers a map of accounts to balances";
+      return "a bank read must return a map of accounts to balances";
     return null;
   },
 };
@@ -60,7 +60,11 @@ export function isBank({ id }: { readonly id: string }): boolean {
   return id === bank.id || id === overdraftBank.id;
 }
 
-/** @param floor the least that an account may hold. */
+/**
+ * Applies an operation to the accounts.
+ *
+ * @param floor The minimum allowed balance.
+ */
 function step(state: Accounts, op: HistoryOperation, floor: number): readonly Accounts[] {
   switch (op.f) {
     case "transfer": {
@@ -90,7 +94,7 @@ function step(state: Accounts, op: HistoryOperation, floor: number): readonly Ac
   }
 }
 
-/** Null when the account would go below the floor. */
+/** Adds `amount` to an account. Returns null if the balance would drop below the floor. */
 function moved(state: Accounts, name: string, amount: number, floor: number): Accounts | null {
   const { held, moved: before, least } = accountOf(state, name);
   const sum = before + amount;
@@ -101,7 +105,10 @@ function moved(state: Accounts, name: string, amount: number, floor: number): Ac
   return { ...state, [name]: { held, moved: sum, least: Math.min(least, sum) } };
 }
 
-/** Null when the account cannot hold so much, or would have been below the floor before. */
+/**
+ * Records an observed balance. Returns null if it contradicts the known balance or implies an earlier balance below the
+ * floor.
+ */
 function seen(state: Accounts, name: string, balance: number, floor: number): Accounts | null {
   const account = accountOf(state, name);
   if (account.held !== null) return account.held === balance ? state : null;

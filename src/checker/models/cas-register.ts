@@ -4,14 +4,15 @@ import type { Model } from "./model.ts";
 import { register } from "./register.ts";
 
 /**
- * A register with compare-and-set. A `cas` that answered false, or failed as Jepsen's etcd histories mean it, says
- * that the value was another than it expected; the reader of a history marks such a failure with the answer false.
+ * Models a register with compare-and-set. A `cas` that returned false shows that the value differed from the expected
+ * one. Failures in Jepsen's etcd histories mean the same, so with `failedCas: "mismatch"` the parser gives them the
+ * output false.
  */
 export const casRegister: Model<unknown> = {
   ...register,
   id: "cas-register",
   title: "Compare-and-set register",
-  help: "A value for each key: read, write, and cas [expected new]; nil at first.",
+  help: "One value per key: read, write, and cas [expected new]; initially nil.",
   functions: ["read", "write", "cas"],
   step(state, op) {
     if (op.f !== "cas") return register.step(state, op);
@@ -40,17 +41,17 @@ export const casRegister: Model<unknown> = {
   failureTells: (op) => op.f === "cas" && op.output === false,
   validate: (op) =>
     op.f === "cas" && !(Array.isArray(op.input) && op.input.length === 2)
-      ? "a cas takes two values, like [1 2]: what it expects and what it sets"
+      ? "a cas takes two values, like [1 2]: the expected value and the new value"
       : null,
 };
 
-/** What an operation on a register writes if it takes effect; undefined for one that writes nothing. */
+/** Returns the value that a register operation writes if it takes effect, or undefined if it writes nothing. */
 export function writtenBy(op: HistoryOperation): unknown {
   if (op.f === "write") return op.input ?? null;
   return op.f === "cas" && op.output !== false ? setBy(op) : undefined;
 }
 
-/** What an operation found in a register; undefined where it does not tell. */
+/** Returns the value that an operation observed in a register, or undefined if it doesn't reveal one. */
 export function seenBy(op: HistoryOperation): unknown {
   if (op.outcome !== "ok") return undefined;
   if (op.f === "read") return op.output ?? null;

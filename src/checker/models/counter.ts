@@ -4,11 +4,11 @@ import type { Model } from "./model.ts";
 const UP: readonly string[] = ["inc", "increment", "add"];
 const DOWN: readonly string[] = ["dec", "decrement"];
 
-/** A number that goes up and down; 0 at first. */
+/** Models a counter that starts at 0 and can go up or down. */
 export const counter: Model<number> = {
   id: "counter",
   title: "Counter",
-  help: "A number for each key: inc, dec or add, by 1 or by the value given, and read; 0 at first.",
+  help: "One number per key: inc, dec, or add (by 1 or by the given value), and read; initially 0.",
   functions: [...UP, ...DOWN, "read"],
   initial: 0,
   partition: "by key",
@@ -16,7 +16,7 @@ export const counter: Model<number> = {
     if (op.f === "read")
       return op.outcome === "unknown" || (op.output ?? 0) === state ? [state] : [];
     const next = state + changeOf(op);
-    // Some counters answer what they come to.
+    // Some counters return the new value.
     if (op.outcome === "ok" && typeof op.output === "number" && op.output !== next) return [];
     return [next];
   },
@@ -30,13 +30,13 @@ export const counter: Model<number> = {
   },
   validate: (op) =>
     op.f === "read" && op.outcome === "ok" && typeof (op.output ?? 0) !== "number"
-      ? "a counter's read answers a number, up to 2^53"
+      ? "a counter read must return a number, up to 2^53"
       : op.f !== "read" && op.input !== null && typeof op.input !== "number"
         ? `${op.f} takes a number`
         : null,
 };
 
-/** By how much an operation changes a counter. */
+/** Returns the signed amount that an operation adds to a counter. */
 export function changeOf({ f, input }: HistoryOperation): number {
   if (f === "read") return 0;
   return (typeof input === "number" ? input : 1) * (DOWN.includes(f) ? -1 : 1);

@@ -2,13 +2,13 @@ import { equal } from "../value.ts";
 import type { Model } from "./model.ts";
 
 export type EtcdStep =
-  /** One key where `end` is empty; all of them where `limit` is 0. */
+  /** An empty `end` selects a single key. A `limit` of 0 means no limit. */
   | { readonly type: "range"; readonly key: string; readonly end: string; readonly limit: number }
   | { readonly type: "put"; readonly key: string; readonly value: string; readonly lease: string }
   | { readonly type: "delete"; readonly key: string }
   | { readonly type: "grant" | "revoke"; readonly lease: string };
 
-/** Every request as a transaction: `success` runs if all conditions hold, else `failure`. */
+/** An etcd request, normalized to a transaction: `success` runs if all conditions hold, otherwise `failure` runs. */
 export interface EtcdRequest {
   readonly conditions: readonly {
     readonly key: string;
@@ -20,15 +20,15 @@ export interface EtcdRequest {
 }
 
 export interface EtcdAnswer {
-  /** The store's revision afterwards; 0 or less where the report does not tell it. */
+  /** The store's revision after the request, or 0 or less if the report doesn't include it. */
   readonly revision: number;
   readonly succeeded: boolean;
-  /** For each step: an {@link EtcdRange}, how many keys a delete removed, else null. */
+  /** One result per step: an {@link EtcdRange} for a range, the number of keys removed for a delete, otherwise null. */
   readonly results: readonly unknown[];
 }
 
 export interface EtcdRange {
-  /** How many keys the range has, beyond its limit too. */
+  /** The total number of keys in the range, ignoring the limit. */
   readonly count: number;
   readonly found: readonly (readonly [key: string, value: string, revision: number])[];
 }
@@ -37,25 +37,28 @@ interface Entry {
   readonly key: string;
   readonly value: string;
   readonly lease: string;
-  /** The revision of its last change, and how often it was put since it was created. */
+  /** The revision of the key's last change. `version` counts the puts since the key was created. */
   readonly revision: number;
   readonly version: number;
 }
 
 interface Store {
   readonly revision: number;
-  /** Both sorted. */
+  /** `entries` and `leases` are both sorted. */
   readonly entries: readonly Entry[];
   readonly leases: readonly string[];
 }
 
 export const NO_LEASE = "0";
 
-/** etcd's keys: one revision counts the requests that changed any. As in etcd's own tests, leases do not expire. */
+/**
+ * Models etcd's key–value store, where a global revision counts the requests that changed a key. As in etcd's own
+ * tests, leases never expire.
+ */
 export const etcd: Model<Store> = {
   id: "etcd",
   title: "etcd",
-  help: "Keys with revisions, as in the reports of etcd's robustness tests: ranges, transactions and leases.",
+  help: "Keys with revisions, as in etcd's robustness test reports: ranges, transactions, and leases.",
   functions: ["range", "etcd-txn"],
   initial: { revision: 1, entries: [], leases: [] },
   partition: "whole",
@@ -79,9 +82,7 @@ export const etcd: Model<Store> = {
     },
   },
   validate: (op) =>
-    op.label === undefined
-      ? `“${op.f}” is understood only in the reports of etcd's robustness tests`
-      : null,
+    op.label === undefined ? `“${op.f}” is supported only in etcd's robustness test reports` : null,
 };
 
 function execute(store: Store, { conditions, success, failure }: EtcdRequest): [Store, EtcdAnswer] {

@@ -6,9 +6,9 @@ import { MODELS } from "./index.ts";
 import type { AnyModel } from "./model.ts";
 
 /**
- * The model that a history means, and a sentence that says how that was found out.
+ * Detects the model for a history, and returns it with a sentence that explains the choice.
  *
- * @throws HistoryError when no model knows its functions.
+ * @throws HistoryError if no model supports all of the history's functions.
  */
 export function modelFor(history: History): { readonly model: AnyModel; readonly note: string } {
   const all = allIn(history);
@@ -22,11 +22,11 @@ export function modelFor(history: History): { readonly model: AnyModel; readonly
     const near = known.includes(op.f) ? null : nearest(op.f, known, 1);
     const why =
       others === ""
-        ? `no model knows the function “${op.f}”`
-        : `no model knows the function “${op.f}” beside ${others}`;
+        ? `no model supports the function “${op.f}”`
+        : `no model supports the function “${op.f}” together with ${others}`;
     const instead =
       near === null
-        ? `there are models of these: ${list(MODELS.map(({ id }) => id))}`
+        ? `the models are ${list(MODELS.map(({ id }) => id))}`
         : `did you mean “${near}”?`;
     throw new HistoryError(op.line ?? 0, `${why}; ${instead}`);
   }
@@ -41,13 +41,13 @@ function functionsOf(all: readonly HistoryOperation[]): readonly string[] {
   return [...new Set(all.map((op) => op.f))];
 }
 
-/** The model that a history means; null when none knows its functions. */
+/** Returns the model that matches a history, or null if none supports all of its functions. */
 export function modelThatFits(history: History): AnyModel | null {
   const functions = functionsOf(allIn(history));
   const able = MODELS.filter((model) => functions.every((f) => model.functions.includes(f)));
   return (
     able.find(({ id }) => id === history.model) ??
-    // An “add” and a “read” are a set's or a counter's; the answers tell which.
+    // Sets and counters both have “add” and “read”, so tell them apart by what the reads return.
     (looksLikeSet(history.operations) ? able.find(({ id }) => id === "set") : undefined) ??
     (looksLikeBank(history.operations) ? able.find(({ id }) => id === "bank") : undefined) ??
     able[0] ??
@@ -58,13 +58,17 @@ export function modelThatFits(history: History): AnyModel | null {
 function noteOf({ id }: AnyModel, functions: readonly string[]): string {
   if (functions.length === 0) return "The history is empty.";
   if (id === "transactions" || id === "etcd" || (id !== "register" && functions.join() === "read"))
-    return `Taken as “${id}”, by the shape of its values.`;
+    return `Detected “${id}” from the shape of its values.`;
   return functions.length === 1
-    ? `Taken as “${id}”, because its function is ${functions[0]}.`
-    : `Taken as “${id}”, because its functions are ${list(functions)}.`;
+    ? `Detected “${id}” because its function is ${functions[0]}.`
+    : `Detected “${id}” because its functions are ${list(functions)}.`;
 }
 
-/** @throws HistoryError naming the first operation that the model does not understand. */
+/**
+ * Validates every operation in a history against a model.
+ *
+ * @throws HistoryError for the first operation that the model doesn't support.
+ */
 export function fitModel(history: History, model: AnyModel): void {
   for (const op of [...(history.initially ?? []), ...history.operations]) {
     if (!model.functions.includes(op.f))

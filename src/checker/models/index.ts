@@ -11,7 +11,7 @@ import { set } from "./set.ts";
 import { transactions } from "./transactions.ts";
 import { unorderedQueue } from "./unordered-queue.ts";
 
-/** Every model that comes with the judge; where several know a history's functions, the first is meant. */
+/** The built-in models. If several support a history's functions, the first one is the default. */
 export const MODELS: readonly AnyModel[] = [
   register,
   casRegister,

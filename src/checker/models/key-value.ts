@@ -2,16 +2,16 @@ import type { HistoryOperation } from "../operation.ts";
 import { equal, textOf } from "../value.ts";
 import type { Model } from "./model.ts";
 
-/** A key that holds nothing: absent, and read as nil or as the empty text. */
+/** The state of an absent key, which reads as nil or the empty string. */
 const NOTHING = "";
-/** Stands for every text that no get of the history begins with. */
+/** A single state that represents every string that is not a prefix of any get's result. */
 const UNREAD = { unread: true };
 
-/** A store of texts by key, as MIT's course on distributed systems has it and Porcupine checks it. */
+/** Models a key–value store of strings, as used in MIT's distributed systems course and checked by Porcupine. */
 export const keyValue: Model<unknown> = {
   id: "key-value",
   title: "Key–value store",
-  help: "A text for each key: get, put, append and delete; empty at first.",
+  help: "One string per key: get, put, append, and delete; initially empty.",
   functions: ["get", "put", "append", "delete"],
   initial: NOTHING,
   partition: "by key",
@@ -37,7 +37,7 @@ export const keyValue: Model<unknown> = {
     look.f === "get" &&
     (op.f === "put" || op.f === "append") &&
     plain(look.output).endsWith(plain(op.input)),
-  // Appends that a put overwrites before anybody reads them have n! orders, and nothing tells these apart.
+  // Appends that are overwritten before anyone reads them have n! indistinguishable orders, so merge those states.
   narrowedTo(operations) {
     const read = textsRead(operations);
     const all = read.join("");
@@ -69,10 +69,10 @@ export const keyValue: Model<unknown> = {
     },
   },
   validate: (op) =>
-    op.f === "append" && !isText(op.input) ? "an append takes a text or a number" : null,
+    op.f === "append" && !isText(op.input) ? "an append takes a string or a number" : null,
 };
 
-/** What gets have answered, sorted, without texts that others begin with. */
+/** Returns the sorted results of successful gets, omitting any that is a prefix of another. */
 function textsRead(operations: readonly HistoryOperation[]): readonly string[] {
   return operations
     .filter((op) => op.f === "get" && op.outcome === "ok")
@@ -99,7 +99,7 @@ function joined(state: unknown, input: unknown): string {
   return plain(state) + plain(input);
 }
 
-/** What an append puts together: texts as they are. */
+/** Converts a value to the string that an append would concatenate. Strings are returned unquoted. */
 export function plain(value: unknown): string {
   return typeof value === "string" ? value : textOf(value);
 }

@@ -1,10 +1,12 @@
 import type { Model } from "./model.ts";
 
-/** A lock that one process holds at a time; free at first. An acquire or release that answered false did nothing. */
+/**
+ * Models a lock that starts free and has at most one holder. An acquire or release that returned false had no effect.
+ */
 export const lock: Model<string | null> = {
   id: "lock",
   title: "Lock",
-  help: "Held by at most one process for each key: acquire and release; free at first.",
+  help: "Held by at most one process per key: acquire and release; initially free.",
   functions: ["acquire", "release"],
   initial: null,
   partition: "by key",

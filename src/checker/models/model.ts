@@ -1,100 +1,117 @@
 import type { HistoryOperation } from "../operation.ts";
 
 /**
- * A kind of object, as a sequential specification: what each operation may answer in each state, one after another.
- * A lesson may bring its own.
+ * The sequential specification of a data type: which results each operation may return in each state. A lesson can
+ * define its own model.
  *
- * `S` is its state: immutable.
+ * `S` is the type of the state, which must be immutable.
  */
 export interface Model<S> {
-  /** As people name it: `--model cas-register`. */
+  /** The name that users select the model by, as in `--model cas-register`. */
   readonly id: string;
   readonly title: string;
-  /** One sentence: the object and its operations. */
+  /** A one-sentence description of the object and its operations. */
   readonly help: string;
-  /** Every `f` that it knows. */
+  /** The function names (`f`) that the model supports. */
   readonly functions: readonly string[];
   readonly initial: S;
-  /** What an object of its own began as, where that is not `initial` for every key. */
+  /** Returns a key's initial state. Needed only if some keys don't start at `initial`. */
   initialOf?(this: void, key: string | null): S;
   /**
-   * `by key`: the history of each key is an object of its own, and `S` is the state of one (linearizability is local:
-   * Herlihy & Wing 1990, Theorem 1). `whole`: one object holds all keys.
+   * With `by key`, each key is an independent object and `S` is the state of one key (linearizability is local: Herlihy
+   * & Wing 1990, Theorem 1). With `whole`, a single object holds all keys.
    */
   readonly partition: "by key" | "whole";
   /**
-   * The states in which the object may be after the operation has had its answer; none when it cannot have had it. An
-   * operation of unknown outcome: its effect, whatever it answered, so that every state after an ok one is among these.
-   * A failed one: only asked where `failureTells`.
+   * Returns the possible states after the operation, or an empty list if its result is impossible in `state`. For an
+   * unknown outcome, ignores the result and returns every state that a successful operation could lead to. Called for a
+   * failed operation only if `failureIsObservation` returns true.
    */
   step(state: S, op: HistoryOperation): readonly S[];
-  /** The same for equal states, different for different ones. */
+  /** Returns a value that is the same for two states if and only if they are equal. */
   fingerprint(state: S): string | number;
   /**
-   * Whether the operation, ended as it did, only looks: wherever it can have had its answer and leaves the state as it
-   * is, it may as well happen there as later.
+   * Returns true if the operation, given its outcome, only observes the state. The search places such an operation as
+   * soon as its result is valid, because placing it later can't help.
    */
   readsOnly(op: HistoryOperation): boolean;
-  /** Whether a failed operation says something about the state; without it, none does, and it never happened. */
+  /**
+   * Returns true if a failed operation reveals something about the state. By default, failed operations are ignored.
+   */
   failureTells?(op: HistoryOperation): boolean;
-  /** Whether it matters who asked (a lock's owner). */
+  /** Whether an operation's effect depends on the calling process, as with a lock's owner. */
   readonly byProcess?: boolean;
-  /** What lets a search end early; a model without it is judged as rightly, only slower. */
+  /** Optional hints that prune the search. They affect only speed, not correctness. */
   readonly pruningHints?: PruningHints<S>;
-  /** The state right after an ok operation, whatever was before; undefined where it does not tell. A proof can begin there. */
+  /**
+   * Returns the state right after a successful operation if the operation alone determines it, otherwise undefined. A
+   * proof can start from such a state.
+   */
   stateAfter?(this: void, op: HistoryOperation): S | undefined;
-  /** Whether an operation writes what another one saw. Only proofs ask, to show where a value came from. */
+  /** Returns true if `op` wrote the value that `read` saw. Used only in proofs, to show where a value came from. */
   isSource?(this: void, op: HistoryOperation, look: HistoryOperation): boolean;
-  /** A model with fewer states that gives the same verdict on these operations of one object, and on any part of them. */
+  /**
+   * Returns a model with fewer states that gives the same verdict for these operations on one object, and for any
+   * subset of them.
+   */
   narrowedTo?(
     this: void,
     operations: readonly HistoryOperation[],
   ): Pick<Model<S>, "step" | "readsOnly">;
-  /** What is wrong with the operation as somebody wrote it down; null when nothing is. */
+  /** Returns an error message if the operation is malformed, otherwise null. */
   validate?(op: HistoryOperation): string | null;
 }
 
-/** What follows from how an object works, beyond single steps. */
+/** Facts about a data type, beyond its single steps, that let the search skip branches. */
 export interface PruningHints<S> {
-  /** Whether all this holds only for an object that began empty. */
+  /** True if these hints are valid only for an object that starts empty. */
   readonly assumesEmpty?: boolean;
   /**
-   * The fingerprint of the only state in which the operation can have had its answer, and of the state that it leaves
-   * whatever was before; null where there is no such one. Given by models whose every change leaves such a state.
+   * `needs` returns the fingerprint of the only state in which the operation's result is valid, and `makes` returns the
+   * fingerprint of the state it always produces. Each returns null if there is no such state. Provide them only if
+   * every update in the model produces a fixed state.
    */
   needs?(this: void, op: HistoryOperation): string | number | null;
   makes?(this: void, op: HistoryOperation): string | number | null;
   /**
-   * Whether the operation can still get its answer when the state is this and nothing comes before it that {@link begins}
-   * what it saw. Only an operation that {@link restarts} can begin anything.
+   * Returns true if the operation's result is still reachable from `state` without a reset. {@link restarts} identifies
+   * the operations that are resets, and {@link begins} identifies the resets that could lead to a given read's result.
    */
   mayYet?(this: void, state: S, op: HistoryOperation): boolean;
   restarts?(this: void, op: HistoryOperation): boolean;
   begins?(this: void, look: HistoryOperation): (op: HistoryOperation) => boolean;
-  /** Whether an operation may, in real time, as well happen now as later wherever it can happen now. */
+  /**
+   * Returns a predicate for operations that a real-time search can place as soon as they are valid, without branching.
+   */
   eager?(
     this: void,
     certain: readonly HistoryOperation[],
     optional: readonly HistoryOperation[],
   ): (op: HistoryOperation) => boolean;
-  /** Whether an operation of unknown outcome can help to explain what certainly happened; else it need not be tried. */
+  /**
+   * Returns a predicate for unknown-outcome operations that could help explain the certain ones. The search skips the
+   * rest.
+   */
   mayMatter?(this: void, certain: readonly HistoryOperation[]): (op: HistoryOperation) => boolean;
-  /** Pairs of operations of which the first must come before the second, as follows from real time. */
+  /** Returns pairs of operations in which the first must precede the second, as inferred from real-time order. */
   precedence?(
     this: void,
     certain: readonly HistoryOperation[],
     optional: readonly HistoryOperation[],
   ): readonly (readonly [HistoryOperation, HistoryOperation])[];
-  /** Whether an operation of unknown outcome would, in this state, take away what one that certainly happened needs. */
+  /**
+   * Returns a predicate that is true if an unknown-outcome operation would, in the given state, consume something that
+   * a certain operation needs.
+   */
   wastes?(
     this: void,
     certain: readonly HistoryOperation[],
     optional: readonly HistoryOperation[],
   ): (state: S, op: HistoryOperation) => boolean;
-  /** Which of several operations that may come next is tried first: that with the least number. */
+  /** Returns a ranking function for candidate operations. The search tries the lowest rank first. */
   rank?(this: void, certain: readonly HistoryOperation[]): (op: HistoryOperation) => number;
 }
 
-/** A model whose states nobody outside looks at. */
+/** A model whose state type is opaque to callers. */
 // oxlint-disable-next-line typescript/no-explicit-any -- states of different models meet in lists; only the model itself reads them
 export type AnyModel = Model<any>;

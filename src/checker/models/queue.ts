@@ -2,14 +2,14 @@ import type { HistoryOperation } from "../operation.ts";
 import { textOf } from "../value.ts";
 import type { Model } from "./model.ts";
 
-/** The texts of what waits, the oldest first. */
+/** The queued elements as canonical strings, oldest first. */
 type Waiting = readonly string[];
 
-/** First in, first out; empty at first. */
+/** Models a FIFO queue that starts empty. */
 export const queue: Model<Waiting> = {
   id: "queue",
   title: "FIFO queue",
-  help: "First in, first out: enqueue, dequeue (nil when empty) and drain (all that waits, in order).",
+  help: "First in, first out: enqueue, dequeue (nil when empty), and drain (all elements, in order).",
   functions: ["enqueue", "dequeue", "drain"],
   initial: [],
   partition: "by key",
@@ -30,7 +30,7 @@ export const queue: Model<Waiting> = {
   isSource: (op, look) => op.f === "enqueue" && takenBy(look)[0] === textOf(op.input),
   pruningHints: {
     assumesEmpty: true,
-    // Nobody else can take the head, and enqueues beside it make no difference.
+    // With unique values and no drains, no other operation can take the head, and concurrent enqueues don't affect it.
     eager(certain, optional) {
       const all = [...certain, ...optional];
       const sure = areDifferent(all) && all.every((op) => op.f !== "drain");
@@ -65,41 +65,44 @@ export const queue: Model<Waiting> = {
   readsOnly: (op) => op.f === "dequeue" && op.outcome === "ok" && (op.output ?? null) === null,
 };
 
-/** Whether no value comes in twice: which of two equal ones was taken nobody can tell. */
+/** Returns true if no value is enqueued twice. With duplicates, there is no way to tell which copy a dequeue took. */
 function areDifferent(operations: readonly HistoryOperation[]): boolean {
   const values = operations.filter((op) => op.f === "enqueue").map((op) => textOf(op.input));
   return new Set(values).size === values.length;
 }
 
-/** The texts of what an operation took out. */
+/** Returns the elements that an operation removed from the queue, as canonical strings. */
 export function takenBy(op: HistoryOperation): readonly string[] {
   if (op.f === "drain" && Array.isArray(op.output)) return op.output.map(textOf);
   return op.f === "dequeue" && (op.output ?? null) !== null ? [textOf(op.output)] : [];
 }
 
-/** Who took each value out. */
+/** Maps each value to the operation that removed it. */
 function takersOf(certain: readonly HistoryOperation[]): ReadonlyMap<string, HistoryOperation> {
   return new Map(certain.flatMap((op) => takenBy(op).map((text) => [text, op] as const)));
 }
 
-/** A value's way through the queue; nobody is known to have taken it when there is no taker. */
+/**
+ * The enqueue of a value and the operation that removed it. `taker` is undefined if no operation is known to have
+ * removed it.
+ */
 interface Passage {
   readonly enqueue: HistoryOperation;
   readonly taker: HistoryOperation | undefined;
 }
 
 /**
- * Which values must have come in before which, as follows from who took them. Of those that contradict real time one for
- * each value is enough.
+ * Infers the order of enqueues from the order in which their values were removed. Of the pairs that contradict real
+ * time, one per value is enough.
  *
- * @param passages in the order of their calls.
+ * @param passages Sorted by the call of the enqueue.
  */
 function precedenceOf(
   passages: readonly Passage[],
   othersTake: boolean,
 ): (readonly [HistoryOperation, HistoryOperation])[] {
   const pairs: (readonly [HistoryOperation, HistoryOperation])[] = [];
-  /** For each place, the passage from there on that was taken first. */
+  /** For each index, the passage at or after that index whose value was removed first. */
   const firstTaken: Passage[] = [];
   for (let i = passages.length - 1; i >= 0; i--) {
     const later = firstTaken[i + 1];
@@ -123,7 +126,7 @@ function takenAt({ taker }: Passage): number {
   return taker?.returned ?? Infinity;
 }
 
-/** Whether `a` must have left before `b`, which perhaps never did. */
+/** Returns true if `a` must have left the queue before `b`, which may never have left. */
 function leavesFirst(a: Passage, b: Passage, othersTake: boolean): boolean {
   if (a.taker === undefined) return false;
   if (b.taker === undefined) return !othersTake;

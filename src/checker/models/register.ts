@@ -1,11 +1,11 @@
 import { equal, textOf } from "../value.ts";
 import type { Model } from "./model.ts";
 
-/** A value that is read and written; nil at first. */
+/** Models a read/write register that starts at nil. */
 export const register: Model<unknown> = {
   id: "register",
   title: "Register",
-  help: "A value for each key: read and write; nil at first.",
+  help: "One value per key: read and write; initially nil.",
   functions: ["read", "write"],
   initial: null,
   partition: "by key",

@@ -1,14 +1,14 @@
 import { textOf } from "../value.ts";
 import type { Model } from "./model.ts";
 
-/** Its elements' texts, in order. */
+/** The set's elements as sorted canonical strings. */
 type Elements = readonly string[];
 
-/** Elements that are there or not; none at first. */
+/** Models a set that starts empty. */
 export const set: Model<Elements> = {
   id: "set",
   title: "Set",
-  help: "Elements for each key: add, remove, contains and read (all of them); empty at first.",
+  help: "One set per key: add, remove, contains, and read (all elements); initially empty.",
   functions: ["add", "remove", "contains", "read"],
   initial: [],
   partition: "by key",
@@ -21,7 +21,7 @@ export const set: Model<Elements> = {
     const present = state.includes(element);
     if (op.f === "contains")
       return op.outcome === "unknown" || op.output === present ? [state] : [];
-    // Some sets answer whether that changed anything.
+    // Some sets return whether the operation changed anything.
     const changes = op.f === "add" ? !present : present;
     if (op.outcome === "ok" && typeof op.output === "boolean" && op.output !== changes) return [];
     if (!changes) return [state];
@@ -45,11 +45,11 @@ export const set: Model<Elements> = {
   readsOnly: (op) => op.f === "read" || op.f === "contains",
   validate: (op) =>
     op.f === "read" && op.outcome === "ok" && op.output !== null && !Array.isArray(op.output)
-      ? "a set's read answers a list of elements"
+      ? "a set read must return a list of elements"
       : null,
 };
 
-/** The texts of the elements in the answer of a read, sorted. */
+/** Returns the elements in a read's result as sorted canonical strings. */
 export function elementsOf(answer: unknown): Elements {
   return Array.isArray(answer) ? answer.map(textOf).sort() : [];
 }

@@ -3,9 +3,9 @@ import type { History, HistoryOperation } from "../operation.ts";
 import type { AnyModel } from "./model.ts";
 
 /**
- * The model of an object that was not empty when the history began.
+ * Returns a copy of the model whose initial state reflects the history's `initially` operations.
  *
- * @throws HistoryError when no object can begin so.
+ * @throws HistoryError if those operations don't lead to exactly one state.
  */
 export function startingAs(kind: AnyModel, { initially = [] }: History): AnyModel {
   if (initially.length === 0) return kind;
@@ -19,7 +19,7 @@ export function startingAs(kind: AnyModel, { initially = [] }: History): AnyMode
   return { ...model, initialOf };
 }
 
-/** The state in which a history of this key begins. */
+/** Returns the initial state of a key. */
 export function initialState(model: AnyModel, key: string | null): unknown {
   return model.initialOf ? model.initialOf(key) : model.initial;
 }

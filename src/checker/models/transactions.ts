@@ -2,17 +2,17 @@ import { actionsOf } from "../operation.ts";
 import { equal, textOf } from "../value.ts";
 import type { Model } from "./model.ts";
 
-/** Each key's value; a list where it is appended to. */
+/** Maps each key to its value, which is a list if the key is appended to. */
 type Store = Readonly<Record<string, unknown>>;
 
 /**
- * Registers and lists that transactions read and change at once: linearizable in this model is strict serializable
- * (Herlihy & Wing 1990, §3.2). Knossos calls it a multi-register.
+ * Models registers and lists that transactions read and update atomically. Linearizability in this model is strict
+ * serializability (Herlihy & Wing 1990, §3.2). Knossos calls it a multi-register.
  */
 export const transactions: Model<Store> = {
   id: "transactions",
   title: "Transactions over registers and lists",
-  help: 'One f, txn: a list of ["r", key, value], ["w", key, value] and ["append", key, value], all at once.',
+  help: 'One function, txn: a list of ["r", key, value], ["w", key, value], and ["append", key, value], run atomically.',
   functions: ["txn"],
   initial: {},
   partition: "whole",
@@ -58,7 +58,7 @@ function itemsOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** A list without elements and no list at all read the same. */
+/** Normalizes an empty list to nil, because a read can't distinguish the two. */
 function emptyIsNil(value: unknown): unknown {
   return Array.isArray(value) && value.length === 0 ? null : (value ?? null);
 }

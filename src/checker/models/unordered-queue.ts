@@ -2,12 +2,15 @@ import { textOf } from "../value.ts";
 import type { Model } from "./model.ts";
 import { queue, takenBy } from "./queue.ts";
 
-/** A queue that hands out each element once, in any order. Its state: the texts of what waits, sorted. */
+/**
+ * Models a queue that returns each element once, in any order. The state is the sorted list of queued elements, as
+ * canonical strings.
+ */
 export const unorderedQueue: Model<readonly string[]> = {
   ...queue,
   id: "unordered-queue",
-  title: "Queue without order",
-  help: "Each element comes out once, in any order: enqueue, dequeue (nil when empty) and drain (all that waits).",
+  title: "Unordered queue",
+  help: "Each element comes out once, in any order: enqueue, dequeue (nil when empty), and drain (all elements).",
   step(state, op) {
     if (op.f === "enqueue") return [[...state, textOf(op.input)].sort()];
     if (op.outcome === "unknown")

@@ -1,4 +1,4 @@
-/** A verdict on a whole history: which checker answers which question. */
+/** The entry point for checking a complete history. Dispatches to the checker for the requested consistency model. */
 import { CAUSAL } from "./causal/index.ts";
 import type { Checker } from "./checker.ts";
 import { eventual } from "./eventual.ts";
@@ -14,7 +14,7 @@ import { DEFAULT_BUDGET, type Budget, type Consistency, type Verdict } from "../
 
 export type { Checker };
 
-/** Every checker, the strongest first in each family. */
+/** All checkers, ordered from strongest to weakest within each family. */
 export const CHECKERS: readonly Checker[] = [
   afterOnePass("linearizable", checkLinearizable),
   afterOnePass("sequential", checkSequential),
@@ -25,14 +25,19 @@ export const CHECKERS: readonly Checker[] = [
 ];
 
 export interface CheckerOptions {
-  /** Left out: guessed from the functions. */
+  /** Defaults to the model detected from the history's functions. */
   readonly model?: AnyModel;
-  /** Left out: `serializable` for transactions, else `linearizable`. */
+  /** Defaults to `serializable` for transactions and `linearizable` otherwise. */
   readonly consistency?: Consistency;
   readonly budget?: Budget;
 }
 
-/** @throws HistoryError when no model knows the history's functions. */
+/**
+ * Checks a history against a consistency model. Answers "unknown" if the consistency model doesn't apply or the budget
+ * runs out.
+ *
+ * @throws HistoryError if no model was given and none supports the history's functions.
+ */
 export function check(history: History, options: CheckerOptions = {}): Verdict {
   const model = options.model ?? modelFor(history).model;
   const consistency = options.consistency ?? usualQuestion(model);
@@ -51,7 +56,7 @@ export function check(history: History, options: CheckerOptions = {}): Verdict {
   return checker.check(history, model, options.budget ?? DEFAULT_BUDGET);
 }
 
-/** What is asked of a history when nobody says what. */
+/** Returns the consistency model to check when the caller doesn't specify one. */
 export function usualQuestion(model: AnyModel): Consistency {
   return model.id === "transactions" ? "serializable" : "linearizable";
 }

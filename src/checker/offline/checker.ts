@@ -2,11 +2,11 @@ import type { AnyModel } from "../models/model.ts";
 import type { History } from "../operation.ts";
 import type { Budget, Consistency, Verdict } from "../verdict.ts";
 
-/** Decides one consistency. */
+/** Checks histories against one consistency model. */
 export interface Checker {
   readonly consistency: Consistency;
-  /** Null when the question has a meaning for the history, else a sentence that says why it has none. */
+  /** Returns null if the consistency model applies to the history, otherwise a sentence explaining why it doesn't. */
   applies(history: History, model: AnyModel): string | null;
-  /** Only asked where it applies. */
+  /** Checks the history. Call this only if `applies` returned null. */
   check(history: History, model: AnyModel, budget: Budget): Verdict;
 }

@@ -10,7 +10,7 @@ import { register } from "../models/register.ts";
 import type { History, HistoryOperation } from "../operation.ts";
 import { DEFAULT_BUDGET, type Answer } from "../verdict.ts";
 
-/** Straight from the definition, key by key. */
+/** Decides eventual consistency directly from the definition, one key at a time. */
 function byDefinition({ operations }: History): Answer {
   const keys = [...new Set(operations.map((op) => op.key))];
   const answers = keys.map((key): Answer | null => {
@@ -35,7 +35,7 @@ function byDefinition({ operations }: History): Answer {
     if (!last.every(possible)) return "no";
     const values = new Set(last.map((read) => read.output));
     if (values.size < 2) return "yes";
-    // Two that nobody of unknown outcome wrote cannot both be the last.
+    // Two different values can't both be final unless a write with an unknown outcome explains one of them.
     return [...values].filter((value) => !unsure.some((write) => write.input === value)).length > 1
       ? "no"
       : "unknown";
@@ -65,7 +65,7 @@ describe("eventual consistency", () => {
     expect(Math.min(count.yes, count.no, count.unknown)).toBeGreaterThan(testSize(0, 50));
   });
 
-  it("is never broken by a linearizable history", () => {
+  it("is never violated by a linearizable history", () => {
     let linearizable = 0;
     fc.assert(
       fc.property(smallHistory("register"), (operations) => {
@@ -101,7 +101,7 @@ describe("eventual consistency", () => {
       answer: "no",
       anomaly: "divergence",
       evidence: [0, 1, 2, 3],
-      eli5: "In the end c1 read x = 1 and c2 read x = 2: they never came to agree.",
+      eli5: "In the end c1 read x = 1 and c2 read x = 2: they never agreed.",
     });
     expect(check({ operations: operations.slice(0, 2) }).answer).toBe("unknown");
     expect(check({ operations: operations.slice(0, 3) }).answer).toBe("yes");

@@ -1,7 +1,7 @@
 /**
- * Eventual consistency of a history that has ended: once the last write has returned, do the last reads of all processes
- * agree, for each key, on a value that was written? (Vogels 2009; "quiescent consistency" of replicas: Terry et al. 1995.)
- * A history is finite, so that this can only be asked of what was read after the writes were over.
+ * Checks eventual consistency of a complete history: after the last write to a key returns, the final reads of all
+ * processes must agree on a value that was written (Vogels 2009; "quiescent consistency" of replicas in Terry et al.
+ * 1995). Because a history is finite, only the reads that start after the writes end can be checked.
  */
 import { formatValue } from "../../sim/operation.ts";
 import { formatSeconds } from "../../sim/time.ts";
@@ -53,7 +53,7 @@ export const eventual: Checker = {
     if (!asked)
       return unknown(
         history,
-        "Nobody looked after the last change, so that nobody can tell.",
+        "Nobody read anything after the last change, so there's no way to tell.",
         "No read was called after the last write had returned: the history does not reach quiescence.",
       );
     return {
@@ -66,12 +66,12 @@ export const eventual: Checker = {
   },
 };
 
-/** Counters and sets that only grow: their final value does not depend on the order of the changes. */
+/** Returns true for counters and grow-only sets, whose final value doesn't depend on the order of updates. */
 function accumulates({ operations }: History, { id }: AnyModel): boolean {
   return id === "counter" || (id === "set" && onlyGrows(operations));
 }
 
-/** Null: the last reads agree, and have every acknowledged change. */
+/** Checks the final reads of a counter or set. Returns null if they agree and reflect every acknowledged update. */
 function checkSum(
   history: History,
   model: AnyModel,
@@ -95,7 +95,7 @@ function checkSum(
   return unknown(history, sentence, sentence);
 }
 
-/** Null: the last reads agree. */
+/** Checks the final reads of one register. Returns null if they agree on a valid value. */
 function checkKey(
   history: History,
   key: string | null,
@@ -124,7 +124,7 @@ function checkKey(
   const first = reads[0]!;
   const other = reads.find((read) => valueOf(read) !== valueOf(first));
   if (!other) return null;
-  // A write of unknown outcome may have taken effect between the two reads.
+  // A write with an unknown outcome may have taken effect between the two reads.
   const late = writes.find(
     (op) => !isSure(op) && [first, other].some((read) => valueOf(read) === valueOf(op)),
   );
@@ -136,7 +136,7 @@ function checkKey(
     );
   const sources = [first, other].flatMap((read) => written(read).slice(-1));
   return no(history, [...sources, first, other], "divergence", {
-    eli5: `In the end ${told(key, first)} and ${told(key, other)}: they never came to agree.`,
+    eli5: `In the end ${told(key, first)} and ${told(key, other)}: they never agreed.`,
     expert: `After the last write had returned ${told(key, first)}${when(first)} and ${told(key, other)}${when(other)}, and neither read again: the replicas have not converged.`,
   });
 }

@@ -36,19 +36,19 @@ const KINDS: readonly (readonly [string, readonly LatticeNode[], fc.Arbitrary<Hi
 ];
 
 describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
-  it("has every consistency above what it implies", () => {
+  it("puts every model above the models that it implies", () => {
     const rowOf = new Map(nodes.map(({ consistency, row }) => [consistency, row]));
     for (const { row, implies } of nodes)
       for (const weaker of implies) expect(rowOf.get(weaker)).toBeGreaterThan(row);
   });
 
-  it("has no implication that follows from others", () => {
+  it("has no redundant implications", () => {
     for (const { implies } of nodes)
       for (const weaker of implies)
         expect(implies.some((other) => weakerThan(other).includes(weaker))).toBe(false);
   });
 
-  it("implies nothing that is not so", () => {
+  it("infers only answers that the checkers confirm", () => {
     const implied = { yes: 0, no: 0, unknown: 0 };
     fc.assert(
       fc.property(histories, (history) => {
@@ -65,7 +65,7 @@ describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
           )!;
           const { answer } = checker.check(history, model, DEFAULT_BUDGET);
           implied[standing.answer]++;
-          // Eventual consistency may have nothing to look at.
+          // Eventual consistency is unknown if there are no reads after the last write.
           if (answer !== "unknown") assert.equal(answer, standing.answer);
         }
       }),
@@ -74,7 +74,7 @@ describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
     expect(Math.min(implied.yes, implied.no)).toBeGreaterThan(testSize(0, 50));
   });
 
-  it("places every consistency that can be asked", () => {
+  it("includes every applicable model", () => {
     fc.assert(
       fc.property(histories, (history) => {
         const { model } = modelFor(history);
@@ -89,9 +89,9 @@ describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
   });
 });
 
-describe("two ways to one answer", () => {
+describe("agreement between checkers", () => {
   it.each([true, false])(
-    "linearizable transactions are the strictly serializable: lists %s",
+    "transactions are linearizable exactly when they are strictly serializable: lists %s",
     (lists) => {
       const count = { yes: 0, no: 0, unknown: 0 };
       fc.assert(
@@ -115,7 +115,7 @@ describe("two ways to one answer", () => {
   );
 });
 
-describe("what the literature implies and finite histories do not", () => {
+describe("implications from the literature that don't hold for finite histories", () => {
   const of = (ops: readonly (readonly [string, string, string, unknown])[]): History => ({
     operations: ops.map(([process, f, key, value], id) => ({
       id,
@@ -134,7 +134,7 @@ describe("what the literature implies and finite histories do not", () => {
       (status) => status.consistency === consistency,
     )!.answer;
 
-  it("sequential, and yet not agreed in the end", () => {
+  it("a sequentially consistent history may not converge", () => {
     const history = of([
       ["c1", "write", "x", 1],
       ["c2", "read", "x", null],
@@ -144,7 +144,7 @@ describe("what the literature implies and finite histories do not", () => {
     expect(answer(history, "eventual")).toBe("no");
   });
 
-  it("causal, and yet in turns", () => {
+  it("a causal history may alternate between concurrent writes", () => {
     const history = of([
       ["c1", "write", "x", 1],
       ["c2", "write", "x", 2],
@@ -157,7 +157,7 @@ describe("what the literature implies and finite histories do not", () => {
     expect(answer(history, "pram")).toBe("no");
   });
 
-  it("causally convergent, and yet writes arrive out of order", () => {
+  it("a causally convergent history may show writes out of order", () => {
     const history = of([
       ["c1", "write", "z", 1],
       ["c1", "write", "x", 1],

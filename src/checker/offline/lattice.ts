@@ -1,37 +1,37 @@
 /**
- * What implies what, and which of all consistencies a history has.
+ * Defines the implications between consistency models, and finds all the models that a history satisfies.
  *
- * The implications hold for every finite history as the checkers define the questions; each is proved or tested there.
- * Two of the literature's do not: a history may be sequentially consistent and yet not converge in the end, since reads
- * may stay in the past for ever; and causal consistency (CC) lets a process see two concurrent writes in turns, so that
- * it implies neither PRAM nor monotonic reads (Bouajjani et al. 2017, figure 3).
+ * The implications hold for every finite history under the checkers' definitions, and each one is proved or tested with
+ * its checker. Two implications from the literature don't hold. A sequentially consistent history need not converge,
+ * because reads can stay stale forever. Causal consistency (CC) lets a process alternate between two concurrent writes,
+ * so it implies neither PRAM nor monotonic reads (Bouajjani et al. 2017, figure 3).
  */
 import { CHECKERS, type Checker } from "./check.ts";
 import type { AnyModel } from "../models/model.ts";
 import type { History } from "../operation.ts";
 import type { Answer, Budget, Consistency, Verdict } from "../verdict.ts";
 
-/** A consistency, for a picture. */
+/** A consistency model as a node in the lattice diagram. */
 export interface LatticeNode {
   readonly consistency: Consistency;
   readonly title: string;
-  /** What it promises, in one sentence: to a child, to an expert. */
+  /** What the model guarantees, in one sentence at each explanation level. */
   readonly eli5: string;
   readonly expert: string;
   readonly source: string;
-  /** The row, from 0 for the strongest: whatever it implies stands in a later one. */
+  /** The row in the diagram, where 0 is the strongest. Every model that this one implies is in a later row. */
   readonly row: number;
-  /** What it implies directly. */
+  /** The models that this one directly implies. */
   readonly implies: readonly Consistency[];
 }
 
-/** Of objects that processes read and change one operation at a time; the strongest first. */
+/** The consistency models for nontransactional operations, strongest first. */
 export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "linearizable",
     title: "Linearizable",
     eli5: "Every read gets the newest answer, as if there were only one copy.",
-    expert: "One order of all operations explains every answer and keeps real time.",
+    expert: "A single order of all operations explains every result and respects real time.",
     source: "Herlihy & Wing 1990",
     row: 0,
     implies: ["sequential", "eventual"],
@@ -39,8 +39,8 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "sequential",
     title: "Sequential",
-    eli5: "Everybody sees the same story, though perhaps late.",
-    expert: "One order of all operations explains every answer and keeps each process's own order.",
+    eli5: "Everybody sees the same story, but maybe late.",
+    expert: "A single order of all operations explains every result and respects program order.",
     source: "Lamport 1979",
     row: 1,
     implies: ["causal-memory", "causal-convergence"],
@@ -50,7 +50,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
     title: "Causal memory",
     eli5: "Everybody sees causes before effects, in a story of their own that never changes.",
     expert:
-      "Each process has one order of all writes and its own reads that keeps causal order and explains its reads (CM).",
+      "Each process has one order of all writes and its own reads that respects causal order and explains its reads (CM).",
     source: "Ahamad, Neiger, Burns, Kohli & Hutto 1995",
     row: 2,
     implies: ["causal", "pram", "writes-follow-reads"],
@@ -58,9 +58,9 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "causal-convergence",
     title: "Causal convergence",
-    eli5: "Everybody sees causes before effects, and all agree on who wins when two collide.",
+    eli5: "Everybody sees causes before effects, and agrees on the winner when two writes collide.",
     expert:
-      "One order of all writes, which keeps causal order, makes each read return the last one in its causal past (CCv).",
+      "A single order of all writes, which respects causal order, makes each read return the last one in its causal past (CCv).",
     source: "Bouajjani, Enea, Guerraoui & Hamza 2017",
     row: 2,
     implies: ["causal", "monotonic-reads"],
@@ -77,9 +77,9 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "pram",
     title: "PRAM",
-    eli5: "What one person does, everybody sees in the order in which it was done.",
+    eli5: "Everybody sees each person's changes in the order that person made them.",
     expert:
-      "Each process has one order of all writes and its own reads that keeps every process's own order and explains its reads; also FIFO consistency.",
+      "Each process has one order of all writes and its own reads that respects program order and explains its reads; also called FIFO consistency.",
     source: "Lipton & Sandberg 1988",
     row: 3,
     implies: ["read-your-writes", "monotonic-writes"],
@@ -87,7 +87,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "writes-follow-reads",
     title: "Writes follow reads",
-    eli5: "An answer is never seen before what it answers.",
+    eli5: "Nobody sees an answer before the question.",
     expert:
       "A write comes after what its process had read before, for every process that reads in order.",
     source: "Terry et al. 1994",
@@ -97,8 +97,8 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "monotonic-writes",
     title: "Monotonic writes",
-    eli5: "What one person writes arrives in the order in which it was written.",
-    expert: "Each process's writes come in its order, for every process that reads in order.",
+    eli5: "Each person's writes arrive in the order they were written.",
+    expert: "Each process's writes appear in program order, for every process that reads in order.",
     source: "Terry et al. 1994",
     row: 4,
     implies: ["monotonic-reads"],
@@ -106,8 +106,8 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "read-your-writes",
     title: "Read your writes",
-    eli5: "You find what you have written.",
-    expert: "A read comes after the writes that its process has made before.",
+    eli5: "You always see what you wrote.",
+    expert: "A read comes after its own process's earlier writes.",
     source: "Terry et al. 1994",
     row: 5,
     implies: [],
@@ -116,7 +116,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
     consistency: "monotonic-reads",
     title: "Monotonic reads",
     eli5: "Nobody ever goes back to something older than they have seen.",
-    expert: "A process's reads return values in an order in which none comes back once replaced.",
+    expert: "A process never reads a value again after seeing it replaced.",
     source: "Terry et al. 1994",
     row: 5,
     implies: [],
@@ -124,22 +124,22 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "eventual",
     title: "Eventual",
-    eli5: "When nobody writes any more, all come to agree.",
-    expert: "After the last write the last reads of all processes return the same written value.",
+    eli5: "Once the writing stops, everybody ends up agreeing.",
+    expert: "After the last write, the final reads of all processes return the same written value.",
     source: "Terry et al. 1995; Vogels 2009",
     row: 5,
     implies: [],
   },
 ];
 
-/** Of transactions; the strongest first. */
+/** The isolation levels for transactions, strongest first. */
 export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "strict-serializable",
     title: "Strict serializable",
-    eli5: "As if one transaction were done after another, in the order in which they happened.",
+    eli5: "It's as if transactions ran one at a time, in the order they really happened.",
     expert:
-      "One serial order explains every read and keeps real time: no dependency cycle even with real-time edges.",
+      "One serial order explains every read and respects real time: no dependency cycle even with real-time edges.",
     source: "Papadimitriou 1979; Herlihy & Wing 1990",
     row: 0,
     implies: ["serializable", "strong-session-snapshot-isolation"],
@@ -147,8 +147,8 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "serializable",
     title: "Serializable",
-    eli5: "As if one transaction were done after another, in some order.",
-    expert: "One serial order explains every read: no G0, G1 or G2.",
+    eli5: "It's as if transactions ran one at a time, in some order.",
+    expert: "One serial order explains every read: no G0, G1, or G2.",
     source: "Papadimitriou 1979; Adya, Liskov & O'Neil 2000",
     row: 1,
     implies: ["repeatable-read", "snapshot-isolation"],
@@ -156,9 +156,9 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "strong-session-snapshot-isolation",
     title: "Strong session SI",
-    eli5: "Each transaction works on a picture of one moment, which shows all that its client did before.",
+    eli5: "Each transaction works on a picture of one moment, which shows everything its client did earlier.",
     expert:
-      "Snapshot isolation in which each snapshot has the earlier transactions of its session.",
+      "Snapshot isolation in which each snapshot includes the earlier transactions of its session.",
     source: "Daudjee & Salem 2006",
     row: 1,
     implies: ["snapshot-isolation"],
@@ -168,7 +168,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
     title: "Repeatable read",
     eli5: "What a transaction has read does not change until it is done.",
     expert:
-      "No G0, G1 or G2-item (PL-2.99); without predicate reads that is serializability. PostgreSQL's level of this name is snapshot isolation.",
+      "No G0, G1, or G2-item (PL-2.99); without predicate reads that is serializability. PostgreSQL's level of this name is snapshot isolation.",
     source: "Adya, Liskov & O'Neil 2000",
     row: 2,
     implies: ["read-committed"],
@@ -178,7 +178,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
     title: "Snapshot isolation",
     eli5: "Each transaction works on a picture of one moment, and no two change the same thing at once.",
     expert:
-      "Reads come from one snapshot and the first committer wins: no G0, G1, lost update, G-single or G-nonadjacent; write skew is allowed.",
+      "Reads come from one snapshot and the first committer wins: no G0, G1, lost update, G-single, or G-nonadjacent; write skew is allowed.",
     source: "Berenson et al. 1995; Cerone & Gotsman 2018",
     row: 2,
     implies: ["read-committed"],
@@ -195,7 +195,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "read-uncommitted",
     title: "Read uncommitted",
-    eli5: "Transactions do not write over each other in turns.",
+    eli5: "Transactions don't take turns overwriting each other.",
     expert: "No cycle of ww (G0).",
     source: "Adya, Liskov & O'Neil 2000",
     row: 4,
@@ -208,15 +208,16 @@ const NODES = [...OBJECT_LATTICE, ...TRANSACTION_LATTICE];
 export interface ModelStatus {
   readonly consistency: Consistency;
   readonly answer: Answer;
-  /** Whether the answer follows from another's, so that nothing was judged. */
+  /** True if the answer was inferred from another model's answer, without running a checker. */
   readonly implied: boolean;
-  /** What was judged; null for an implied answer. */
+  /** The checker's verdict, or null if the answer was implied. */
   readonly verdict: Verdict | null;
 }
 
 /**
- * Which of all consistencies that have a meaning for it the history satisfies, strong ones first. A yes implies all weaker
- * ones, a no all stronger ones, so that the cheap questions at both ends spare the costly ones.
+ * Returns the status of every consistency model that applies to the history, strongest first. A "yes" carries over to
+ * all weaker models and a "no" to all stronger ones, so cheap checks at either end often make the expensive ones
+ * unnecessary.
  */
 export function latticeOf(
   history: History,
@@ -245,7 +246,8 @@ export function latticeOf(
           verdict: null,
         });
   };
-  // From both ends: a history is mostly fine or badly broken, and the weak questions are the cheap ones.
+  // Work inward from both ends. Most histories are either correct or badly broken, and the weak models are cheap to
+  // check.
   for (let [strong, weak] = [0, asked.length - 1]; strong <= weak;) {
     check(asked[strong++]!);
     if (strong <= weak) check(asked[weak--]!);
@@ -257,7 +259,7 @@ function isDecided(standing: ModelStatus | undefined): boolean {
   return standing !== undefined && standing.answer !== "unknown";
 }
 
-/** All that a consistency implies. */
+/** Returns every model that `consistency` implies, directly or transitively. */
 export function weakerThan(consistency: Consistency): readonly Consistency[] {
   const all = new Set<Consistency>();
   const open = [consistency];
@@ -270,7 +272,7 @@ export function weakerThan(consistency: Consistency): readonly Consistency[] {
   return [...all];
 }
 
-/** All that imply a consistency. */
+/** Returns every model that implies `consistency`, directly or transitively. */
 export function strongerThan(consistency: Consistency): readonly Consistency[] {
   return NODES.map((node) => node.consistency).filter((candidate) =>
     weakerThan(candidate).includes(consistency),

@@ -1,4 +1,4 @@
-/** A "no" may come from how the file was read. This finds the reading that takes the complaint away. */
+/** Parse options that might resolve a violation, since a "no" can result from misinterpreting the file. */
 import { check } from "./check.ts";
 import { withInitial } from "../formats/initial.ts";
 import { overdraftBank } from "../models/bank.ts";
@@ -16,7 +16,7 @@ import type { Budget, Verdict } from "../verdict.ts";
 
 export interface Suggestion {
   readonly reading: ParseOptions;
-  /** Why, and what the answer would be. The history has been judged that way. */
+  /** Explains the suggestion and gives the answer from rechecking the history with these options. */
   readonly sentence: string;
 }
 
@@ -40,7 +40,7 @@ export function suggestionFor(
   )
     return {
       reading: { model: unorderedQueue.id },
-      sentence: "Only the order is wrong. For a queue that promises no order, the answer is yes.",
+      sentence: "Only the order is wrong. For an unordered queue, the answer is yes.",
     };
   if (anomaly === "negative balance")
     return {
@@ -65,7 +65,7 @@ export function suggestionFor(
   };
 }
 
-/** Of each key, the first value that was read before anybody had begun to write it. */
+/** For each key, finds the first value that was read before any write of that value began. */
 function firstValues({ operations }: History): ReadonlyMap<string, unknown> {
   const first = new Map<string, unknown>();
   const writtenAt = new Map<string, number>();
@@ -74,7 +74,7 @@ function firstValues({ operations }: History): ReadonlyMap<string, unknown> {
       if (f === "append") return first;
       if (f === "w" && op.outcome !== "fail") writtenAt.set(textOf([key, value]), op.called);
     }
-  // What a process reads after its own write is no sign of an initial value.
+  // A value that a process reads after its own write doesn't indicate an initial value.
   const overwritten = new Set<string>();
   for (const op of operations)
     for (const [f, key, value] of op.outcome === "ok" ? accessesOf(op) : [])

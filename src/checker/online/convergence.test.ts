@@ -13,7 +13,7 @@ const monitor = convergence({
   copies: (node) => node.disk as Readonly<Record<string, string>>,
 });
 
-/** A replica that is up and holds this. */
+/** Returns a running replica with the given disk contents. */
 function replica(id: NodeId, disk: Readonly<Record<string, string>>): Partial<NodeState> {
   return {
     spec: { id, kind: "replica" } as NodeState["spec"],
@@ -27,7 +27,7 @@ function replica(id: NodeId, disk: Readonly<Record<string, string>>): Partial<No
   };
 }
 
-/** A whole network, and two replicas that hold this. */
+/** Returns a world with a healthy network and two replicas that hold `x1` and `x2`. */
 function worldAt(seconds: number, x1: string, x2: string): World {
   const network = { directions: () => [] };
   const nodes = [replica("n1", { x: x1 }), replica("n2", { x: x2 })];
@@ -40,7 +40,11 @@ function worldAt(seconds: number, x1: string, x2: string): World {
   } as unknown as World;
 }
 
-/** The verdict at 7 s, after a client was answered at 3 s. @param f what it had asked for */
+/**
+ * Returns the verdict at 7 s, after a client operation returned at 3 s.
+ *
+ * @param f The operation's function.
+ */
 function verdict(f: string, x1: string, x2: string): string {
   const data = { op: 1, operation: { f, key: "x" }, outcome: "ok", value: null, call: 1, began: 0 };
   const answered = new TraceRecord(1, 3 * SECOND, "return", "c1", null, 0, 0, data) as TraceEvent;
@@ -51,19 +55,19 @@ function verdict(f: string, x1: string, x2: string): string {
   return monitor.check(monitor.observe(state, { ...step, events: [] }, end), end).verdict;
 }
 
-test("copies that still differ so long after the last update have not converged", () => {
+test("reports a violation if replicas still differ long after the last update", () => {
   expect(verdict("read", "1", "2")).toBe("violated");
   expect(verdict("read", "1", "1")).toBe("holds");
 });
 
 test.each(["write", "add", "remove", "increment", "insert"])(
-  "an update by %s begins the calm anew",
+  "%s restarts the quiet period",
   (f) => {
     expect(verdict(f, "1", "2")).toBe("holds");
   },
 );
 
-test("who is not to have a copy is not asked for one", () => {
+test("ignores nodes that aren't supposed to store the key", () => {
   const apart = convergence({
     kind: "replica",
     guaranteed: () => true,
@@ -86,7 +90,7 @@ test("who is not to have a copy is not asked for one", () => {
 test.each([
   ["timers are held", { holdTimers: true }, {}],
   ["a node is slow", {}, { slow: SECOND }],
-])("nothing is promised while %s", (_, ofWorld, ofNode) => {
+])("skips the check while %s", (_, ofWorld, ofNode) => {
   const world = Object.assign(worldAt(7, "1", "2"), ofWorld);
   Object.assign(world.nodes[0]!, ofNode);
   const step = { node: null, before: undefined, events: [], replay: null };

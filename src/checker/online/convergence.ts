@@ -1,7 +1,6 @@
 /**
- * Eventual consistency as something that can be checked (Vogels 2009; Burckhardt 2014 §5): once faults have ended and
- * nobody updates anything any more, all replicas hold the same within a bounded while. Judged each time the while has passed, on
- * whatever event comes next.
+ * Monitors a bounded form of eventual consistency (Vogels 2009; Burckhardt 2014, §5): once faults and updates stop, all
+ * replicas must agree within a fixed time. The check runs at the first event after that time has passed.
  */
 import type { NodeId, Operation } from "../../sim/behavior.ts";
 import { faultlessWhen } from "../../sim/is-healthy.ts";
@@ -12,28 +11,28 @@ import type { TraceEvent } from "../../sim/trace.ts";
 import type { NodeState, World } from "../../sim/world.ts";
 
 export interface ConvergenceOptions {
-  /** The kind of node that keeps copies. */
+  /** The kind of node that stores replicas. */
   readonly kind: string;
   guaranteed(settings: Settings): boolean;
-  /** How long after the last fault and the last write the copies may still differ, in simulated µs. */
+  /** How long replicas may differ after the last fault or write, in simulated µs. */
   readonly within: Micros;
-  /** How many messages in a row must fit into that time; 4 by default. On a slower network nothing is judged. */
+  /** How many consecutive message delays must fit in `within` (default 4). The check is skipped on a slower network. */
   readonly trips?: number;
-  /** What a replica holds, key by key, as texts that are equal when the versions are. */
+  /** Returns a replica's contents by key, as strings that are equal when the versions are equal. */
   copies(node: NodeState): Readonly<Record<string, string>>;
-  /** Who is to have a copy of a key; by default every node of the kind. */
+  /** Returns the nodes that should store a key. Defaults to every node of `kind`. */
   holders?(key: string, world: World): readonly NodeId[];
 }
 
 interface Calm {
-  /** Since when there has been neither fault nor write. */
+  /** The time of the last fault or write. */
   readonly since: Micros;
-  /** This calm has been judged. */
+  /** True once this quiet period has been checked. */
   readonly checked: boolean;
   readonly result: CheckResult;
 }
 
-/** The replicas agree once faults and writes have ended. */
+/** Creates a monitor that checks that the replicas agree after faults and writes stop. */
 export function convergence(options: ConvergenceOptions): Monitor<Calm> {
   const faultless = faultlessWhen(
     (slowest) => slowest <= options.within / (options.trips ?? TRIPS),
@@ -58,7 +57,7 @@ export function convergence(options: ConvergenceOptions): Monitor<Calm> {
   };
 }
 
-/** Whether an event begins a calm anew: a hand acts, or somebody writes. */
+/** Returns true if an event restarts the quiet period: an intervention, a change in a node's status, or an update. */
 function disturbs(event: TraceEvent): boolean {
   switch (event.type) {
     case "intervention":
@@ -75,19 +74,22 @@ function disturbs(event: TraceEvent): boolean {
   }
 }
 
-/** Whether it may change what replicas hold: a write, an add, an increment; anything but a read. */
+/** Returns true if an operation may change the replicas, which is anything but a read. */
 function updates({ f }: Operation): boolean {
   return f !== "read";
 }
 
-/** How often within the while a message must be able to get through, one after another: copies are compared, asked for and sent. */
+/** The default for `trips`. Repair takes several messages in a row, to compare, request, and send copies. */
 const TRIPS = 4;
 
 function nobodyUpdates({ nodes }: World): boolean {
   return !nodes.some((node) => node.calls.some((call) => updates(call.operation)));
 }
 
-/** A message of before the calm is still under way: a hand has delayed it, and it may still bring something. */
+/**
+ * Returns true if a message sent before the quiet period is still in flight. The user delayed it, and it may still
+ * deliver an update.
+ */
 function overdue(world: World, since: Micros): boolean {
   for (const packet of world.packets.values()) if (packet.sent < since) return true;
   return false;
@@ -106,7 +108,7 @@ function compare(options: ConvergenceOptions, world: World, since: Micros): Chec
     const calm = formatSeconds(since);
     return {
       verdict: "violated",
-      eli5: `${first.id} still shows ${key} = ${first.holds} and ${other.id} shows ${key} = ${other.holds}, although everybody has been able to talk for a long while.`,
+      eli5: `${first.id} still shows ${key} = ${first.holds} and ${other.id} shows ${key} = ${other.holds}, although everybody has been able to talk for a long time.`,
       expert: `${key} is ${first.holds} at ${first.id} but ${other.holds} at ${other.id}, with no fault and no write since ${calm}: the replicas have not converged.`,
       nodes: [first.id, other.id],
     };

@@ -1,45 +1,45 @@
 /**
- * What clients saw: their operations as intervals between call and return, read off the trace. Judges look at nothing
- * else of the system, so that no protocol can talk itself out of a broken promise.
+ * Extracts client operations from the trace as intervals from call to return. The monitors check only what clients
+ * observed, so a protocol's internal state can't excuse a violation.
  */
 import type { NodeId, Outcome } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { EventId, TraceData, TraceEvent } from "../../sim/trace.ts";
 
-/** An operation begins. Its `call` event's number names it. */
+/** The start of an operation. Its ID is the ID of the `call` trace event. */
 export interface Call {
   readonly id: EventId;
   readonly client: NodeId;
   readonly f: string;
   readonly key: string;
-  /** What a write writes; null for a read. */
+  /** The value being written, or null for a read. */
   readonly value: unknown;
   readonly began: Micros;
 }
 
-/** It ends. */
+/** A completed operation. */
 export interface Return extends Call {
   readonly event: EventId;
   readonly ended: Micros;
   readonly outcome: Outcome;
-  /** What it answered: the value read, or the value written. */
+  /** The value that was read or written. */
   readonly answer: unknown;
   readonly about: Readonly<Record<string, unknown>>;
 }
 
-/** The call that a trace event is; null when it is none. */
+/** Converts a trace event to a call, or returns null if it isn't one. */
 export function callIn(event: TraceEvent): Call | null {
   if (event.type !== "call" || event.node === null) return null;
   const { f, key = "", value = null } = event.data.operation;
   return { id: event.id, client: event.node, f, key, value, began: event.time };
 }
 
-/** What an operation returned. Versions that a read found side by side are a list, which is no value of a register. */
+/** Returns an operation's result. A read that found siblings yields a list, which never matches a register value. */
 export function valueIn({ operation, value, data }: TraceData["return"]): unknown {
   return (operation.f === "read" && data?.["siblings"]) || value;
 }
 
-/** The return that a trace event is; null when it is none. */
+/** Converts a trace event to a return, or returns null if it isn't one. */
 export function returnIn(event: TraceEvent): Return | null {
   if (event.type !== "return" || event.node === null) return null;
   const { operation, call, began, outcome, data = {} } = event.data;

@@ -9,7 +9,7 @@ import { linearizable } from "./linearizability.ts";
 import { hasOrder, type Interval } from "./register-search.ts";
 import type { Pending } from "./register.ts";
 
-/** Tries every order that respects real time; unknown writes may be left out. */
+/** Tries every order that respects real time. Writes with an unknown outcome may be omitted. */
 function bruteForce(history: readonly Interval[], initial: readonly unknown[]): boolean {
   const ops = history.filter(
     (op) => op.outcome === "ok" || (op.f === "write" && op.outcome === "unknown"),
@@ -18,7 +18,7 @@ function bruteForce(history: readonly Interval[], initial: readonly unknown[]): 
     if (left.every((op) => op.outcome === "unknown")) return true;
     return left.some((op) => {
       const rest = left.filter((other) => other !== op);
-      // Nothing that ended before it began may come after it.
+      // An operation can't be placed while another one that ended before it began is still unplaced.
       const late = rest.some(
         (other) => other.outcome === "ok" && other.ended !== null && other.ended < op.began,
       );
@@ -30,7 +30,7 @@ function bruteForce(history: readonly Interval[], initial: readonly unknown[]): 
   return initial.some((value) => explain(value, ops));
 }
 
-/** A random small history: a few clients, each one operation after another, few values so that some collide. */
+/** Generates a small random history of a few sequential clients, with few enough values that some collide. */
 function randomHistory(seed: number, uniqueValues: boolean): Interval[] {
   let draws = 0;
   const roll = (low: number, high: number) => between(drawAgain(mix(seed), draws++), low, high);
@@ -54,7 +54,7 @@ function randomHistory(seed: number, uniqueValues: boolean): Interval[] {
           ? id
           : roll(1, 2)
         : [null, ...history.map((op) => op.value)][roll(0, history.length)];
-    // Some never return at all.
+    // Some operations never return.
     const ended = outcome === "unknown" && roll(0, 1) === 0 ? null : began + length * 10 - 5;
     if (ended === null) stuck.add(client);
     history.push({ id, f, value, began, ended, outcome });
@@ -75,12 +75,12 @@ describe("linearizability of a register", () => {
         if (expected) yes++;
         else no++;
       }
-      // Both answers are well represented, or the comparison shows little.
+      // The comparison is meaningful only if both answers are common.
       expect(Math.min(yes, no)).toBeGreaterThan(propertyRuns(2_000));
     });
   }
 
-  it("agrees with trying all orders, writes of an earlier time still to take effect", () => {
+  it("agrees with trying all orders when earlier writes may still take effect", () => {
     for (let seed = 1; seed <= propertyRuns(5_000); seed++) {
       const history = randomHistory(seed + 2_000_000, false);
       const lingering: Pending[] = [
@@ -101,7 +101,7 @@ describe("linearizability of a register", () => {
     }
   });
 
-  it("takes any of several initial values", () => {
+  it("accepts any of several initial values", () => {
     const read = (id: number, value: unknown): Interval => ({
       id,
       f: "read",
@@ -125,7 +125,7 @@ const monitor = linearizable({
   present: () => new Map([["x", ["kept"]]]),
 });
 
-/** Lets the monitor watch calls and returns, in the order of time. */
+/** A test harness that feeds calls and returns to the monitor in chronological order. */
 class Watched {
   private readonly world = {
     settings: { parameters: {}, rules: {} },
@@ -134,7 +134,7 @@ class Watched {
   private state = monitor.start(this.world);
   private event = 0;
 
-  /** Answers the call event's number. */
+  /** Records a call and returns its event ID. */
   call(client: NodeId, operation: Operation, time: number): number {
     const id = ++this.event;
     this.see(new TraceRecord(id, time, "call", client, null, 0, 0, { op: id, operation }));
@@ -154,7 +154,7 @@ class Watched {
     this.see(new TraceRecord(++this.event, time, "return", client, null, 0, 0, data));
   }
 
-  /** A whole operation that nothing overlaps. */
+  /** Records a complete operation that overlaps no other. */
   did(client: NodeId, operation: Operation, began: number, value?: unknown): void {
     this.return(
       client,
@@ -184,13 +184,13 @@ class Watched {
 const write = (value: unknown, key = "x"): Operation => ({ f: "write", key, value });
 const read = (key = "x"): Operation => ({ f: "read", key });
 
-/** A sentence without its times. */
+/** Replaces the timestamps in a message with ellipses. */
 function timeless(sentence: string | undefined): string {
   return (sentence ?? "").replaceAll(/\d+(\.\d+)? ?s\b/g, "…");
 }
 
 describe("the monitor", () => {
-  it("names the write that a stale read contradicts, and nothing that has no part in it", () => {
+  it("names the write that a stale read contradicts, and no unrelated operations", () => {
     const seen = new Watched();
     for (let i = 0; i < 50; i++) seen.did("c1", write(`before ${i}`), i * 1_000_000);
     seen.did("c1", write("1"), 60_000_000);
@@ -204,7 +204,7 @@ describe("the monitor", () => {
       events: [101, 102, 103, 104, 107, 108],
     });
     expect(timeless(seen.result.eli5)).toBe(
-      "c2 read x = 1 at …, although c1 had been told at … that 2 is written.",
+      "c2 read x = 1 at …, although c1 had been told at … that 2 was written.",
     );
     expect(timeless(seen.result.expert)).toBe(
       "c2 read x = 1 at … although c1's write of 2 had been acknowledged at …. No order of these 3 operations explains it.",
@@ -222,7 +222,7 @@ describe("the monitor", () => {
     );
   });
 
-  it("does not believe that a write has failed once it was read", () => {
+  it("reports a failed write whose value was read", () => {
     const seen = new Watched();
     const call = seen.call("c1", write("ghost"), 0);
     seen.did("c2", read(), 1_000_000, "ghost");
@@ -230,7 +230,7 @@ describe("the monitor", () => {
     expect(seen.result.expert).toContain("write x = ghost was reported to have failed");
   });
 
-  it("judges keys apart", () => {
+  it("checks keys separately", () => {
     const seen = new Watched();
     seen.did("c1", write("1", "x"), 0);
     seen.did("c1", write("2", "y"), 1_000_000);
@@ -239,7 +239,7 @@ describe("the monitor", () => {
     expect(seen.result.verdict).toBe("holds");
   });
 
-  it("a history without order has none for good, whatever is promised later", () => {
+  it("keeps reporting a violation after a guarantee takes effect", () => {
     const seen = new Watched();
     seen.switchTo("AP");
     seen.did("c1", write("1"), 0);
@@ -250,7 +250,7 @@ describe("the monitor", () => {
     expect(seen.result).toMatchObject({ verdict: "violated", guaranteed: false });
   });
 
-  it("a promise does not answer for what the time before has left behind", () => {
+  it("doesn't hold a guarantee responsible for values written before it took effect", () => {
     const seen = new Watched();
     seen.switchTo("AP");
     const call = seen.call("c1", write("late"), 0);
@@ -266,7 +266,7 @@ describe("the monitor", () => {
     expect(seen.result).toMatchObject({ verdict: "violated", guaranteed: true });
   });
 
-  it("a broken promise stays broken when nothing is promised any more", () => {
+  it("keeps a guarantee violated after it is turned off", () => {
     const seen = new Watched();
     seen.did("c1", write("1"), 0);
     seen.did("c2", read(), 1_000_000, null);
@@ -275,13 +275,13 @@ describe("the monitor", () => {
     expect(seen.result).toMatchObject({ verdict: "violated", guaranteed: true });
   });
 
-  it("says that it does not know when more can have happened than it can follow", () => {
+  it("answers unknown when there are too many configurations", () => {
     const seen = new Watched();
-    // Twelve clients write one value and twelve another: any of them may be what each read found.
+    // Twelve clients write one value and twelve write another, so each read has many possible sources.
     for (let i = 0; i < 24; i++) seen.call(`w${i}`, write(i % 2 === 0 ? "a" : "b"), i);
     for (let i = 0; i < 8; i++) seen.did("r", read(), 1_000_000 * (i + 1), i % 2 === 0 ? "a" : "b");
     expect(seen.result.verdict).toBe("unknown");
-    // What it has lost track of it does not judge either.
+    // Once the search has given up, it doesn't report violations either.
     seen.did("r", read(), 20_000_000, "never written");
     expect(seen.result.verdict).toBe("unknown");
   });

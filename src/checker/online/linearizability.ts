@@ -1,11 +1,11 @@
 /**
- * Linearizability (Herlihy & Wing 1990) of a register per key, judged while the run goes on; a key at a time, since
- * linearizability is local (their Theorem 1). A violation is proved by the smallest part of the history found that still
- * has no order.
+ * Monitors linearizability (Herlihy & Wing 1990) of one register per key during a run. Keys are checked separately
+ * because linearizability is local (their Theorem 1). The evidence for a violation is the smallest nonlinearizable
+ * subset of the history that was found.
  *
- * The history is judged from the start of the run, whatever the settings were, as the judge of whole histories does: once
- * it has no order it has none for good. Whether that breaks a promise is another question. A promise covers what is
- * called while it stands, and what the time before has left behind may still come to light without breaking it.
+ * Like the offline checker, the monitor checks the history from the start of the run regardless of the settings, so a
+ * violation is permanent. Whether it also violates a guarantee is tracked separately. A guarantee covers only
+ * operations called while it is in effect, and reading a value left over from before doesn't violate it.
  */
 import type { NodeId } from "../../sim/behavior.ts";
 import { HOLDS, type CheckResult, type Monitor } from "../../sim/monitor.ts";
@@ -27,7 +27,7 @@ import {
 import type { Pending } from "./register.ts";
 import { plural } from "../../sim/text/plural.ts";
 
-/** A list that grows at its head, so that each memory shares the last one's tail. */
+/** An immutable linked list, so each monitor state shares its tail with the previous state. */
 interface Chain<T> {
   readonly last: T;
   readonly before: Chain<T> | null;
@@ -40,9 +40,9 @@ interface KeyMemory {
   readonly returned: Chain<Return> | null;
 }
 
-/** A part of the run whose operations are judged together. */
+/** A part of the run whose operations are checked together. */
 interface HistorySegment {
-  /** The last event before it. Operations called by then are not judged. */
+  /** The last event before the segment. Operations called at or before it aren't checked. */
   readonly since: EventId;
   readonly keys: ReadonlyMap<string, KeyMemory>;
   readonly result: CheckResult;
@@ -50,25 +50,28 @@ interface HistorySegment {
 
 interface Checked {
   readonly run: HistorySegment;
-  /** What is promised now, and the time since then: the run itself, where nothing else ever was. Null: nothing is. */
+  /**
+   * The mechanism that currently guarantees linearizability, or null if none does. `guaranteed` is the segment since it
+   * took effect, which is `run` itself if it has applied from the start.
+   */
   readonly invariant: string | null;
   readonly guaranteed: HistorySegment | null;
-  /** Writes of unknown outcome, of the whole run: they may still take effect under another promise. */
+  /** All writes in the run with an unknown outcome. They may still take effect under a later guarantee. */
   readonly unknownWrites: Chain<Return> | null;
   readonly result: CheckResult;
 }
 
 export interface LinearizabilityOptions {
   /**
-   * What promises linearizability under these settings; null when nothing does. When one mechanism takes another's
-   * place, its promise begins anew: it does not answer for what the other has left behind.
+   * Returns the name of the mechanism that guarantees linearizability under these settings, or null if none does. When
+   * the mechanism changes, the guarantee starts over and doesn't cover state left by the previous one.
    */
   invariant(settings: Settings): string | null;
-  /** Every value of each key that is anywhere in the system, on disk or under way; null where a copy has none. */
+  /** Returns every value of each key that is on a disk or in flight, including null if a replica has no value. */
   present(world: World): ReadonlyMap<string, readonly unknown[]>;
 }
 
-/** The consistency of a register per key. */
+/** Creates a monitor that checks the linearizability of one register per key. */
 export function linearizable(options: LinearizabilityOptions): Monitor<Checked> {
   return {
     id: "linearizable",
@@ -106,21 +109,21 @@ export function linearizable(options: LinearizabilityOptions): Monitor<Checked> 
   };
 }
 
-/** Both questions, asked once where they are the same. */
+/** Applies an observation to both the whole run and the guaranteed segment, only once if they are the same. */
 function checked(state: Checked, observe: (stretch: HistorySegment) => HistorySegment): Checked {
   const run = observe(state.run);
   const guaranteed =
     state.guaranteed === state.run ? run : state.guaranteed && observe(state.guaranteed);
   if (run === state.run && guaranteed === state.guaranteed) return state;
   const next = { ...state, run, guaranteed };
-  // A broken promise stays broken, whatever is promised later.
+  // A violated guarantee stays violated, even if the settings change later.
   if (state.result.guaranteed === true) return next;
   return { ...next, result: resultOf(next, state.run) };
 }
 
 function resultOf({ run, guaranteed }: Checked, before: HistorySegment): CheckResult {
   if (guaranteed?.result.verdict === "violated") {
-    // The whole run tells the reason best, unless it had been broken before.
+    // Prefer the explanation from the whole run, unless the run already had an earlier violation.
     const reason = before.result.verdict === "violated" ? guaranteed.result : run.result;
     const told = reason.verdict === "violated" ? reason : guaranteed.result;
     return { ...told, guaranteed: true };
@@ -129,8 +132,8 @@ function resultOf({ run, guaranteed }: Checked, before: HistorySegment): CheckRe
 }
 
 /**
- * A promise is given in the middle of the run. What is anywhere in the system may be read, and may take effect later; so
- * may writes that are under way or whose outcome is unknown.
+ * Starts the segment for a guarantee that takes effect mid-run. Any value already in the system may be read or take
+ * effect later, as may writes that are pending or have an unknown outcome.
  */
 function guaranteedFromNow(
   state: Checked,
@@ -145,7 +148,7 @@ function guaranteedFromNow(
     const initial = present.get(key) ?? [null];
     const values = new Set<unknown>(initial.filter((value) => value !== null));
     for (const write of writes) if ((write.key ?? "") === key) values.add(write.value ?? null);
-    // Numbers below all events, so that they never meet an operation's.
+    // Use negative IDs so that they never collide with event IDs.
     const lingering = [...values].map((value, i): Pending => ({ id: -1 - i, f: "write", value }));
     const search = startSearch(initial, lingering);
     keys.set(key, { search, initial, lingering, returned: null });
@@ -200,7 +203,10 @@ function observeReturn(stretch: HistorySegment, op: Return, world: World): Histo
   return { ...next, result: accuse(op, key, returned, world, stretch.since) };
 }
 
-/** What was read. Versions side by side are no value of a register, unless the time before the promise has left them behind. */
+/**
+ * Returns the value that a read is checked against. Siblings are not a valid register value unless they all predate the
+ * guarantee.
+ */
 function answerOf(op: Return, { initial, lingering }: KeyMemory): unknown {
   const left = new Set([...initial, ...lingering.map(({ value }) => value)]);
   const siblings = siblingsIn(op);
@@ -221,12 +227,12 @@ function accuse(
       id: item.id,
       f: item.f as "read" | "write",
       value: item.answer,
-      // By trace events, which also tell the order of what falls on one instant.
+      // Use trace event IDs instead of times, because they also order simultaneous events.
       began: item.id,
       ended: item.event,
       outcome: item.outcome,
     }));
-  // Writes that have not returned yet may be what a read returned.
+  // Include pending writes, because a read may have returned one of their values.
   for (const node of world.nodes) {
     for (const open of node.calls) {
       if (open.call > since && open.operation.key === op.key && open.operation.f === "write")
@@ -243,7 +249,7 @@ function accuse(
   const core = smallest(intervals, key.initial, key.lingering);
   const ids = new Set(core.map((interval) => interval.id));
   const evidence = all.filter((item) => ids.has(item.id));
-  // Two values alone contradict each other: then the accused read's is the older one.
+  // If only two values are involved, the offending read must have returned the older one.
   const isOlder = key.lingering.length === 0 && new Set(core.map(({ value }) => value)).size <= 2;
   return {
     verdict: "violated",
@@ -256,9 +262,9 @@ function accuse(
 }
 
 /**
- * What the accused operation contradicts, said at both levels.
+ * Describes what the offending operation contradicts, at both explanation levels.
  *
- * @param isOlder whether the accused read's value is certainly older than what the others read.
+ * @param isOlder Whether the offending read's value is definitely older than the value that the other reads returned.
  */
 function sentence(
   op: Return,
@@ -269,34 +275,34 @@ function sentence(
   if (op.f === "write") {
     const value = formatValue(op.value);
     return {
-      eli5: `${op.client} was told that ${value} was never written to ${op.key}, and yet somebody read it.`,
+      eli5: `${op.client} was told that ${value} was never written to ${op.key}, but somebody read it.`,
       expert: `${op.client}'s write ${op.key} = ${value} was reported to have failed at ${at(op.ended)}, but its value had been read.`,
     };
   }
   const read = `${op.client} read ${op.key} = ${describeAnswer(op)} at ${at(op.ended)}`;
   if (siblingsIn(op) !== null)
     return {
-      eli5: `${read}: several answers at once, and a single copy has one.`,
+      eli5: `${read}: several answers at once, but a single copy has only one.`,
       expert: `${read}: siblings. A register has one value, so no order of operations explains a read of several.`,
     };
   const proof = plural(
     evidence.length,
-    "No order of this operation explains it.",
+    "No other operation explains it.",
     "No order of these {n} operations explains it.",
   );
-  // The last one whose value the accused read should have seen, or something newer still.
+  // Find the last completed operation whose value, or a newer one, the offending read should have seen.
   const before = evidence
     .filter((item) => item.outcome === "ok" && item.event < op.id && item.answer !== op.answer)
     .reduce<Return | null>((last, item) => (last && last.event > item.event ? last : item), null);
   if (before === null)
     return {
-      eli5: `${read}, and that fits no order of what the others were told.`,
-      expert: `${read}, and that fits no order of what the others were told. ${proof}`,
+      eli5: `${read}, which doesn't fit any order of the other clients' results.`,
+      expert: `${read}, which doesn't fit any order of the other clients' results. ${proof}`,
     };
   const value = describeAnswer(before);
   if (before.f === "write")
     return {
-      eli5: `${read}, although ${before.client} had been told at ${at(before.ended)} that ${value} is written.`,
+      eli5: `${read}, although ${before.client} had been told at ${at(before.ended)} that ${value} was written.`,
       expert: `${read} although ${before.client}'s write of ${value} had been acknowledged at ${at(before.ended)}. ${proof}`,
     };
   if (!isOlder)
@@ -310,7 +316,7 @@ function sentence(
   };
 }
 
-/** All that a read returned, where versions stood side by side; null where there was one. */
+/** Returns the siblings that a read returned, or null if it returned a single value. */
 function siblingsIn({ f, about }: Return): readonly unknown[] | null {
   return f === "read" ? ((about["siblings"] as readonly unknown[] | undefined) ?? null) : null;
 }

@@ -1,7 +1,7 @@
 /**
- * Looks for an order of a register's operations while its history grows: after every return the set of all configurations
- * that explain it is kept (Wing & Gong 1993, in Lowe's just-in-time form). An empty set: there is no order. Too many
- * configurations: unknown, never a guess.
+ * Searches incrementally for a linearization of a register's operations. After each return, it keeps all configurations
+ * that explain the history so far (Wing & Gong 1993, in Lowe's just-in-time form). An empty set means that the history
+ * is not linearizable. If the set grows too large, the answer is unknown.
  */
 import {
   dominates,
@@ -15,19 +15,22 @@ import {
   type Pending,
 } from "./register.ts";
 
-/** More configurations than this and the answer is unknown. */
+/** Above this many configurations, the search gives up and the answer is unknown. */
 export const MAX_CONFIGURATIONS = 2_000;
-/** One key's search. Immutable. */
+/** The immutable search state for one key. */
 export interface Search {
   readonly pending: ReadonlyMap<number, Pending>;
-  /** Numbers of the pending writes whose outcome nobody will ever learn. */
+  /** The IDs of pending writes whose outcome will never be known. */
   readonly unknown: ReadonlySet<number>;
   readonly configurations: readonly Configuration[];
-  /** The budget is spent; nothing more is said. */
+  /** True if the search exceeded its budget and has stopped. */
   readonly exhausted: boolean;
 }
 
-/** A register that holds one of these values, and writes of unknown outcome that may still take effect. */
+/**
+ * Starts a search for a register that holds one of `values`. `lingering` lists earlier writes that may still take
+ * effect.
+ */
 export function startSearch(
   values: readonly unknown[],
   lingering: readonly Pending[] = [],
@@ -49,7 +52,10 @@ export function begin(search: Search, op: Pending): Search {
   };
 }
 
-/** An operation returns. `answer` is what a read returned. The configurations left may be none. */
+/**
+ * Updates the search when an operation returns. `answer` is the result of a read. If no configurations remain, the
+ * history is not linearizable.
+ */
 export function end(
   search: Search,
   id: number,
@@ -70,7 +76,10 @@ export function end(
   return tidy({ ...search, pending, configurations });
 }
 
-/** Drops what cannot matter: equal and dominated configurations, unknown writes that have taken effect in all. */
+/**
+ * Prunes duplicate and dominated configurations, and forgets unknown-outcome writes that have taken effect in every
+ * configuration.
+ */
 function tidy(search: Search): Search {
   const isUnknown = (id: number) => search.unknown.has(id);
   let configurations: readonly Configuration[] = search.configurations;
@@ -100,20 +109,20 @@ function tidy(search: Search): Search {
   return { ...search, pending, unknown, configurations };
 }
 
-// ── A whole history ───────────────────────────────────────────────────────────────────────────────────────────
+// ── Complete histories ──────────────────────────────────────────────────────────────────────────────────────────
 
-/** An operation of a history that is judged as a whole: numbers instead of events. `ended` null: it never returned. */
+/** An operation in a complete history, with numeric start and end positions. `ended` is null if it never returned. */
 export interface Interval {
   readonly id: number;
   readonly f: "read" | "write";
-  /** What a write wrote, what a read returned. */
+  /** The value written or read. */
   readonly value: unknown;
   readonly began: number;
   readonly ended: number | null;
   readonly outcome: "ok" | "fail" | "unknown";
 }
 
-/** Whether a register's history has an order; null when the budget did not suffice. */
+/** Returns whether a register's history is linearizable, or null if the search exceeds its budget. */
 export function hasOrder(
   history: readonly Interval[],
   initial: readonly unknown[],
@@ -123,7 +132,7 @@ export function hasOrder(
     { time: op.began, returns: 0, op },
     ...(op.ended === null ? [] : [{ time: op.ended, returns: 1, op }]),
   ]);
-  // At equal times the call comes first: touching operations count as concurrent.
+  // On a tie, calls come first, so operations whose endpoints coincide are concurrent.
   moments.sort((a, b) => a.time - b.time || a.returns - b.returns);
   let search = startSearch(initial, lingering);
   for (const { op, returns } of moments) {
@@ -138,8 +147,8 @@ export function hasOrder(
 }
 
 /**
- * The smallest part found of a history without order that still has none. Operations on a value go together, since a
- * read without its write would prove nothing; single reads may go.
+ * Shrinks a nonlinearizable history to a small subset that is still nonlinearizable. All operations on a value are
+ * removed together, because a read without its write would prove nothing. Reads are then removed individually.
  */
 export function smallest(
   history: readonly Interval[],
@@ -151,7 +160,7 @@ export function smallest(
     const rest = kept.filter((op) => !drop(op));
     if (rest.length < kept.length && hasOrder(rest, initial, lingering) === false) kept = rest;
   };
-  // Halves first: most of a long history has nothing to do with it.
+  // Try halves first, because most of a long history is irrelevant to the violation.
   const values = [...new Set(history.map((op) => op.value))];
   for (let size = Math.ceil(values.length / 2); size >= 1; size = Math.floor(size / 2)) {
     for (let i = 0; i < values.length; i += size) {

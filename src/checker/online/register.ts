@@ -1,38 +1,43 @@
 /**
- * A register as a model for the linearizability search: reads and writes of one value.
+ * The read/write register model for the online linearizability search.
  *
- * A configuration is one way in which the operations so far can have taken effect. As in Lowe 2017 ("Testing for
- * linearizability", just-in-time linearization) an operation takes effect as late as possible: when it returns, or when
- * a read that returns needs it. A register allows more laziness still. A write that is overwritten at once need not be
- * decided on when that happens: an *instant* is a moment at which some write took effect, and any other write that was
- * under way at that instant may also have done so, just before. So it is enough to remember whether an operation was
- * under way at the latest instant (it is then not *fresh*), and the latest one is always the best to choose, since
- * whatever was under way at an earlier instant and still is, was so at the latest. No subsets are enumerated, and
- * a write of unknown outcome costs nothing until a read returns it.
+ * A configuration is one way that the operations so far could have taken effect. As in Lowe 2017 ("Testing for
+ * linearizability", just-in-time linearization), an operation takes effect as late as possible: when it returns, or
+ * when a returning read needs it.
+ *
+ * A register lets us defer even more, because a write that is immediately overwritten doesn't have to be decided at
+ * that time. Call a point at which some write took effect an *instant*. Any other write that was pending at an instant
+ * could have taken effect just before it. The latest instant is always the best choice, because an operation that was
+ * pending at an earlier instant and is still pending was also pending at the latest one. So we track only whether each
+ * operation began after the latest instant, in which case it is *fresh*. The search never enumerates subsets, and a
+ * write with an unknown outcome costs nothing until a read returns its value.
  */
 
-/** An operation that has not returned, or a write whose outcome is unknown for good. */
+/** An operation that hasn't returned, or a write whose outcome will never be known. */
 export interface Pending {
   readonly id: number;
   readonly f: "read" | "write";
-  /** What a write writes. */
+  /** The value being written. */
   readonly value: unknown;
 }
 
 export interface Configuration {
   readonly value: unknown;
-  /** Pending writes that have taken effect, in order of number. */
+  /** The IDs of pending writes that have taken effect, in ascending order. */
   readonly done: readonly number[];
   /** Pending operations that began after the latest instant. */
   readonly fresh: readonly number[];
-  /** What each pending read could return: every value held, or passed over, while it was under way. */
+  /**
+   * The values that each pending read could return: every value that the register held, however briefly, while the read
+   * was pending.
+   */
   readonly reads: readonly {
     readonly id: number;
     readonly seen: readonly unknown[];
   }[];
 }
 
-/** The register holds this value and nothing is under way. */
+/** Returns the configuration in which the register holds `value` and nothing is pending. */
 export function holding(value: unknown): Configuration {
   return { value, done: [], fresh: [], reads: [] };
 }
@@ -45,7 +50,7 @@ export function invoke(at: Configuration, op: Pending): Configuration {
   };
 }
 
-/** The write takes effect now: a new instant, at which everything pending was under way. */
+/** Applies the write now. This creates a new instant, so no pending operation is fresh anymore. */
 function setNow(at: Configuration, write: Pending): Configuration {
   return {
     value: write.value,
@@ -55,7 +60,10 @@ function setNow(at: Configuration, write: Pending): Configuration {
   };
 }
 
-/** The write took effect just before the latest instant, and was overwritten there; null when it was not yet under way. */
+/**
+ * Applies the write just before the latest instant, where it was overwritten. Returns null if the write began after
+ * that instant.
+ */
 function passedOver(at: Configuration, write: Pending): Configuration | null {
   if (at.fresh.includes(write.id)) return null;
   return {
@@ -67,7 +75,7 @@ function passedOver(at: Configuration, write: Pending): Configuration | null {
   };
 }
 
-/** Every way in which a read can have returned `value`. */
+/** Returns every configuration in which the read could have returned `value`. */
 export function returnRead(
   at: Configuration,
   id: number,
@@ -87,7 +95,7 @@ export function returnRead(
   return ways;
 }
 
-/** Every way in which a write can have taken effect by its return. */
+/** Returns every configuration in which the write has taken effect by the time it returns. */
 export function returnWrite(at: Configuration, write: Pending): Configuration[] {
   if (at.done.includes(write.id)) return [forget(at, write.id)];
   const before = passedOver(at, write);
@@ -95,12 +103,12 @@ export function returnWrite(at: Configuration, write: Pending): Configuration[] 
   return before === null ? [now] : [now, forget(before, write.id)];
 }
 
-/** An operation without effect is over. None when it has had one here. */
+/** Removes a failed write. Returns no configurations if the write already took effect in this one. */
 export function withdraw(at: Configuration, id: number): Configuration[] {
   return at.done.includes(id) ? [] : [forget(at, id)];
 }
 
-/** The operation is no longer spoken of. */
+/** Removes all references to an operation from the configuration. */
 export function forget(at: Configuration, id: number): Configuration {
   return {
     value: at.value,
@@ -111,8 +119,8 @@ export function forget(at: Configuration, id: number): Configuration {
 }
 
 /**
- * Whether everything that `b` leaves possible `a` does too: the same, except that `b` has used up writes of unknown
- * outcome that `a` still has.
+ * Returns true if `a` allows everything that `b` does. For example, they may be the same except that `b` has used
+ * unknown-outcome writes that `a` still has available.
  */
 export function dominates(
   a: Configuration,

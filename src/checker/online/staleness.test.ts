@@ -6,7 +6,7 @@ import { staleReads, type Staleness } from "./staleness.ts";
 
 const world = {} as World;
 
-/** Operations as intervals: who, what, from when to when (null: no answer), what was read, under which counter, with which siblings. */
+/** One operation: client, request, call time, return time (null if pending), result, tag counter, and siblings. */
 type Row = readonly [
   NodeId,
   Operation,
@@ -48,7 +48,7 @@ function watch(...rows: readonly Row[]): Staleness {
 const write = (value: unknown): Operation => ({ f: "write", key: "x", value });
 const read: Operation = { f: "read", key: "x" };
 
-test("a read of what a later write has replaced is stale, with the acknowledgement as evidence", () => {
+test("a read of an overwritten value is stale, with the acknowledgment as evidence", () => {
   const seen = watch(["c1", write(1), 1, 2], ["c1", write(2), 3, 4], ["c2", read, 5, 6, 1]);
   expect(seen.latest).toEqual([
     {
@@ -58,7 +58,7 @@ test("a read of what a later write has replaced is stale, with the acknowledgeme
   ]);
 });
 
-test("nothing is stale that was not acknowledged before the read began", () => {
+test("a read isn't stale unless the newer value was acknowledged before it began", () => {
   expect(watch(["c1", write(1), 1, 2], ["c1", write(2), 3, 6], ["c2", read, 5, 7, 1]).count).toBe(
     0,
   );
@@ -67,7 +67,7 @@ test("nothing is stale that was not acknowledged before the read began", () => {
   ).toBe(0);
 });
 
-test("what another read has returned counts as acknowledged", () => {
+test("a value that another read returned counts as acknowledged", () => {
   const seen = watch(
     ["c1", write(1), 1, 2],
     ["c1", write(2), 3, null],
@@ -75,13 +75,13 @@ test("what another read has returned counts as acknowledged", () => {
     ["c3", read, 6, 7, 1],
   );
   expect(seen.count).toBe(1);
-  // Nobody says that it was acknowledged: its write has never returned.
+  // The write never returned, so the message must not say that it was acknowledged.
   expect(staleReads.annotate!(seen, watch())?.expert).toBe(
     "c3 read x = 1: stale, since c2 had read 2 before this read began.",
   );
 });
 
-test("of several values side by side, none is stale as long as the newest is among them", () => {
+test("a read of siblings isn't stale if it includes the newest value", () => {
   const both: Row[] = [
     ["c1", write("Lake"), 1, 3, "Lake", 1],
     ["c2", write("Park"), 2, 4, "Park", 1],
@@ -92,12 +92,12 @@ test("of several values side by side, none is stale as long as the newest is amo
   expect(seen.latest).toMatchObject([{ values: ["Lake", "Park"], newer: "Zoo" }]);
 });
 
-test("nothing written yet is older than anything", () => {
+test("the initial value is older than any write", () => {
   expect(watch(["c1", write(1), 1, 2], ["c2", read, 3, 4, null]).count).toBe(1);
   expect(watch(["c2", read, 3, 4, null]).count).toBe(0);
 });
 
-test("of writes that overlapped the higher tag is newer", () => {
+test("among overlapping writes, the one with the higher tag is newer", () => {
   const both: Row[] = [
     ["c1", write("low"), 1, 4, "low", 1],
     ["c2", write("high"), 2, 3, "high", 2],

@@ -1,9 +1,8 @@
 /**
- * Stale reads: a read returned a value although a newer one had been acknowledged to somebody, by a write or by a
- * read, before it began. Which of two values is newer is read off the history: the one whose write began after the
- * other's had returned; for writes that overlap, the higher tag, where the store puts `tag` into its answers. An answer of
- * several `siblings` is stale when what is missing is newer than all of them. No replica can know this, since it takes all
- * clients' answers together.
+ * Detects stale reads. A read is stale if, before it began, some client had already written or read a newer value. One
+ * value is newer than another if its write began after the other's write returned. For overlapping writes, the higher
+ * `tag` is newer, if the store includes tags in its responses. A read with several `siblings` is stale if the missed
+ * value is newer than all of them. No replica could detect this, because it requires the responses to all clients.
  */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { Metric } from "../../sim/monitor.ts";
@@ -12,16 +11,16 @@ import type { Micros } from "../../sim/time.ts";
 import type { EventId } from "../../sim/trace.ts";
 import { callIn, returnIn, type Call, type Return } from "./history.ts";
 
-/** One stale read, with what proves it. */
+/** A stale read and its evidence. */
 export interface Stale {
   readonly client: NodeId;
   readonly key: string;
-  /** What was read: all siblings where there are some. */
+  /** The value that was read, or all of the siblings if there were several. */
   readonly values: readonly unknown[];
   readonly newer: unknown;
-  /** How somebody knew of what is newer: its write had been acknowledged, or a read had returned it. */
+  /** The client that knew of the newer value, and whether it learned of it from an acknowledged write or a read. */
   readonly known: { readonly by: NodeId; readonly from: "write" | "read" };
-  /** The stale read's return, and the acknowledgement of what is newer. */
+  /** The return event of the stale read. `evidence` is the return event that carried the newer value. */
   readonly event: EventId;
   readonly evidence: EventId;
 }
@@ -31,7 +30,7 @@ interface Order {
   readonly by: string;
 }
 
-/** A value that a client was told. */
+/** A value that was acknowledged or returned to a client. */
 interface Told {
   readonly client: NodeId;
   readonly f: "write" | "read";
@@ -44,7 +43,7 @@ interface Told {
 interface Written {
   readonly value: unknown;
   readonly began: Micros;
-  /** Null until it has returned with success. */
+  /** Null until the write returns successfully. */
   readonly ended: Micros | null;
 }
 
@@ -56,14 +55,14 @@ interface KeyHistory {
 export interface Staleness {
   readonly keys: ReadonlyMap<string, KeyHistory>;
   readonly count: number;
-  /** The latest stale reads, newest last. */
+  /** The most recent stale reads, newest last. */
   readonly latest: readonly Stale[];
 }
 
-/** How many acknowledgements and writes of a key are remembered; a read is rarely staler than that. */
+/** The number of acknowledgments and writes to keep per key. Reads are rarely staler than that. */
 const REMEMBERED = 40;
 
-/** Counts stale reads; its memory keeps the last ones with their evidence. */
+/** A metric that counts stale reads. Its state keeps the most recent ones with their evidence. */
 export const staleReads: Metric<Staleness> = {
   id: "stale",
   start: () => ({ keys: new Map(), count: 0, latest: [] }),
@@ -83,7 +82,7 @@ export const staleReads: Metric<Staleness> = {
     return {
       node: client,
       word: "stale",
-      eli5: `${client} got an old answer: ${key} = ${got}, although ${known.by} had been told ${missed} already.`,
+      eli5: `${client} got an old answer: ${key} = ${got}, although ${known.by} had already been told ${missed}.`,
       expert:
         known.from === "write"
           ? `${client} read ${key} = ${got}: stale, since ${missed} had been acknowledged to ${known.by} before the read began.`
@@ -123,7 +122,7 @@ function noteReturn(state: Staleness, op: Return): Staleness {
   const history = keyOf(state, op.key);
   const siblings = op.about["siblings"] as readonly unknown[] | undefined;
   const values = op.f === "read" && siblings ? siblings : [op.answer];
-  // The tag is that of the first sibling, which is the value.
+  // The tag belongs to the first sibling, which is the read's main value.
   const told = values.map((value, i): Told => ({
     client: op.client,
     f: op.f === "read" ? "read" : "write",
@@ -161,7 +160,7 @@ function noteReturn(state: Staleness, op: Return): Staleness {
   return { ...next, count: next.count + 1, latest: [...next.latest, stale].slice(-8) };
 }
 
-/** Whether `a`'s value was written after `b`'s. */
+/** Returns true if `a`'s value was written after `b`'s. */
 function isNewer(a: Told, b: Told, history: KeyHistory): boolean {
   if (a.value === b.value || a.value === null) return false;
   if (b.value === null) return true;

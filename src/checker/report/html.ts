@@ -1,11 +1,13 @@
-/** Markup that is safe to put into a page. */
+/** Markup that is already escaped and safe to insert into a page. */
 export class Html {
   constructor(readonly text: string) {}
 }
 
 type Part = string | number | false | Html | readonly Html[];
 
-/** A template whose texts are escaped: a history's values come from strangers. `false` stands for nothing. */
+/**
+ * A template tag that escapes interpolated strings, because history values are untrusted. `false` renders as nothing.
+ */
 export function markup(pieces: TemplateStringsArray, ...parts: readonly Part[]): Html {
   return new Html(pieces.map((piece, i) => piece + escaped(parts[i] ?? false)).join(""));
 }

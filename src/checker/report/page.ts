@@ -1,4 +1,7 @@
-/** A verdict as one HTML file, to send or to print. It has no script and loads nothing. */
+/**
+ * Renders a verdict as a standalone HTML report for sharing or printing. The report has no scripts or external
+ * resources.
+ */
 import { numeral, plural } from "../../sim/text/plural.ts";
 import { excerptOf, quotesOf } from "../excerpt.ts";
 import type { ReadHistory } from "../formats/read-history.ts";
@@ -8,9 +11,9 @@ import type { Verdict } from "../verdict.ts";
 import { markup } from "./html.ts";
 import { timelineOf } from "./timeline.ts";
 
-/** Where there is no proof, so many of the last operations are drawn. */
+/** The number of most recent operations to draw when there is no violation. */
 const LAST = 24;
-/** A longer proof is quoted, but not drawn. */
+/** The maximum number of operations to draw. Longer evidence is only quoted. */
 const DRAWN = 300;
 
 const STYLE = markup`
@@ -40,7 +43,11 @@ pre { padding: 10px; white-space: pre-wrap }
 .cycle div b { margin-right: 0.5em; color: var(--no) }
 `;
 
-/** @param file the text that was read. */
+/**
+ * Returns the HTML report for a verdict.
+ *
+ * @param file The text of the history file.
+ */
 export function reportOf(
   { history, format, model, remark }: ReadHistory,
   reading: ParseOptions,
@@ -48,7 +55,7 @@ export function reportOf(
   file: string,
 ): string {
   const { answer, consistency, anomaly, eli5, expert, cycle = [] } = verdict;
-  const title = `${{ yes: "Yes:", no: "No: not", unknown: "Not known whether" }[answer]} ${consistency.replaceAll("-", " ")}${anomaly === undefined ? "" : ` (${anomaly})`}`;
+  const title = `${{ yes: "Yes:", no: "No: not", unknown: "Unknown whether" }[answer]} ${consistency.replaceAll("-", " ")}${anomaly === undefined ? "" : ` (${anomaly})`}`;
   const excerpt = excerptOf(history, [verdict], answer === "no" ? 0 : LAST);
   const quotes = quotesOf(history, verdict, file).map(
     ({ line, text, accused }) =>
@@ -73,10 +80,10 @@ export function reportOf(
 <style>${STYLE}</style>
 <main>
 <h1 style="color:var(--${answer})">${title}</h1>
-<p>${(cycle.length > 0 ? eli5 : expert) || "Every answer can be explained."}</p>
+<p>${(cycle.length > 0 ? eli5 : expert) || "Every result can be explained."}</p>
 ${arrows.length > 0 && markup`<h2>The cycle</h2><ol class="cycle">${arrows}</ol>`}
-${excerpt.operations.length <= DRAWN && markup`<h2>From call to return</h2>${timelineOf(excerpt, verdict)}<small>${excerpt.operations.length} of ${numeral(excerpt.of)} operations. Bars show the order of calls and returns, not durations.</small>`}
-${quotes.length > 0 && markup`<h2>The lines in the file</h2><pre>${quotes}</pre>`}
+${excerpt.operations.length <= DRAWN && markup`<h2>Timeline</h2>${timelineOf(excerpt, verdict)}<small>${excerpt.operations.length} of ${numeral(excerpt.of)} operations. Bars show the order of calls and returns, not durations.</small>`}
+${quotes.length > 0 && markup`<h2>Source lines</h2><pre>${quotes}</pre>`}
 <p><small>Checked by Netsplit. ${assumptions.join(" ")}</small></p>
 </main>
 </html>

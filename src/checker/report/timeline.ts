@@ -5,8 +5,8 @@ import type { Verdict } from "../verdict.ts";
 import { markup, type Html } from "./html.ts";
 
 /**
- * Operations as bars, a row each, over the bands of faults. Calls and returns are evenly spaced, so that it fits a page
- * however far apart they were. The accused operation is in the middle.
+ * Renders operations as bars, one per row, over shaded bands for faults. Calls and returns are evenly spaced, so the
+ * timeline fits the page regardless of durations. The offending operation is centered.
  */
 export function timelineOf(
   { operations, faults = [] }: Excerpt,

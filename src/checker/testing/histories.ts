@@ -1,17 +1,17 @@
-/** Small random histories of every model, for comparing a checker with the definition. */
+/** Generates small random histories for every model, to compare the checkers with brute-force definitions. */
 import fc from "fast-check";
 import type { HistoryOperation } from "../operation.ts";
 import { rolled } from "./rolled.ts";
 
-/** What a model's operations may be in a random history: few values, so that they collide. */
+/** The operations that a random history can contain. There are few values, so collisions are common. */
 interface ScriptSchema {
   readonly keys: readonly (string | null)[];
-  /** Each function with what it may be given and what it may answer. */
+  /** Each function with its possible inputs and outputs. */
   readonly functions: readonly {
     readonly f: string;
     readonly inputs: readonly unknown[];
     readonly outputs: readonly unknown[];
-    /** What a failure may have answered. */
+    /** The possible outputs of a failed operation. */
     readonly refusals?: readonly unknown[];
   }[];
 }
@@ -206,7 +206,7 @@ interface Draw {
   readonly input: number;
   readonly output: number;
   readonly fate: number;
-  /** How many calls of others come before its return. */
+  /** The number of later calls that occur before this operation returns. */
   readonly length: number;
 }
 
@@ -225,13 +225,13 @@ function pick<T>(list: readonly T[], number: number): T {
 }
 
 /**
- * A well-formed history of a few operations of three processes. Most are ok; some fail, some are of unknown outcome,
- * and of those some never return.
+ * Generates a well-formed history of a few operations by three processes. Most operations succeed, some fail, and some
+ * have an unknown outcome and may never return.
  */
 export function smallHistory(model: string, most = 6): fc.Arbitrary<readonly HistoryOperation[]> {
   const schema = SCHEMAS[model.replace(/^(unordered|overdraft)-/, "")]!;
   return fc.array(draw, { minLength: 1, maxLength: most }).map((draws) => {
-    // A call takes an even moment, a return an odd one after so many further calls.
+    // The clock advances by 2 per call, so an operation that spans `length` later calls lasts 2 * length + 1.
     const freeFrom = [0, 0, 0];
     const stuck = new Set<number>();
     const drafts: { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }[] = [];

@@ -1,4 +1,4 @@
-/** Histories for tests, written as briefly as Jepsen's `history.txt` allows. */
+/** Helpers for writing test histories in the compact format of Jepsen's `history.txt`. */
 import { check } from "../offline/check.ts";
 import { readHistory } from "../formats/read-history.ts";
 import { fitModel } from "../models/for-history.ts";
@@ -6,14 +6,17 @@ import type { ParseOptions } from "../parse-options.ts";
 import { suggestionFor } from "../offline/suggestion.ts";
 import { DEFAULT_BUDGET, type Consistency } from "../verdict.ts";
 
-/** Operations one after another, each as `process function value`. Calls carry the answers too, as Knossos writes them. */
+/**
+ * Builds a log of nonoverlapping operations, each given as `process function value`. Calls include the result, as in
+ * Knossos.
+ */
 export function inTurn(...operations: readonly string[]): string {
   return operations
     .map((op) => `${op.replace(" ", " :invoke :")}\n${op.replace(" ", " :ok :")}\n`)
     .join("");
 }
 
-/** Reads and judges a text, as `check` does. */
+/** Parses and checks a history, like the CLI's `check` command. */
 export function checked(
   text: string,
   options: ParseOptions & { readonly consistency?: Consistency } = {},

@@ -2,11 +2,12 @@ import type { AnyModel } from "../models/model.ts";
 import type { HistoryOperation } from "../operation.ts";
 
 /**
- * Whether operations have an order, written straight from the definition: every order of everything that happened and
- * of any of what may have happened is tried. For a handful of operations.
+ * Decides by brute force whether the operations have a valid order. Tries every order of the completed operations with
+ * every subset of the unknown ones, so it is practical only for a handful of operations.
  *
- * @param keeps what an order must keep: each process's own order, and for `real time` also that what returned before
- *   another was called comes before it. An operation of unknown outcome has no end that anything could come after.
+ * @param keeps The constraint on the order: program order (`programs`), or `real time`, in which an operation that
+ *   returned before another was called must precede it. An operation with an unknown outcome never has to precede
+ *   another.
  */
 export function bruteForce(
   operations: readonly HistoryOperation[],
@@ -29,7 +30,7 @@ export function bruteForce(
     return left.some((op) => {
       const rest = left.filter((other) => other !== op);
       if (rest.some((other) => mustPrecede(other, op))) return false;
-      // Objects of their own by key, or one object.
+      // Track one object per key, or a single object for all keys.
       const object = model.partition === "by key" ? (op.key ?? "") : "";
       const state: unknown = states.has(object) ? states.get(object) : model.initial;
       return model
@@ -40,7 +41,7 @@ export function bruteForce(
   return explains(new Map(), happened);
 }
 
-/** Whether an order that was given as a witness is one. */
+/** Returns true if `order` is a valid witness for the operations. */
 export function isWitness(
   operations: readonly HistoryOperation[],
   order: readonly number[],

@@ -1,4 +1,4 @@
-/** Small random histories of registers, and the plain ways to ask them things, for property tests. */
+/** Generates small random register histories and provides brute-force checks for property tests. */
 import fc from "fast-check";
 import type { History, HistoryOperation } from "../operation.ts";
 import { outcomeOf, rolled } from "./rolled.ts";
@@ -15,11 +15,11 @@ export interface Shape {
   readonly most: number;
   readonly processes: number;
   readonly keys: number;
-  /** Whether two writes of a key may write the same. */
+  /** Whether two writes to a key may write the same value. */
   readonly repeated: boolean;
 }
 
-/** Histories in which reads mostly return what somebody wrote. */
+/** Generates histories in which most reads return a value that was written. */
 export function registerHistories({
   most,
   processes,
@@ -69,14 +69,14 @@ function readable(
   return choices[value % choices.length];
 }
 
-/** What counts of a history, for one choice of the unknown writes that took effect. */
+/** The operations that took effect, for one choice of the unknown-outcome writes. */
 export interface Taken {
   readonly operations: readonly HistoryOperation[];
-  /** Places of operations; program order, in which an unknown write comes before nothing. */
+  /** Program order as pairs of operation indexes. A write with an unknown outcome doesn't precede anything. */
   readonly program: readonly (readonly [number, number])[];
 }
 
-/** Every choice of which unknown writes took effect. */
+/** Enumerates every choice of which unknown-outcome writes took effect. */
 export function choicesOf(history: History): readonly Taken[] {
   const sure = history.operations.filter((op) => op.outcome === "ok");
   const unsure = history.operations.filter((op) => op.outcome === "unknown" && op.f === "write");
@@ -97,8 +97,8 @@ export function choicesOf(history: History): readonly Taken[] {
 }
 
 /**
- * Whether these operations have an order that keeps the pairs and in which each of the `checked` reads returns the last
- * write of its key; `sources` also says which write, where given.
+ * Returns true if the given operations have an order that respects `before` and in which each `checked` read returns
+ * the last write to its key. If `sources` is given, that write must also be the read's source.
  */
 export function hasSerialization(
   operations: readonly HistoryOperation[],
@@ -133,7 +133,7 @@ export function hasSerialization(
   return goOn();
 }
 
-/** The operation, in every process's place another name and in every value's another value. */
+/** Returns the history with every process, key, and value consistently renamed. */
 export function renamed(history: History): History {
   const value = (old: unknown) => (typeof old === "number" ? `v${97 - old}` : old);
   return {

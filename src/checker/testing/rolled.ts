@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { drawAgain, fraction } from "../../sim/random.ts";
 
-/** A whole number below `n`. */
+/** Returns a random integer from 0 to `n - 1`. */
 export type Roll = (n: number) => number;
 
 export function rollsOf(seed: number): Roll {
@@ -10,14 +10,14 @@ export function rollsOf(seed: number): Roll {
 }
 
 /**
- * A record whose fields all come from one drawn number. Drawing each field by itself costs more than judging the
- * history. A failing history still shrinks by leaving operations out.
+ * Creates an arbitrary that derives a whole record from one random seed, because generating each field separately costs
+ * more than checking the history. A failing history still shrinks by dropping operations.
  */
 export function rolled<T>(make: (roll: Roll) => T): fc.Arbitrary<T> {
   return fc.noShrink(fc.noBias(fc.nat())).map((seed) => make(rollsOf(seed)));
 }
 
-/** Mostly ok. */
+/** Returns a random outcome, which is "ok" three times out of four. */
 export function outcomeOf(roll: Roll) {
   return (["unknown", "fail"] as const)[roll(8)] ?? "ok";
 }

@@ -1,5 +1,5 @@
 import { checkLinearizable } from "../offline/linearizable/check.ts";
 import { checkSequential } from "../offline/sequential/check.ts";
 
-/** The searches by themselves, without the pass that spares them the plain cases. */
+/** The bare searches, without the prechecks that normally handle the easy cases. */
 export const SEARCHES = { linearizable: checkLinearizable, sequential: checkSequential };

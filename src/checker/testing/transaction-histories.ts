@@ -1,16 +1,16 @@
-/** Small random histories of transactions, mostly such as a careless database would give. */
+/** Generates small random transaction histories, most of them like those of a database with weak isolation. */
 import fc from "fast-check";
 import { processNamer } from "../formats/client-operations.ts";
 import type { MicroOperation, History, HistoryOperation } from "../operation.ts";
 import { outcomeOf, rolled } from "./rolled.ts";
 
-/** Reads what the key holds in the end, though that is yet to come. */
+/** Marks a read that returns the key's final value, which may not have been written yet. */
 const LATER = -1;
 
 interface Step {
   readonly reads: boolean;
   readonly key: number;
-  /** Which version is read, as far back from the newest. */
+  /** How many versions behind the newest the read is. */
   readonly back: number;
 }
 
@@ -18,7 +18,7 @@ interface Draw {
   readonly process: number;
   readonly steps: readonly Step[];
   readonly outcome: HistoryOperation["outcome"];
-  /** Whether it reads all of one snapshot, and which. */
+  /** How many versions back the snapshot for all reads is, or null if each read picks its own version. */
   readonly snapshot: number | null;
   readonly length: number;
 }
@@ -26,7 +26,7 @@ interface Draw {
 export interface TransactionShape {
   readonly most: number;
   readonly lists: boolean;
-  /** Registers: whether two writes may write the same value. */
+  /** For registers, whether two writes may write the same value. */
   readonly repeated?: boolean;
 }
 
@@ -71,7 +71,7 @@ function played(draws: readonly Draw[], lists: boolean, repeated: boolean): Hist
   }));
   const versions: Store[] = [EMPTY];
   for (const { steps, outcome, length } of numbered) {
-    // A failed one is now and then seen by others all the same.
+    // Occasionally let other transactions see a failed transaction's writes.
     if (outcome === "fail" && length > 0) versions.push(versions.at(-1)!);
     else versions.push(steps.reduce((store, step) => after(store, step, lists), versions.at(-1)!));
   }

@@ -35,7 +35,7 @@ test("a stale read after the switch ends linearizability for good, with the true
   expect(Math.floor(time / SECOND)).toBe(14);
   expect(data.guaranteed).toBe(false);
   expect(data.result.eli5).toMatch(
-    /^c2 read x = 7 at .* c1 had been told at .* that 5 is written\.$/,
+    /^c2 read x = 7 at .* c1 had been told at .* that 5 was written\.$/,
   );
   const verdict = check(historyOf(operationsIn(events)));
   expect(verdict.answer).toBe("no");

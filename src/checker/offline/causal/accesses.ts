@@ -1,42 +1,45 @@
 /**
- * A history of registers as causal models and session guarantees see it: reads and writes of each process in program
- * order, and which writes each read may have got its value from. Real time means nothing to them.
+ * Reduces a register history to what causal models and session guarantees need: each process's reads and writes in
+ * program order, and the writes that each read could have read from. These models ignore real time.
  *
- * Failed operations never happened, a read without an answer says nothing, and a write of unknown outcome matters only
- * where its value is read. Such a write comes after what its process did before the call and before nothing: it may have
- * had its effect at any time since.
+ * Failed operations and reads without a result are dropped. A write with an unknown outcome is kept only if its value
+ * is read. It is ordered after its process's earlier operations but not before any later ones, because it could have
+ * taken effect at any time after its call.
  */
 import type { History, HistoryOperation } from "../../operation.ts";
 import { textOf } from "../../value.ts";
 
-/** A read's source when it found the register as it was at first. */
+/** The source of a read that returned the register's initial value. */
 export const INITIAL = -1;
-/** A read's source when nobody ever wrote its value. */
+/** The source of a read whose value was never written. */
 export const NOBODY = -2;
 
 export interface Access {
-  /** The operation's id in the history. */
+  /** The operation's ID in the history. */
   readonly id: number;
   readonly process: string;
   readonly writes: boolean;
   readonly key: string;
-  /** What was written or read, as a text that equal values share. */
+  /** The value written or read, as a canonical string. */
   readonly value: string;
-  /** A write whose outcome nobody knows. */
+  /** True for a write with an unknown outcome. */
   readonly open: boolean;
-  /** The place of the process's last access before it, of those that are not open; -1 when it is the first. */
+  /** The index of the same process's previous access, skipping `open` writes, or -1 if there is none. */
   readonly previous: number;
-  /** A read: places of the writes of its value, ascending, after {@link INITIAL} if that fits. Reads of one value share the list. */
+  /**
+   * For a read, the indexes of the writes of its value in ascending order, preceded by {@link INITIAL} if it matches
+   * the initial value. Reads of the same value share one array.
+   */
   readonly candidates: readonly number[];
 }
 
 export interface Accesses {
-  /** In the order of calls. */
+  /** The accesses in call order. */
   readonly list: readonly Access[];
   readonly processes: readonly string[];
 }
 
-/** What each f does to a register, and what the register holds at first. */
+/** For each supported function, whether it writes and which value represents an empty register. */
 const FUNCTIONS: Readonly<Record<string, { writes: boolean; nothing: unknown }>> = {
   read: { writes: false, nothing: null },
   write: { writes: true, nothing: null },
@@ -45,13 +48,21 @@ const FUNCTIONS: Readonly<Record<string, { writes: boolean; nothing: unknown }>>
   delete: { writes: true, nothing: "" },
 };
 
-/** Why the history is none of registers, as a sentence; null when it only reads and writes. */
+/**
+ * Returns null if the history has only reads and writes, otherwise a sentence explaining why it isn't a register
+ * history.
+ */
 export function whyNotRegisters({ operations }: History): string | null {
   const other = operations.find((op) => !Object.hasOwn(FUNCTIONS, op.f));
-  return other ? `This can only be asked of reads and writes; the history has “${other.f}”.` : null;
+  return other
+    ? `This model applies only to reads and writes; the history has “${other.f}”.`
+    : null;
 }
 
-/** The history of registers, or what is left of it: `only` these operations and no read whose source is not among them. */
+/**
+ * Extracts the accesses from a register history. If `only` is given, keeps just those operations and drops any read
+ * that has a possible source outside the set.
+ */
 export function accessesOf(history: History, only?: ReadonlySet<number>): Accesses {
   const lasting = history.operations
     .filter((op) => op.outcome === "ok" || (op.outcome === "unknown" && writes(op)))
@@ -95,19 +106,19 @@ export function accessesOf(history: History, only?: ReadonlySet<number>): Access
   return { list, processes: [...new Set(kept.map((op) => op.process))] };
 }
 
-/** The writes that had or may have had their effect. */
+/** Returns the writes that took effect or may have. */
 export function lastingWrites(
   operations: readonly HistoryOperation[],
 ): readonly HistoryOperation[] {
   return operations.filter((op) => writes(op) && op.outcome !== "fail");
 }
 
-/** The reads that had an answer. */
+/** Returns the reads that succeeded. */
 export function readsOf(operations: readonly HistoryOperation[]): readonly HistoryOperation[] {
   return operations.filter((op) => !writes(op) && op.outcome === "ok");
 }
 
-/** The ids of the writes of each value of each key. */
+/** Maps each key–value pair to the IDs of the operations that wrote it. */
 function writersOf(
   operations: readonly HistoryOperation[],
 ): ReadonlyMap<string, readonly number[]> {
@@ -125,18 +136,18 @@ function writes(op: HistoryOperation): boolean {
   return FUNCTIONS[op.f]!.writes;
 }
 
-/** Whether a read found its register as it was before anybody wrote. */
+/** Returns a predicate that is true if a read returned its register's initial value. */
 export function readsInitial({ initially = [] }: History): (read: HistoryOperation) => boolean {
   const values = new Map(initially.filter(writes).map((op) => [op.key, valueOf(op)]));
   return (read) => valueOf(read) === (values.get(read.key) ?? textOf(FUNCTIONS[read.f]!.nothing));
 }
 
-/** What was written or read, as a text that equal values share. */
+/** Returns the value written or read, as a canonical string. */
 export function valueOf(op: HistoryOperation): string {
   return textOf((writes(op) ? op.input : op.output) ?? FUNCTIONS[op.f]!.nothing);
 }
 
-/** A value of a key, as one text. */
+/** Combines an operation's value and key into one map key. */
 function slot(op: HistoryOperation): string {
   return op.key === null ? valueOf(op) : `${valueOf(op)} ${op.key}`;
 }

@@ -1,7 +1,7 @@
 /**
- * Causal consistency and causal convergence by the patterns that a history must not have (Bouajjani, Enea, Guerraoui &
- * Hamza, "On verifying causal consistency", POPL 2017, tables 2 and 3). They decide it once it is known which write each
- * read read from.
+ * Checks causal consistency and causal convergence by looking for forbidden patterns (Bouajjani, Enea, Guerraoui &
+ * Hamza, "On verifying causal consistency", POPL 2017, tables 2 and 3). The patterns decide both models once the source
+ * of each read is known.
  */
 import { INITIAL, type Accesses } from "./accesses.ts";
 import {
@@ -15,15 +15,15 @@ import { Graph, jointsOf } from "./graph.ts";
 import type { Limits } from "./limits.ts";
 import type { Pattern, Sources } from "./pattern.ts";
 
-/** Causal consistency (CC): no read returns what its causal past has overwritten. */
+/** Checks causal consistency (CC): no read returns a value that was overwritten in its causal past. */
 export function causal(accesses: Accesses, sources: Sources, limits: Limits): Pattern | null {
   const order = causalOrder(accesses, sources, limits);
   return "name" in order ? order : staleRead(accesses, sources, order);
 }
 
 /**
- * Causal convergence (CCv): besides, all processes can agree on one order of the writes that conflict, by which the last
- * in each read's causal past is the one read.
+ * Checks causal convergence (CCv): CC holds, and there is a single order of conflicting writes in which each read
+ * returns the last write in its causal past.
  */
 export function causalConvergence(
   accesses: Accesses,
@@ -35,7 +35,7 @@ export function causalConvergence(
   return staleRead(accesses, sources, order) ?? cyclicConflict(accesses, sources, limits, order);
 }
 
-/** WriteCOInitRead and WriteCORead. */
+/** Looks for the WriteCOInitRead and WriteCORead patterns. */
 function staleRead({ list }: Accesses, sources: Sources, order: CausalOrder): Pattern | null {
   for (let read = 0; read < list.length; read++) {
     const { writes, key } = list[read]!;
@@ -67,8 +67,9 @@ function staleRead({ list }: Accesses, sources: Sources, order: CausalOrder): Pa
 }
 
 /**
- * CyclicCF. A write conflicts with the one that a read returned although it knew of both: it must come before. Of each
- * process only the latest such write counts, since the earlier ones come before that one.
+ * Looks for the CyclicCF pattern. If a read has two writes in its causal past, the one it didn't return must be ordered
+ * before the one it did. Only the latest such write from each process needs an edge, because the earlier ones precede
+ * it.
  */
 function cyclicConflict(
   accesses: Accesses,

@@ -6,8 +6,9 @@ import type { Pattern, Sources } from "./pattern.ts";
 import { firstConflict } from "./view.ts";
 
 /**
- * Causal memory (CM; Ahamad, Neiger, Burns, Kohli & Hutto 1995): every process sees all writes in one order that keeps
- * causal order and explains all its reads. The patterns of causal consistency come first, being simpler to tell.
+ * Checks causal memory (CM; Ahamad, Neiger, Burns, Kohli & Hutto 1995): for each process, some order of all writes
+ * respects causal order and explains all of that process's reads. The causal consistency patterns are checked first
+ * because they are easier to explain.
  */
 export function causalMemory(accesses: Accesses, sources: Sources, limits: Limits): Pattern | null {
   return (

@@ -1,6 +1,6 @@
 /**
- * Causal order: what a process did earlier, and the write that a read read from, come before; and so does what comes
- * before those (Ahamad, Neiger, Burns, Kohli & Hutto 1995). Kept as vector clocks over the processes.
+ * Causal order: the transitive closure of program order and the reads-from relation (Ahamad, Neiger, Burns, Kohli &
+ * Hutto 1995). It is stored as one vector clock per access.
  */
 import { INITIAL, type Access, type Accesses } from "./accesses.ts";
 import { Graph, jointsOf } from "./graph.ts";
@@ -9,18 +9,21 @@ import type { Pattern, Sources } from "./pattern.ts";
 
 export interface CausalOrder {
   readonly graph: Graph;
-  /** The chain of each access: its process, or a chain of its own for an open write. */
+  /**
+   * The chain that each access belongs to. Each process is a chain, and each write with an unknown outcome is a
+   * separate chain.
+   */
   readonly chain: readonly number[];
-  /** Its place in the chain, from 0. */
+  /** The 0-based position of each access within its chain. */
   readonly step: readonly number[];
-  /** How many accesses of a chain come before an access. */
+  /** Returns how many accesses in `chain` causally precede `access`. */
   seen(access: number, chain: number): number;
   before(a: number, b: number): boolean;
-  /** For each key the writes of each chain, in its order. */
+  /** For each key, the writes grouped by chain, in chain order. */
   readonly writes: ReadonlyMap<string, readonly (readonly number[])[]>;
 }
 
-/** Program order and reads-from as a graph. */
+/** Builds the graph of program order and reads-from edges. */
 export function causesOf({ list }: Accesses, sources: Sources): Graph {
   const graph = new Graph(list.length);
   list.forEach((access, place) => {
@@ -30,7 +33,7 @@ export function causesOf({ list }: Accesses, sources: Sources): Graph {
   return graph;
 }
 
-/** The order, or the cycle that forbids it. */
+/** Computes the causal order, or returns a CyclicCO pattern if the graph has a cycle. */
 export function causalOrder(
   accesses: Accesses,
   sources: Sources,
@@ -98,7 +101,10 @@ export function causalOrder(
   };
 }
 
-/** The last write of one chain's list that comes before an access; undefined when none does. */
+/**
+ * Returns the last write in `list` (the writes of one chain) that causally precedes `access`, or undefined if none
+ * does.
+ */
 export function lastSeen(
   order: CausalOrder,
   list: readonly number[],
@@ -115,12 +121,12 @@ export function lastSeen(
   return list[low - 1];
 }
 
-/** What joins two accesses in causal order, both included. */
+/** Returns the essential accesses on a causal path from `from` to `to`, including both ends. */
 export function causalPath(order: CausalOrder, from: number, to: number): readonly number[] {
   return jointsOf(order.graph.path(from, to)!);
 }
 
-/** With each read its source: a pattern without them proves nothing. */
+/** Adds the source of each read to a set of accesses. A pattern proves nothing without the sources. */
 export function withSources(
   list: readonly Access[],
   sources: Sources,

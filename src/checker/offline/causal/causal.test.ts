@@ -15,9 +15,9 @@ import {
 import { DEFAULT_BUDGET, type Answer, type Consistency } from "../../verdict.ts";
 import { CAUSAL } from "./index.ts";
 
-// ── The definitions, the plain way ────────────────────────────────────────────────────────────────────────────
+// ── Brute-force definitions ───────────────────────────────────────────────────────────────────────────────────
 
-/** All strict partial orders of n things: `below[i]` has the bits of what comes before i. */
+/** All strict partial orders of n elements. `below[i]` is a bit set of the elements that precede i. */
 const ORDERS: (readonly (readonly number[])[])[] = [[[]]];
 for (let n = 1; n <= 5; n++) {
   ORDERS[n] = ORDERS[n - 1]!.flatMap((below) => {
@@ -39,7 +39,9 @@ for (let n = 1; n <= 5; n++) {
 
 type Order = readonly number[];
 
-/** The orders that keep a program order; most histories share theirs with others. */
+/**
+ * Caches the partial orders that extend each program order, since most histories share their program order with others.
+ */
 const KEEPING = new Map<string, readonly Order[]>();
 
 const bitsOf = (some: readonly number[]) => some.reduce((bits, value) => bits | (1 << value), 0);
@@ -51,7 +53,7 @@ function someCausalOrder(
   const earlier = operations.map((_, b) =>
     bitsOf(program.flatMap(([a, to]) => (to === b ? [a] : []))),
   );
-  // Each definition explains a read by its past, so orders without a write of its value there need not be tried.
+  // Each definition explains a read by its causal past, so skip orders in which that past has no write of its value.
   const writers = operations.map((op) =>
     op.f === "write" || op.output === null
       ? null
@@ -86,7 +88,7 @@ const ARBITRATIONS = [0, 1, 2, 3, 4, 5].map(permutations);
 
 const places = (operations: readonly HistoryOperation[]) => operations.map((_, place) => place);
 
-/** Bouajjani et al. 2017, definitions of CC, CM and CCv; PRAM by Lipton & Sandberg. */
+/** Brute-force definitions. CC, CM, and CCv follow Bouajjani et al. 2017, and PRAM follows Lipton & Sandberg. */
 const ORACLES: Readonly<Record<string, (taken: Taken) => boolean>> = {
   causal: (taken) =>
     someCausalOrder(taken, (before, past) =>
@@ -175,7 +177,7 @@ function views(
   );
 }
 
-/** Every way in which reads may have got their values. */
+/** Enumerates every assignment of sources to reads. */
 function sourcesOf(
   operations: readonly HistoryOperation[],
 ): readonly (readonly (number | null)[])[] {
@@ -216,7 +218,7 @@ const SHAPES = [
   { processes: 2, keys: 2, repeated: true },
 ];
 
-/** Their oracles go through all partial orders, which are too many for more operations. */
+/** The models whose oracles enumerate all partial orders, which limits them to shorter histories. */
 const FEW: readonly Consistency[] = ["causal", "causal-memory", "causal-convergence"];
 
 describe.each(CHECKERS)("$consistency", (checker) => {
@@ -243,26 +245,23 @@ describe.each(CHECKERS)("$consistency", (checker) => {
   it.each([
     { most: 14, processes: 3, keys: 2, repeated: false },
     { most: 12, processes: 3, keys: 1, repeated: true },
-  ])(
-    "names culprits that have no order, none of which can be left out: repeated $repeated",
-    (shape) => {
-      fc.assert(
-        fc.property(registerHistories(shape), (history) => {
-          const { evidence, answer: given, expert, eli5 } = check(history);
-          if (given !== "no") return;
-          const ids = new Set(evidence);
-          assert.equal(check(part(history, ids)).answer, "no");
-          for (const id of ids)
-            assert.equal(check(part(history, ids, id)).answer, "yes", `without ${id}`);
-          assert.match(eli5, /^[A-Zc].*\.$/);
-          assert.match(expert, /\.$/);
-        }),
-        { numRuns: propertyRuns(300) },
-      );
-    },
-  );
+  ])("reports minimal evidence that has no valid order: repeated $repeated", (shape) => {
+    fc.assert(
+      fc.property(registerHistories(shape), (history) => {
+        const { evidence, answer: given, expert, eli5 } = check(history);
+        if (given !== "no") return;
+        const ids = new Set(evidence);
+        assert.equal(check(part(history, ids)).answer, "no");
+        for (const id of ids)
+          assert.equal(check(part(history, ids, id)).answer, "yes", `without ${id}`);
+        assert.match(eli5, /^[A-Zc].*\.$/);
+        assert.match(expert, /\.$/);
+      }),
+      { numRuns: propertyRuns(300) },
+    );
+  });
 
-  it("does not care for names", () => {
+  it("is unaffected by renaming", () => {
     fc.assert(
       fc.property(
         registerHistories({ most: 12, processes: 3, keys: 2, repeated: true }),
@@ -294,7 +293,10 @@ describe.each(CHECKERS)("$consistency", (checker) => {
   });
 });
 
-/** Some operations of a history; with `out`, without that one and, if it is a write, without the reads of its value. */
+/**
+ * Returns the operations in `ids`. If `out` is given, omits that operation and, if it is a write, the reads of its
+ * value.
+ */
 function part(history: History, ids: ReadonlySet<number>, out?: number): History {
   const gone = history.operations.find((op) => op.id === out);
   return {
@@ -312,7 +314,7 @@ function part(history: History, ids: ReadonlySet<number>, out?: number): History
   };
 }
 
-/** What implies what, of any history. */
+/** Pairs of (stronger, weaker) models whose implication holds for every history. */
 const IMPLIED: readonly (readonly [Consistency, Consistency])[] = [
   ["causal-memory", "causal"],
   ["causal-convergence", "causal"],
@@ -326,8 +328,8 @@ const IMPLIED: readonly (readonly [Consistency, Consistency])[] = [
   ["writes-follow-reads", "monotonic-reads"],
 ];
 
-describe("what implies what", () => {
-  it("holds of random histories", () => {
+describe("implications between models", () => {
+  it("hold for random histories", () => {
     fc.assert(
       fc.property(
         registerHistories({ most: 10, processes: 3, keys: 2, repeated: false }),
@@ -345,7 +347,7 @@ describe("what implies what", () => {
   });
 });
 
-// ── Patterns by their names ───────────────────────────────────────────────────────────────────────────────────
+// ── Patterns by name ──────────────────────────────────────────────────────────────────────────────────────────
 
 type Line = readonly [process: string, f: "read" | "write", key: string, value: number | null];
 
@@ -366,7 +368,9 @@ function history(...lines: readonly Line[]): History {
   };
 }
 
-/** What each model forbids first, after the examples of Bouajjani et al. 2017, figure 3, and of Terry et al. 1994. */
+/**
+ * An example of an anomaly that each model forbids, based on Bouajjani et al. 2017, figure 3, and Terry et al. 1994.
+ */
 const NAMED: readonly (readonly [Consistency, string, History])[] = [
   ["causal", "ThinAirRead", history(["a", "read", "x", 7])],
   ["causal", "CyclicCO", history(["a", "read", "x", 1], ["a", "write", "x", 1])],
@@ -458,16 +462,16 @@ describe("patterns", () => {
     expect(verdict(consistency, given)).toMatchObject({ answer: "no", anomaly });
   });
 
-  it("tells who read what although whose write came before", () => {
+  it("names the stale read and the write that it missed", () => {
     const given = NAMED.find(([, anomaly]) => anomaly === "WriteCORead")![2];
     expect(verdict("causal", given)).toMatchObject({
-      eli5: "b read x = 1 although it had to know of a's write of x = 2 by then.",
+      eli5: "b read x = 1 although it must have known about a's write of x = 2 by then.",
       expert:
         "b read x = 1 although a's write of x = 2, which overwrites that in causal order, is in the read's causal past (WriteCORead): a wrote x = 1 at 0.50 s; a wrote x = 2 at 1.50 s; b read x = 2 at 2.50 s; b read x = 1 at 3.50 s.",
     });
   });
 
-  it("answers unknown rather than guess when the budget is spent", () => {
+  it("answers unknown when the budget runs out", () => {
     const values = [1, 2, 1, 2, 1, 2, 1, 2];
     const given = history(
       ...values.map((value): Line => ["a", "write", "x", value]),

@@ -1,4 +1,7 @@
-/** A condition over registers with known sources, made into a checker: sources are found, culprits named and told. */
+/**
+ * Builds a checker from a condition on register histories with known sources. The checker searches for sources,
+ * minimizes the evidence, and describes the violation.
+ */
 import type { Checker } from "../checker.ts";
 import { orderOfAll } from "../linearizable/check.ts";
 import { startingAs } from "../../models/starting.ts";
@@ -12,11 +15,11 @@ import type { Pattern, Sources } from "./pattern.ts";
 import { explain, type Condition } from "./sources.ts";
 import { describe } from "./describe.ts";
 
-/** More accesses than this and views, whose cost grows with the square, are not looked at. */
+/** The maximum number of accesses to check. The cost of checking a process's view grows quadratically. */
 const MAX_ACCESSES = 20_000;
-/** Beyond so many accesses, finding the sources of repeated values is costly. */
+/** Above this many accesses, searching for the sources of repeated values is expensive. */
 const LONG = 500;
-/** States for each operation in the attempt to find a linearization. */
+/** The budget, in states per operation, for the shortcut that looks for a linearization. */
 const SHORTCUT = 10;
 
 export function checker(consistency: Consistency, condition: Condition): Checker {
@@ -28,7 +31,7 @@ export function checker(consistency: Consistency, condition: Condition): Checker
     check: (history, model, budget) => {
       const accesses = accessesOf(history);
       if (isCostly(accesses)) {
-        // Linearizability implies every condition here, and real time makes it quick to confirm.
+        // Linearizability implies every condition here, and real-time order makes it quick to confirm.
         const tracker = new BudgetTracker(budget).atMost(SHORTCUT * history.operations.length);
         if (orderOfAll(history.operations, startingAs(model, history), tracker))
           return { consistency, answer: "yes", eli5: "", expert: "", explored: tracker.explored };
@@ -52,7 +55,7 @@ export function checker(consistency: Consistency, condition: Condition): Checker
   };
 }
 
-/** A read of what nobody wrote: no model of consistency allows it. */
+/** Looks for a read of a value that was never written, which every consistency model forbids. */
 function thinAirRead({ list }: Accesses, sources: Sources): Pattern | null {
   const read = list.findIndex((access, place) => !access.writes && sources[place] === NOBODY);
   return read < 0 ? null : { name: "ThinAirRead", accesses: [read], read };
@@ -62,8 +65,8 @@ function tooLong(consistency: Consistency, { list }: Accesses): Verdict {
   return {
     consistency,
     answer: "unknown",
-    eli5: "The story is too long to be judged.",
-    expert: `${list.length} reads and writes are more than the ${MAX_ACCESSES} that ${consistency} is judged over.`,
+    eli5: "The history is too long to check.",
+    expert: `The history has ${list.length} reads and writes; the limit for checking ${consistency} is ${MAX_ACCESSES}.`,
     explored: 0,
   };
 }

@@ -1,4 +1,4 @@
-/** What is wrong with reads and writes, in sentences. */
+/** Describes violations of causal models and session guarantees in English. */
 import { formatValue } from "../../../sim/operation.ts";
 import { formatSeconds } from "../../../sim/time.ts";
 import type { History, HistoryOperation } from "../../operation.ts";
@@ -67,7 +67,7 @@ function sentences(
       return failed
         ? {
             eli5: `${describeRead(read!)} although ${nameOf(failed.process)}'s write of it had failed`,
-            expert: `${describeHistoryOperation(read!)}, which only a failed write of ${nameOf(failed.process)} ever wrote`,
+            expert: `${describeHistoryOperation(read!)}, which only ${nameOf(failed.process)}'s failed write ever wrote`,
           }
         : {
             eli5: `${describeRead(read!)}, which nobody ever wrote`,
@@ -76,22 +76,22 @@ function sentences(
     }
     case "CyclicCO":
       return {
-        eli5: "Cause and effect run in a circle: a value was read before it could be written",
+        eli5: "Cause and effect go in a circle: a value was read before it could be written",
         expert: "Program order and reads-from form a cycle",
       };
     case "WriteCOInitRead":
     case "WriteCORead":
       return {
-        eli5: `${describeRead(read!)} although it had to know of ${describeWrite(newer!)} by then`,
+        eli5: `${describeRead(read!)} although it must have known about ${describeWrite(newer!)} by then`,
         expert: sourceless
           ? `${describeRead(read!)} although ${describeWrite(newer!)} is in the read's causal past`
           : `${describeRead(read!)} although ${describeWrite(newer!)}, which overwrites that in causal order, is in the read's causal past`,
       };
     case "CyclicCF":
       return {
-        eli5: "The copies cannot have agreed on one order of the writes: what was read fits no order",
+        eli5: "The copies didn't agree on the order of the writes, because no order fits what was read",
         expert:
-          "No one order of the conflicting writes makes each read return the last one in its causal past",
+          "No single order of the conflicting writes makes each read return the last one in its causal past",
       };
     case "read-your-writes":
       return {
@@ -100,33 +100,33 @@ function sentences(
       };
     case "monotonic-reads":
       return {
-        eli5: `${describeRead(read!)} although it had seen ${formatValue(newer?.input)} in its place before`,
-        expert: `${describeRead(read!)} after it had read ${formatValue(newer?.input)} in its place: its reads go back in time`,
+        eli5: `${describeRead(read!)} although it had already seen that replaced by ${formatValue(newer?.input)}`,
+        expert: `${describeRead(read!)} after it had seen that replaced by ${formatValue(newer?.input)}: its reads go back in time`,
       };
     case "WriteHBInitRead":
     case "CyclicHB":
       return {
-        eli5: `No order of all writes explains what ${nameOf(pattern.process!)} read, one after another`,
+        eli5: `No order of all writes explains the sequence of values that ${nameOf(pattern.process!)} read`,
         expert: unexplained(consistency, nameOf(pattern.process!)),
       };
   }
 }
 
-/** What a view's order must keep, and cannot. */
+/** Describes the constraint that no order of writes satisfies for the given process. */
 function unexplained(consistency: Consistency, process: string): string {
   switch (consistency) {
     case "pram":
-      return `No order of all writes that keeps each process's program order explains all reads of ${process}`;
+      return `No order of all writes that respects each process's program order explains all reads of ${process}`;
     case "monotonic-writes":
-      return `No order of all writes that keeps the order of each process's writes explains all reads of ${process}`;
+      return `No order of all writes that respects the order of each process's writes explains all reads of ${process}`;
     case "writes-follow-reads":
       return `No order of all writes in which every write follows what its writer had read explains all reads of ${process}`;
     default:
-      return `No order of all writes that keeps causal order explains all reads of ${process}`;
+      return `No order of all writes that respects causal order explains all reads of ${process}`;
   }
 }
 
-/** The anomaly's name: the pattern's in the causal family; elsewhere what it amounts to. */
+/** Returns the anomaly's name: the pattern name for causal models, or a descriptive name for the other models. */
 function anomalyOf(consistency: Consistency, { name }: Pattern): string {
   if (name === "ThinAirRead") return name;
   if (name === "read-your-writes") return "own write not read";
@@ -152,7 +152,7 @@ function describeWrite({ process, key, input }: HistoryOperation, whose = true):
     : `write of ${named(key, input)}`;
 }
 
-/** `c1 wrote x = 2 at 3.90 s`. */
+/** Describes an operation, as in `c1 wrote x = 2 at 3.90 s`. */
 function describeHistoryOperation(op: HistoryOperation): string {
   const { process, key, input, outcome, time } = op;
   const when = time?.returned ?? time?.called;

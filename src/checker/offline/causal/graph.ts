@@ -1,23 +1,23 @@
 /**
- * What comes before what, as a graph that grows. Edges are added in rounds, so that a later edge can be explained by
- * earlier ones.
+ * An edge in a growing precedence graph. Edges are added in rounds, so an inferred edge can be explained by edges from
+ * earlier rounds.
  */
 export interface Edge {
   readonly from: number;
   readonly to: number;
-  /** Two accesses of one process, in its order: a path may skip what lies between them. */
+  /** True for a program order edge. An explanation can skip the accesses between consecutive program order edges. */
   readonly program: boolean;
-  /** 0: given. Else the round in which it was inferred. */
+  /** The round in which the edge was inferred, or 0 for an edge in the initial graph. */
   readonly round: number;
-  /** The read that it was inferred from; -1 for a given edge. */
+  /** The read that the edge was inferred from, or -1 for an edge in the initial graph. */
   readonly because: number;
 }
 
-/** An estimate, with its places in both lists. */
+/** The estimated size of an edge, including its entries in both adjacency lists. */
 const EDGE_BYTES = 100;
 
 export class Graph {
-  /** The memory that its edges take. */
+  /** The estimated memory used by the edges. */
   bytes = 0;
   readonly size: number;
   readonly out: Edge[][];
@@ -36,7 +36,7 @@ export class Graph {
     this.into[to]!.push(edge);
   }
 
-  /** Every node after all that come before it; shorter than the graph when it has a cycle. */
+  /** Returns the nodes in topological order. The result has fewer than `size` nodes if the graph has a cycle. */
   sorted(): number[] {
     const waiting = this.into.map((edges) => edges.length);
     const order: number[] = [];
@@ -47,8 +47,8 @@ export class Graph {
   }
 
   /**
-   * The edges of a path that needs the fewest edges other than program order, of those added before a round; null when
-   * there is no path.
+   * Finds the path with the fewest edges that aren't program order, using only edges added before round `before`.
+   * Returns null if there is no path.
    */
   path(from: number, to: number, before = Infinity): readonly Edge[] | null {
     const reached: (Edge | null | undefined)[] = [];
@@ -83,7 +83,7 @@ export class Graph {
     return edges;
   }
 
-  /** A short cycle through one of these edges; null when none of them is on one. */
+  /** Returns a short cycle through one of the given edges, or null if none of them is on a cycle. */
   cycleThrough(edges: readonly Edge[]): readonly Edge[] | null {
     let best: readonly Edge[] | null = null;
     for (const edge of edges) {
@@ -98,7 +98,7 @@ function bindingEdges(path: readonly Edge[]): number {
   return path.filter((edge) => !edge.program).length;
 }
 
-/** The nodes that a path or a cycle cannot do without: those between two steps of program order can be skipped. */
+/** Returns the essential nodes of a path or cycle, omitting those between two program order edges. */
 export function jointsOf(path: readonly Edge[]): readonly number[] {
   const joints = new Set<number>();
   const ends = path.length > 0 && path[0]!.from !== path.at(-1)!.to;

@@ -4,7 +4,7 @@ import { causalMemory } from "./causal-memory.ts";
 import { checker } from "./check.ts";
 import { pram } from "./pram.ts";
 
-/** The causal family and PRAM, over registers. */
+/** The checkers for the causal models and PRAM, which apply to register histories. */
 export const CAUSAL: readonly Checker[] = [
   checker("causal-memory", causalMemory),
   checker("causal-convergence", causalConvergence),

@@ -5,7 +5,7 @@ import { inTurn } from "../../testing/logs.ts";
 import { DEFAULT_BUDGET, type Budget } from "../../verdict.ts";
 import { accessesOf } from "./accesses.ts";
 
-/** Twenty processes take turns to write a value and read it. */
+/** Builds a history in which 20 processes take turns writing a value and reading it. */
 function historyOf(writes: number, values: number) {
   const turns = Array.from({ length: writes }, (_, i) =>
     inTurn(`${i % 20} write ${i % values}`, `${i % 20} read ${i % values}`),
@@ -20,13 +20,13 @@ test.each([
   "pram",
   "monotonic-writes",
   "writes-follow-reads",
-] as const)("%s keeps to its memory, and can be stopped midway", (consistency) => {
+] as const)("%s respects its memory limit and can be canceled", (consistency) => {
   const within = (limit: Partial<Budget>) =>
     check(historyOf(200, 200), { consistency, budget: { ...DEFAULT_BUDGET, ...limit } });
   let asked = 0;
   expect(within({}).answer).toBe("yes");
   expect(within({ memory: 10_000 }).expert).toContain("The memory limit was reached");
-  expect(within({ stop: () => ++asked > 1 }).expert).toContain("The budget was spent");
+  expect(within({ stop: () => ++asked > 1 }).expert).toContain("The search budget ran out");
 });
 
 test("reads of one value share their candidates", () => {
@@ -34,6 +34,6 @@ test("reads of one value share their candidates", () => {
   expect(new Set(reads.map(({ candidates }) => candidates)).size).toBe(5);
 });
 
-test("a linearizable history is causal, however long it is", () => {
+test("accepts a linearizable history as causal, regardless of its length", () => {
   expect(check(historyOf(10_001, 5), { consistency: "causal" }).answer).toBe("yes");
 });

@@ -1,21 +1,24 @@
 import { MEMORY, type Budget } from "../../verdict.ts";
 
-/** Ends a check from any depth. `explain` turns it into the answer "unknown". */
+/** Thrown to abort a check from any depth. `explain` catches it and answers "unknown". */
 export class LimitReached extends Error {}
 
-/** So many steps of a loop over numbers take about as long as one state of a search. */
+/** The number of numeric loop iterations that take about as long as exploring one search state. */
 const STEPS_PER_STATE = 100;
 
-/** Counts the work and the memory of a causal check against its budget. Its methods throw {@link LimitReached}. */
+/**
+ * Tracks a causal check's work and memory against its budget. The methods throw {@link LimitReached} when a limit is
+ * exceeded.
+ */
 export class Limits {
   explored = 0;
   reached: "work" | "memory" | null = null;
-  /** Bytes that the running search keeps until it ends. */
+  /** The bytes that the current search holds until it ends. */
   retained = 0;
 
   constructor(private readonly budget: Budget) {}
 
-  /** Pays for work that is about to begin, if anything is left. */
+  /** Charges the budget for upcoming work. Throws if the budget is already exhausted or the caller has canceled. */
   spend(states: number): void {
     if (this.explored > this.budget.states || this.budget.stop?.() === true) this.end("work");
     this.explored += states;
@@ -25,7 +28,7 @@ export class Limits {
     this.spend(Math.floor(steps / STEPS_PER_STATE));
   }
 
-  /** Checks that so many bytes fit beside those retained. */
+  /** Throws unless `bytes` fit within the memory limit on top of the retained bytes. */
   requireMemory(bytes: number): void {
     if (this.retained + bytes > (this.budget.memory ?? MEMORY)) this.end("memory");
   }

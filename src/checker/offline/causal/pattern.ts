@@ -1,4 +1,7 @@
-/** Why a history has no order, by the names of Bouajjani, Enea, Guerraoui & Hamza (POPL 2017) where they have one. */
+/**
+ * A pattern of accesses that proves a violation. Names follow Bouajjani, Enea, Guerraoui & Hamza (POPL 2017) where the
+ * paper has one.
+ */
 export interface Pattern {
   readonly name:
     | "ThinAirRead"
@@ -10,15 +13,17 @@ export interface Pattern {
     | "CyclicHB"
     | "read-your-writes"
     | "monotonic-reads";
-  /** Places of all accesses that take part, the sources of the reads among them. */
+  /** The indexes of all accesses involved, including the sources of the reads. */
   readonly accesses: readonly number[];
-  /** The read that cannot be, where it is one. */
+  /** The invalid read, if the pattern has one. */
   readonly read?: number;
-  /** The write that stands in its way. */
+  /** The write that makes the read invalid. */
   readonly newer?: number;
-  /** Whose view of the writes has no order, where it is one process's. */
+  /** The process whose view has no valid order, if the pattern is specific to one process. */
   readonly process?: string;
 }
 
-/** Of each read the place of the write that it read from, `INITIAL` or `NOBODY`; of a write nothing that matters. */
+/**
+ * For each read, the index of the write that it read from, or `INITIAL` or `NOBODY`. The entries for writes are unused.
+ */
 export type Sources = readonly number[];

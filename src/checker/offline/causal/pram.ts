@@ -7,11 +7,12 @@ import type { Pattern, Sources } from "./pattern.ts";
 import { firstConflict } from "./view.ts";
 
 /**
- * PRAM, or FIFO consistency (Lipton & Sandberg 1988): every process sees all writes in one order that keeps the program
- * order of each process and explains its own reads. What others read binds nobody.
+ * Checks PRAM, also called FIFO consistency (Lipton & Sandberg 1988): for each process, some order of all writes
+ * respects every process's program order and explains that process's reads. Other processes' reads impose no
+ * constraints.
  */
 export function pram(accesses: Accesses, sources: Sources, limits: Limits): Pattern | null {
-  // Two simpler guarantees first, since they are simpler to tell.
+  // Check two weaker guarantees first, because their violations are easier to explain.
   const simpler = readYourWrites(accesses, sources) ?? monotonicReads(accesses, sources);
   if (simpler) return simpler;
   return firstConflict(accesses, sources, limits, (_process, reads) => {

@@ -1,34 +1,36 @@
 /**
- * Which write each read read from, where a value was written more than once. Models of consistency are defined over
- * histories in which that is known; here a history satisfies one when some choice does.
+ * Searches for the write that each read read from when a value was written more than once. Consistency models are
+ * defined for histories where the sources are known, so a history satisfies a model if some assignment of sources does.
  *
- * Choices that fail are remembered by the reads that made them fail. When every choice of a read is ruled out by such
- * memories, they rule out together what the earlier reads chose (resolution), until a choice succeeds or none is left:
- * the way of conflict-driven solvers, with a consistency's patterns as the theory.
+ * The search works like a conflict-driven SAT solver, with the model's patterns as the theory. It records each failure
+ * as the set of choices that caused it. When recorded failures rule out every choice for a read, it combines them into
+ * a failure of the earlier choices (resolution). This repeats until an assignment succeeds or none is left.
  */
 import { NOBODY, type Accesses } from "./accesses.ts";
 import { LimitReached, type Limits } from "./limits.ts";
 import type { Pattern, Sources } from "./pattern.ts";
 
-/** Why a history with known sources is not consistent; null when it is. */
+/** Returns the violating pattern in a history with known sources, or null if the history is consistent. */
 export type Condition = (accesses: Accesses, sources: Sources, limits: Limits) => Pattern | null;
 
 export interface Explained {
   readonly answer: "yes" | "no" | "unknown";
-  /** No: the places of all accesses that took part in ruling out every choice, and the last pattern met. */
+  /** For "no", the indexes of all accesses that helped rule out an assignment. `pattern` is the last pattern found. */
   readonly accesses: readonly number[];
   readonly pattern: Pattern | null;
 }
 
-/** Choices of sources that fail together: for each read its source. */
+/** A combination of choices that is known to fail, as a map from read to source. */
 type Failure = ReadonlyMap<number, number>;
 
-/** States that looking at one access counts for: about the time that a state takes other judges. */
+/**
+ * The number of states charged for examining one access, so that a state takes about as long as in the other checkers.
+ */
 const COST = 10;
-/** Estimated bytes of a remembered failure, and of each choice in it. */
+/** The estimated size in bytes of a recorded failure and of each choice in it. */
 const BYTES = { failure: 300, choice: 50 };
 
-/** Whether some choice of sources satisfies the condition. */
+/** Decides whether some assignment of sources satisfies the condition. Answers "unknown" if a limit is reached. */
 export function explain(accesses: Accesses, condition: Condition, limits: Limits): Explained {
   try {
     return search(accesses, condition, limits);
@@ -45,7 +47,7 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
   const sources = list.map(({ candidates }) => candidates[0] ?? NOBODY);
   const choosers = list.flatMap(({ candidates }, place) => (candidates.length > 1 ? [place] : []));
   const depthOf = new Map(choosers.map((place, depth) => [place, depth]));
-  /** Failures by the last read that takes part, and by its choice. */
+  /** Recorded failures, indexed by the depth of the last read involved and then by that read's source. */
   const failures: Map<number, Failure[]>[] = choosers.map(() => new Map());
   const involved = new Set<number>();
   let pattern: Pattern | null = null;
@@ -59,7 +61,10 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
       return true;
     });
   };
-  /** Remembers a failure and goes back to the last read that takes part; −1 when none does. */
+  /**
+   * Records a failure and returns the depth to backtrack to, which is that of the last read involved, or -1 if there is
+   * none.
+   */
   const learn = (failure: Failure): number => {
     const depth = Math.max(-1, ...[...failure.keys()].map((place) => depthOf.get(place)!));
     if (depth < 0) return depth;
@@ -108,7 +113,10 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
   }
 }
 
-/** The first source that fits: earlier writes from the latest back, then the initial value, then later writes. */
+/**
+ * Returns the first source that fits. Tries earlier writes from newest to oldest, then the initial value, then later
+ * writes.
+ */
 function likeliest(
   candidates: readonly number[],
   read: number,
@@ -127,7 +135,7 @@ function likeliest(
   return undefined;
 }
 
-/** The accesses and the sources that each read among them may have. */
+/** Returns the given accesses plus every possible source of the reads among them. */
 export function withCandidates({ list }: Accesses, places: Iterable<number>): Set<number> {
   const all = new Set(places);
   for (const place of [...all])

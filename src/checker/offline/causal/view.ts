@@ -1,14 +1,16 @@
 /**
- * One process's view: whether all writes and its own reads have one order that keeps a given one and in which each read
- * returns the last write before it. Causal memory (Ahamad et al. 1995), PRAM (Lipton & Sandberg 1988) and all session
- * guarantees but one ask this of every process and differ in the order given.
+ * Checks one process's view: whether all writes and that process's reads can be ordered so that a given partial order
+ * is respected and each read returns the last write before it. Causal memory (Ahamad et al. 1995), PRAM (Lipton &
+ * Sandberg 1988), and all but one of the session guarantees require this of every process. They differ only in the
+ * partial order.
  *
- * With the process's reads in order and their sources known it is decided by saturation. If a write comes before a read
- * of the same key that returned another one, then it comes before that other one too; such edges are added until there
- * are no more (the relation HB of Bouajjani et al. 2017, for any order given). A cycle, or a write before a read of the
- * initial value, leaves no order. Otherwise there is one: take the reads in their order and before each put what must
- * come before it and is not there yet, in any order that fits. The read's source is then the last write of its key: the
- * others of that key that stand before the read come before the source by an added edge.
+ * When the process's reads are ordered and their sources are known, saturation decides the question. If a write
+ * precedes a read of the same key that returned a different write, it must also precede that write. We add such edges
+ * until none are left (the HB relation of Bouajjani et al. 2017, generalized to any partial order).
+ *
+ * If the result has a cycle, or a write that precedes a read of the initial value, no valid order exists. Otherwise one
+ * does: take the reads in order, and before each one, place its remaining predecessors in any topological order. The
+ * read's source is then the last write to its key, because an added edge puts every other such write before the source.
  */
 import { INITIAL, type Accesses } from "./accesses.ts";
 import { withSources } from "./causal-order.ts";
@@ -16,18 +18,21 @@ import { Graph, jointsOf, type Edge } from "./graph.ts";
 import type { Limits } from "./limits.ts";
 import type { Pattern, Sources } from "./pattern.ts";
 
-/** Whose view, in which order. */
+/** A process and the partial order that its view must respect. */
 export interface View {
   readonly process: string;
-  /** Nodes are the places of accesses; further ones may stand between them, with `nodes` telling for what access. */
+  /**
+   * The partial order. Nodes are access indexes, optionally followed by auxiliary nodes, which `standsFor` maps to
+   * accesses.
+   */
   readonly graph: Graph;
-  /** The access that a node beyond the accesses stands for. */
+  /** The access that each auxiliary node represents. */
   readonly standsFor: readonly number[];
   /** The process's own reads, in program order. */
   readonly reads: readonly number[];
 }
 
-/** Why the view has no order; null when it has one. */
+/** Returns the pattern that prevents a valid order for the view, or null if a valid order exists. */
 export function conflictIn(
   accesses: Accesses,
   sources: Sources,
@@ -94,7 +99,7 @@ export function conflictIn(
         const parts = [newer, read, ...explained(graph, path)];
         return { name: "WriteHBInitRead", accesses: told(parts), read, newer, process };
       }
-      // The latest first: most others come before it, so that no edge is needed for them.
+      // Handle the latest write first. Most of the others precede it, so they won't need their own edges.
       before.sort((a, b) => rank[b]! - rank[a]!);
       for (const write of before) {
         if (has(source, write)) continue;
@@ -108,7 +113,7 @@ export function conflictIn(
   }
 }
 
-/** The nodes of a path or cycle, and those by which its inferred edges came to be. */
+/** Returns the nodes of a path or cycle, plus the nodes that justify its inferred edges. */
 function explained(graph: Graph, path: readonly Edge[]): readonly number[] {
   const parts = new Set<number>();
   const open: (readonly Edge[])[] = [path];
@@ -134,7 +139,7 @@ export function readsOfEach({ list, processes }: Accesses): ReadonlyMap<string, 
   return reads;
 }
 
-/** Looks at the view of every process. */
+/** Checks the view of each process and returns the first conflict, or null if there is none. */
 export function firstConflict(
   accesses: Accesses,
   sources: Sources,

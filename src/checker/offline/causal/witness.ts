@@ -5,21 +5,24 @@ import { Limits } from "./limits.ts";
 import type { Pattern } from "./pattern.ts";
 import { explain, withCandidates, type Condition, type Explained } from "./sources.ts";
 
-/** States for shrinking a proof, however few the verdict had. */
+/** The minimum state budget for minimizing the evidence, even if the check itself had a smaller budget. */
 const SHRINKING = 2_000_000;
 
-/** Operations that together satisfy the condition under no choice of sources; none can be left out, if the budget sufficed. */
+/**
+ * A set of operations that violates the condition under every assignment of sources. It is minimal unless the budget
+ * ran out.
+ */
 export interface Evidence {
-  /** Their ids, in the order of calls. */
+  /** The operation IDs, in call order. */
   readonly ids: readonly number[];
-  /** What they look like alone; places are those of `alone`. */
+  /** The pattern that these operations form on their own. Its indexes refer to `alone`. */
   readonly pattern: Pattern;
   readonly alone: ReturnType<typeof accessesOf>;
 }
 
 /**
- * Leaves out operations as long as the rest still has no order. With a write go the reads of its value: a read
- * without its write would prove nothing.
+ * Minimizes the evidence by removing operations as long as the rest still violate the condition. Removing a write also
+ * removes the reads of its value, because a read without its write would prove nothing.
  */
 export function evidenceOf(
   history: History,
@@ -42,7 +45,8 @@ export function evidenceOf(
     alone: whole,
     pattern: refuted.pattern!,
   };
-  // Reads first: without them most writes no longer matter. Many at once first: most have nothing to do with it.
+  // Remove reads first, which makes most writes irrelevant. Start with large chunks, because most operations aren't
+  // involved.
   const candidates = [
     ...places.filter((place) => !isWrite(place)),
     ...places.filter((place) => isWrite(place)),

@@ -21,7 +21,10 @@ const QUESTIONS = [
 
 const drawn = new Map<string, readonly (readonly HistoryOperation[])[]>();
 
-/** Random histories of a model, drawn once for both searches. Short ones repeat often, and are taken once. */
+/**
+ * Returns random histories for a model, cached for both searches. Short histories repeat often, so they are
+ * deduplicated.
+ */
 function historiesOf(id: string): readonly (readonly HistoryOperation[])[] {
   const histories = drawn.get(id) ?? [
     ...new Map(
@@ -34,7 +37,7 @@ function historiesOf(id: string): readonly (readonly HistoryOperation[])[] {
   return histories;
 }
 
-/** Names the history if the check fails. */
+/** Runs `check` and, if it fails, includes the history in the error. */
 function about(operations: readonly HistoryOperation[], check: () => void): void {
   try {
     check();
@@ -43,7 +46,7 @@ function about(operations: readonly HistoryOperation[], check: () => void): void
   }
 }
 
-/** Operations by themselves, as a history of their own. */
+/** Extracts the given operations into a new history with renumbered IDs. */
 function alone(
   operations: readonly HistoryOperation[],
   ids: readonly number[],
@@ -56,7 +59,7 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
     const ask = (operations: readonly HistoryOperation[], as = model): Verdict =>
       SEARCHES[consistency]({ operations }, as, DEFAULT_BUDGET);
 
-    test("agrees with trying all orders, and proves what it says", () => {
+    test("agrees with brute force and returns a valid witness or evidence", () => {
       const seen = { yes: 0, no: 0, unknown: 0 };
       for (const operations of historiesOf(id))
         about(operations, () => {
@@ -75,7 +78,7 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
           }
           assert.match(verdict.eli5, /\.$/);
           assert.equal(bruteForce(alone(operations, verdict.evidence!), model, keeps), false);
-          // Whatever the others did there is none; and none of them can be left out, but what answers come from.
+          // The evidence must fail regardless of the other operations, and must be minimal apart from the sources.
           const { sources = [] } = verdict;
           const evidence = new Set(verdict.evidence!.filter((value) => !sources.includes(value)));
           const heard = (some: ReadonlySet<number>) =>
@@ -105,7 +108,7 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
       );
     });
 
-    test("other names of processes change nothing, nor does holding all keys in one object", () => {
+    test("is unaffected by renaming processes or combining all keys into one object", () => {
       for (const operations of historiesOf(id).slice(0, 500))
         about(operations, () => {
           const answer = bruteForce(operations, model, keeps) ? "yes" : "no";
@@ -116,9 +119,9 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
   });
 });
 
-describe("between the two", () => {
+describe("linearizability and sequential consistency", () => {
   test.each(MODELS.map((model) => ({ id: model.id, model })))(
-    "$id: linearizable is sequential",
+    "$id: linearizable implies sequential",
     ({ id, model }) => {
       fc.assert(
         fc.property(smallHistory(id, 8), (operations) => {
@@ -133,7 +136,7 @@ describe("between the two", () => {
 });
 
 describe("the smallest prefix", () => {
-  test("ends with the first return that leaves no order", () => {
+  test("ends at the first return that makes the history nonlinearizable", () => {
     const model = MODELS[0]!;
     fc.assert(
       fc.property(smallHistory("register"), (operations) => {
@@ -159,7 +162,7 @@ describe("the smallest prefix", () => {
 });
 
 describe("a budget that is too small", () => {
-  test("is spent, and nothing is guessed", () => {
+  test("runs out and yields unknown", () => {
     const operations = Array.from({ length: 24 }, (_, i): HistoryOperation => {
       const read = i === 23;
       return {

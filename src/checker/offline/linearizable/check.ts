@@ -1,8 +1,9 @@
 /**
- * Linearizability (Herlihy & Wing 1990) of a whole history: each operation seems to happen at once at a moment between
- * its call and its return. Decided by searching for such an order (Wing & Gong 1993, with Lowe's memory of
- * configurations, 2017), a key at a time where keys are objects of their own (Herlihy & Wing, Theorem 1; Horn &
- * Kroening 2015). Keys take turns with growing budgets, so that a hard one does not hide a violation in another.
+ * Checks linearizability (Herlihy & Wing 1990) of a complete history: each operation must appear to take effect
+ * atomically at some point between its call and its return. The checker searches for such an order (Wing & Gong 1993,
+ * with the memoization of Lowe 2017), one key at a time if keys are independent objects (Herlihy & Wing, Theorem 1;
+ * Horn & Kroening 2015). Keys are searched in rounds with growing budgets, so a hard key can't hide a violation in
+ * another key.
  */
 import type { AnyModel } from "../../models/model.ts";
 import { initialState, startingAs } from "../../models/starting.ts";
@@ -19,10 +20,7 @@ import { orderInRealTime, upTo } from "./intervals.ts";
 import { proofOf, type Violation } from "./proof.ts";
 import { windowFrom, windowWithoutOrder } from "./window.ts";
 
-/**
- * An order of all operations, by their ids, that keeps real time; null when there is none, or when it was not found
- * within the budget.
- */
+/** Returns a linearization of all operations as a list of IDs, or null if none exists or the budget runs out first. */
 export function orderOfAll(
   operations: readonly HistoryOperation[],
   model: AnyModel,
@@ -37,19 +35,21 @@ export function orderOfAll(
   return inOrder(witness);
 }
 
-/** The moment at which an operation happens, as a place of the history. */
+/** An operation's linearization point, as a position in the history's event order. */
 interface Point {
   readonly id: number;
   readonly point: number;
 }
 
-/** A question about a prefix may cost so many states, beyond twice what the verdict has cost. */
+/** The state budget for checking one prefix, in addition to twice the states explored so far. */
 const PREFIX = 20_000;
-/** A key's first turn has so many states, and so many more for each operation; each further turn so many times more. */
+/**
+ * A key's budget in the first round is `states` plus `each` per operation. Each later round multiplies it by `growth`.
+ */
 const TURN = { states: 1_000, each: 20, growth: 8 };
-/** A prefix of at most so many operations is proved as a whole. */
+/** A prefix with at most this many operations is used whole in the proof, without looking for a window. */
 const SHORT = 7;
-/** What counts as soon after a crash, in calls and returns. */
+/** The grace periods to try for crashed operations, measured in calls and returns. See `Problem.grace`. */
 const GRACES = [32, 512];
 
 export function checkLinearizable(history: History, kind: AnyModel, budget: Budget): Verdict {
@@ -62,7 +62,7 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
     let violation: Violation | null = null;
     const again: typeof waiting = [];
     for (const object of waiting) {
-      // What another object has after the first violation does not make a smaller prefix.
+      // Once there is a violation, skip other objects' later operations, because they can't yield a shorter prefix.
       const operations: readonly HistoryOperation[] = violation
         ? upTo(object, violation.last.returned!)
         : object;
@@ -79,7 +79,7 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
         (found.answer === "no"
           ? smallestPrefix(operations, own, found.stuckAt, tracker)
           : (staleReadAfter(found.stuckAt, operations, own, tracker) ?? violation));
-      // With states to spare it ran out of memory, and would again.
+      // Retry only if the search ran out of states. Otherwise it ran out of memory, and would again.
       if (turn.isEmpty()) again.push(object);
     }
     if (violation) return proofOf(violation, history, model, tracker);
@@ -109,7 +109,7 @@ function orderInOnePass(operations: readonly HistoryOperation[], model: AnyModel
   return model.id === "set" && !model.initialOf ? orderOfGrowingSet(operations) : null;
 }
 
-/** Each search has states of its own, which are let go when it ends. */
+/** Searches for a linearization of one object. Each search gets its own state space, which is freed when it ends. */
 function orderOf(
   operations: readonly HistoryOperation[],
   model: AnyModel,
@@ -117,7 +117,8 @@ function orderOf(
 ): Found {
   const order = orderInOnePass(operations, model);
   if (order) return { answer: "yes", order, stuckAt: -1 };
-  // Where effects add up, crashed operations combine in too many ways. Most took effect soon or never: that is tried first.
+  // When effects accumulate, crashed operations have too many combinations. Most take effect soon or never, so try that
+  // first.
   const addsUp = model.pruningHints?.makes === undefined;
   if (addsUp && operations.filter((op) => op.outcome === "unknown").length > SHORT)
     for (const grace of GRACES) {
@@ -128,7 +129,10 @@ function orderOf(
   return orderInRealTime(operations, new StateSpace(model), tracker);
 }
 
-/** Where a search is stuck, a few operations mostly show why, long before it has tried all orders of the earlier ones. */
+/**
+ * Looks for a violation in a short window that ends where the search got stuck. This usually finds one long before the
+ * search could try every order of the earlier operations.
+ */
 function violationAt(
   place: number,
   all: readonly HistoryOperation[],
@@ -143,8 +147,9 @@ function violationAt(
 }
 
 /**
- * A search never overwrites a value that a later read needs and nothing writes again. So it gets stuck at the write,
- * and the violation shows only at that read.
+ * Looks for a stale read after the position where the search got stuck. The search never overwrites a value that a
+ * later read needs and no other operation writes, so it gets stuck at the write even though the violation occurs at the
+ * read.
  */
 function staleReadAfter(
   place: number,
@@ -170,8 +175,8 @@ function staleReadAfter(
 }
 
 /**
- * The moments at which the operations of one object happen, as places of the history: as early as their order allows.
- * Orders of several objects fall into one by them.
+ * Assigns each operation on one object the earliest linearization point that its order allows. Sorting by these points
+ * merges the orders of several objects.
  */
 function pointsOf(order: readonly number[], all: readonly HistoryOperation[]): Point[] {
   let point = -1;
@@ -186,8 +191,8 @@ function inOrder(points: readonly Point[]): number[] {
 }
 
 /**
- * The smallest part of the history, up to a return, that has no order. Every longer part has none either, so that
- * halving finds it; it is mostly the return at which the search got stuck.
+ * Finds the shortest prefix that ends at a return and is not linearizable. Every longer prefix also fails, so binary
+ * search works. The prefix usually ends at the return where the search got stuck.
  */
 function smallestPrefix(
   operations: readonly HistoryOperation[],

@@ -4,7 +4,11 @@ import type { BudgetTracker } from "../order/budget.ts";
 import type { StateSpace } from "../order/space.ts";
 import type { HistoryOperation } from "../../operation.ts";
 
-/** Looks for an order of one object's operations that keeps real time. @param grace see `Problem`. */
+/**
+ * Searches for an order of one object's operations that respects real time.
+ *
+ * @param grace See `Problem.grace`.
+ */
 export function orderInRealTime(
   operations: readonly HistoryOperation[],
   space: StateSpace,
@@ -25,8 +29,8 @@ export function orderInRealTime(
 }
 
 /**
- * Operations in as many chains as there are ever open at once; in a chain each returns before the next is called. Who
- * asked does not matter to linearizability, so that a thousand processes that come and go make no more than that.
+ * Partitions operations into chains in which each operation returns before the next is called. Linearizability ignores
+ * which process made a call, so the number of chains equals the peak concurrency, even with thousands of processes.
  */
 function chainsOf(certain: readonly HistoryOperation[]): HistoryOperation[][] {
   const chains: HistoryOperation[][] = [];
@@ -39,8 +43,8 @@ function chainsOf(certain: readonly HistoryOperation[]): HistoryOperation[][] {
 }
 
 /**
- * The history up to a place: what had not returned by then is unheard. What merely failed stays failed, so that a
- * violation is laid on the read that saw it.
+ * Returns the prefix of a history up to a position. Operations that are still pending at that position get an unknown
+ * outcome. Plain failures stay failed, so a violation is blamed on the read that saw the failed write.
  */
 export function upTo(
   operations: readonly HistoryOperation[],
@@ -51,7 +55,7 @@ export function upTo(
   return operations.filter((op) => op.called < place).map((op) => (isKnown(op) ? op : unheard(op)));
 }
 
-/** Whether one operation must come before another in real time. */
+/** Returns true if `a` must precede `b` in real time. */
 export function precedes(a: HistoryOperation, b: HistoryOperation): boolean {
   return a.outcome !== "unknown" && a.returned !== null && a.returned < b.called;
 }

@@ -1,4 +1,4 @@
-/** What keeps long histories cheap and their proofs short. */
+/** Tests for the optimizations that keep long histories fast to check and their proofs short. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { readHistory } from "../../formats/read-history.ts";
@@ -17,7 +17,7 @@ import { orderInRealTime, upTo } from "./intervals.ts";
 import { windowFrom } from "./window.ts";
 
 test.each(MODELS.filter((model) => model.stateAfter))(
-  "$id: where a window has no order, the history has none",
+  "$id: if a window has no valid order, neither does the history",
   (model) => {
     let refuted = 0;
     fc.assert(
@@ -41,7 +41,10 @@ test.each(MODELS.filter((model) => model.stateAfter))(
   },
 );
 
-/** A correct register of five values, but for one read near the end. Operation i takes effect at place 10 i. */
+/**
+ * Generates a five-value register history that is correct except for one random read near the end. Operation i takes
+ * effect at position 10i + 20.
+ */
 function falsified(length: number, seed: number): readonly HistoryOperation[] {
   const roll = rollsOf(seed);
   let held: number | null = null;
@@ -72,7 +75,7 @@ const hasOrder = (operations: readonly HistoryOperation[]) =>
     .answer === "yes";
 
 test.each([40, 320])(
-  "the proof of one wrong read among %i operations is short and true",
+  "the proof of one wrong read among %i operations is short and valid",
   (length) => {
     const sizes: number[] = [];
     for (let seed = 1; seed <= 20; seed++) {
@@ -104,7 +107,7 @@ test.each([40, 320])(
   },
 );
 
-test("a proof has the writers of what was seen and could be seen, and no idle failure", () => {
+test("a proof includes the writes of the seen and possible values, but no irrelevant failure", () => {
   const text = `${inTurn("0 write 4", "0 write 1").repeat(5)}${inTurn("0 write 2")}
     1 :invoke :cas [2 4]\n1 :fail :cas [2 4]\n2 :invoke :write 3\n${inTurn("3 read 4")}`;
   const { evidence, last, eli5 } = checked(text);
@@ -119,7 +122,7 @@ test("a crashed write explains its value once, and the proof shows both appearan
   expect(evidence!.length).toBeLessThanOrEqual(8);
 });
 
-/** Operations of one key, all open at once. */
+/** Builds a history of concurrent operations on one key. */
 function atOnce(key: string, ...operations: readonly string[]): string {
   return ["invoke", "ok"]
     .flatMap((type) =>
@@ -152,7 +155,7 @@ test("the orders of appends that nobody reads are not tried", () => {
   expect(searched(atOnce("k", ...appends, 'put ""', "get x1yx1y")).answer).toBe("no");
 });
 
-test("a crashed operation may take effect however late", () => {
+test("a crashed operation may take effect arbitrarily late", () => {
   const crashed = Array.from({ length: 9 }, (_, i) => `${i + 1} :invoke :add 1\n`).join("");
   expect(checked(crashed + inTurn("0 read 0").repeat(300) + inTurn("0 read 9")).answer).toBe("yes");
 });

@@ -1,4 +1,4 @@
-/** From "this prefix has no order" to the few operations that show a person why. */
+/** Reduces a nonlinearizable prefix to a few operations that show the user why it fails. */
 import { seenBy, writtenBy } from "../../models/cas-register.ts";
 import type { AnyModel } from "../../models/model.ts";
 import { initialState } from "../../models/starting.ts";
@@ -13,20 +13,20 @@ import type { Verdict } from "../../verdict.ts";
 import { orderInRealTime, precedes } from "./intervals.ts";
 import { certainly, perhaps, windowFrom, type Window } from "./window.ts";
 
-/** Operations of one object that have no order. */
+/** A nonlinearizable prefix of one object's operations. */
 export interface Violation {
   readonly operations: readonly HistoryOperation[];
-  /** The last of them to return. */
+  /** The last operation in the prefix to return. */
   readonly last: HistoryOperation;
-  /** Whether it is known that they have an order without its answer. */
+  /** True if the prefix is known to be linearizable without the result of `last`. */
   readonly isFirst: boolean;
-  /** Null for a prefix that is short enough to be proved as a whole. */
+  /** The window that contains the violation, or null if the prefix is short enough to use whole. */
   readonly window: Window | null;
 }
 
-/** More values or operations than these are not worth listing. */
+/** The maximum number of values or operations to list in a proof. */
 const MAX_LISTED = 12;
-/** States for finding out what a register could hold. */
+/** The state budget for determining which values a register could have held. */
 const STATES = 50_000;
 
 export function proofOf(
@@ -76,7 +76,9 @@ const asReadOf = (op: HistoryOperation, output: unknown): HistoryOperation => ({
   output,
 });
 
-/** What a read in the place of the accused could have answered, at most. */
+/**
+ * Returns the values that a read could have returned in place of the offending operation. The list may overestimate.
+ */
 function possibleValues(
   { operations, space }: Window,
   last: HistoryOperation,
@@ -100,14 +102,17 @@ function possibleValues(
       const changed = operations.map((op) => (op.id === last.id ? asReadOf(op, value) : op));
       return orderInRealTime(changed, space, tracker).answer !== "no";
     });
-  // A cas may have found its value, and be impossible for what it wrote.
+  // A cas can see a valid value and still be impossible because of what it wrote. In that case, list no values.
   const asRead = operations.map((op) => (op.id === last.id ? asReadOf(op, seenBy(last)) : op));
   return last.f === "read" || orderInRealTime(asRead, space, tracker).answer === "no"
     ? possible
     : [];
 }
 
-/** The writers of what the culprits saw, and of what the accused could have seen. */
+/**
+ * Finds the writes of the values that the evidence operations saw, and of the values that the offending operation could
+ * have seen.
+ */
 function writersAround(
   needed: readonly HistoryOperation[],
   possible: readonly unknown[],
@@ -122,26 +127,26 @@ function writersAround(
       (op) =>
         op.id !== look.id && op.called < look.returned! && model.isSource?.(op, look) === true,
     );
-    // A value can be possible through an old write of unknown outcome, while its latest write is long overwritten.
+    // An old write with an unknown outcome can make a value possible long after its latest write was overwritten.
     const pending = needed.includes(look)
       ? undefined
       : writers.findLast((op) => current.has(op.id) && op.outcome !== "fail");
     const latest = pending ?? writers.findLast((op) => op.outcome !== "fail") ?? writers.at(-1);
-    // A write of unknown outcome explains one appearance of its value, at any time.
+    // A write with an unknown outcome can explain one appearance of its value, at any time.
     const open =
       look.id === last.id && needed.includes(look) && needed.length > 2
         ? writers.findLast((op) => op.outcome === "unknown")
         : undefined;
     for (const op of [latest, open]) if (op) shown.set(op.id, op);
   }
-  // Where no single operation is the source of an answer, as in a bank, every change since the anchor is.
+  // If results have no single source, as in a bank, treat every update since the anchor as a source.
   const changes = model.isSource
     ? []
     : window!.operations.filter((op) => op.outcome !== "fail" && !model.readsOnly(certainly(op)));
   if (changes.length > MAX_LISTED) return { sources: null, tried: [] };
   for (const op of changes) shown.set(op.id, op);
   const all = [...shown.values()];
-  // Only plain writes can be tried by hand without what came before them.
+  // Attempted orders are shown only for plain registers, whose writes don't depend on the earlier state.
   const tried =
     model.id === "register" && all.length <= MAX_LISTED
       ? triedOrders(

@@ -1,8 +1,9 @@
 /**
- * The end of a history from its last certain state. At the moment at which a write or a read takes effect, the state
- * is known, whatever happened before: that operation is the anchor. What returned before its call is over. What
- * overlaps it took effect before it, or after it and by its own return. If the rest has no order from that state, the
- * history has none, and the proof does not grow with what came before.
+ * The suffix of a history that starts from a known state. When a write or read takes effect, the state is known
+ * regardless of what came before, so that operation can serve as the anchor. Operations that returned before the
+ * anchor's call are dropped. An operation that overlaps the anchor took effect either before it, or between it and the
+ * operation's own return. If the window has no valid order, neither does the history, so the size of the proof doesn't
+ * depend on the history's length.
  */
 import type { AnyModel } from "../../models/model.ts";
 import type { HistoryOperation } from "../../operation.ts";
@@ -12,36 +13,36 @@ import { StateSpace } from "../order/space.ts";
 import { orderInRealTime, precedes } from "./intervals.ts";
 
 export interface Window {
-  /** Null where the window is the whole history. */
+  /** The operation that fixes the starting state, or null if the window is the whole history. */
   readonly anchor: HistoryOperation | null;
-  /** What may take effect after the anchor. */
+  /** The operations that may take effect after the anchor. */
   readonly operations: readonly HistoryOperation[];
-  /** Begins in the anchor's state, and understands {@link perhaps}. */
+  /** A state space that starts in the anchor's state and supports operations from {@link asTentative}. */
   readonly space: StateSpace;
 }
 
-/** So many of the latest anchors are tried; beyond them the distance doubles. */
+/** The number of most recent anchors to try one by one. After those, the distance doubles with each attempt. */
 const NEAREST = 6;
-/** States for all anchors together. */
+/** The total state budget for all anchors. */
 const STATES = 100_000;
 const PERHAPS = "perhaps ";
 
-/** The operation as one that takes effect between its call and its return, or not at all. */
+/** Returns a version of the operation that either takes effect between its call and its return or has no effect. */
 export function perhaps(op: HistoryOperation, model: AnyModel): HistoryOperation {
   if (op.outcome === "unknown" || op.f.startsWith(PERHAPS)) return op;
   if (op.outcome === "fail" || model.readsOnly(op)) return { ...unheard(op), outcome: "fail" };
   return { ...op, f: PERHAPS + op.f };
 }
 
-/** The operation as it is when it does take effect. */
+/** Reverses {@link asTentative}, returning the version of the operation that does take effect. */
 export function certainly(op: HistoryOperation): HistoryOperation {
   return { ...op, f: op.f.replace(PERHAPS, "") };
 }
 
 /**
- * A short window that has no order; null when none was found.
+ * Returns a short window that has no valid order, or null if none was found.
  *
- * @param prefix one object's operations up to the return of `last`.
+ * @param prefix One object's operations up to the return of `last`.
  */
 export function windowWithoutOrder(
   prefix: readonly HistoryOperation[],

@@ -1,25 +1,28 @@
 import { MEMORY, type Budget } from "../../verdict.ts";
 
-/** How often, in states, the budget's owner is asked whether to stop. */
+/** The number of states between calls to the budget's `stop` callback. */
 const INTERVAL = 1024;
 
-/** What is left of a budget, shared by the searches that one verdict takes. */
+/** Tracks the remaining budget across all the searches for one verdict. */
 export class BudgetTracker {
   explored = 0;
   private ended = false;
 
-  /** @param from whose share this is: what it pays, both pay. */
+  /** @param from The parent tracker, which is also charged for every state. */
   constructor(
     private readonly budget: Budget,
     private readonly from: BudgetTracker | null = null,
   ) {}
 
-  /** Bytes that one search may use. */
+  /** The memory limit for one search, in bytes. */
   get memory(): number {
     return this.budget.memory ?? MEMORY;
   }
 
-  /** Pays for one more state; false when there is nothing left. */
+  /**
+   * Counts one explored state against this budget and its parent. Returns false once the budget is exhausted or the
+   * caller has canceled.
+   */
   pay(): boolean {
     if (this.ended || this.explored >= this.budget.states) return false;
     this.explored++;
@@ -28,18 +31,18 @@ export class BudgetTracker {
     return !this.ended;
   }
 
-  /** Whether nothing is left, or the owner of the budget wants an end. */
+  /** Returns true if the budget is exhausted or the caller has canceled. */
   isEmpty(): boolean {
     this.ended ||= this.from === null ? this.budget.stop?.() === true : this.from.isEmpty();
     return this.ended || this.explored >= this.budget.states;
   }
 
-  /** A purse for something that is nice to have: a share of what is left. */
+  /** Returns a child tracker with a fraction of the remaining budget, for optional work. */
   share(part: number): BudgetTracker {
     return this.atMost(Math.ceil((this.budget.states - this.explored) * part));
   }
 
-  /** A purse with at most so many states of what is left. */
+  /** Returns a child tracker limited to `states` or the remaining budget, whichever is smaller. */
   atMost(states: number): BudgetTracker {
     const { budget } = this;
     const left = this.ended ? 0 : Math.min(states, budget.states - this.explored);

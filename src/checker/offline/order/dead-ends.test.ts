@@ -1,4 +1,4 @@
-/** Orders that were tried, for a picture: they must be orders that one could try, and really get stuck. */
+/** Tests that the attempted orders in the diagram are valid and really are dead ends. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -23,7 +23,7 @@ function precedes(question: Question, a: HistoryOperation, b: HistoryOperation):
     : a.process === b.process && a.called < b.called;
 }
 
-/** Whether an order can be played through the model so that nothing can follow it. */
+/** Returns true if the model accepts `order` and no remaining operation can follow it. */
 function isDeadEnd(
   order: readonly HistoryOperation[],
   left: readonly HistoryOperation[],
@@ -51,14 +51,14 @@ function isDeadEnd(
   );
 }
 
-/** The operations as if it did not matter when they happened. */
+/** Returns the operations without real-time constraints. */
 function timeless(operations: readonly HistoryOperation[]): readonly HistoryOperation[] {
   return operations.map((op) => ({ ...op, called: 0, returned: null }));
 }
 
 describe.each(["linearizable", "sequential"] as const)("%s", (question) => {
   test.each(MODELS.map((model) => ({ id: model.id, model })))(
-    "$id: no operation can follow a dead end, and what is shown has no order by itself",
+    "$id: no operation can follow a dead end, and the operations shown have no valid order",
     ({ id, model }) => {
       let pictures = 0;
       fc.assert(
@@ -71,7 +71,7 @@ describe.each(["linearizable", "sequential"] as const)("%s", (question) => {
             .map((op) => (sources.includes(op.id) ? unheard(op) : op));
           const keeps = question === "linearizable" ? "real time" : "programs";
           assert.equal(bruteForce(shown, model, keeps), false);
-          // Nothing is missing that an answer came from.
+          // The operations shown must include the source of every result.
           const { certain, optional } = partsOf(operations, model);
           if (bruteForce(timeless([...certain, ...optional]), model, "real time"))
             assert.equal(bruteForce(timeless(shown), model, "real time"), true);
@@ -105,8 +105,8 @@ function triedIn(text: string, consistency: Question = "linearizable") {
   );
 }
 
-describe("orders that were tried", () => {
-  test("go as far as they go: a stale read has no place after the newer write", () => {
+describe("attempted orders", () => {
+  test("extend until they get stuck: a stale read can't follow the newer write", () => {
     const text = log(
       ...["0 :invoke :write 1", "0 :ok :write 1", "0 :invoke :write 2", "0 :ok :write 2"],
       ...["1 :invoke :read nil", "1 :ok :read 1"],
@@ -122,7 +122,7 @@ describe("orders that were tried", () => {
     expect(triedIn(text)).toEqual([['A enqueue "x"', 'B enqueue "y"']]);
   });
 
-  test("show every append that an answer came from", () => {
+  test("show every append that contributed to a result", () => {
     const text = `
       {:process 0, :type :invoke, :f :append, :key "x", :value "a"}
       {:process 0, :type :ok, :f :append, :key "x", :value "a"}
@@ -135,7 +135,7 @@ describe("orders that were tried", () => {
     expect(triedIn(text)[0]).toEqual(['0 append "a"', '1 append "b"', '2 get "ab"']);
   });
 
-  test("keep the order of programs alone where real time does not matter", () => {
+  test("respect only program order when real time doesn't matter", () => {
     const text = log(
       ...["0 :invoke :write 1", "0 :ok :write 1", "0 :invoke :write 2", "0 :ok :write 2"],
       ...["1 :invoke :read nil", "1 :ok :read 2", "1 :invoke :read nil", "1 :ok :read 1"],

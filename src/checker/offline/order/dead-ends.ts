@@ -5,33 +5,36 @@ import type { BudgetTracker } from "./budget.ts";
 import { findOrder } from "./search.ts";
 import type { StateSpace } from "./space.ts";
 
-/** What shows a person that operations have no order. */
+/** The details that show the user why a set of operations has no valid order. */
 export interface DeadEnds {
   /**
-   * Other operations that the culprits' answers come from: the enqueue of what was dequeued. When they ended does not
-   * matter. Null when there are too many to look at, or the budget did not suffice to find them.
+   * The IDs of other operations that produced the values in the evidence, such as the enqueue of a dequeued element.
+   * Their return times don't matter. Null if there are too many to show or the budget ran out.
    */
   readonly sources: readonly number[] | null;
   /**
-   * Orders of culprits and sources as one would try them by hand, the longest first. After each, none of those that are
-   * left can come next.
+   * Partial orders of the evidence and sources, as a person might try them, longest first. Each one is a dead end that
+   * no remaining operation can extend.
    */
   readonly tried: readonly (readonly number[])[];
 }
 
-/** So many orders are kept for a picture. */
+/** The number of attempted orders to keep for the diagram. */
 const WANTED = 4;
-/** More operations than this make no picture that anybody reads. */
+/** The maximum number of operations in a readable diagram. */
 const MAX_OPERATIONS = 12;
-/** Sources are looked for with so many states at most, and so many for each question. */
+/** The total state budget for finding sources. `STATES_PER_SEARCH` limits each individual search. */
 const STATES = 50_000;
 const QUESTION = 5_000;
-/** Steps of trying by hand: it is for a picture, not for a proof. */
+/** The step limit for enumerating attempted orders. They only illustrate the violation, so stopping early is safe. */
 const STEPS = 20_000;
 
 /**
- * @param culprits operations that have no order, whatever the others did.
- * @param all the history that they come from. @param precedes whether one operation must come before another.
+ * Finds the sources and attempted orders that illustrate a violation.
+ *
+ * @param evidence Operations that have no valid order, regardless of the other operations.
+ * @param all The history that the evidence comes from.
+ * @param precedes Returns true if one operation must come before another.
  */
 export function deadEndsOf(
   evidence: readonly HistoryOperation[],
@@ -55,7 +58,7 @@ export function deadEndsOf(
   return { sources: sources.map((op) => op.id), tried: triedOrders(shown, space, precedes) };
 }
 
-/** The fewest others found that explain as many of the answers as can be explained when time does not matter. */
+/** Finds a minimal set of other operations that explains as many results as possible when timing is ignored. */
 function sourcesOf(
   certain: readonly HistoryOperation[],
   others: readonly HistoryOperation[],
@@ -75,7 +78,10 @@ function sourcesOf(
   return tracker.isEmpty() ? null : sources;
 }
 
-/** As many of the operations as have an order, when not all of them do even if time does not matter. */
+/**
+ * Greedily selects a subset of the operations that has a valid order. Used when the full set has none even if timing is
+ * ignored.
+ */
 function explainable(
   certain: readonly HistoryOperation[],
   others: readonly HistoryOperation[],
@@ -91,7 +97,10 @@ function explainable(
   return explained;
 }
 
-/** Those of the others that an order of the operations needs, when time does not matter; null when none is found. */
+/**
+ * Finds an order of the `certain` operations, ignoring timing, and returns the `others` that it uses. Returns null if
+ * no order is found.
+ */
 function explain(
   certain: readonly HistoryOperation[],
   others: readonly HistoryOperation[],
@@ -110,7 +119,9 @@ function explain(
   return answer === "yes" ? others.filter((op) => order.includes(op.id)) : null;
 }
 
-/** Orders as one would try them by hand, each until it is stuck; the longest first. */
+/**
+ * Enumerates orders the way a person would, extending each until it gets stuck. Returns the longest few, longest first.
+ */
 export function triedOrders(
   operations: readonly HistoryOperation[],
   { model }: StateSpace,

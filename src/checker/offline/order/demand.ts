@@ -5,20 +5,26 @@ import type { StateSpace } from "./space.ts";
 const NONE = -1;
 
 /**
- * Which states the operations that are left still need, and how many of them can still bring each about: for models
- * where an answer tells the state. States by slots, one for each fingerprint that an operation names.
+ * Tracks which states the unplaced operations still need, and how many of them can still produce each state. Applies to
+ * models in which a result determines the state. Each fingerprint that an operation refers to gets a slot.
  */
 export class Demand {
   private readonly slots = new Map<string | number, number>();
   private readonly needs: readonly number[];
   private readonly makes: readonly number[];
-  /** Certain operations left that need the slot; operations left that make it. */
+  /**
+   * For each slot, the number of unplaced certain operations that need it. `sources` counts the unplaced operations
+   * that produce it.
+   */
   private readonly wanted: Int32Array;
   private readonly sources: Int32Array;
-  /** Operations of unknown outcome that could use the slot; they stay. */
+  /** For each slot, the number of unknown-outcome operations that could use it. These counts never change. */
   private readonly usable: Int32Array;
   private readonly slotOfState: number[] = [];
-  /** Certain operations left that look without naming a state (a cas that was refused): any write may be what they saw. */
+  /**
+   * The number of unplaced operations that observe the state without identifying it, such as a rejected cas. They could
+   * have seen any write.
+   */
   private vague = 0;
 
   constructor(
@@ -37,7 +43,7 @@ export class Demand {
       if (this.needs[move] !== NONE) this.usable[this.needs[move]!]!++;
   }
 
-  /** The move is placed (-1) or taken back (1). */
+  /** Updates the counts when a move is placed (-1) or undone (1). */
   count(move: number, by: 1 | -1): void {
     const [needed, made] = [this.needs[move]!, this.makes[move]!];
     if (move < this.certain && needed !== NONE) this.wanted[needed]! += by;
@@ -45,7 +51,7 @@ export class Demand {
     if (needed === NONE && made === NONE) this.vague += by;
   }
 
-  /** Whether the move, which leads from one state to another, leaves behind what is needed and cannot come back. */
+  /** Returns true if the move leaves a state that is still needed and that no remaining operation can restore. */
   losesForGood(move: number, from: number, to: number): boolean {
     const slot = this.slotOfStateNumber(from);
     if (slot === NONE || slot === this.slotOfStateNumber(to)) return false;
@@ -54,12 +60,12 @@ export class Demand {
     return wanted > 0 && sources === 0;
   }
 
-  /** Whether the move sets a state whatever was before. */
+  /** Returns true if the move is a blind write, which sets the state regardless of the previous state. */
   isBlind(move: number): boolean {
     return this.needs[move] === NONE && this.makes[move] !== NONE;
   }
 
-  /** Whether nobody can ever tell that the move was made, once the next blind one is. */
+  /** Returns true if the move is a blind write whose value no remaining operation can observe. */
   isUnseen(move: number): boolean {
     const slot = this.makes[move]!;
     return (

@@ -1,4 +1,4 @@
-/** What processes, keys and values are called changes no verdict of either search. */
+/** Tests that renaming processes, keys, and values doesn't change either search's verdict. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -6,20 +6,23 @@ import { check } from "../check.ts";
 import { register } from "../../models/register.ts";
 import { registerHistories, renamed } from "../../testing/register-histories.ts";
 
-test.each(["linearizable", "sequential"] as const)("%s does not care for names", (consistency) => {
-  const seen = { yes: 0, no: 0, unknown: 0 };
-  fc.assert(
-    fc.property(
-      registerHistories({ most: 12, processes: 3, keys: 2, repeated: true }),
-      (history) => {
-        const { answer } = check(history, { consistency, model: register });
-        seen[answer]++;
-        assert.equal(check(renamed(history), { consistency, model: register }).answer, answer);
-      },
-    ),
-    { numRuns: 500 },
-  );
-  // Both answers must be frequent, or nothing has been tested.
-  expect(Math.min(seen.yes, seen.no)).toBeGreaterThan(50);
-  expect(seen.unknown).toBe(0);
-});
+test.each(["linearizable", "sequential"] as const)(
+  "%s is unaffected by renaming",
+  (consistency) => {
+    const seen = { yes: 0, no: 0, unknown: 0 };
+    fc.assert(
+      fc.property(
+        registerHistories({ most: 12, processes: 3, keys: 2, repeated: true }),
+        (history) => {
+          const { answer } = check(history, { consistency, model: register });
+          seen[answer]++;
+          assert.equal(check(renamed(history), { consistency, model: register }).answer, answer);
+        },
+      ),
+      { numRuns: 500 },
+    );
+    // The test is meaningful only if both answers are common.
+    expect(Math.min(seen.yes, seen.no)).toBeGreaterThan(50);
+    expect(seen.unknown).toBe(0);
+  },
+);

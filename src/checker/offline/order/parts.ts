@@ -1,17 +1,18 @@
 import type { AnyModel } from "../../models/model.ts";
 import type { HistoryOperation } from "../../operation.ts";
 
-/** What a history obliges an order to hold, and what it allows. */
+/** A history's operations, split into those that an order must include and those that it may include. */
 export interface Parts {
-  /** Must be placed; in the order of calls. */
+  /** The operations that must be placed, in call order. */
   readonly certain: readonly HistoryOperation[];
-  /** May be placed, and may then explain something; in the order of calls. */
+  /** The operations that may be placed to explain other results, in call order. */
   readonly optional: readonly HistoryOperation[];
 }
 
 /**
- * Sorts operations: failed ones never happened, unless the model hears something in their failure; looks of unknown
- * outcome say nothing; other operations of unknown outcome may happen at any time after their call, or never.
+ * Splits operations into certain and optional ones. Failed operations are dropped unless the model treats the failure
+ * as an observation. Reads with an unknown outcome are dropped too. Other operations with an unknown outcome are
+ * optional: they may take effect at any time after their call, or never.
  */
 export function partsOf(operations: readonly HistoryOperation[], model: AnyModel): Parts {
   const certain: HistoryOperation[] = [];
@@ -25,10 +26,10 @@ export function partsOf(operations: readonly HistoryOperation[], model: AnyModel
   return { certain, optional: mayMatter ? optional.filter(mayMatter) : optional };
 }
 
-/** The operation as it would be if nobody had heard how it ended. */
+/** Returns a version of the operation with an unknown outcome and no output. */
 export function unheard(op: HistoryOperation): HistoryOperation {
   if (op.outcome === "unknown" && op.output === undefined) return op;
-  // Searches copy operations often, and need neither their lines nor their times.
+  // Searches copy operations often, so omit the line numbers and times, which they don't need.
   const { id, process, f, key, input, called } = op;
   return {
     id,
@@ -43,7 +44,7 @@ export function unheard(op: HistoryOperation): HistoryOperation {
   };
 }
 
-/** The histories of the objects that are judged by themselves. */
+/** Splits a history into one list of operations per independently checked object. */
 export function objectsOf(
   operations: readonly HistoryOperation[],
   model: AnyModel,

@@ -1,18 +1,18 @@
 /**
- * Looks for an order of operations, one after another, that a model explains and that keeps what must be kept: depth
- * first with every configuration visited once (Wing & Gong 1993; Lowe 2017). An operation is placed only when nothing
- * that has to come before it is left (Lowe's just-in-time linearization).
+ * Searches for a sequential order of operations that the model accepts and that satisfies the ordering constraints. The
+ * search is depth-first and visits each configuration once (Wing & Gong 1993; Lowe 2017). An operation is placed only
+ * after everything that must precede it (Lowe's just-in-time linearization).
  *
- * Some branches cannot lead where no other leads, and are left out:
- * - what only looks, and may happen now with the answer it had, happens now;
- * - of operations that do the same and may both happen now, the one that is due first goes first, and one that must
- *   happen goes before one of unknown outcome;
- * - an operation of unknown outcome that leaves the state as it is, or is undone by the next without having been seen,
- *   may as well not happen;
- * - a configuration that was visited before with fewer operations of unknown outcome used up;
- * - what a model foresees ({@link PruningHints}): a state that is left while an answer needs it that nothing can bring back;
- *   writes that nobody sees go along with the next one; a state out of which an answer that is still to come can never
- *   follow; operations whose order can be told by others.
+ * These rules prune branches that can't reach anything new:
+ * - A read-only operation is placed as soon as its result is valid.
+ * - Among equivalent operations that are ready, the one that returns first goes first, and a certain operation goes
+ *   before one with an unknown outcome.
+ * - An unknown-outcome operation is skipped if it leaves the state unchanged, or if the next operation would undo it
+ *   before anything observes it.
+ * - A configuration is skipped if it was already visited with fewer unknown-outcome operations used.
+ * - The model's {@link PruningHints} rule out leaving a needed state that nothing can restore, and states from which a
+ *   remaining result is unreachable. They also batch unobserved writes with the next write and infer the order of some
+ *   operations from others.
  */
 import type { PruningHints } from "../../models/model.ts";
 import type { HistoryOperation } from "../../operation.ts";
@@ -22,43 +22,52 @@ import type { BudgetTracker } from "./budget.ts";
 import { SeenRows } from "./seen.ts";
 import type { StateSpace } from "./space.ts";
 
-/** What must be kept. */
+/** The input to a search: the operations to order and the constraints on them. */
 export interface Problem {
-  /** The model's states, shared by the searches that one verdict takes. */
+  /** The model's state space, shared by all the searches for one verdict. */
   readonly space: StateSpace;
-  /** Chains of operations that all must be placed, each chain in its order. */
+  /** Chains of operations that must all be placed, preserving the order within each chain. */
   readonly chains: readonly (readonly HistoryOperation[])[];
-  /** Operations that may be placed or not, in the order of their calls, each after so much of a chain. */
+  /**
+   * Operations that may be omitted, in call order. Each can be placed only after the first `after` operations of its
+   * `chain`.
+   */
   readonly optional: readonly {
     readonly op: HistoryOperation;
     readonly chain: number;
     readonly after: number;
   }[];
-  /** Whether what returned before another was called must be placed before it. */
+  /** Whether an operation that returned before another was called must be placed before it. */
   readonly realTime: boolean;
-  /** Optional operations are tried only until so many places after their clients gave up. Then only a yes is certain. */
+  /**
+   * If set, an optional operation is tried only up to this many positions after its client gave up. A "no" is then
+   * inconclusive.
+   */
   readonly grace?: number;
 }
 
 export interface Found {
   readonly answer: Answer;
-  /** Operation ids; for yes. */
+  /** For "yes", the operation IDs in the order found. */
   readonly order: readonly number[];
-  /** Everything that returned before has an order; for no, in real time. -1 where nothing is known to have one. */
+  /**
+   * For "no" in a real-time search, the operations that returned before this position have a valid order. -1 if no such
+   * position is known.
+   */
   readonly stuckAt: number;
 }
 
-/** A step of the search: an operation placed, and where the state stood before. */
+/** One step on the search path: the move that was placed and the state before it. */
 interface Placed {
   readonly move: number;
   readonly stateBefore: number;
 }
 
-/** A point where there is a choice. */
+/** A branching point in the search. */
 interface Fork {
-  /** How long the path was. */
+  /** The length of the path at this point. */
   readonly depth: number;
-  /** Moves and the states they lead to, in pairs. */
+  /** A flat list of (move, next state) pairs. */
   readonly choices: readonly number[];
   next: number;
 }
@@ -69,35 +78,38 @@ export function findOrder(problem: Problem, tracker: BudgetTracker): Found {
 
 class OrderSearch {
   private readonly space: StateSpace;
-  /** Moves: certain operations first, chain by chain; then optional ones. */
+  /** The operations, indexed by move number: first the certain ones, chain by chain, then the optional ones. */
   private readonly ops: HistoryOperation[] = [];
   private readonly kinds: readonly number[];
   private readonly called: readonly number[];
   private readonly returned: readonly number[];
   private readonly looks: readonly number[];
   private readonly chainOf: number[] = [];
-  /** The first move of each chain, and the end of the last. */
+  /** The first move of each chain, followed by the end of the last chain. */
   private readonly starts = [0];
   private readonly certain: number;
-  /** Of each certain move: the next in its chain, itself included, that looks; -1: none. */
+  /** For each certain move, the first read-only move at or after it in its chain, or -1 if there is none. */
   private readonly nextLook: readonly number[];
-  /** Likewise the next that restarts; and the optional moves that do. */
+  /** Like `nextRead`, but for moves that reset the state. `optionalRestarts` lists the optional moves that reset it. */
   private readonly nextRestart: readonly number[];
   private readonly optionalRestarts: readonly number[];
-  /** Of each look, the move last found that may begin what it saw; -1: none. */
+  /** For each read, the most recently found reset that could lead to its result, or -1 if there is none. */
   private readonly beginning: number[];
   private readonly foresees: boolean;
   private readonly eager: readonly number[];
-  /** Of each move, those that must come before it, beyond its chain. */
+  /** For each move, the moves that must precede it, in addition to those in its chain. */
   private readonly before: readonly (readonly number[] | undefined)[];
-  /** In which order moves are tried. */
+  /** The priority of each move. Lower ranks are tried first. */
   private readonly rank: readonly number[];
   private readonly demand: Demand | null;
   private readonly wastes: ((state: unknown, op: HistoryOperation) => boolean) | undefined;
-  /** Optional moves that do the same, in the order of calls. */
+  /** Groups of equivalent optional moves, each in call order. */
   private readonly alike: readonly (readonly number[])[];
 
-  /** The configuration: the state, the first move of each chain that is not placed, which optional ones are. */
+  /**
+   * The current configuration consists of the model state, each chain's first unplaced move (`heads`), and a bit set of
+   * the placed optional moves (`used`).
+   */
   private state: number;
   private readonly heads: Int32Array;
   private readonly used: Int32Array;
@@ -106,7 +118,7 @@ class OrderSearch {
   private readonly forks: Fork[] = [];
   private readonly seen: SeenRows;
   private placedCertain = 0;
-  /** How many numbers the choices of all forks hold. */
+  /** The total length of all forks' `choices`, for the memory estimate. */
   private waiting = 0;
   private most = 0;
   private stuckAt = -1;
@@ -164,7 +176,7 @@ class OrderSearch {
     this.heads = new Int32Array(this.starts.slice(0, -1));
     this.used = new Int32Array(Math.ceil(optional.length / 32));
     this.row = new Int32Array(1 + this.heads.length + this.used.length);
-    // Where other moves wait for an optional one, having used it is not only a loss.
+    // If other moves wait for an optional move, using it can enable them, so rows with fewer bits don't dominate.
     this.seen = new SeenRows(
       this.row.length,
       this.row.length - (this.before.length === 0 ? this.used.length : 0),
@@ -189,12 +201,12 @@ class OrderSearch {
     return this.found("no");
   }
 
-  /** While its tables grow, the old ones are still there: they count twice. */
+  /** Estimates the memory in use. The visited set counts twice because the old tables stay alive during a resize. */
   private get bytes(): number {
     return 2 * this.seen.bytes + this.space.bytes + 12 * this.waiting;
   }
 
-  /** Whether what must come before what goes round in a circle, so that no state has to be looked at. */
+  /** Returns true if the ordering constraints form a cycle, which rules out every order without exploring any state. */
   private isObstructed(): boolean {
     if (this.before.length === 0) return false;
     const waiting = new Set(this.before.flatMap((firsts) => firsts ?? []));
@@ -228,7 +240,10 @@ class OrderSearch {
     return { answer, order, stuckAt: this.stuckAt };
   }
 
-  /** Places what may go at once, and leaves a fork for the rest. True when everything that must be is placed. */
+  /**
+   * Places all moves that need no branching, then pushes a fork for the remaining choices. Returns true once every
+   * certain move is placed.
+   */
   private enter(): boolean {
     const due = this.settle();
     if (this.placedCertain === this.certain) return true;
@@ -244,7 +259,9 @@ class OrderSearch {
     return false;
   }
 
-  /** Places what may as well happen now. Returns when the first operation that is left must have happened. */
+  /**
+   * Places every ready read-only or eager move. Returns the earliest return position among the unplaced certain moves.
+   */
   private settle(): number {
     for (;;) {
       const due = this.due();
@@ -264,7 +281,7 @@ class OrderSearch {
     }
   }
 
-  /** Whether nothing that is not placed must come before the first of a chain. */
+  /** Returns true if everything that must precede the move, apart from its own chain, is already placed. */
   private isReady(move: number, due: number): boolean {
     if (this.called[move]! > due) return false;
     const before = this.before[move];
@@ -292,7 +309,10 @@ class OrderSearch {
     return this.seen.add(this.row);
   }
 
-  /** What may be placed next: certain operations, the one that is due first in front; then optional ones. */
+  /**
+   * Returns the possible next moves as (move, next state) pairs: certain moves by rank and return position, then
+   * optional moves.
+   */
   private choices(due: number): number[] {
     const certain: number[] = [];
     for (let chain = 0; chain < this.heads.length; chain++) {
@@ -307,12 +327,13 @@ class OrderSearch {
     let unseen = false;
     for (const move of certain) {
       const kind = this.kinds[move]!;
-      // Others that nobody sees go along with the first.
+      // Branch on only the first unobserved write, because `choose` places the others along with it.
       if (this.demand?.isUnseen(move) === true) {
         if (unseen) continue;
         unseen = true;
       }
-      // Without real time what follows in the process makes a difference between two that do the same.
+      // Without real time, equivalent moves aren't interchangeable, because different operations follow them in their
+      // processes.
       if (this.problem.realTime && kinds.includes(kind)) continue;
       kinds.push(kind);
       this.addMoves(move, choices);
@@ -338,7 +359,7 @@ class OrderSearch {
     }
   }
 
-  /** Whether an operation that must happen can do now what this one might. */
+  /** Returns true if a certain move among the choices has the same effect as this optional move. */
   private standsIn(choices: readonly number[], move: number): boolean {
     const nexts = this.space.next(this.state, this.kinds[move]!);
     for (let i = 0; i < choices.length; i += 2) {
@@ -360,7 +381,7 @@ class OrderSearch {
     return this.isReady(move, due) && this.heads[chain]! - this.starts[chain]! >= after;
   }
 
-  /** Whether an answer that is still to come cannot come any more. */
+  /** Returns true if the result of some unplaced read has become unreachable. */
   private leadsNowhere(): boolean {
     if (!this.foresees) return false;
     for (let chain = 0; chain < this.heads.length; chain++) {
@@ -376,7 +397,7 @@ class OrderSearch {
     return false;
   }
 
-  /** Places a move; before one that sets a state whatever was before, all that nobody sees. */
+  /** Places a move. If it is a blind write, first places the ready unobserved writes, which it then overwrites. */
   private choose(move: number, next: number): void {
     const { demand } = this;
     if (demand?.isBlind(move) === true) {
@@ -423,7 +444,7 @@ class OrderSearch {
     return ((this.used[bit >> 5]! >> (bit & 31)) & 1) === 1;
   }
 
-  /** A move that is not placed, may come before a look, and may begin what it saw; -1 when there is none. */
+  /** Returns an unplaced reset that can precede the read and could lead to its result, or -1 if there is none. */
   private beginningOf(look: number): number {
     const begins = this.space.model.pruningHints?.begins?.(this.ops[look]!);
     if (!begins) return -1;
@@ -441,7 +462,7 @@ class OrderSearch {
     );
   }
 
-  /** What must come before each move, by moves. */
+  /** Converts pairs of operations into a list of required predecessors for each move. */
   private precedence(
     pairs: readonly (readonly [HistoryOperation, HistoryOperation])[] = [],
   ): readonly (readonly number[] | undefined)[] {
@@ -457,7 +478,10 @@ class OrderSearch {
     return this.path.map(({ move }) => this.ops[move]!.id);
   }
 
-  /** For each certain move, the first from it on in its chain of which something is true; -1 when there is none. */
+  /**
+   * For each certain move, finds the first move at or after it in its chain that satisfies the predicate, or -1 if
+   * there is none.
+   */
   private nextInChain(is: (move: number) => boolean): number[] {
     if (!this.foresees) return [];
     const next = [...this.chainOf.map(() => -1), -1];

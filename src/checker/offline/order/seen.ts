@@ -1,20 +1,21 @@
-/** A row is compared with so many earlier rows of the same beginning, at most. */
+/** The maximum number of earlier rows with the same prefix that a new row is compared with. */
 const COMPARED = 64;
 const EMPTY = -1;
 
 /**
- * The configurations that a search has visited, as rows of integers. A row ends with a set of bits: the operations of
- * unknown outcome that are used up. With more of them used up, and all else the same, nothing new can be reached.
+ * The set of configurations that a search has visited, stored as rows of integers. Each row ends with a bit set of the
+ * unknown-outcome operations used so far. A row that differs from a visited one only by using more of them can't reach
+ * anything new.
  */
 export class SeenRows {
-  /** Each row, followed by the offset of the row before it with the same beginning. */
+  /** Each row, followed by the offset of the previous row with the same prefix. */
   private rows: Int32Array;
-  /** Hash tables of offsets: of every row, and of the latest row of each beginning. */
+  /** Hash tables of offsets. `all` indexes every row, and `latest` indexes the most recent row for each prefix. */
   private all: Int32Array = new Int32Array(16).fill(EMPTY);
   private latest: Int32Array = new Int32Array(16).fill(EMPTY);
   private count = 0;
 
-  /** @param beginning how many integers of a row come before the bits. */
+  /** @param beginning The length of a row's prefix, which is the number of integers before the bit set. */
   constructor(
     private readonly width: number,
     private readonly beginning: number,
@@ -26,7 +27,10 @@ export class SeenRows {
     return this.rows.byteLength + this.all.byteLength + this.latest.byteLength;
   }
 
-  /** Adds a row; false when it is there already, or one is found that differs only by having fewer bits. */
+  /**
+   * Adds a row. Returns false if it is already present, or if a row is found with the same prefix and a subset of its
+   * bits.
+   */
   add(row: Int32Array): boolean {
     const { width, beginning } = this;
     const slot = this.slotOf(this.all, row, 0, width);
@@ -62,7 +66,7 @@ export class SeenRows {
     return false;
   }
 
-  /** The slot of the row that begins with these integers, or the empty one where it belongs. */
+  /** Returns the slot of the row that starts with the given integers, or the empty slot where it would go. */
   private slotOf(table: Int32Array, source: Int32Array, from: number, length: number): number {
     const mask = table.length - 1;
     for (let slot = hash(source, from, length) & mask; ; slot = (slot + 1) & mask) {
@@ -82,7 +86,7 @@ export class SeenRows {
   }
 }
 
-/** FNV-1a over the integers, with a last stir so that the low bits depend on all. */
+/** Hashes the integers with FNV-1a, plus a final mixing step so that the low bits depend on the whole input. */
 function hash(source: Int32Array, from: number, length: number): number {
   let value = 0x811c9dc5 | 0;
   for (let i = from; i < from + length; i++) {

@@ -3,39 +3,42 @@ import { initialState } from "../../models/starting.ts";
 import type { HistoryOperation } from "../../operation.ts";
 import { textOf } from "../../value.ts";
 
-/** What it costs to remember a step, a state, and a character of its fingerprint (with the state itself), in bytes. */
+/**
+ * The estimated bytes needed to cache a step, a state, and each character of a fingerprint (including the state's own
+ * data).
+ */
 const BYTES = { step: 64, state: 200, character: 6 };
 const NONE: readonly number[] = [];
 
-/**
- * A model's states and steps by number, each computed once: a search asks for the same step thousands of times.
- */
+/** Numbers a model's states and memoizes its steps, because a search evaluates the same step thousands of times. */
 export class StateSpace {
   private readonly numbers = new Map<string | number, number>();
   private readonly states: unknown[] = [];
   private readonly texts: (string | number)[] = [];
   private readonly classes = new Map<string, number>();
-  /** A proof asks many questions about the same operations. */
+  /** Caches each operation's class, because building a proof runs many searches over the same operations. */
   private readonly classified = new Map<HistoryOperation, number>();
   private readonly samples: HistoryOperation[] = [];
-  /** By class, then by state. */
+  /** The cached successor states, indexed by operation class and then by state. */
   private readonly steps: (Map<number, readonly number[]> | undefined)[] = [];
   private readonly chances: (Map<number, boolean> | undefined)[] = [];
-  /** Each state as a list of one, which most steps answer. */
+  /** A shared one-element array for each state, because most steps have exactly one successor. */
   private readonly alone: (readonly number[])[] = [];
   private readonly effects: string[] = [];
   private readonly looking: boolean[] = [];
-  /** An estimate of the memory that states and steps take. */
+  /** The estimated memory used by the cached states and steps. */
   bytes = 0;
 
   constructor(readonly model: AnyModel) {}
 
-  /** The state in which the object of this key begins. */
+  /** Returns the number of the key's initial state. */
   initialOf(key: string | null): number {
     return this.numberOf(initialState(this.model, key));
   }
 
-  /** Operations with the same number do the same, whenever they happen. */
+  /**
+   * Returns the operation's equivalence class. Operations in the same class behave identically, regardless of timing.
+   */
   classOf(op: HistoryOperation): number {
     const known = this.classified.get(op);
     if (known !== undefined) return known;
@@ -57,7 +60,7 @@ export class StateSpace {
     return number;
   }
 
-  /** The same for classes that would do the same if they were ok. */
+  /** Returns a string that is equal for classes that would have the same effect if they succeeded. */
   effectOf(kind: number): string {
     return this.effects[kind]!;
   }
@@ -66,7 +69,9 @@ export class StateSpace {
     return this.looking[kind]!;
   }
 
-  /** The states after a state, by numbers; none when the operation cannot have had its answer there. */
+  /**
+   * Returns the numbers of the successor states, or an empty list if the operation's result is impossible in `state`.
+   */
   next(state: number, kind: number): readonly number[] {
     const row = (this.steps[kind] ??= new Map<number, readonly number[]>());
     let next = row.get(state);
@@ -94,12 +99,12 @@ export class StateSpace {
     return may;
   }
 
-  /** A state as the model has it. */
+  /** Returns the model's state for a state number. */
   stateOf(state: number): unknown {
     return this.states[state];
   }
 
-  /** The fingerprint of a state. */
+  /** Returns the fingerprint for a state number. */
   textOfState(state: number): string | number {
     return this.texts[state]!;
   }

@@ -2,25 +2,25 @@ import type { HistoryOperation } from "../../operation.ts";
 import { unheard } from "./parts.ts";
 import type { BudgetTracker } from "./budget.ts";
 
-/** Of what is left of the budget, for finding out which operations are to blame; and never more states than that. */
+/** The fraction of the remaining budget to spend on minimizing evidence, capped at `MAX_STATES`. */
 const SHARE = 0.5;
 const MAX_STATES = 200_000;
-/** One question may cost so many states: most cost few, and one that does not is not worth the others. */
+/** The base state budget for each search. Most are cheap, and an expensive one shouldn't starve the rest. */
 const QUESTION = 5_000;
-/** And so many more for each operation. */
+/** The additional state budget per operation for each search. */
 const EACH = 20;
-/** The first window on the history's end, in operations. */
+/** The number of operations in the first suffix of the history to try. */
 const WINDOW = 8;
 
 /**
- * Of operations that together have no order, some that have none either, whatever the others did: with the ends of the
- * others unheard, each of which may have happened at any time after its call, or never. None of them can be left
- * out: with its own end unheard too there is an order (unless the budget ends before that is found out). Halves are tried first
- * (Zeller & Hildebrandt's delta debugging), single operations last.
+ * Minimizes a set of operations that has no valid order, and returns the IDs of a subset that has none regardless of
+ * the other operations. Removing an operation means making its outcome unknown, so it may take effect at any time after
+ * its call, or never. Unless the budget runs out, the result is minimal: removing any one more operation allows a valid
+ * order. Tries halves first and single operations last (Zeller & Hildebrandt's delta debugging).
  *
- * @param known operations that are certainly among them.
- * @param hasNone whether the operations have no order; null when that cannot be told.
- * @param weaken what stands for an operation that is left out.
+ * @param known The IDs of operations that must stay in the result.
+ * @param hasNone Returns true if the operations definitely have no valid order.
+ * @param weaken Returns the replacement for a removed operation.
  */
 export function evidenceOf(
   operations: readonly HistoryOperation[],
@@ -39,7 +39,7 @@ export function evidenceOf(
     return hasNone(rest, share.atMost(QUESTION + EACH * operations.length));
   };
   const open = () => kept.filter((op) => !known.has(op.id));
-  // What proves a violation is mostly near its end.
+  // The evidence for a violation is usually near the end of the history.
   const byReturn = open().sort((a, b) => (b.returned ?? Infinity) - (a.returned ?? Infinity));
   for (let size = WINDOW; size < byReturn.length; size *= 2) {
     const dropped = new Set(byReturn.slice(size));
@@ -47,7 +47,7 @@ export function evidenceOf(
     kept = kept.filter((op) => !dropped.has(op));
     break;
   }
-  // Whole keys before single operations: one or two of many are mostly to blame.
+  // Remove whole keys before single operations, because usually only one or two keys are involved.
   const keys = new Set(open().map((op) => op.key));
   for (const key of keys.size > 1 ? keys : []) {
     const dropped = new Set(open().filter((op) => op.key === key));

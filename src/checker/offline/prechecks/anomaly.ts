@@ -1,16 +1,20 @@
 import type { HistoryOperation } from "../../operation.ts";
 import type { Consistency, Verdict } from "../../verdict.ts";
 
-/** A violation that shows without a search. */
+/** A violation that can be found without a search. */
 export interface Anomaly {
   readonly anomaly: string;
   readonly accused: HistoryOperation;
-  /** The other operations that show it. */
+  /** The other operations that prove the violation. */
   readonly others: readonly HistoryOperation[];
   readonly sentence: string;
 }
 
-/** Looks through one object's operations, in the order of calls. @param initial the state in which it began. */
+/**
+ * Scans one object's operations, given in call order, for an anomaly.
+ *
+ * @param initial The object's initial state.
+ */
 export type Pass = (operations: readonly HistoryOperation[], initial: unknown) => Anomaly | null;
 
 export function verdictOf(
@@ -30,7 +34,7 @@ export function verdictOf(
   };
 }
 
-/** The operations of a function that were ok. */
+/** Returns the successful operations with function `f`. */
 export function completed(operations: readonly HistoryOperation[], f: string): HistoryOperation[] {
   return operations.filter((op) => op.f === f && op.outcome === "ok");
 }

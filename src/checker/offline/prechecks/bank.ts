@@ -8,7 +8,7 @@ type Balances = Readonly<Record<string, number>>;
 const totalOf = (balances: Balances) =>
   Object.values(balances).reduce((sum, balance) => sum + balance, 0);
 
-/** What Jepsen's bank test checks: every balance is a number, and transfers keep the total. */
+/** Checks the invariants of Jepsen's bank test: every balance is a number, and transfers preserve the total. */
 export const wrongBalances: Pass = (operations, initial) => {
   const reads = completed(operations, "read");
   const start = Object.fromEntries(

@@ -3,10 +3,13 @@ import type { HistoryOperation } from "../../operation.ts";
 import { describeHistoryOperation } from "../../describe.ts";
 import { byReturn, completed, type Pass } from "./anomaly.ts";
 
-/** A read counts every change that was acknowledged before its call, and at most those that began before its return. */
+/**
+ * Checks that each counter read includes every update acknowledged before its call, and no update that began after its
+ * return.
+ */
 export const outOfBounds: Pass = (operations, initial) => {
   const changes = operations.filter((op) => op.f !== "read" && op.outcome !== "fail");
-  // Sums of fractions depend on their order.
+  // Floating-point sums depend on the order of addition, so check only integers.
   if (![initial, ...changes.map(changeOf)].every(Number.isInteger)) return null;
   const acknowledged = changes.filter((op) => op.outcome === "ok").sort(byReturn);
   const reads = completed(operations, "read");
@@ -25,13 +28,16 @@ export const outOfBounds: Pass = (operations, initial) => {
       anomaly: "count out of bounds",
       accused,
       others: acknowledged.filter((op) => op.returned! < accused.called).slice(-1),
-      sentence: `${describeHistoryOperation(accused, true)}, but by the sum of all changes until then the counter could hold only ${least === most ? least : `${least} to ${most}`}.`,
+      sentence: `${describeHistoryOperation(accused, true)}, but given all changes up to then, the counter could hold only ${least === most ? least : `${least} to ${most}`}.`,
     };
   }
   return null;
 };
 
-/** For each read, the sums of the increments and of the decrements before it. Both lists are sorted as `isBefore` needs. */
+/**
+ * For each read, sums the increments and the decrements that precede it. Both lists must be sorted consistently with
+ * `isBefore`.
+ */
 function sumsBefore(
   reads: readonly HistoryOperation[],
   changes: readonly HistoryOperation[],
@@ -50,9 +56,9 @@ function sumsBefore(
 }
 
 /**
- * A linearization, as ids, of a counter that only goes up by 1; null for other counters and when there is none.
- * An increment takes effect only when it returns or a read needs it, and then the one that returns first is taken.
- * With other amounts a read poses a subset sum problem, which needs the search.
+ * Returns a linearization, as operation IDs, for a counter that only goes up by 1. Returns null for other counters or
+ * if no linearization exists. Each increment is placed only when it returns or a read needs it, earliest return first.
+ * Other amounts turn a read into a subset sum problem, which requires the search.
  */
 export function orderOfIncrements(
   operations: readonly HistoryOperation[],

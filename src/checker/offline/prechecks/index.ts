@@ -1,4 +1,7 @@
-/** What one pass over a history shows. It comes before any search, for all keys, and needs no budget. */
+/**
+ * Prechecks that find violations in a single pass over a history. They run on all keys before any search and need no
+ * budget.
+ */
 import type { Checker } from "../checker.ts";
 import type { AnyModel } from "../../models/model.ts";
 import { initialState, startingAs } from "../../models/starting.ts";
@@ -12,7 +15,10 @@ import { lostPut, revisionGoesBack } from "./revisions.ts";
 import { misorderedSet, missingElement, strangeElement } from "./set.ts";
 import { textFromNowhere, valueFromNowhere } from "./thin-air.ts";
 
-/** By model: what no order at all explains, and what no order in real time does. */
+/**
+ * The prechecks for each model. `always` finds violations of any order, and `inRealTime` finds violations of real-time
+ * order.
+ */
 const PASSES: Readonly<
   Record<string, { readonly always?: Pass; readonly inRealTime?: readonly Pass[] }>
 > = {
@@ -28,7 +34,7 @@ const PASSES: Readonly<
   etcd: { always: lostPut, inRealTime: [revisionGoesBack] },
 };
 
-/** Of the flaws found in all keys, the one that came first. */
+/** Runs the prechecks on every key and returns the earliest anomaly, or null if there is none. */
 export function anomalyIn(history: History, kind: AnyModel, realTime: boolean): Anomaly | null {
   const { always, inRealTime = [] } = PASSES[kind.id] ?? {};
   const model = startingAs(kind, history);
@@ -42,7 +48,7 @@ export function anomalyIn(history: History, kind: AnyModel, realTime: boolean): 
   return first;
 }
 
-/** A checker that searches only where one pass finds nothing. */
+/** Creates a checker that runs the prechecks first and searches only if they find nothing. */
 export function afterOnePass(
   consistency: "linearizable" | "sequential",
   search: Checker["check"],

@@ -1,4 +1,4 @@
-/** That a pass never objects to a history that has an order is tested with the searches, on the same histories. */
+/** Tests for the prechecks. `linearizable/check.test.ts` tests that they never reject a valid history. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { propertyRuns } from "../../../../tools/vite/test-tiers.ts";
@@ -12,7 +12,7 @@ import { anomalyIn } from "./index.ts";
 import { orderOfGrowingSet } from "./set.ts";
 
 test.each([
-  ["cannot be made of what was put and appended", [1], ["0 append a", "0 get a?"]],
+  ["can't be built from what was put and appended", [1], ["0 append a", "0 get a?"]],
   ["which has 1 twice", [0, 1], ["0 add 1", "0 read [1 1]"]],
   ["could hold only 5", [1, 2], ["0 add 2", "0 add 3", "0 read 3"]],
   ["more often than it was enqueued", [0, 1, 2], ["0 enqueue 1", "0 dequeue 1", "0 dequeue 1"]],
@@ -36,7 +36,7 @@ test.each([
   expect(verdict.expert).toContain(sentence);
 });
 
-test("a set that only grows is decided as by trying all orders", () => {
+test("agrees with brute force on grow-only sets", () => {
   const seen = new Set<string | undefined>();
   fc.assert(
     fc.property(smallHistory("growing set", 7), (operations) => {
@@ -76,13 +76,13 @@ test("2,000 adds and a read need no search", () => {
 test.each([
   ["[]", "[1]"],
   ["0", "1"],
-])("eventually, only the last read counts: %s, then %s", (stale, fresh) => {
+])("eventual consistency checks only the last read: %s, then %s", (stale, fresh) => {
   const text = inTurn("0 add 1", `1 read ${stale}`);
   expect(checked(text, { consistency: "eventual" }).answer).toBe("no");
   expect(checked(text + inTurn(`1 read ${fresh}`), { consistency: "eventual" }).answer).toBe("yes");
 });
 
-test("a counter that goes up by 1 is ordered without a search, whenever it has an order", () => {
+test("linearizes a counter that goes up by 1 without a search, whenever an order exists", () => {
   fc.assert(
     fc.property(smallHistory("increments", 7), (operations) => {
       const order = orderOfIncrements(operations, 0);

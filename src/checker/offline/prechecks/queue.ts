@@ -1,4 +1,6 @@
-/** What every queue promises, in order or not: what goes in comes out once. */
+/**
+ * Checks that no element is dequeued more often than it was enqueued, which applies to both FIFO and unordered queues.
+ */
 import { takenBy } from "../../models/queue.ts";
 import type { HistoryOperation } from "../../operation.ts";
 import { describeHistoryOperation } from "../../describe.ts";
@@ -34,7 +36,7 @@ const leavesEmpty = (op: HistoryOperation) =>
   op.outcome === "ok" && (op.f === "drain" || (op.f === "dequeue" && takenBy(op).length === 0));
 
 export const lostInQueue: Pass = (operations) => {
-  // A dequeue without an answer may have taken any element.
+  // A dequeue with an unknown outcome could have taken any element.
   if (operations.some((op) => op.f !== "enqueue" && op.outcome === "unknown")) return null;
   const taken = new Set(operations.flatMap(takenBy));
   const lost = completed(operations, "enqueue").find((op) => !taken.has(textOf(op.input)));
@@ -44,6 +46,6 @@ export const lostInQueue: Pass = (operations) => {
     anomaly: "missing element",
     accused,
     others: [lost],
-    sentence: `The queue was empty once ${describeHistoryOperation(accused, true)}. But ${describeHistoryOperation(lost)} before, and that never came out.`,
+    sentence: `The queue was empty after ${describeHistoryOperation(accused, true)}. But ${describeHistoryOperation(lost)} earlier, and that element never came out.`,
   };
 };

@@ -1,4 +1,4 @@
-/** What etcd's revisions show by themselves. */
+/** Prechecks for violations that are visible in etcd's revision numbers. */
 import {
   NO_LEASE,
   type EtcdAnswer,
@@ -12,7 +12,7 @@ import { byReturn, type Pass } from "./anomaly.ts";
 
 const revisionOf = (op: HistoryOperation): number => (op.output as EtcdAnswer).revision;
 
-/** etcd's revision never decreases. */
+/** Checks that etcd's revision never decreases. */
 export const revisionGoesBack: Pass = (operations) => {
   const answered = operations.filter((op) => op.outcome === "ok" && revisionOf(op) > 0);
   const returns = answered.toSorted(byReturn);
@@ -32,7 +32,7 @@ export const revisionGoesBack: Pass = (operations) => {
   return null;
 };
 
-/** What a request did; where its outcome is unknown, all that it may have done. */
+/** Returns the steps that a request executed, or the steps of both branches if its outcome is unknown. */
 function stepsOf(op: HistoryOperation): readonly EtcdStep[] {
   const { success, failure } = op.input as EtcdRequest;
   if (op.outcome !== "ok") return [...success, ...failure];
@@ -41,7 +41,10 @@ function stepsOf(op: HistoryOperation): readonly EtcdStep[] {
 
 const isRange = (op: HistoryOperation): number => (op.f === "range" ? 1 : 0);
 
-/** In the order of revisions, no two puts share one, and a read of a key has its last put or something later. */
+/**
+ * Checks, in revision order, that no two puts share a revision and that each read of a key returns its last put or
+ * something newer.
+ */
 export const lostPut: Pass = (operations) => {
   const isPlaced = (op: HistoryOperation) => op.outcome === "ok" && revisionOf(op) > 0;
   const mayRemove = operations
@@ -49,7 +52,10 @@ export const lostPut: Pass = (operations) => {
     .flatMap(stepsOf)
     .some(({ type }) => type === "delete" || type === "revoke");
   const puts = new Map<string, { readonly op: HistoryOperation; readonly value: string }>();
-  /** The revision of the last request that may have removed any key, or each key. */
+  /**
+   * The revision of the last request that may have removed each key. The null entry is for lease revocations, which can
+   * remove any key.
+   */
   const removed = new Map<string | null, number>();
   let latest: HistoryOperation | undefined;
   for (const op of operations

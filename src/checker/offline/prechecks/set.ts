@@ -1,6 +1,7 @@
 /**
- * Sets without a search. In a set that only grows, the sizes of the reads give their order, and each add belongs just
- * before the first read that has its element. So it is linearizable exactly if that order keeps real time.
+ * Checks sets without a search. In a grow-only set, the sizes of the reads determine their order, and each add belongs
+ * just before the first read that contains its element. The history is linearizable if and only if that order respects
+ * real time.
  */
 import { elementsOf } from "../../models/set.ts";
 import type { HistoryOperation } from "../../operation.ts";
@@ -9,7 +10,7 @@ import { textOf } from "../../value.ts";
 import { byReturn, completed, type Anomaly, type Pass } from "./anomaly.ts";
 import { fromNowhere } from "./thin-air.ts";
 
-/** An element that a read has twice, or that was never added. */
+/** Finds a read that contains a duplicate element or an element that was never added. */
 export const strangeElement: Pass = (operations, initial) => {
   const adds = addsOf(operations);
   const atFirst = new Set(initial as string[]);
@@ -35,7 +36,7 @@ export const strangeElement: Pass = (operations, initial) => {
   return null;
 };
 
-/** An element that was acknowledged before a read, is never removed, and is not in its answer. */
+/** Finds a read that is missing an element whose add was acknowledged earlier and that is never removed. */
 export const missingElement: Pass = (operations) => {
   const removed = new Set(
     operations.filter((op) => op.f === "remove").map((op) => textOf(op.input)),
@@ -61,14 +62,14 @@ export const missingElement: Pass = (operations) => {
   return null;
 };
 
-/** Only asked where no element is strange. */
+/** Checks that the reads of a grow-only set fit a real-time order. Requires that `unexpectedElement` found nothing. */
 export const misorderedSet: Pass = (operations, initial) => {
   const found =
     (initial as string[]).length === 0 && onlyGrows(operations) ? arrange(operations) : [];
   return Array.isArray(found) ? null : found;
 };
 
-/** Operation ids in an order that keeps real time; null when there is none, or the set does not only grow from empty. */
+/** Returns a linearization as operation IDs, or null if none exists or the set doesn't only grow from empty. */
 export function orderOfGrowingSet(
   operations: readonly HistoryOperation[],
 ): readonly number[] | null {
@@ -83,7 +84,7 @@ export function onlyGrows(operations: readonly HistoryOperation[]): boolean {
   );
 }
 
-/** Of each element, the adds that did not fail, in the order of calls. */
+/** Maps each element to its adds that didn't fail, in call order. */
 function addsOf(operations: readonly HistoryOperation[]): Map<string, HistoryOperation[]> {
   const adds = new Map<string, HistoryOperation[]>();
   for (const op of operations) {
@@ -103,7 +104,7 @@ function arrange(operations: readonly HistoryOperation[]): number[] | Anomaly {
   const points: { id: number; point: number }[] = [];
   let held = new Set<string>();
   let previous: HistoryOperation | undefined;
-  /** Of all that must come before the next operation, the last to be called, and the read that shows that it must. */
+  /** The last-called operation among those that must precede the next one, and the read that proves that it must. */
   let floor: { readonly op: HistoryOperation; readonly read: HistoryOperation } | undefined;
   const place = (op: HistoryOperation): boolean => {
     const point = Math.max(op.called, floor?.op.called ?? -1);

@@ -1,4 +1,4 @@
-/** Values that were read and never written. */
+/** Prechecks for values that were read but never written. */
 import { seenBy, writtenBy } from "../../models/cas-register.ts";
 import { plain } from "../../models/key-value.ts";
 import type { HistoryOperation } from "../../operation.ts";
@@ -6,7 +6,12 @@ import { describeHistoryOperation, formatValue } from "../../describe.ts";
 import { equal, textOf } from "../../value.ts";
 import { completed, type Anomaly, type Pass } from "./anomaly.ts";
 
-/** @param why ends the sentence. @param failed an operation that would have explained it. */
+/**
+ * Builds the anomaly for a read of a value that was never successfully written.
+ *
+ * @param why The final clause of the message.
+ * @param failed A failed operation that would have explained the value.
+ */
 export function fromNowhere(
   accused: HistoryOperation,
   why: string,
@@ -40,14 +45,14 @@ export const valueFromNowhere: Pass = (operations, initial) => {
       `which nobody wrote: ${textOf(seen)} and ${lookalike} differ in type`,
     );
   if (Array.isArray(seen) && seen.length > 1 && seen.every((item) => written.has(textOf(item))))
-    return fromNowhere(accused, "several values at once, and a register has one");
+    return fromNowhere(accused, "several values at once, but a register holds only one");
   return fromNowhere(
     accused,
     accused.f === "read" ? "which nobody wrote" : `but nobody wrote ${formatValue(seen)}`,
   );
 };
 
-/** A text is one that was put, followed by some that were appended. */
+/** Checks that each get returns a string that was put, followed by zero or more strings that were appended. */
 export const textFromNowhere: Pass = (operations, initial) => {
   const inputs = (f: string) =>
     operations
@@ -63,18 +68,18 @@ export const textFromNowhere: Pass = (operations, initial) => {
       for (const end of ends) for (const next of afterAppend(text, end)) ends.add(next);
       return ends.has(text.length);
     };
-    // Most texts continue the one before.
+    // Fast path: most results extend the previous one.
     if (
       !(text.startsWith(explained) && reachesEnd([explained.length])) &&
       !reachesEnd(afterPut(text, 0))
     )
-      return fromNowhere(op, "which cannot be made of what was put and appended");
+      return fromNowhere(op, "which can't be built from what was put and appended");
     explained = text;
   }
   return null;
 };
 
-/** Tells where those of the pieces end that a text has at a position. */
+/** Returns a function that finds the pieces occurring in a string at a given offset and returns their end offsets. */
 function matcherOf(pieces: readonly string[]): (text: string, at: number) => number[] {
   const known = new Set(pieces);
   const lengths = [...new Set(pieces.map(({ length }) => length))];

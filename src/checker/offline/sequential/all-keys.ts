@@ -2,16 +2,18 @@ import type { AnyModel, Model } from "../../models/model.ts";
 import { initialState } from "../../models/starting.ts";
 import type { HistoryOperation } from "../../operation.ts";
 
-/** What a key holds, and the text that says so. */
+/** A key's state and its fingerprint. */
 interface Held {
   readonly state: unknown;
   readonly text: string;
 }
 
-/** Keys that have been changed, in the order of their names. */
+/** The keys that have been modified, sorted by name. */
 type States = ReadonlyMap<string, Held>;
 
-/** The objects of all keys as one: for what does not hold a key at a time. */
+/**
+ * Combines a per-key model into one model of all keys, for consistency models that can't be checked one key at a time.
+ */
 export function allKeys(model: AnyModel): AnyModel {
   if (model.partition === "whole") return model;
   const holding = (state: unknown): Held => ({ state, text: String(model.fingerprint(state)) });

@@ -1,10 +1,10 @@
 /**
- * Sequential consistency (Lamport 1979) of a whole history: one order of all operations explains every answer and keeps
- * the order in which each process asked; when anything happened does not matter. It is not local: two keys that are
- * each in order may not be so together, so that the history is never parted.
+ * Checks sequential consistency (Lamport 1979) of a complete history: a single order of all operations must explain
+ * every result and respect each process's program order. Real time doesn't matter. The property isn't local: two keys
+ * can each be consistent but not together, so the history can't be accepted one key at a time.
  *
- * An operation of unknown outcome may happen at any time after what its process did before, or never: it may still be
- * on its way when its process goes on.
+ * An operation with an unknown outcome may take effect at any time after its process's earlier operations, or never,
+ * because it may still be in flight when the process moves on.
  */
 import type { AnyModel } from "../../models/model.ts";
 import { startingAs } from "../../models/starting.ts";
@@ -20,17 +20,17 @@ import { objectsOf, partsOf } from "../order/parts.ts";
 import { orderOfAll } from "../linearizable/check.ts";
 import { allKeys } from "./all-keys.ts";
 
-/** Of the budget, for what may spare the search, and for the picture. */
+/** The fraction of the remaining budget for each shortcut that might avoid the full search. */
 const SHORTCUT = 0.1;
 
 export function checkSequential(history: History, kind: AnyModel, budget: Budget): Verdict {
   const model = startingAs(kind, history);
   const tracker = new BudgetTracker(budget);
   const { operations } = history;
-  // What keeps real time keeps the order of each process, and is mostly found sooner.
+  // A linearization also respects program order, and it is usually faster to find.
   const strict = orderOfAll(operations, model, tracker.share(SHORTCUT));
   if (strict !== null) return accepted(strict, tracker);
-  // A key that has no order by itself has none among others.
+  // If a single key has no valid order, neither does the whole history.
   for (const own of objectsOf(operations, model)) {
     if (own.length === operations.length) break;
     const space = new StateSpace(model);
@@ -101,7 +101,7 @@ function orderInPrograms(
     for (; next < certain.length && certain[next]!.called < called; next++)
       programOf(certain[next]!.process).ops.push(certain[next]!);
   };
-  // Both are in the order of calls: what has been placed so far is what the process did before.
+  // Both lists are in call order, so the chain so far holds exactly the process's earlier operations.
   const placed = optional.map((op) => {
     placeUntil(op.called);
     const { chain, ops } = programOf(op.process);

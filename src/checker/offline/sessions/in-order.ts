@@ -1,7 +1,7 @@
 import type { Graph } from "../causal/graph.ts";
 import type { Sources } from "../causal/pattern.ts";
 
-/** A process's reads in program order, each after its source. */
+/** Adds edges that put a process's reads in program order and each read after its source. */
 export function inOrder(graph: Graph, sources: Sources, reads: readonly number[]): void {
   reads.forEach((read, i) => {
     if (i > 0) graph.add(reads[i - 1]!, read, true);

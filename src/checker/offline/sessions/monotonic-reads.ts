@@ -3,15 +3,15 @@ import { withSources } from "../causal/causal-order.ts";
 import type { Pattern, Sources } from "../causal/pattern.ts";
 
 /**
- * Monotonic reads (Terry et al. 1994; Viotti & Vukolić 2016, §3.2): for every process all writes and its own reads have
- * an order that keeps the order of its reads and in which each read returns the last write before it.
+ * Checks monotonic reads (Terry et al. 1994; Viotti & Vukolić 2016, §3.2): for each process, all writes and that
+ * process's reads can be ordered so that its reads stay in program order and each read returns the last write before
+ * it.
  *
- * Since no two writes are ordered, keys do not meddle with each other, and only one thing is forbidden: to return to a
- * value of a key that another one has replaced.
+ * Writes are unordered, so keys are independent. The only violation is reading a value again after seeing it replaced.
  */
 export function monotonicReads({ list }: Accesses, sources: Sources): Pattern | null {
   interface Seen {
-    /** For each source of the key, the last read of it. */
+    /** Maps each source to the process's last read from it. */
     readonly last: Map<number, number>;
     now: number;
   }
@@ -23,7 +23,7 @@ export function monotonicReads({ list }: Accesses, sources: Sources): Pattern | 
     const slot = `${process} ${key}`;
     const before = seen.get(slot);
     if (!before) {
-      // Everybody starts at the initial value, seen or not.
+      // Every process starts at the initial value, whether or not it reads that value.
       const last = new Map([[INITIAL, -1]]).set(source, place);
       seen.set(slot, { last, now: source });
       continue;

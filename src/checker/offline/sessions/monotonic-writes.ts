@@ -7,9 +7,10 @@ import { inOrder } from "./in-order.ts";
 import { monotonicReads } from "./monotonic-reads.ts";
 
 /**
- * Monotonic writes (Terry et al. 1994; Viotti & Vukolić 2016, §3.2): for every process all writes and its own reads have
- * an order that keeps the order of its reads and of each process's writes and in which each read returns the last write
- * before it. It is judged with monotonic reads because only who reads in order can see in which order writes arrive.
+ * Checks monotonic writes (Terry et al. 1994; Viotti & Vukolić 2016, §3.2): for each process, all writes and that
+ * process's reads can be ordered so that its reads and every process's writes stay in program order, and each read
+ * returns the last write before it. The check includes monotonic reads, because only a process that reads in order can
+ * observe the order of writes.
  */
 export function monotonicWrites(
   accesses: Accesses,

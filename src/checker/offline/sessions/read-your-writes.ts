@@ -3,17 +3,22 @@ import { withSources } from "../causal/causal-order.ts";
 import type { Pattern, Sources } from "../causal/pattern.ts";
 
 /**
- * Read your writes (Terry et al. 1994; Viotti & Vukolić 2016, §3.2): for every process all writes and its own reads have
- * an order in which each read returns the last write before it and comes after the process's own earlier writes.
+ * Checks read your writes (Terry et al. 1994; Viotti & Vukolić 2016, §3.2): for each process, all writes and that
+ * process's reads can be ordered so that each read follows the process's earlier writes and returns the last write
+ * before it.
  *
- * Nothing else is ordered, not even two writes of one process (that is monotonic writes). So a read of another's write is
- * always fine: others' writes and their reads may all stand at the end. What remains goes wrong in two ways only. A
- * process finds the initial value after a write of its own; or it reads one of its writes after having made a second, and
- * reads the second after having made the first, so that each would have to be the later one. Otherwise program order
- * does, with each write moved before the first own write of its key that is still read after it.
+ * Nothing else is ordered, not even two writes by one process (that is monotonic writes). Reading another process's
+ * write is therefore always valid, because those writes and their reads can all go at the end. That leaves two
+ * violations:
+ * - A process reads the initial value after its own write.
+ * - A process reads its write A after making write B, and reads B after making A, so each would have to be the later
+ *   one.
+ *
+ * Otherwise, program order is valid once each write is moved before the process's first write to that key that is still
+ * read afterward.
  */
 export function readYourWrites({ list }: Accesses, sources: Sources): Pattern | null {
-  /** The process's writes of a key so far, and of each own write the last own read. */
+  /** Each process's writes to each key so far. `lastRead` maps a write to the last read of it by the same process. */
   const written = new Map<string, number[]>();
   const slotOf = (place: number) => `${list[place]!.process} ${list[place]!.key}`;
   const lastRead = new Map<number, number>();
@@ -38,7 +43,7 @@ export function readYourWrites({ list }: Accesses, sources: Sources): Pattern | 
       return { name: "read-your-writes", accesses: [newer, place], read: place, newer };
     }
     if (lastRead.get(source) !== place) continue;
-    // This is the last own read of an own write: every other one made so far must come before that one.
+    // This is the process's last read of its own write, so all of its other writes so far must precede that write.
     const after = (write: number) => (lastRead.get(write) ?? -1) > source && !list[source]!.open;
     const newer = own.find((write) => write !== source && after(write));
     if (newer === undefined) continue;

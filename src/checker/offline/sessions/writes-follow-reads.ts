@@ -7,13 +7,13 @@ import { inOrder } from "./in-order.ts";
 import { monotonicReads } from "./monotonic-reads.ts";
 
 /**
- * Writes follow reads, or session causality (Terry et al. 1994; Viotti & Vukolić 2016, §3.2): for every process all
- * writes and its own reads have an order in which its reads stand in order, each read returns the last write before it,
- * and every write comes after the writes that its writer had read before. It is judged with monotonic reads
- * because only who reads in order can see it.
+ * Checks writes follow reads, also called session causality (Terry et al. 1994; Viotti & Vukolić 2016, §3.2): for each
+ * process, all writes and that process's reads can be ordered so that its reads stay in program order, each read
+ * returns the last write before it, and every write follows the writes that its writer had read. The check includes
+ * monotonic reads, because only a process that reads in order can observe a violation.
  *
- * What a process has read so far is a node of its own, after the sources and before the process's later writes: so that
- * the edges are as many as the accesses, not as many as pairs of them.
+ * An auxiliary node represents everything a process has read so far. It follows the sources and precedes the process's
+ * later writes, which keeps the number of edges linear instead of quadratic.
  */
 export function writesFollowReads(
   accesses: Accesses,

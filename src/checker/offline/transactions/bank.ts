@@ -1,7 +1,7 @@
 /**
- * Isolation of a bank. A transfer writes every account that it reads, so there is no write skew: under snapshot
- * isolation transfers act as if one after another, and a read sees a prefix of them. The levels then differ only in what
- * that order must keep: real time, each session's order, or nothing.
+ * Checks isolation levels for a bank. A transfer writes every account that it reads, so write skew is impossible. Under
+ * snapshot isolation, transfers therefore appear to run serially and each read sees a prefix of them. The levels differ
+ * only in what that order must respect: real time, session order, or nothing.
  */
 import { checkLinearizable, orderOfAll } from "../linearizable/check.ts";
 import type { AnyModel } from "../../models/model.ts";
@@ -13,9 +13,9 @@ import { BudgetTracker } from "../order/budget.ts";
 import { checkSequential } from "../sequential/check.ts";
 import type { Budget, Consistency, Verdict } from "../../verdict.ts";
 
-/** How old a snapshot is taken to be at most, in calls and returns, before all orders are tried. */
+/** The maximum snapshot ages, measured in calls and returns, to try before searching all orders. */
 const AGES = [0, 32, 512];
-/** States for each such attempt, for each operation. */
+/** The state budget per operation for each of those attempts. */
 const EACH = 100;
 
 export function checkBank(
@@ -67,7 +67,7 @@ function inAnyOrder(
     states: budget.states - tracker.explored,
   });
   const sentence =
-    "No order of the transfers, whenever they took place, gives the balances that these operations need.";
+    "No order of the transfers, regardless of timing, gives the balances that these operations need.";
   return {
     ...verdict,
     explored: verdict.explored + tracker.explored,

@@ -1,6 +1,6 @@
 /**
- * The strongly connected components of a graph (Tarjan 1972), without recursion: for each node the number of its
- * component. Nodes of different components are on no common cycle.
+ * Finds the strongly connected components of a graph (Tarjan 1972) without recursion. Returns each node's component
+ * number. Nodes in different components never share a cycle.
  */
 export function components(
   size: number,

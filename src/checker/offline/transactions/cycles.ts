@@ -1,7 +1,7 @@
 /**
- * Cycles of dependencies, named by the kinds of their edges: what isolation levels forbid (Adya, Liskov & O'Neil 2000;
- * G-single: Adya 1999, §4.2; G-nonadjacent, which snapshot isolation forbids as well: Cerone & Gotsman 2018; the variants
- * with real time: Kingsbury & Alvaro 2020).
+ * The dependency cycles that isolation levels forbid, classified by edge type (Adya, Liskov & O'Neil 2000). G-single is
+ * from Adya 1999, §4.2; G-nonadjacent, which snapshot isolation also forbids, is from Cerone & Gotsman 2018; and the
+ * real-time variants are from Kingsbury & Alvaro 2020.
  */
 import type { Dependency, Kind } from "./dependencies.ts";
 import type { DependencyGraph } from "./dependency-graph.ts";
@@ -18,7 +18,7 @@ function only(anomaly: string, level: Level, ...kinds: readonly Kind[]): Phenome
   return { anomaly, level, find: (graph) => graph.cycle(kinds) };
 }
 
-/** Each presupposes that those before it are absent. */
+/** The order matters: each entry assumes that the earlier phenomena are absent. */
 const PHENOMENA: readonly Phenomenon[] = [
   only("G0", "read-uncommitted", "ww"),
   only("G1c", "read-committed", "ww", "wr"),
@@ -43,7 +43,10 @@ const PHENOMENA: readonly Phenomenon[] = [
   only("G2-item-realtime", "strict-serializable", "ww", "wr", "rw", "rt"),
 ];
 
-/** With session order (Daudjee & Salem 2006), by Elle's names. They presuppose that there is no cycle without it. */
+/**
+ * The phenomena that involve session order (Daudjee & Salem 2006), using Elle's names. They assume that there is no
+ * cycle without session edges.
+ */
 export const IN_SESSIONS: readonly Phenomenon[] = [
   only("G0-process", "snapshot-isolation", "ww", "so"),
   only("G1c-process", "snapshot-isolation", "ww", "wr", "so"),
@@ -59,7 +62,7 @@ export const IN_SESSIONS: readonly Phenomenon[] = [
   },
 ];
 
-/** The first phenomenon that the graph has, of those that these levels forbid. */
+/** Returns the first phenomenon in the graph that one of the given levels forbids, or null if there is none. */
 export function firstCycle(
   { list }: Transactions,
   graph: DependencyGraph,

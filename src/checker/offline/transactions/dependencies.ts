@@ -1,10 +1,11 @@
 /**
- * Which transaction depends on which (Adya, Liskov & O'Neil 2000), as far as it can be told from what was read (Kingsbury
- * & Alvaro, "Elle", VLDB 2020):
+ * Infers the dependencies between transactions (Adya, Liskov & O'Neil 2000) from their reads (Kingsbury & Alvaro,
+ * "Elle", VLDB 2020):
  *
- * - lists tell their version order: each read is a prefix of it. What no read shows comes after what the longest shows;
- * - of registers it is known that the initial value comes first, and that what a transaction writes to a key comes after
- *   what it had read there.
+ * - A list reveals its version order, because each read is a prefix of it. Elements that no read shows come after the
+ *   longest read.
+ * - For a register, the initial value comes first, and a transaction's write to a key comes after the version that it
+ *   read.
  */
 import { formatValue } from "../../describe.ts";
 import { textOf } from "../../value.ts";
@@ -12,26 +13,33 @@ import type { AnomalyProof } from "./result.ts";
 import { nameOf } from "./phenomena.ts";
 import { isInitial, listOf, type Transaction, type Transactions } from "./transaction.ts";
 
-/** `ww`: overwrites; `wr`: reads what the other wrote; `rw`: overwrites what the other read; `rt`: began after its return; `so`: follows it in its session. */
+/**
+ * How the later transaction depends on the earlier one:
+ * - `ww`: it overwrites the earlier one's write.
+ * - `wr`: it reads the earlier one's write.
+ * - `rw`: it overwrites what the earlier one read.
+ * - `rt`: it began after the earlier one returned.
+ * - `so`: it follows the earlier one in the same session.
+ */
 export type Kind = "ww" | "wr" | "rw" | "rt" | "so";
 
 export interface Dependency {
   readonly kind: Kind;
-  /** Places in the list of transactions; what comes first, and what depends on it. */
+  /** `from` and `to` are indexes into the transaction list. `to` depends on `from`. */
   readonly from: number;
   readonly to: number;
   readonly key: string;
-  /** ww: what was overwritten; wr: what was read. */
+  /** The value that was overwritten (ww) or read (wr). */
   readonly old?: unknown;
-  /** ww, rw: what was written. */
+  /** The value that was written (ww and rw). */
   readonly value?: unknown;
-  /** Ids of further operations from which it is known. */
+  /** The IDs of other operations that establish this dependency. */
   readonly proof: readonly number[];
 }
 
 export interface Dependencies {
   readonly edges: readonly Dependency[];
-  /** Reads of one list of which neither is a prefix of the other. */
+  /** Anomalies found along the way: pairs of reads of one list in which neither is a prefix of the other. */
   readonly results: readonly AnomalyProof[];
 }
 
@@ -75,7 +83,7 @@ export function dependenciesOf(transactions: Transactions): Dependencies {
   return { edges, results };
 }
 
-/** Session order as dependencies; none where it does not count. */
+/** Returns the session order as dependencies, or an empty list if sessions aren't being checked. */
 export function sessionOrderOf({ previous = [] }: Transactions): readonly Dependency[] {
   return previous.flatMap((from, to): Dependency[] =>
     from < 0 ? [] : [{ kind: "so", from, to, key: "", proof: [] }],
@@ -113,12 +121,12 @@ function ofList(
       anomaly: "incompatible orders",
       level: "read-committed",
       ids: [by!.id, transaction.id],
-      eli5: `${nameOf(by!)} and ${nameOf(transaction)} saw ${key} in orders that do not fit together`,
-      expert: `${nameOf(by!)} read ${key} = ${formatValue(longest)} and ${nameOf(transaction)} read ${formatValue(listOf(value))}: neither is a prefix of the other, so that one of them read what was never committed`,
+      eli5: `${nameOf(by!)} and ${nameOf(transaction)} saw ${key} in conflicting orders`,
+      expert: `${nameOf(by!)} read ${key} = ${formatValue(longest)} and ${nameOf(transaction)} read ${formatValue(listOf(value))}: neither is a prefix of the other, so one of them read uncommitted data`,
     });
     return;
   }
-  // A value that was written twice tells nothing about who wrote it.
+  // A value that was written twice doesn't identify its writer.
   const authors = longest.map((element) => {
     const known = transactions.writersOf(key, element);
     return known.length === 1 ? known[0]!.place : -1;
@@ -129,7 +137,7 @@ function ofList(
   const unseen = by
     ? writers.filter((place) => !hasAppended(place).some((element) => shown.has(textOf(element))))
     : [];
-  /** The next element from i on whose writer is known; -1 when there is none. */
+  /** `next[i + 1]` is the index of the first element after `i` that has a known writer, or -1 if there is none. */
   const next: number[] = [];
   for (let i = longest.length - 1, after = -1; i >= -1; i--) {
     next[i + 1] = after;

@@ -3,19 +3,19 @@ import type { Dependency, Kind } from "./dependencies.ts";
 import { topological } from "./topological.ts";
 import type { Transactions } from "./transaction.ts";
 
-/** From how many edges the shortest cycle is looked for, at most. */
+/** Once a cycle is found, the maximum number of additional starting points to try for a shorter one. */
 const STARTS = 400;
 
 const NO_PROOF: readonly number[] = [];
 
 /**
- * Dependencies as a graph in which cycles are looked for. Real time has nodes of its own, one for each return: a
- * transaction comes before its return, each return before the next, and the last return before a call comes before the
- * transaction called. So the edges are as many as the transactions, not as their pairs.
+ * A graph of transaction dependencies that supports cycle searches. Real-time order uses one auxiliary node per return:
+ * a transaction precedes its return, each return precedes the next, and the last return before a call precedes the
+ * transaction being called. This keeps the number of edges linear instead of quadratic.
  */
 export class DependencyGraph {
   readonly #out: Dependency[][];
-  /** Nodes from here on are returns. */
+  /** The number of transactions. Nodes at or above this index represent returns. */
   readonly #transactions: number;
 
   constructor(transactions: Transactions, dependencies: readonly Dependency[], realTime: boolean) {
@@ -48,7 +48,7 @@ export class DependencyGraph {
     }
   }
 
-  /** All transactions, each after those that it depends on, otherwise in the order of `wanted`; null for a cycle. */
+  /** Sorts the transactions topologically, following `wanted` where possible. Returns null if there is a cycle. */
   serialOrder(wanted: readonly number[]): readonly number[] | null {
     const before: number[][] = this.#out.map(() => []);
     for (const edges of this.#out) for (const { from, to } of edges) before[to]!.push(from);
@@ -57,8 +57,9 @@ export class DependencyGraph {
   }
 
   /**
-   * An order of commits in which each transaction has a snapshot with all that it depends on and nothing that overwrites
-   * what it read, otherwise the order of `wanted`; null when there is none. Snapshots are nodes of their own.
+   * Returns a commit order in which each transaction's snapshot includes all of its dependencies and nothing that
+   * overwrites what it read, or null if there is none. Follows `wanted` where possible. Each snapshot is a separate
+   * node in the sort.
    */
   commitOrder(wanted: readonly number[]): readonly number[] | null {
     const size = this.#transactions;
@@ -74,13 +75,15 @@ export class DependencyGraph {
     return order && order.filter((node) => node < size);
   }
 
-  /** A short cycle of these kinds; null when there is none. */
+  /** Returns a short cycle that uses only the given edge kinds, or null if there is none. */
   cycle(kinds: readonly Kind[]): readonly Dependency[] | null {
     const allowed = (edge: Dependency) => kinds.includes(edge.kind);
     return this.#shortest(kinds, allowed, allowed);
   }
 
-  /** A short cycle with one edge of a kind and all others of other kinds. */
+  /**
+   * Returns a short cycle with exactly one `kind` edge and all remaining edges from `others`, or null if there is none.
+   */
   cycleWithOne(kind: Kind, others: readonly Kind[]): readonly Dependency[] | null {
     return this.#shortest(
       [kind, ...others],
@@ -139,9 +142,13 @@ export class DependencyGraph {
     return null;
   }
 
-  /** A short walk back to its start in which no two `rw` follow each other, around the end neither. */
+  /**
+   * Returns a short closed walk with no two consecutive `rw` edges (including the last and first), or null if there is
+   * none.
+   */
   cycleWithApart(): readonly Dependency[] | null {
-    // Each transaction twice: as reached by another kind of edge, and as reached by rw, from where rw may not go on.
+    // Each transaction has two states, depending on whether it was reached by an rw edge. If it was, the next edge
+    // can't be rw.
     const successors = (state: number) => {
       const byRw = state % 2 === 1;
       return this.#out
@@ -178,7 +185,7 @@ export class DependencyGraph {
     return best;
   }
 
-  /** Real-time steps through returns, as one step from transaction to transaction. */
+  /** Collapses each path through return nodes into a single real-time edge between two transactions. */
   #withoutReturns(cycle: readonly Dependency[]): readonly Dependency[] {
     const start = cycle.findIndex(({ from }) => from < this.#transactions);
     const steps: Dependency[] = [];

@@ -1,4 +1,4 @@
-/** What is wrong with transactions, in sentences. */
+/** Describes transaction anomalies in English. */
 import { formatSeconds } from "../../../sim/time.ts";
 import { formatValue } from "../../describe.ts";
 import type { Arrow, Consistency } from "../../verdict.ts";
@@ -43,11 +43,11 @@ export function describeAnomalyProof(
     anomaly,
     cycle: arrows,
     eli5: `${simply(anomaly, names)}.`,
-    expert: `${anomaly}, a cycle of dependencies: ${edges}. So each would have to come before itself.`,
+    expert: `${anomaly}, a dependency cycle: ${edges}. So each would have to come before itself.`,
   };
 }
 
-/** Why one transaction comes after another, with the later one first. */
+/** Explains why one transaction follows another, in a clause whose subject is the later transaction. */
 function describeEdge(
   list: readonly Transaction[],
   { kind, from, to, key, old, value }: Dependency,
@@ -78,17 +78,17 @@ function at(time: number | null | undefined): string {
 function simply(anomaly: string, names: readonly string[]): string {
   const all = `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
   if (anomaly.endsWith("-realtime"))
-    return `${all} fit no order in which what was done comes before what began later`;
+    return `${all} don't fit any order that puts finished transactions before later ones`;
   if (anomaly.endsWith("-process"))
-    return `${all} fit no order in which each client sees its own earlier transactions`;
+    return `${all} don't fit any order in which each client sees its own earlier transactions`;
   switch (anomaly) {
     case "G0":
-      return `${all} wrote over each other in turns, so that none of them can have come first`;
+      return `${all} took turns overwriting each other, so none of them could have come first`;
     case "G1c":
-      return `${all} each built on what another of them did, all around, so that none of them can have come first`;
+      return `${all} each built on another's work in a circle, so none of them could have come first`;
     case "G2-item":
-      return `${all} each missed what another of them wrote, so that none of them can have come last`;
+      return `${all} each missed another's write, so none of them could have come last`;
     default:
-      return `Among ${all}, one saw a part of what the others did and missed another part`;
+      return `Among ${all}, one saw part of what the others did and missed the rest`;
   }
 }

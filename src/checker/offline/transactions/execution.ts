@@ -1,20 +1,21 @@
 /**
- * Transactions carried out one after another, in the order of their commits, the plain way: each reads a snapshot that an
- * earlier commit left and none that comes later may have written what it writes (first committer wins: Berenson et al.
- * 1995). Serially, the snapshot is the one just before its commit.
+ * Replays transactions in commit order. Each one reads the snapshot left by an earlier commit, and no commit since that
+ * snapshot may have written the same keys (first committer wins; Berenson et al. 1995). In serial mode, the snapshot is
+ * always the latest one.
  *
- * A snapshot may be older than the transaction's call (generalised snapshot isolation: Elnikety, Pedone & Zwaenepoel 2005).
+ * A snapshot may be older than the transaction's call (generalized snapshot isolation; Elnikety, Pedone & Zwaenepoel
+ * 2005).
  */
 import type { MicroOperation } from "../../operation.ts";
 import { textOf } from "../../value.ts";
 import { listOf, type Transactions } from "./transaction.ts";
 
 interface Held {
-  /** After how many commits each version came to be, the initial one first. */
+  /** The commit count at which each version was created, starting with the initial version. */
   readonly since: number[];
-  /** A register's value in each version, as text; of a list only its length. */
+  /** For each version, a register's value as a canonical string, or a list's length. */
   readonly versions: (string | number)[];
-  /** A list's elements, as texts. */
+  /** A list's elements, as canonical strings. */
   readonly elements: string[];
 }
 
@@ -27,7 +28,7 @@ export class Execution {
   readonly #serial: boolean;
   readonly #initialOf: Transactions["initialOf"];
   readonly #previous: readonly number[];
-  /** Of each transaction, how many commits there were with its own; Infinity before it. */
+  /** Each transaction's 1-based position in the commit order, or Infinity if it hasn't committed. */
   readonly #committed: number[];
 
   constructor({ list, lists, initialOf, previous = [] }: Transactions, serial: boolean) {
@@ -40,7 +41,7 @@ export class Execution {
     this.#serial = serial;
   }
 
-  /** Whether the transaction can commit next. */
+  /** Returns true if the transaction can commit next. */
   fits(place: number): boolean {
     const now = this.order.length;
     let earliest = this.#serial ? now : 0;
@@ -73,7 +74,7 @@ export class Execution {
     }
   }
 
-  /** Takes back the last commit. */
+  /** Undoes the last commit. */
   undo(): void {
     const place = this.order.pop()!;
     this.#committed[place] = Infinity;
@@ -85,7 +86,7 @@ export class Execution {
     }
   }
 
-  /** What the keys hold now: the same text for the same contents. */
+  /** Returns a fingerprint of the current contents of all keys. */
   contents(): string {
     const texts: string[] = [];
     for (const [key, held] of this.#held)
@@ -94,7 +95,7 @@ export class Execution {
     return texts.sort().join(";");
   }
 
-  /** During which snapshots, from the earliest on, the key held the value. */
+  /** Returns the ranges of snapshots in which the key held `value`, going back as far as `earliest`. */
   #spansOf(key: string, value: unknown, earliest: number): readonly (readonly [number, number])[] {
     const { since, versions, elements } = this.#of(key);
     let wanted: string | number = textOf(value ?? null);

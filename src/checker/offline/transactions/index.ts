@@ -16,7 +16,7 @@ import {
 interface Question {
   readonly consistency: Consistency;
   readonly level: Level;
-  /** Whether a transaction must see what its process committed before. */
+  /** Whether a transaction must see its own process's earlier commits. */
   readonly sessions?: boolean;
 }
 
@@ -24,20 +24,20 @@ const QUESTIONS: readonly Question[] = [
   { consistency: "strict-serializable", level: "strict-serializable" },
   { consistency: "serializable", level: "serializable" },
   { consistency: "strong-session-snapshot-isolation", level: "snapshot-isolation", sessions: true },
-  // Adya's PL-2.99 differs from serializability only in reads by predicate, and these histories have none.
+  // Adya's PL-2.99 differs from serializability only for predicate reads, which these histories don't have.
   { consistency: "repeatable-read", level: "serializable" },
   { consistency: "snapshot-isolation", level: "snapshot-isolation" },
   { consistency: "read-committed", level: "read-committed" },
   { consistency: "read-uncommitted", level: "read-uncommitted" },
 ];
 
-/** Isolation levels over transactions on lists, registers and bank accounts, strong ones first. */
+/** The isolation level checkers for transactions on lists, registers, and bank accounts, strongest first. */
 export const TRANSACTIONS: readonly Checker[] = QUESTIONS.map((question) => ({
   consistency: question.consistency,
   applies(history, model) {
     if (!isBank(model)) return whyNotTransactions(history);
     return question.level.startsWith("read-")
-      ? "Balances do not show this level; ask a bank for snapshot-isolation or a stronger one."
+      ? "Balances can't reveal this level; check a bank for snapshot-isolation or stronger."
       : null;
   },
   check: (history, model, budget) =>
@@ -77,13 +77,13 @@ function check(history: History, question: Question, budget: Budget): Verdict {
     return {
       consistency,
       answer,
-      eli5: "The reads do not tell in which order things were written, and trying all would take too long.",
+      eli5: "The reads don't show the order of the writes, and trying every order would take too long.",
       expert: `No forbidden dependency was found, but the version orders are not known and no order that satisfies ${consistency} was found within the budget (${explored} states).`,
       explored,
     };
   const { ids, alone, left } = smallest(history, question, budget, whole, checked);
   const told = describeAnomalyProof(alone, left.result, consistency);
-  // The last answer completes the proof.
+  // Blame the last transaction to return, since its result completes the proof.
   const last = alone.list
     .filter(({ returned }) => returned < Infinity)
     .sort((a, b) => b.returned - a.returned)[0];
@@ -96,7 +96,10 @@ interface Smallest {
   readonly left: Isolation;
 }
 
-/** Leaves out transactions, with what others read of theirs, as long as the rest has the level's answer no. */
+/**
+ * Minimizes the evidence by removing transactions, along with reads of their writes, as long as the rest still violate
+ * the level.
+ */
 function smallest(
   history: History,
   question: Question,
@@ -124,7 +127,7 @@ function smallest(
   return { ...kept, ids: kept.ids.toSorted((a, b) => a - b) };
 }
 
-/** Some transactions, and all others that touch their keys. The rest has no bearing on them. */
+/** Restricts a history to the given transactions and all others that touch their keys. The rest can't affect them. */
 function around(history: History, ids: ReadonlySet<number>): History {
   const keys = new Set<string>();
   for (const op of history.operations)

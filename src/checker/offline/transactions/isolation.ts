@@ -1,16 +1,18 @@
 /**
- * Which isolation a history of transactions shows. What each level forbids, besides what the weaker ones forbid (Adya,
- * Liskov & O'Neil 2000; for snapshot isolation Cerone & Gotsman 2018, in the generalised form without real time):
+ * Checks a history of transactions against an isolation level. Each level forbids the anomalies below, plus those of
+ * the weaker levels (Adya, Liskov & O'Neil 2000; for generalized snapshot isolation without real time, Cerone & Gotsman
+ * 2018):
  *
- * - read uncommitted: values from nowhere, duplicate elements, G0;
- * - read committed: G1a (a dirty update is one that somebody has built on), G1b, future reads, incompatible orders, G1c;
- * - snapshot isolation: internal, lost update, G-single, G-nonadjacent;
- * - serializable: G2-item;
- * - strict serializable: G0-, G1c-, G-single- and G2-item-realtime.
+ * - Read uncommitted: values from nowhere, duplicate elements, G0.
+ * - Read committed: G1a (called a dirty update if another transaction built on it), G1b, future reads, incompatible
+ *   orders, G1c.
+ * - Snapshot isolation: internal, lost update, G-single, G-nonadjacent.
+ * - Serializable: G2-item.
+ * - Strict serializable: the real-time variants of G0, G1c, G-single, and G2-item.
  *
- * Dependencies that cannot be told (of registers, of values written twice) may hide an anomaly. So from snapshot isolation
- * on a yes comes with an order in which the transactions were carried out again, found from the dependencies or, when
- * those do not suffice, by search.
+ * Dependencies that can't be inferred (for registers and repeated values) may hide an anomaly. For snapshot isolation
+ * and above, a "yes" therefore requires successfully replaying the transactions in some order. The order comes from the
+ * dependencies or, if they aren't enough, from a search.
  */
 import type { Answer, Budget } from "../../verdict.ts";
 import { firstCycle, IN_SESSIONS } from "./cycles.ts";
@@ -23,14 +25,14 @@ import { isInitial, type Transaction, type Transactions } from "./transaction.ts
 
 export interface Isolation {
   readonly answer: Answer;
-  /** Yes, where one order explains everything: places in the list. */
+  /** For "yes" at a serializable level, the serial order as indexes into the transaction list. */
   readonly order: readonly number[] | null;
-  /** No: the anomaly that the weakest level forbids; null when no order was found among all. */
+  /** For "no", the anomaly that violates the weakest level, or null if the answer came from an exhaustive search. */
   readonly result: AnomalyProof | null;
   readonly explored: number;
 }
 
-/** A search through orders is not begun for more transactions than this. */
+/** The maximum number of transactions for which a search over orders is attempted. */
 const MAX_SEARCHED = 1_000;
 
 export function isolation(transactions: Transactions, level: Level, budget: Budget): Isolation {
@@ -77,7 +79,10 @@ export function isolation(transactions: Transactions, level: Level, budget: Budg
   };
 }
 
-/** Whether somebody read a value that was written more than once. */
+/**
+ * Returns true if a repeated value makes dependencies ambiguous: a list element was appended twice, or a register read
+ * has several possible sources.
+ */
 function isAmbiguous(transactions: Transactions): boolean {
   const { list, lists } = transactions;
   const timesWritten = (key: string, value: unknown) => transactions.writersOf(key, value).length;
@@ -91,7 +96,7 @@ function isAmbiguous(transactions: Transactions): boolean {
   );
 }
 
-/** What must commit before what. */
+/** Returns the pairs of transactions in which `from` must commit before `to`. */
 function constraints(
   { list }: Transactions,
   edges: readonly Dependency[],

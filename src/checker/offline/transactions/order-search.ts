@@ -5,12 +5,12 @@ import type { Transactions } from "./transaction.ts";
 
 export interface Found {
   readonly answer: "yes" | "no" | "unknown";
-  /** Yes: places in the order of commits. */
+  /** For "yes", the transaction indexes in commit order. */
   readonly order: readonly number[];
   readonly explored: number;
 }
 
-/** Whether the transactions can be carried out in this order. */
+/** Returns true if the transactions can be replayed in the given order. */
 export function canRun(
   transactions: Transactions,
   order: readonly number[],
@@ -25,8 +25,8 @@ export function canRun(
 }
 
 /**
- * Looks through the orders in which the transactions can be carried out. `first` says what must come first in each of
- * them. Serially, the same transactions with the same contents need not be looked at twice.
+ * Searches for a commit order in which the transactions can be replayed, subject to the constraints in `first`. In
+ * serial mode, it skips states that have the same committed transactions and contents as an earlier state.
  */
 export function searchOrder(
   transactions: Transactions,
@@ -44,7 +44,7 @@ export function searchOrder(
   let explored = 0;
   let room = budget.memory ?? MEMORY;
   let spent = false;
-  // Depth first without recursion: at each depth, which place is tried next.
+  // This is an iterative depth-first search. `tries` holds the next transaction index to try at each depth.
   const tries = [0];
   while (tries.length > 0) {
     if (missing === 0) return { answer: "yes", order: [...execution.order], explored };
@@ -76,7 +76,7 @@ export function searchOrder(
         if (!list[place]!.optional) missing++;
         continue;
       }
-      // Without room it goes on, and may visit a state twice.
+      // When memory runs out, keep searching without memoizing, at the cost of revisiting some states.
       room -= 100 + 2 * state.length;
       if (room > 0) seen.add(state);
     }

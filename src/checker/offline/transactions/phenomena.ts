@@ -1,18 +1,18 @@
-/** What is wrong with single reads, before any order is looked at. */
+/** Finds the anomalies that are visible in individual reads, without considering any order. */
 import { nameOf as processNamed, formatValue } from "../../describe.ts";
 import { equal, textOf } from "../../value.ts";
 import type { AnomalyProof, Level } from "./result.ts";
 import { isInitial, listOf, type Transaction, type Transactions } from "./transaction.ts";
 
-/** How sentences call a transaction. */
+/** Formats a transaction's name for explanations, as in `T3 (c1)`. */
 export function nameOf({ id, operation }: Pick<Transaction, "id" | "operation">): string {
   return `T${id} (${processNamed(operation.process)})`;
 }
 
 /**
- * Values from nowhere and duplicate elements (no execution has them), G1a aborted read and G1b intermediate read (Adya,
- * Liskov & O'Neil 2000), internal inconsistency (Cerone, Bernardi & Gotsman 2015), lost update (Berenson et al. 1995),
- * and Elle's future read, a G1c cycle of one transaction.
+ * Finds values from nowhere and duplicate elements (which no execution can produce), G1a aborted reads and G1b
+ * intermediate reads (Adya, Liskov & O'Neil 2000), internal inconsistencies (Cerone, Bernardi & Gotsman 2015), lost
+ * updates (Berenson et al. 1995), and Elle's future reads, which are G1c cycles of one transaction.
  */
 export function phenomena(transactions: Transactions): readonly AnomalyProof[] {
   const results: AnomalyProof[] = [];
@@ -64,8 +64,8 @@ function wrongValues(transactions: Transactions, transaction: Transaction): Anom
           "G1a",
           "read-committed",
           [id, ...writers.map((writer) => writer.id)],
-          `${name} read ${what()}, which a transaction had written that failed`,
-          `${name} read ${what()}, which T${writers[0]!.id} had written, which aborted: an aborted read`,
+          `${name} read ${what()}, which a failed transaction had written`,
+          `${name} read ${what()}, which T${writers[0]!.id} wrote before it aborted: an aborted read`,
         );
       if (writers.every((writer) => writer.id === id) && !wroteBefore(other))
         add(
@@ -82,16 +82,16 @@ function wrongValues(transactions: Transactions, transaction: Transaction): Anom
           "read-committed",
           [id, ...writers.map((writer) => writer.id)],
           `${name} read ${what()}, which its writer replaced before it was done`,
-          `${name} read ${what()}, which is not the last that T${writers[0]!.id} wrote there: an intermediate read`,
+          `${name} read ${what()}, which is not the last value that T${writers[0]!.id} wrote there: an intermediate read`,
         );
     });
   }
   return results;
 }
 
-/** A transaction's reads agree with its own earlier reads and writes. */
+/** Checks that a transaction's reads agree with its own earlier reads and writes. */
 function internal({ lists }: Transactions, transaction: Transaction): AnomalyProof[] {
-  /** What the key must hold; of a list that was appended to unread, only its end is known. */
+  /** The expected value of each key. For a list that was appended to without being read, only the suffix is known. */
   const held = new Map<string, { known: boolean; value: unknown }>();
   for (const [f, key, value] of transaction.actions) {
     const before = held.get(key);
@@ -114,7 +114,7 @@ function internal({ lists }: Transactions, transaction: Transaction): AnomalyPro
             level: "snapshot-isolation",
             ids: [transaction.id],
             eli5: `${name} read ${key} = ${formatValue(value)}, which does not fit what it had read or written there itself`,
-            expert: `${name} read ${key} = ${formatValue(value)} where its own earlier actions leave ${expected}`,
+            expert: `${name} read ${key} = ${formatValue(value)} but its own earlier steps imply ${expected}`,
           },
         ];
       }
@@ -124,7 +124,10 @@ function internal({ lists }: Transactions, transaction: Transaction): AnomalyPro
   return [];
 }
 
-/** Two transactions read the same version and both wrote: whichever came later did not build on the other. */
+/**
+ * Finds pairs of transactions that read the same version of a key and both wrote it, so the later one missed the
+ * earlier one's write.
+ */
 function lostUpdates(transactions: Transactions): AnomalyProof[] {
   const results: AnomalyProof[] = [];
   const first = new Map<string, Transaction>();
@@ -135,7 +138,7 @@ function lostUpdates(transactions: Transactions): AnomalyProof[] {
       const isList = transactions.lists.has(key);
       const atFirst = isInitial(transactions, key, value);
       const source = isList || atFirst ? [] : transactions.writersOf(key, value);
-      // Two reads of a value that was written twice may have read different versions.
+      // If a value was written twice, two reads of it may have read different versions.
       if (source.length > 1 || (atFirst && transactions.writersOf(key, value).length > 0)) continue;
       const version = `${key} ${textOf(isList ? listOf(value) : (value ?? null))}`;
       const other = first.get(version);

@@ -1,7 +1,7 @@
 import type { Consistency } from "../../verdict.ts";
 import type { Dependency } from "./dependencies.ts";
 
-/** Isolation, from weak to strong: to promise one is to promise those before it. */
+/** The isolation levels from weakest to strongest. Each level implies the ones before it. */
 export const LEVELS = [
   "read-uncommitted",
   "read-committed",
@@ -12,16 +12,16 @@ export const LEVELS = [
 
 export type Level = (typeof LEVELS)[number];
 
-/** An anomaly by its name in the literature, and what proves it. */
+/** An anomaly, named as in the literature, and its evidence. */
 export interface AnomalyProof {
   readonly anomaly: string;
   /** The weakest level that forbids it. */
   readonly level: Level;
-  /** Ids of the operations that take part. */
+  /** The IDs of the operations involved. */
   readonly ids: readonly number[];
-  /** A cycle of dependencies, where it is one. */
+  /** The dependency cycle, if the anomaly is a cycle. */
   readonly cycle?: readonly Dependency[];
-  /** Otherwise what happened, in both tongues, without a full stop. */
+  /** If there is no cycle, a description at each explanation level, without a final period. */
   readonly eli5?: string;
   readonly expert?: string;
 }

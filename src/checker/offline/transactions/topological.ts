@@ -1,13 +1,13 @@
 /**
- * The nodes of a graph after all that must come before them, otherwise in the order given, as far as that goes; null when
- * there is a cycle.
+ * Sorts the nodes in `wanted` and their predecessors topologically, following the given order where possible. Returns
+ * null if there is a cycle.
  */
 export function topological(
   wanted: readonly number[],
   before: readonly (readonly number[])[],
 ): readonly number[] | null {
   const order: number[] = [];
-  /** 1: its predecessors are being placed; 2: placed. */
+  /** 0 is unvisited, 1 is in progress (its predecessors are being placed), and 2 is placed. */
   const state = new Uint8Array(before.length);
   const next = new Int32Array(before.length);
   for (const root of wanted) {

@@ -1,4 +1,4 @@
-/** A history of transactions, as its judges see it. */
+/** Converts a history into the form that the isolation checkers use. */
 import {
   actionsOf,
   type MicroOperation,
@@ -9,44 +9,55 @@ import { equal, textOf } from "../../value.ts";
 
 /** A transaction that took effect, or may have. */
 export interface Transaction {
-  /** Its operation's id in the history. */
+  /** The operation's ID in the history. */
   readonly id: number;
   readonly operation: HistoryOperation;
-  /** What it did. Reads whose answer nobody knows are left out. */
+  /** The transaction's steps, omitting reads whose result is unknown. */
   readonly actions: readonly MicroOperation[];
-  /** What it reads of others: a register before it has written it, of a list what stands before its own. */
+  /**
+   * The external reads: a register read before the transaction writes it, or a list read without the transaction's own
+   * appends.
+   */
   readonly reads: readonly MicroOperation[];
-  /** The last that it writes to each register, and all that it appends to each list. */
+  /** The final value written to each register, and all values appended to each list. */
   readonly writes: ReadonlyMap<string, readonly unknown[]>;
-  /** Places among all calls and returns; Infinity where it may have taken effect at any time since the call. */
+  /**
+   * Positions in the history's event order. `returned` is Infinity if the transaction could have taken effect at any
+   * time after its call.
+   */
   readonly called: number;
   readonly returned: number;
-  /** Of unknown outcome, and nothing that it alone wrote was read: it may as well never have happened. */
+  /**
+   * True if the outcome is unknown and no value unique to this transaction was read, so it may never have taken effect.
+   */
   readonly optional: boolean;
 }
 
-/** Who wrote a value of a key. */
+/** A transaction that wrote a particular value to a key. */
 export interface Writer {
-  /** The place of the transaction in the list; -1 for one that failed. */
+  /** The transaction's index in the list, or -1 if it failed. */
   readonly place: number;
   readonly id: number;
-  /** The last that the transaction wrote to the key: what others may see of it. */
+  /** True if this is the transaction's last write to the key, which is the one that others may see. */
   readonly final: boolean;
 }
 
 export interface Transactions {
   readonly list: readonly Transaction[];
-  /** Keys that hold lists; the others are registers. */
+  /** The keys that hold lists. All other keys are registers. */
   readonly lists: ReadonlySet<string>;
-  /** The writers of a value of a key, more than one where it was written more than once. */
+  /** Returns the writers of a value to a key. There are several if the value was written more than once. */
   writersOf(key: string, value: unknown): readonly Writer[];
-  /** What a register held at first. */
+  /** Returns a register's initial value. */
   initialOf(this: void, key: string): unknown;
-  /** Where session order counts: for each transaction, the place of the last that its process committed before, or -1. */
+  /**
+   * For each transaction, the index of its process's previous committed transaction, or -1. Present only when checking
+   * session order.
+   */
   readonly previous?: readonly number[];
 }
 
-/** The same transactions, each of which must see those that its process committed before. */
+/** Adds session order, which requires each transaction to see its own process's earlier commits. */
 export function inSessions(transactions: Transactions): Transactions {
   const last = new Map<string, number>();
   const previous = transactions.list.map(({ operation: { process, outcome } }, place) => {
@@ -61,15 +72,18 @@ export function isInitial({ initialOf }: Transactions, key: string, value: unkno
   return equal(value ?? null, initialOf(key));
 }
 
-/** Why the history is none of transactions, as a sentence; null when it is one. */
+/**
+ * Returns null if the history has only transactions, otherwise a sentence explaining why it isn't a transaction
+ * history.
+ */
 export function whyNotTransactions({ operations }: History): string | null {
   const other = operations.find((op) => op.f !== "txn");
-  return other ? `This can only be asked of transactions; the history has “${other.f}”.` : null;
+  return other ? `This model applies only to transactions; the history has “${other.f}”.` : null;
 }
 
 /**
- * The history's transactions, or what is left of it with `only` some operations: of a list the others' elements are left
- * out, and a read of a register that held another's value says nothing.
+ * Extracts the transactions from a history. If `only` is given, keeps just those operations, removes the other
+ * transactions' elements from list reads, and drops register reads of their values.
  */
 export function transactionsOf(history: History, only?: ReadonlySet<number>): Transactions {
   const all = history.operations.toSorted((a, b) => a.called - b.called);
@@ -97,7 +111,7 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
     return !by || [...by].every((id) => only.has(id));
   };
   const authorsOf = (key: string, value: unknown) => authors.get(slotOf(key, value))?.size ?? 0;
-  /** What was read; only transactions of unknown outcome ask. */
+  /** The values that were read. Tracked only for keys written by a transaction with an unknown outcome. */
   const read = new Set<string>();
   const chosen = all
     .filter((op) => !only || only.has(op.id))
@@ -109,7 +123,7 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
         if (lists.has(key)) {
           const whole = listOf(value);
           const elements = only ? whole.filter((element) => left(key, element)) : whole;
-          // Of equal elements nobody knows which was another's.
+          // If an element was appended more than once, we can't tell which copy came from a removed transaction.
           if (whole.some((item) => !left(key, item) && authorsOf(key, item) > 1)) return null;
           if (unsureKeys.has(key)) for (const element of elements) read.add(slotOf(key, element));
           return ["r", key, elements];

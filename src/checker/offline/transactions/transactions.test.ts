@@ -10,7 +10,7 @@ import { transactionHistories } from "../../testing/transaction-histories.ts";
 import { DEFAULT_BUDGET, type Answer, type Consistency } from "../../verdict.ts";
 import { TRANSACTIONS } from "./index.ts";
 
-// ── The definitions, the plain way ────────────────────────────────────────────────────────────────────────────
+// ── Brute-force definitions ───────────────────────────────────────────────────────────────────────────────────
 
 type Store = Readonly<Record<string, unknown>>;
 
@@ -18,7 +18,7 @@ function actionsOf(op: HistoryOperation): readonly MicroOperation[] {
   return (op.outcome === "ok" ? op.output : op.input) as readonly MicroOperation[];
 }
 
-/** What the store holds after the transaction; null when it cannot have read what it read. */
+/** Returns the store after running the transaction, or null if its reads don't match the store. */
 function run(op: HistoryOperation, store: Store): Store | null {
   let now = store;
   for (const [f, key, value] of actionsOf(op)) {
@@ -36,7 +36,7 @@ function written(op: HistoryOperation): Set<string> {
   return new Set(actionsOf(op).flatMap(([f, key]) => (f === "r" ? [] : [key])));
 }
 
-/** Every choice of the unknown transactions that took effect. */
+/** Returns true if `holds` is true for some choice of which unknown-outcome transactions took effect. */
 function someChoice(
   history: History,
   holds: (taken: readonly HistoryOperation[]) => boolean,
@@ -65,7 +65,10 @@ function serial(left: readonly HistoryOperation[], store: Store, realTime: boole
   });
 }
 
-/** Snapshot isolation as it runs: each commit has a snapshot of before, and nobody has written its keys since. */
+/**
+ * Decides snapshot isolation by brute force: each transaction reads an earlier snapshot, and no commit since then wrote
+ * its keys.
+ */
 function snapshots(
   left: readonly HistoryOperation[],
   commits: readonly { store: Store; wrote: ReadonlySet<string>; by?: HistoryOperation }[],
@@ -93,8 +96,8 @@ function snapshots(
 }
 
 /**
- * Read committed of lists, by Adya: for some order of the versions of each key nothing is read that was aborted,
- * intermediate or not yet written, and no transactions depend on each other in a circle by ww and wr.
+ * Decides read committed for lists by brute force, following Adya. For some version order of each key, no read may see
+ * an aborted, intermediate, or future write, and there must be no cycle of ww and wr edges.
  */
 function readCommitted(taken: readonly HistoryOperation[]): boolean {
   const readsAhead = (op: HistoryOperation) =>
@@ -157,7 +160,7 @@ function readCommitted(taken: readonly HistoryOperation[]): boolean {
       () => true,
     );
   };
-  // A cycle stays one when more versions follow, so an order is given up as soon as it has one.
+  // Adding versions never removes a cycle, so abandon a partial order as soon as it has one.
   const choose = (k: number, chosen: readonly (readonly unknown[])[]): boolean =>
     k === keys.length
       ? acyclic(chosen)
@@ -170,7 +173,7 @@ function readCommitted(taken: readonly HistoryOperation[]): boolean {
   return choose(0, []);
 }
 
-/** Whether something holds of one of the orders in which each thing fits after those before it. */
+/** Returns true if `holds` is true for some permutation in which each element `fits` after the ones before it. */
 function someOrder<T>(
   left: readonly T[],
   fits: (next: T, placed: readonly T[]) => boolean,
@@ -216,7 +219,7 @@ const SHAPES = [
 ];
 
 describe.each(STRONG)("%s", (consistency) => {
-  it.each(SHAPES)("agrees with carrying it out: lists $lists, repeated $repeated", (shape) => {
+  it.each(SHAPES)("agrees with brute-force replay: lists $lists, repeated $repeated", (shape) => {
     const count = { yes: 0, no: 0 };
     fc.assert(
       fc.property(transactionHistories(shape), (history) => {
@@ -231,7 +234,7 @@ describe.each(STRONG)("%s", (consistency) => {
     expect(Math.min(count.yes, count.no)).toBeGreaterThan(testSize(0, 150));
   });
 
-  it("agrees with carrying it out from an initial value that is also written", () => {
+  it("agrees with brute-force replay when the initial value is also written", () => {
     fc.assert(
       fc.property(transactionHistories({ most: 4, lists: false }), ({ operations }) => {
         const given = {
@@ -267,14 +270,14 @@ describe("read-committed", () => {
   });
 });
 
-// Repeatable read is judged as serializable is.
+// Skip repeatable read, which uses the same check as serializable.
 const DISTINCT = TRANSACTIONS.filter(({ consistency }) => consistency !== "repeatable-read");
 
 describe.each(DISTINCT)("$consistency", (checker) => {
   const check = (given: History) => checker.check(given, transactions, DEFAULT_BUDGET);
 
   it.each(SHAPES)(
-    "names culprits that have the anomaly by themselves, none of which can be left out: $lists $repeated",
+    "reports minimal evidence that shows the anomaly on its own: $lists $repeated",
     (shape) => {
       fc.assert(
         fc.property(transactionHistories({ ...shape, most: 7 }), (history) => {
@@ -293,7 +296,7 @@ describe.each(DISTINCT)("$consistency", (checker) => {
     },
   );
 
-  it("does not care for names", () => {
+  it("is unaffected by renaming", () => {
     fc.assert(
       fc.property(transactionHistories({ most: 7, lists: true }), (history) => {
         assert.equal(check(renamed(history)).answer, check(history).answer);
@@ -330,7 +333,7 @@ it.each(SHAPES)("each level follows from every stronger one: $lists $repeated", 
   );
 });
 
-/** Some transactions of a history, without what they read of the others'. */
+/** Returns the given transactions, without their reads of values that the other transactions wrote. */
 function part(history: History, ids: readonly number[]): History {
   const kept = history.operations.filter((op) => ids.includes(op.id));
   const slot = (key: string, value: unknown) => `${key} ${JSON.stringify(value)}`;
@@ -382,7 +385,7 @@ function renamed(history: History): History {
   };
 }
 
-// ── Anomalies by their names ──────────────────────────────────────────────────────────────────────────────────
+// ── Anomalies by name ─────────────────────────────────────────────────────────────────────────────────────────
 
 type Written = readonly [actions: readonly MicroOperation[], called: number, returned: number];
 
@@ -631,17 +634,17 @@ const NAMED: readonly (readonly [string, Consistency, History])[] = [
 ];
 
 describe("anomalies", () => {
-  it.each(NAMED)("%s is what %s forbids first", (anomaly, level, given) => {
+  it.each(NAMED)("%s is forbidden by %s but by no weaker level", (anomaly, level, given) => {
     const broken = verdict(level, given);
     expect(broken.anomaly).toBe(anomaly);
     expect(broken.answer).toBe("no");
     for (const weaker of weakerThan(level)) expect(verdict(weaker, given).answer).toBe("yes");
   });
 
-  it("tells a cycle edge by edge", () => {
+  it("describes a cycle edge by edge", () => {
     const given = NAMED.find(([anomaly]) => anomaly === "G-single")![2];
     expect(verdict("serializable", given).expert).toBe(
-      "G-single, a cycle of dependencies: T0 (c1) appended 1 to y, which T1 (c2) did not see (rw); T1 (c2) read T0 (c1)'s 1 from x (wr). So each would have to come before itself.",
+      "G-single, a dependency cycle: T0 (c1) appended 1 to y, which T1 (c2) did not see (rw); T1 (c2) read T0 (c1)'s 1 from x (wr). So each would have to come before itself.",
     );
   });
 
