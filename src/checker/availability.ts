@@ -147,12 +147,12 @@ export function latencies(id: string, series: readonly LatencySeries[]): Metric<
       for (const event of step.events) {
         if (event.type !== "return" || event.data.outcome !== "ok") continue;
         const op = returnIn(event)!;
-        for (const other of series) {
-          if (!other.counts(op)) continue;
-          const before = next.series.get(other.id) ?? [];
+        for (const entry of series) {
+          if (!entry.counts(op)) continue;
+          const before = next.series.get(entry.id) ?? [];
           next = {
             series: new Map(next.series).set(
-              other.id,
+              entry.id,
               [...before, op.ended - op.began].slice(-SAMPLE),
             ),
           };
@@ -161,10 +161,10 @@ export function latencies(id: string, series: readonly LatencySeries[]): Metric<
       return next;
     },
     read: (state) =>
-      series.map((other) => ({
-        id: `${id}-${other.id}`,
-        label: other.label,
-        value: median(state.series.get(other.id) ?? []),
+      series.map((entry) => ({
+        id: `${id}-${entry.id}`,
+        label: entry.label,
+        value: median(state.series.get(entry.id) ?? []),
         unit: "ms",
         tone: "plain",
       })),

@@ -14,7 +14,7 @@ interface Explanation {
  * @param ofMemory Whether the search hit the memory limit rather than the state or time limit.
  * @param keys The keys that are still undecided.
  */
-export function outOfBudget(ofMemory: boolean, keys: readonly string[] = []): Explanation {
+export function outOfBudget(outOfMemory: boolean, keys: readonly string[] = []): Explanation {
   const more = keys.length > 5 ? ` and ${keys.length - 5} more` : "";
   const which =
     keys.length === 0
@@ -22,7 +22,7 @@ export function outOfBudget(ofMemory: boolean, keys: readonly string[] = []): Ex
       : ` Undecided keys: ${keys.slice(0, 5).join(", ")}${more}. No other key has a violation.`;
   return {
     eli5: `There are too many possible orders, so the search stopped without an answer.${which}`,
-    expert: `${ofMemory ? "The memory limit was reached" : "The search budget ran out"} before an order was found or all orders were ruled out.${which}`,
+    expert: `${outOfMemory ? "The memory limit was reached" : "The search budget ran out"} before an order was found or all orders were ruled out.${which}`,
   };
 }
 
@@ -59,9 +59,9 @@ const WORDS: Readonly<Record<string, readonly [clause: string, noun: string]>> =
   txn: ["{0} ran {1}", "transaction"],
 };
 
-const LOOKS = new Set(["read", "get"]);
+const READS = new Set(["read", "get"]);
 /** Functions that return nil when there is no value. */
-const MAY_ANSWER_NIL = new Set([...LOOKS, "dequeue"]);
+const MAY_ANSWER_NIL = new Set([...READS, "dequeue"]);
 const WRITES = new Set(["write", "put"]);
 const LONG = 40;
 
@@ -98,8 +98,8 @@ export function describeHistoryOperation(op: HistoryOperation, withKey = false):
       .join(", ")}`;
   if (op.f === "cas" && Array.isArray(op.input)) {
     const [expected, next] = op.input as readonly unknown[];
-    const refused = op.outcome === "fail" || op.output === false;
-    return refused
+    const rejected = op.outcome === "fail" || op.output === false;
+    return rejected
       ? `${who} could not set ${formatValue(expected)} to ${formatValue(next)}${where}`
       : `${who} set ${formatValue(expected)} to ${formatValue(next)}${where}`;
   }
@@ -108,10 +108,10 @@ export function describeHistoryOperation(op: HistoryOperation, withKey = false):
   const known = WORDS[op.f];
   const clause = known ? known[0] : `{0} ${op.f} {1}`;
   // Pass functions to `replace`, because it treats a dollar sign in a replacement string as a pattern.
-  const told = silent
+  const description = silent
     ? clause.replace(" {1}", "")
     : clause.replace("{1}", () => formatValue(value));
-  return `${told.replace("{0}", () => who)}${where}`;
+  return `${description.replace("{0}", () => who)}${where}`;
 }
 
 /** Describes an operation with its key, and adds the outcome if it wasn't ok. */
@@ -172,58 +172,60 @@ function proof(
  * @param last The operation whose result first made the history invalid, or null if it wasn't determined.
  * @param held A sentence about the values that the object could have held, or an empty string.
  */
-export function accuse(
+export function describeViolation(
   history: History,
   evidence: readonly HistoryOperation[],
   last: HistoryOperation | null,
   sources: readonly number[] | null,
   held: string,
 ): Explanation {
-  const accused = last ?? latest(evidence);
-  const said = `${describeHistoryOperation(accused, true)}${at(accused, "returned")}`;
+  const offender = last ?? latest(evidence);
+  const description = `${describeHistoryOperation(offender, true)}${at(offender, "returned")}`;
   const end = `${held} ${proof(evidence, sources, "real time")}`.trim();
-  if (accused.outcome === "fail" && !isRefusedCas(accused))
+  if (offender.outcome === "fail" && !isRejectedCas(offender))
     return {
-      eli5: `${nameOf(accused.process)} was told that its ${nounPhrase(accused)} had failed, but somebody saw its effect.`,
-      expert: `${possessivePhrase(accused)} was reported to have failed${at(accused, "returned")}, but its effect had been seen. ${end}`,
+      eli5: `${nameOf(offender.process)} was told that its ${nounPhrase(offender)} had failed, but somebody saw its effect.`,
+      expert: `${possessivePhrase(offender)} was reported to have failed${at(offender, "returned")}, but its effect had been seen. ${end}`,
     };
-  const out = outOfThinAir(history, accused);
-  if (out !== null) return { eli5: `${said}, ${out}.`, expert: `${said}, ${out}. ${end}` };
-  const before = acknowledgedBefore(evidence, accused);
+  const out = outOfThinAir(history, offender);
+  if (out !== null)
+    return { eli5: `${description}, ${out}.`, expert: `${description}, ${out}. ${end}` };
+  const before = acknowledgedBefore(evidence, offender);
   if (before === undefined)
     return {
-      eli5: `${said}, which is impossible no matter what happened first.`,
-      expert: `${said}, which doesn't fit anywhere in the order. ${end}`,
+      eli5: `${description}, which is impossible no matter what happened first.`,
+      expert: `${description}, which doesn't fit anywhere in the order. ${end}`,
     };
-  if (LOOKS.has(before.f))
+  if (READS.has(before.f))
     return {
-      eli5: `${said}, although ${describeHistoryOperation(before)} earlier.`,
-      expert: `${said} although ${describeHistoryOperation(before)}${at(before, "returned") || " earlier"}. ${end}`,
+      eli5: `${description}, although ${describeHistoryOperation(before)} earlier.`,
+      expert: `${description} although ${describeHistoryOperation(before)}${at(before, "returned") || " earlier"}. ${end}`,
     };
   return {
-    eli5: `${said}, although ${nameOf(before.process)} had been told${at(before, "returned")} that its ${nounPhrase(before)} was done.`,
-    expert: `${said} although ${possessivePhrase(before)} had been acknowledged${at(before, "returned")}. ${end}`,
+    eli5: `${description}, although ${nameOf(before.process)} had been told${at(before, "returned")} that its ${nounPhrase(before)} was done.`,
+    expert: `${description} although ${possessivePhrase(before)} had been acknowledged${at(before, "returned")}. ${end}`,
   };
 }
 
 /** Explains why a history is not sequentially consistent. */
-export function accuseWithoutTime(
+export function describeSequentialViolation(
   history: History,
   evidence: readonly HistoryOperation[],
   sources: readonly number[] | null,
 ): Explanation {
-  const accused = latest(evidence);
-  const said = describeHistoryOperation(accused, true);
-  const out = outOfThinAir(history, accused);
+  const offender = latest(evidence);
+  const description = describeHistoryOperation(offender, true);
+  const out = outOfThinAir(history, offender);
   const end = proof(evidence, sources, "programs");
-  if (out !== null) return { eli5: `${said}, ${out}.`, expert: `${said}, ${out}. ${end}` };
+  if (out !== null)
+    return { eli5: `${description}, ${out}.`, expert: `${description}, ${out}. ${end}` };
   return {
-    eli5: `${said}, and no single story fits that and what the others saw.`,
-    expert: `${said}. ${end}`,
+    eli5: `${description}, and no single story fits that and what the others saw.`,
+    expert: `${description}. ${end}`,
   };
 }
 
-function isRefusedCas(op: HistoryOperation): boolean {
+function isRejectedCas(op: HistoryOperation): boolean {
   return op.f === "cas" && op.output === false;
 }
 
@@ -262,23 +264,23 @@ function outOfThinAir(history: History, op: HistoryOperation): string | null {
  */
 function acknowledgedBefore(
   evidence: readonly HistoryOperation[],
-  accused: HistoryOperation,
+  offender: HistoryOperation,
 ): HistoryOperation | undefined {
   const before = evidence
     .filter(
       (op) =>
         op.outcome === "ok" &&
         op.returned !== null &&
-        op.returned < accused.called &&
-        !saysTheSame(op, accused),
+        op.returned < offender.called &&
+        !hasSameValue(op, offender),
     )
     .sort((a, b) => b.returned! - a.returned!);
-  return before.find((op) => !LOOKS.has(op.f)) ?? before[0];
+  return before.find((op) => !READS.has(op.f)) ?? before[0];
 }
 
 /** Returns true if the offender is a read and `op` read or wrote the same value. */
-function saysTheSame(op: HistoryOperation, accused: HistoryOperation): boolean {
-  if (!LOOKS.has(accused.f)) return false;
-  const value = LOOKS.has(op.f) ? op.output : WRITES.has(op.f) ? op.input : undefined;
-  return value !== undefined && equal(value ?? null, accused.output ?? null);
+function hasSameValue(op: HistoryOperation, offender: HistoryOperation): boolean {
+  if (!READS.has(offender.f)) return false;
+  const value = READS.has(op.f) ? op.output : WRITES.has(op.f) ? op.input : undefined;
+  return value !== undefined && equal(value ?? null, offender.output ?? null);
 }

@@ -22,7 +22,7 @@ function after(
     called: 2 * id,
     returned: 2 * id + 1,
   }));
-  const later = (place: number) => place + 2 * first.length;
+  const later = (position: number) => position + 2 * first.length;
   return [
     ...before,
     ...then.map((op, i) => ({

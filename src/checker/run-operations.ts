@@ -16,12 +16,12 @@ export function historyIn(run: Run): ClientOperation[] {
     returned: 0,
     outcome: "ok",
   }));
-  const asked = operationsIn(run.history());
+  const requested = operationsIn(run.history());
   return [
     ...before,
     ...(asModeled
-      ? asked.map((op) => ({ ...op, operation: asModeled(op.operation, op.client!) }))
-      : asked),
+      ? requested.map((op) => ({ ...op, operation: asModeled(op.operation, op.client!) }))
+      : requested),
   ];
 }
 

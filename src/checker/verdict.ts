@@ -96,5 +96,5 @@ export interface Budget {
 /** The default memory limit in bytes. It keeps the process under 1 GB, including the history and garbage. */
 export const MEMORY = 256_000_000;
 
-/** The default budget, which is enough for any history small enough to read by hand. */
+/** The default budget, which is enough for any history small enough for a person to read. */
 export const DEFAULT_BUDGET: Budget = { states: 20_000_000 };

@@ -24,9 +24,9 @@ export interface ClientOperation {
 }
 
 /** A call or return, with its time and a tiebreaker that orders events with the same time. */
-interface Moment {
+interface Endpoint {
   readonly time: Micros;
-  readonly turn: number;
+  readonly tiebreak: number;
   readonly id: number;
   readonly returns: boolean;
 }
@@ -37,44 +37,44 @@ interface Moment {
  * take effect at any time after its call, or never.
  */
 export function historyOf(all: readonly ClientOperation[]): History {
-  const client = onObjects(all.filter(isAsked));
+  const client = onObjects(all.filter(hasClient));
   const processOf = processNamer();
-  const moments = momentsOf(client).sort(
-    (a, b) => a.time - b.time || a.turn - b.turn || a.id - b.id,
+  const endpoints = endpointsOf(client).sort(
+    (a, b) => a.time - b.time || a.tiebreak - b.tiebreak || a.id - b.id,
   );
   const called = new Map<number, number>();
   const returned = new Map<number, number>();
-  moments.forEach(({ id, returns }, place) => {
-    if (returns) returned.set(id, place);
-    else called.set(id, place);
+  endpoints.forEach(({ id, returns }, position) => {
+    if (returns) returned.set(id, position);
+    else called.set(id, position);
   });
   const operations = client.map((op, id): HistoryOperation => ({
     id,
     process: processOf(op.client, op.called, op.returned),
-    ...whatOf(op),
+    ...operationFields(op),
     called: called.get(id)!,
     returned: returned.get(id) ?? null,
     time: { called: op.called, returned: op.returned },
   }));
   const initially = all
-    .filter((op) => !isAsked(op))
+    .filter((op) => !hasClient(op))
     .map((op, id): HistoryOperation => ({
       id,
       process: "",
-      ...whatOf(op),
+      ...operationFields(op),
       called: -1,
       returned: -1,
     }));
   return { operations, ...(initially.length === 0 ? {} : { initially }) };
 }
 
-type Asked = ClientOperation & { readonly client: string };
+type RequestedOperation = ClientOperation & { readonly client: string };
 
-function isAsked(op: ClientOperation): op is Asked {
+function hasClient(op: ClientOperation): op is RequestedOperation {
   return op.client !== null;
 }
 
-function whatOf(op: ClientOperation) {
+function operationFields(op: ClientOperation) {
   return {
     f: op.operation.f,
     key: op.operation.key ?? null,
@@ -99,9 +99,9 @@ export function processNamer(): (
     const busy = busyUntil.get(name) ?? [];
     busyUntil.set(name, busy);
     const free = busy.findIndex((until) => until <= called);
-    const place = free < 0 ? busy.length : free;
-    busy[place] = returned ?? called;
-    return place === 0 ? name : `${name}/${place + 1}`;
+    const slot = free < 0 ? busy.length : free;
+    busy[slot] = returned ?? called;
+    return slot === 0 ? name : `${name}/${slot + 1}`;
   };
 }
 
@@ -109,31 +109,31 @@ export function processNamer(): (
  * Drops keyless operations if any operation has a key. In that case, keyless ones are administrative, such as adding a
  * server.
  */
-function onObjects(all: readonly Asked[]): readonly Asked[] {
+function onObjects(all: readonly RequestedOperation[]): readonly RequestedOperation[] {
   const named = all.filter(({ operation }) => operation.key !== undefined);
   return named.length === 0 ? all : named;
 }
 
-function momentsOf(client: readonly Asked[]): Moment[] {
-  const moments: Moment[] = [];
-  const lastOf = new Map<string, { readonly time: Micros; readonly turn: number }>();
+function endpointsOf(client: readonly RequestedOperation[]): Endpoint[] {
+  const endpoints: Endpoint[] = [];
+  const lastOf = new Map<string, { readonly time: Micros; readonly tiebreak: number }>();
   client.forEach((op, id) => {
     if (op.events) {
       const [call, end] = op.events;
-      moments.push({ time: op.called, turn: call, id, returns: false });
+      endpoints.push({ time: op.called, tiebreak: call, id, returns: false });
       if (op.returned !== null)
-        moments.push({ time: op.returned, turn: end ?? call + 1, id, returns: true });
+        endpoints.push({ time: op.returned, tiebreak: end ?? call + 1, id, returns: true });
       return;
     }
     const before = lastOf.get(op.client);
-    const turn = before?.time === op.called ? before.turn + 1 : 0;
-    moments.push({ time: op.called, turn, id, returns: false });
+    const tiebreak = before?.time === op.called ? before.tiebreak + 1 : 0;
+    endpoints.push({ time: op.called, tiebreak, id, returns: false });
     if (op.returned === null) return;
-    const end = op.returned === op.called ? turn + 1 : 1;
-    moments.push({ time: op.returned, turn: end, id, returns: true });
-    lastOf.set(op.client, { time: op.returned, turn: end });
+    const end = op.returned === op.called ? tiebreak + 1 : 1;
+    endpoints.push({ time: op.returned, tiebreak: end, id, returns: true });
+    lastOf.set(op.client, { time: op.returned, tiebreak: end });
   });
-  return moments;
+  return endpoints;
 }
 
 /**
@@ -162,8 +162,8 @@ export function readClientOperations(items: readonly unknown[], lines: readonly 
 }
 
 function clientOperation(item: unknown, line: number): ClientOperation {
-  const wrong = (sentence: string) => new HistoryError(line, sentence);
-  if (typeof item !== "object" || item === null) throw wrong("an operation must be an object");
+  const parseError = (message: string) => new HistoryError(line, message);
+  if (typeof item !== "object" || item === null) throw parseError("an operation must be an object");
   const {
     client,
     operation,
@@ -174,7 +174,9 @@ function clientOperation(item: unknown, line: number): ClientOperation {
     events,
   } = item as Partial<Record<keyof ClientOperation, unknown>>;
   if (typeof client !== "string" && client !== null)
-    throw wrong("an operation needs a client, like “c1”, or null if it sets the initial state");
+    throw parseError(
+      "an operation needs a client, like “c1”, or null if it sets the initial state",
+    );
   if (
     typeof operation !== "object" ||
     operation === null ||
@@ -182,14 +184,14 @@ function clientOperation(item: unknown, line: number): ClientOperation {
     typeof operation.f !== "string" ||
     ("key" in operation && typeof operation.key !== "string")
   )
-    throw wrong('an operation needs a request, like {"f": "read", "key": "x"}');
-  if (!isTime(called)) throw wrong("“called” must be a time in µs");
+    throw parseError('an operation needs a request, like {"f": "read", "key": "x"}');
+  if (!isTime(called)) throw parseError("“called” must be a time in µs");
   if (returned !== null && (!isTime(returned) || returned < called))
-    throw wrong("“returned” must be null or a time in µs no earlier than “called”");
+    throw parseError("“returned” must be null or a time in µs no earlier than “called”");
   if (outcome !== null && outcome !== "ok" && outcome !== "fail" && outcome !== "unknown")
-    throw wrong("“outcome” must be ok, fail, unknown, or null");
+    throw parseError("“outcome” must be ok, fail, unknown, or null");
   if ((outcome === "ok" || outcome === "fail") && returned === null)
-    throw wrong(`an operation with outcome ${outcome} needs a “returned” time`);
+    throw parseError(`an operation with outcome ${outcome} needs a “returned” time`);
   return {
     client,
     operation: operation as Request,
@@ -197,11 +199,11 @@ function clientOperation(item: unknown, line: number): ClientOperation {
     returned,
     outcome,
     ...(value === undefined ? {} : { value }),
-    ...(isPlace(events) ? { events } : {}),
+    ...(isEventIdPair(events) ? { events } : {}),
   };
 }
 
-function isPlace(events: unknown): events is NonNullable<ClientOperation["events"]> {
+function isEventIdPair(events: unknown): events is NonNullable<ClientOperation["events"]> {
   if (!Array.isArray(events) || events.length !== 2) return false;
   const [call, end] = events as readonly unknown[];
   return Number.isSafeInteger(call) && (end === null || Number.isSafeInteger(end));

@@ -71,11 +71,11 @@ export class EdnReader {
    */
   value(depth = 0): unknown {
     this.skip();
-    if (depth > MAX_DEPTH) throw this.wrong(`brackets are nested more than ${MAX_DEPTH} deep`);
+    if (depth > MAX_DEPTH) throw this.parseError(`brackets are nested more than ${MAX_DEPTH} deep`);
     const character = this.text[this.at];
     switch (character) {
       case undefined:
-        throw this.wrong("expected a value, but the input ended");
+        throw this.parseError("expected a value, but the input ended");
       case '"':
         return this.string();
       case "(":
@@ -88,7 +88,7 @@ export class EdnReader {
       case ")":
       case "]":
       case "}":
-        throw this.wrong(`“${character}” has no matching opening bracket`);
+        throw this.parseError(`“${character}” has no matching opening bracket`);
       case "#":
         return this.dispatch(depth);
       case "\\":
@@ -107,7 +107,8 @@ export class EdnReader {
     if (this.text[this.at] === "#") return `#${this.word()}`;
     if (this.text[this.at] === '"') return this.string(true);
     // Ignore the tag, because the checker needs only the tagged value.
-    if (!/[A-Za-z:']/.test(this.text[this.at] ?? "")) throw this.wrong("expected a tag after “#”");
+    if (!/[A-Za-z:']/.test(this.text[this.at] ?? ""))
+      throw this.parseError("expected a tag after “#”");
     const tag = this.word();
     return tag.startsWith("'") ? tag.slice(1) : this.value(depth + 1);
   }
@@ -129,7 +130,7 @@ export class EdnReader {
       if (this.at >= this.text.length) throw this.unclosed("{", began);
       const key = this.value(depth + 1);
       this.skip();
-      if (this.text[this.at] === "}") throw this.wrong("a map has a key without a value");
+      if (this.text[this.at] === "}") throw this.parseError("a map has a key without a value");
       const value = this.value(depth + 1);
       if (key === "__proto__")
         Object.defineProperty(map, key, { value, enumerable: true, configurable: true });
@@ -160,13 +161,14 @@ export class EdnReader {
         text += this.unicode(this.text.slice(this.at + 1, this.at + 5));
         this.at += 4;
       } else if (Object.hasOwn(ESCAPES, escape)) text += ESCAPES[escape];
-      else throw this.wrong(`“\\${escape}” is not a valid escape sequence`);
+      else throw this.parseError(`“\\${escape}” is not a valid escape sequence`);
       from = this.at + 1;
     }
   }
 
   private unicode(digits: string): string {
-    if (!/^[0-9a-fA-F]{4}$/.test(digits)) throw this.wrong("“\\u” needs four hexadecimal digits");
+    if (!/^[0-9a-fA-F]{4}$/.test(digits))
+      throw this.parseError("“\\u” needs four hexadecimal digits");
     return String.fromCharCode(Number.parseInt(digits, 16));
   }
 
@@ -182,7 +184,7 @@ export class EdnReader {
   private token(): unknown {
     const word = this.word();
     if (word.startsWith(":")) {
-      if (word.length === 1) throw this.wrong("expected a keyword after “:”");
+      if (word.length === 1) throw this.parseError("expected a keyword after “:”");
       return word.slice(1);
     }
     if (word === "nil") return null;
@@ -225,7 +227,7 @@ export class EdnReader {
     return new HistoryError(began, `“${open}” is not closed`);
   }
 
-  private wrong(sentence: string): HistoryError {
-    return new HistoryError(this.line, sentence);
+  private parseError(message: string): HistoryError {
+    return new HistoryError(this.line, message);
   }
 }

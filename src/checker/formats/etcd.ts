@@ -44,13 +44,13 @@ function exchangeOf(input: unknown, output: unknown, line: number): Exchange | n
     Txn,
   } = fieldsOf(output);
   const f = fieldsOf(input)["Type"] === "range" ? "range" : "etcd-txn";
-  const asked = { f, key: null, input: request };
+  const call = { f, key: null, input: request };
   const conditions = request.conditions
     .map(({ key, field, is }) => `if ${key} has ${field} ${is}: `)
     .join("");
   const label = conditions + request.success.map(describeStep).join(", ");
   if ([error, ClientError, PartialResponse, Persisted].some(Boolean))
-    return { ...asked, label, output: undefined, outcome: "unknown" };
+    return { ...call, label, output: undefined, outcome: "unknown" };
   const { Failure, Results } = fieldsOf(Txn);
   const succeeded = Failure !== true;
   const given = f === "range" ? [Range] : listOf(Results);
@@ -69,7 +69,7 @@ function exchangeOf(input: unknown, output: unknown, line: number): Exchange | n
   });
   const answer: EtcdAnswer = { revision: Number(Revision ?? 0), succeeded, results };
   return {
-    ...asked,
+    ...call,
     label: `${label} → ${[...seen, `revision ${answer.revision}`].join(", ")}`,
     output: answer,
     outcome: "ok",

@@ -55,16 +55,16 @@ function isPlausible(events: Events): boolean {
  * endpoints coincide are concurrent.
  */
 function byTime(events: Events): Events {
-  const last = new Map<string, { time: number | null; turn: number }>();
+  const last = new Map<string, { time: number | null; tiebreak: number }>();
   return events
     .toSorted((a, b) => a.time! - b.time!)
     .map((event) => {
       const { process, type, time } = event;
       const before = last.get(process);
-      const turn = before?.time === time ? before.turn + 1 : Number(type !== "invoke");
-      last.set(process, { time, turn });
-      return { event, turn };
+      const tiebreak = before?.time === time ? before.tiebreak + 1 : Number(type !== "invoke");
+      last.set(process, { time, tiebreak });
+      return { event, tiebreak };
     })
-    .sort((a, b) => a.event.time! - b.event.time! || a.turn - b.turn)
+    .sort((a, b) => a.event.time! - b.event.time! || a.tiebreak - b.tiebreak)
     .map(({ event }) => event);
 }

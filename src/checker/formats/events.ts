@@ -13,7 +13,7 @@ export interface HistoryEvent {
   /** Undefined if the line has no value. */
   readonly value: unknown;
   /** True if the line gives a reason for the failure. */
-  readonly excused: boolean;
+  readonly hasError: boolean;
   /** The time in µs since the test began, or null if unknown. */
   readonly time: number | null;
   readonly line: number;
@@ -41,11 +41,11 @@ export function operationsOf(
   const nemesis: NemesisLine[] = [];
   const operations: Growing[] = [];
   const open = new Map<string, Growing>();
-  let place = 0;
+  let position = 0;
   for (const event of events) {
     const { process, type, f, value, time, line } = event;
     if (process === NEMESIS) {
-      nemesis.push({ f, place: place - 0.5, time });
+      nemesis.push({ f, position: position - 0.5, time });
       continue;
     }
     const mine = open.get(process);
@@ -68,7 +68,7 @@ export function operationsOf(
         input: value ?? null,
         output: undefined,
         outcome: "unknown",
-        called: place++,
+        called: position++,
         returned: null,
         line,
         ...(time === null ? {} : { time: { called: time, returned: null } }),
@@ -85,10 +85,10 @@ export function operationsOf(
     if (mine.f !== f || (event.key !== null && mine.key !== event.key))
       throw new HistoryError(
         line,
-        `process ${process} returns from ${told(f, event.key)}, but its call on line ${mine.line} was ${told(mine.f, mine.key)}`,
+        `process ${process} returns from ${describeCall(f, event.key)}, but its call on line ${mine.line} was ${describeCall(mine.f, mine.key)}`,
       );
     open.delete(process);
-    mine.returned = place++;
+    mine.returned = position++;
     if (line !== mine.line) mine.endLine = line;
     if (mine.time && time !== null) mine.time = { ...mine.time, returned: time };
     if (type === "info") continue;
@@ -97,14 +97,14 @@ export function operationsOf(
     else if (
       failedCas === "mismatch" &&
       f === "cas" &&
-      !event.excused &&
+      !event.hasError &&
       (value === undefined || equal(value, mine.input))
     )
       mine.output = false;
   }
   for (const op of operations) if (QUERIES.has(op.f)) op.input = null;
   return {
-    operations: tellsApart(events)
+    operations: hasUsefulTimes(events)
       ? operations
       : operations.map((op) => (op.time ? withoutTime(op) : op)),
     ...(nemesis.length === 0 ? {} : { faults: faultsOf(nemesis) }),
@@ -112,7 +112,7 @@ export function operationsOf(
 }
 
 /** Returns true if the timestamps add information to the line order, meaning they span at least 1 µs per event. */
-function tellsApart(events: readonly HistoryEvent[]): boolean {
+function hasUsefulTimes(events: readonly HistoryEvent[]): boolean {
   let [first, last] = [Infinity, -Infinity];
   for (const { time } of events) {
     if (time === null) continue;
@@ -126,7 +126,7 @@ function withoutTime({ time: _time, ...op }: HistoryOperation): HistoryOperation
   return op;
 }
 
-function told(f: string, key: string | null): string {
+function describeCall(f: string, key: string | null): string {
   return key === null ? f : `${f} of ${key}`;
 }
 

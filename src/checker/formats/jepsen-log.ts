@@ -64,7 +64,7 @@ export function readLog(lines: readonly string[]): HistoryEvent[] {
       f,
       key: null,
       value: reader.more() ? reader.value() : undefined,
-      excused: reader.more(),
+      hasError: reader.more(),
       time: null,
       line,
     });

@@ -33,7 +33,7 @@ export function eventOf(map: unknown, line: number): HistoryEvent {
     f: typeof f === "string" ? f : "",
     key: key === undefined || key === null ? null : nameOf(key),
     value,
-    excused: error !== undefined && error !== null,
+    hasError: error !== undefined && error !== null,
     time: microsecondsOf(time),
     line,
     ...(typeof index === "number" ? { index } : {}),

@@ -22,7 +22,7 @@ const WITHOUT_MODEL = new Map([
  */
 export function historyOfEvents(
   written: readonly HistoryEvent[],
-  reading: ParseOptions,
+  options: ParseOptions,
 ): { readonly history: History; readonly remark: string } {
   const ordered = inHistoryOrder(written);
   let events = withTransactions(ordered.events);
@@ -37,7 +37,7 @@ export function historyOfEvents(
       `there is no model for the ${WITHOUT_MODEL.get(foreign.f)} workload, so see results.edn for its result; Maelstrom's lin-kv, txn, broadcast, set, and counter workloads can be checked`,
     );
   if (!clients.some(({ type }) => type === "invoke")) {
-    if (reading.withoutCalls !== true)
+    if (options.withoutCalls !== true)
       throw new HistoryError(
         0,
         "there are no :invoke lines, so start times are unknown; the checker can assume that each operation began as soon as its process was free",
@@ -59,7 +59,7 @@ export function historyOfEvents(
   if (filled) remarks.push("An account that a read leaves out counts as 0.");
   if (!clients.some(({ type }) => type === "ok"))
     remarks.push("No operation succeeded, so a yes says nothing about the system.");
-  return { history: operationsOf(filled ?? events, reading), remark: remarks.join(" ").trim() };
+  return { history: operationsOf(filled ?? events, options), remark: remarks.join(" ").trim() };
 }
 
 /**

@@ -66,8 +66,8 @@ function isWrapped(value: unknown): value is { readonly operations: readonly unk
  * Returns the line of the position in a `JSON.parse` error message, or the last line if the message has no position.
  */
 function lineOf(text: string, problem: string): number {
-  const place = /position (\d+)/.exec(problem);
-  return text.slice(0, place ? Number(place[1]) : text.length).split("\n").length;
+  const position = /position (\d+)/.exec(problem);
+  return text.slice(0, position ? Number(position[1]) : text.length).split("\n").length;
 }
 
 /** Returns the offset and line of each object or array that starts at the given nesting depth. */

@@ -1,41 +1,41 @@
 /** Tests that files are interpreted the way the tools that wrote them intend. */
 import { describe, expect, test } from "vitest";
-import { inTurn, checked } from "../testing/logs.ts";
+import { sequentialLog, checked } from "../testing/logs.ts";
 import { readHistory } from "./read-history.ts";
 
 test("checks a read's result even when its call includes it", () => {
-  expect(checked(inTurn("0 write 1", "0 read 1")).answer).toBe("yes");
-  expect(checked(inTurn("0 read 1")).answer).toBe("no");
+  expect(checked(sequentialLog("0 write 1", "0 read 1")).answer).toBe("yes");
+  expect(checked(sequentialLog("0 read 1")).answer).toBe("no");
 });
 
 test("treats a failed cas as a mismatch only on request, and only if it has no error", () => {
-  const text = `${inTurn("0 write 1")}0 :invoke :cas [1 2]\n0 :fail :cas [1 2]`;
+  const text = `${sequentialLog("0 write 1")}0 :invoke :cas [1 2]\n0 :fail :cas [1 2]`;
   expect(checked(text).answer).toBe("yes");
   expect(checked(text, { failedCas: "mismatch" }).answer).toBe("no");
   expect(checked(`${text}\t:not-leader`, { failedCas: "mismatch" }).answer).toBe("yes");
 });
 
 test.each([
-  ["transactions", inTurn("0 write [[:w 0 1]]", "0 read [[:r 0 1]]")],
+  ["transactions", sequentialLog("0 write [[:w 0 1]]", "0 read [[:r 0 1]]")],
   [
     "transactions",
     "0 :invoke :read [[:r 9 nil]]\n0 :info :read :timed-out\n1 :invoke :txn [[:w 9 1]]",
   ],
   ["transactions", "{:type :invoke, :value [[:append 1 1]]}\n{:type :ok, :value [[:append 1 1]]}"],
-  ["bank", inTurn("0 read {0 10, 1 10}")],
-  ["set", inTurn("0 broadcast 1", "1 read [1]")],
-  ["cas-register", inTurn("0 write [7 1]", "0 cas [7 [1 2]]", "0 read [7 2]")],
+  ["bank", sequentialLog("0 read {0 10, 1 10}")],
+  ["set", sequentialLog("0 broadcast 1", "1 read [1]")],
+  ["cas-register", sequentialLog("0 write [7 1]", "0 cas [7 [1 2]]", "0 read [7 2]")],
 ])("detects %s from the shape of the values: %j", (model, text) => {
   expect(checked(text)).toMatchObject({ model, answer: "yes" });
 });
 
 test("suggests the unordered model for a queue that violates only FIFO order", () => {
-  const text = inTurn("0 enqueue 1", "0 enqueue 2", "0 dequeue 2");
+  const text = sequentialLog("0 enqueue 1", "0 enqueue 2", "0 dequeue 2");
   expect(checked(text)).toMatchObject({
     answer: "no",
     suggestion: { reading: { model: "unordered-queue" } },
   });
-  expect(checked(text + inTurn("0 dequeue 2")).suggestion).toBe(null);
+  expect(checked(text + sequentialLog("0 dequeue 2")).suggestion).toBe(null);
 });
 
 test("sorts lines by index", () => {
@@ -59,15 +59,15 @@ describe("an initial value", () => {
     ["10", ["0 txn [[:r 1 10] [:r 2 10]]"]],
     ['{"1":10,"2":20}', ["0 txn [[:r 1 10] [:r 2 20]]"]],
   ])("%s is suggested for %j", (initial, operations) => {
-    const { suggestion } = checked(inTurn(...operations));
+    const { suggestion } = checked(sequentialLog(...operations));
     expect(suggestion?.reading).toEqual({ initial });
-    expect(checked(inTurn(...operations), { initial }).answer).toBe("yes");
+    expect(checked(sequentialLog(...operations), { initial }).answer).toBe("yes");
   });
 
   test("is not suggested for a value read after a write, and doesn't hide another violation", () => {
-    expect(checked(inTurn("0 write 1", "0 read 7")).suggestion).toBe(null);
+    expect(checked(sequentialLog("0 write 1", "0 read 7")).suggestion).toBe(null);
     expect(
-      checked(inTurn("0 read 0", "0 write 1", "0 write 2", "0 read 1")).suggestion?.sentence,
+      checked(sequentialLog("0 read 0", "0 write 1", "0 write 2", "0 read 1")).suggestion?.sentence,
     ).toContain("another violation remains");
   });
 
@@ -78,7 +78,7 @@ describe("an initial value", () => {
     ["10", "{0 10, 1 11}", ["0 read {0 10, 1 10}"]],
   ])("%s fits and %s does not: %j", (right, wrong, operations) => {
     expect(
-      [right, wrong].map((initial) => checked(inTurn(...operations), { initial }).answer),
+      [right, wrong].map((initial) => checked(sequentialLog(...operations), { initial }).answer),
     ).toEqual(["yes", "no"]);
   });
 });
@@ -86,7 +86,7 @@ describe("an initial value", () => {
 test("converts nemesis lines to faults", () => {
   const actions = ["start-partition", "kill", "stop-partition", "bump-clock", "start", "pause"];
   const text = actions
-    .map((f) => `:nemesis :info :${f} nil\n`.repeat(2) + inTurn("0 write 1"))
+    .map((f) => `:nemesis :info :${f} nil\n`.repeat(2) + sequentialLog("0 write 1"))
     .join("");
   expect(readHistory(text).history.faults).toEqual([
     { label: "partition", from: -0.5, to: 3.5 },
@@ -130,14 +130,14 @@ test("keeps the line order for a call that was logged slightly late", () => {
 
 test("gives independent groups of transactions separate keys", () => {
   const write = "0 write [1 [[:w :x 1]]]";
-  expect(checked(inTurn(write, "0 read [1 [[:r :x 1]]]")).answer).toBe("yes");
-  expect(checked(inTurn(write, "0 read [2 [[:r :x 1]]]")).answer).toBe("no");
+  expect(checked(sequentialLog(write, "0 read [1 [[:r :x 1]]]")).answer).toBe("yes");
+  expect(checked(sequentialLog(write, "0 read [2 [[:r :x 1]]]")).answer).toBe("no");
 });
 
 test.each(["linearizable", "snapshot-isolation"] as const)(
   "a bank may allow overdrafts: %s",
   (consistency) => {
-    const text = inTurn(
+    const text = sequentialLog(
       "0 read {0 1, 1 1}",
       "0 transfer {:from 0 :to 1 :amount 3}",
       "0 read {0 -2, 1 4}",
@@ -145,17 +145,17 @@ test.each(["linearizable", "snapshot-isolation"] as const)(
     const reading = { model: "overdraft-bank" };
     expect(checked(text, { consistency })).toMatchObject({ answer: "no", suggestion: { reading } });
     expect(checked(text, { consistency, ...reading, initial: "1" }).answer).toBe("yes");
-    expect(checked(text + inTurn("0 read {0 -3, 1 5}"), { consistency, ...reading }).answer).toBe(
-      "no",
-    );
-    expect(checked(text + inTurn("0 read {0 -2, 1 5}"), { consistency }).anomaly).toBe(
+    expect(
+      checked(text + sequentialLog("0 read {0 -3, 1 5}"), { consistency, ...reading }).answer,
+    ).toBe("no");
+    expect(checked(text + sequentialLog("0 read {0 -2, 1 5}"), { consistency }).anomaly).toBe(
       "wrong total",
     );
   },
 );
 
 test("doesn't suggest garbage read after a transaction's write as an initial value", () => {
-  expect(checked(inTurn("0 txn [[:w x 2]]", "0 txn [[:r x 3]]")).suggestion).toBe(null);
+  expect(checked(sequentialLog("0 txn [[:w x 2]]", "0 txn [[:r x 3]]")).suggestion).toBe(null);
 });
 
 test("parses the Clojure syntax that appears in errors", () => {
@@ -165,7 +165,7 @@ test("parses the Clojure syntax that appears in errors", () => {
 
 test.each([
   ["No operation succeeded", "0 :invoke :write 1\n0 :fail :write 1"],
-  ["Each pair counts as one value", inTurn("0 write [1 5]", "0 read [1 5]")],
+  ["Each pair counts as one value", sequentialLog("0 write [1 5]", "0 read [1 5]")],
 ])("warns the user: %s", (remark, text) => {
   expect(readHistory(text).remark).toContain(remark);
 });

@@ -8,7 +8,7 @@ import type { Fault } from "../operation.ts";
 export interface NemesisLine {
   readonly f: string;
   /** The line's position in the event order, halfway between the client events before and after it. */
-  readonly place: number;
+  readonly position: number;
   /** The time in µs, or null if unknown. */
   readonly time: number | null;
 }
@@ -38,11 +38,11 @@ export function faultsOf(lines: readonly NemesisLine[]): readonly Fault[] {
   return faults.sort((a, b) => a.from - b.from);
 }
 
-function between({ f, place, time }: NemesisLine, end: NemesisLine | null): Fault {
+function between({ f, position, time }: NemesisLine, end: NemesisLine | null): Fault {
   return {
     label: f === "start" ? "nemesis" : f.replace(/^start-/, ""),
-    from: place,
-    to: end?.place ?? null,
+    from: position,
+    to: end?.position ?? null,
     ...(time === null ? {} : { time: { from: time, to: end?.time ?? null } }),
   };
 }

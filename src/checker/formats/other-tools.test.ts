@@ -44,8 +44,8 @@ test.each([
     '{"Input": {"Op": 1, "Key": "x", "Version": 1}, "Call": 1, "Return": 2}',
   ],
   ["line 2: this is not valid JSON", '{"type": "invoke"}\n{"type": "o'],
-])("rejects with: %s", (sentence, text) => {
-  expect(() => readHistory(text)).toThrow(sentence);
+])("rejects with: %s", (message, text) => {
+  expect(() => readHistory(text)).toThrow(message);
 });
 
 test.each([

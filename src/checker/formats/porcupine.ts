@@ -41,15 +41,15 @@ export function readPorcupine(
     })
     .sort((a, b) => Number(a.call - b.call));
   // Calls sort before returns, so operations whose endpoints coincide are concurrent, as in Porcupine.
-  const moments = [
+  const endpoints = [
     ...records.map(({ call }, id) => ({ time: call, slot: 2 * id })),
     ...records.flatMap(({ end }, id) => (end === null ? [] : [{ time: end, slot: 2 * id + 1 }])),
   ].sort((a, b) => Number(a.time - b.time));
-  const places = new Map(moments.map(({ slot }, place) => [slot, place]));
+  const positions = new Map(endpoints.map(({ slot }, position) => [slot, position]));
   const processOf = processNamer();
   return {
     operations: records.map(({ op }, id) => {
-      const [called, returned] = [places.get(2 * id)!, places.get(2 * id + 1) ?? null];
+      const [called, returned] = [positions.get(2 * id)!, positions.get(2 * id + 1) ?? null];
       return { ...op, id, process: processOf(op.process, called, returned), called, returned };
     }),
   };

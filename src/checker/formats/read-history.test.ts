@@ -10,7 +10,7 @@ import { historyOf } from "./client-operations.ts";
 import { EdnReader } from "./edn.ts";
 import { readHistory } from "./read-history.ts";
 
-function complaint(text: string): string {
+function errorMessage(text: string): string {
   try {
     readHistory(text);
   } catch (error) {
@@ -27,7 +27,7 @@ function ednOf(value: unknown): string {
 }
 
 /** Returns an operation's fields without its ID and positions. */
-function told(op: HistoryOperation): unknown[] {
+function summarize(op: HistoryOperation): unknown[] {
   return [op.process, op.f, op.key, op.input, op.output, op.outcome];
 }
 
@@ -54,8 +54,8 @@ describe("EDN", () => {
     ['\n"abc', "line 2: a string is not closed"],
     [String.raw`"\q"`, "line 1: “\\q” is not a valid escape sequence"],
     ["[".repeat(200), "line 1: brackets are nested more than 100 deep"],
-  ])("rejects %s", (text, sentence) => {
-    expect(() => read(text)).toThrow(sentence);
+  ])("rejects %s", (text, message) => {
+    expect(() => read(text)).toThrow(message);
   });
 
   test("round-trips strings, integers, booleans, nil, and lists", () => {
@@ -89,7 +89,7 @@ describe("formats", () => {
     );
     expect(format).toBe("Jepsen log");
     expect(note).toBe("Detected “cas-register” because its functions are write, cas and read.");
-    expect(history.operations.map(told)).toEqual([
+    expect(history.operations.map(summarize)).toEqual([
       ["0", "write", null, 3, undefined, "ok"],
       ["1", "cas", null, [0, 4], undefined, "fail"],
       ["2", "read", null, null, undefined, "unknown"],
@@ -114,7 +114,7 @@ describe("formats", () => {
       {:process 1, :type :ok, :f :read, :value [8 5], :time 3500000000}
     ]`);
     expect(format).toBe("Jepsen EDN");
-    expect(history.operations.map(told)).toEqual([
+    expect(history.operations.map(summarize)).toEqual([
       ["0", "cas", "7", [1, 2], undefined, "fail"],
       ["1", "read", "8", null, 5, "ok"],
     ]);
@@ -132,7 +132,7 @@ describe("formats", () => {
 {:process 1, :type :ok, :f :get, :key "7", :value ""}`,
     );
     expect([format, history.model]).toEqual(["Porcupine key–value EDN", "key-value"]);
-    expect(history.operations.map(told)).toEqual([
+    expect(history.operations.map(summarize)).toEqual([
       ["0", "append", "0", "x 0 0 y", undefined, "ok"],
       ["1", "get", "7", null, "", "ok"],
     ]);
@@ -210,7 +210,9 @@ describe("formats", () => {
   ])("Netsplit's JSON: %s", (_, text) => {
     const { history, format } = readHistory(text);
     expect(format).toBe("Netsplit JSON");
-    expect(history.operations.map(told)).toEqual(historyOf(netsplit).operations.map(told));
+    expect(history.operations.map(summarize)).toEqual(
+      historyOf(netsplit).operations.map(summarize),
+    );
     const rows = text.split("\n");
     // The client's name is on the first or second line of its operation.
     for (const { line, process } of history.operations)
@@ -236,18 +238,18 @@ describe("formats", () => {
       fc.property(smallHistory("cas-register"), (operations) => {
         const events = operations
           .flatMap((op) => [
-            { place: op.called, type: "invoke", op },
+            { position: op.called, type: "invoke", op },
             ...(op.returned === null
               ? []
               : [
                   {
-                    place: op.returned,
+                    position: op.returned,
                     type: { ok: "ok", fail: "fail", unknown: "info" }[op.outcome],
                     op,
                   },
                 ]),
           ])
-          .sort((a, b) => a.place - b.place)
+          .sort((a, b) => a.position - b.position)
           .map(({ type, op }) => ({
             process: op.process,
             type,
@@ -266,7 +268,7 @@ describe("formats", () => {
         const answer = check({ operations }, { model }).answer;
         for (const text of [edn, JSON.stringify(events)]) {
           const { history } = readHistory(text, { failedCas: "mismatch" });
-          expect(history.operations.map(told)).toEqual(operations.map(told));
+          expect(history.operations.map(summarize)).toEqual(operations.map(summarize));
           expect(check(history, { model }).answer).toBe(answer);
         }
       }),
@@ -379,13 +381,13 @@ describe("invalid input", () => {
       "{:process 0 :type :invoke :f :txn :value [[:increment :x]]}",
       "line 1: a transaction must be a list of",
     ],
-  ])("%s", (text, sentence) => {
-    expect(complaint(text)).toContain(sentence);
+  ])("%s", (text, message) => {
+    expect(errorMessage(text)).toContain(message);
   });
 
   test("rejects input over the size limits", () => {
-    expect(complaint("\n".repeat(1_000_001).concat("x"))).toContain("the limit is 1000000");
-    expect(complaint("x".repeat(50_000_001))).toContain("the limit is 50000000");
+    expect(errorMessage("\n".repeat(1_000_001).concat("x"))).toContain("the limit is 1000000");
+    expect(errorMessage("x".repeat(50_000_001))).toContain("the limit is 50000000");
   });
 
   test("rejects an operation that the chosen model doesn't support", () => {
@@ -422,7 +424,7 @@ describe("invalid input", () => {
     );
     fc.assert(
       fc.property(fc.array(pieces, { maxLength: 30 }), (some) => {
-        complaint(some.join(" "));
+        errorMessage(some.join(" "));
       }),
       { numRuns: 2_000 },
     );

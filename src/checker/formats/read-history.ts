@@ -43,7 +43,7 @@ export const FORMATS =
  *
  * @throws HistoryError with a one-sentence message and, if applicable, the line number.
  */
-export function readHistory(text: string, reading: ParseOptions = {}): ReadHistory {
+export function readHistory(text: string, options: ParseOptions = {}): ReadHistory {
   if (text.length > LARGEST)
     throw new HistoryError(0, `the history has ${text.length} characters; the limit is ${LARGEST}`);
   if (text.trim() === "")
@@ -51,13 +51,13 @@ export function readHistory(text: string, reading: ParseOptions = {}): ReadHisto
   const lines = text.split("\n");
   if (lines.length > MAX_LINES)
     throw new HistoryError(0, `the history has ${lines.length} lines; the limit is ${MAX_LINES}`);
-  const { history, format, remark } = readAs(text, lines, reading);
+  const { history, format, remark } = readAs(text, lines, options);
   const { model, note } =
-    reading.model === undefined
+    options.model === undefined
       ? modelFor(history)
-      : { model: chosenModel(reading.model), note: "" };
+      : { model: chosenModel(options.model), note: "" };
   return {
-    history: { ...withInitial(history, model, reading.initial ?? ""), model: model.id },
+    history: { ...withInitial(history, model, options.initial ?? ""), model: model.id },
     format,
     model,
     note,
@@ -78,30 +78,30 @@ function chosenModel(id: string): AnyModel {
   );
 }
 
-function readAs(text: string, lines: readonly string[], reading: ParseOptions): Parsed {
+function readAs(text: string, lines: readonly string[], options: ParseOptions): Parsed {
   const first = lines.find((line) => line.trim() !== "")!;
-  if (/^\s*(\{\s*"|\[\s*(\{\s*"|\]\s*$))/.test(text)) return readAsJson(text, reading);
+  if (/^\s*(\{\s*"|\[\s*(\{\s*"|\]\s*$))/.test(text)) return readAsJson(text, options);
   if (looksLikeLog(text, first))
-    return { ...historyOfEvents(readLog(lines), reading), format: "Jepsen log" };
+    return { ...historyOfEvents(readLog(lines), options), format: "Jepsen log" };
   if (/^\s*[[({#;]/.test(first)) {
     const events = readEdn(text);
-    const read = historyOfEvents(events, reading);
+    const read = historyOfEvents(events, options);
     return { ...read, format: dialectOf(events, read.history) };
   }
-  if (looksLikeCsv(first)) return { ...historyOfEvents(readCsv(lines), reading), format: "CSV" };
+  if (looksLikeCsv(first)) return { ...historyOfEvents(readCsv(lines), options), format: "CSV" };
   throw new HistoryError(
     lines.indexOf(first) + 1,
     `unrecognized history format; supported formats are ${FORMATS}`,
   );
 }
 
-function readAsJson(text: string, reading: ParseOptions): Parsed {
+function readAsJson(text: string, options: ParseOptions): Parsed {
   const json = readJson(text);
   const { items, lines } = json;
   const first = fieldsOf(items[0]);
   if ("type" in first || "valid?" in first) {
     const events = items.map((item, i) => eventOf(item, lines[i] ?? 0));
-    return { ...historyOfEvents(events, reading), format: "Jepsen JSON" };
+    return { ...historyOfEvents(events, options), format: "Jepsen JSON" };
   }
   if ("Type" in fieldsOf(first["Input"]))
     return { history: readEtcd(json), format: "etcd robustness report", remark: ETCD_REMARK };

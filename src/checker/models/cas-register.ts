@@ -17,28 +17,29 @@ export const casRegister: Model<unknown> = {
   step(state, op) {
     if (op.f !== "cas") return register.step(state, op);
     const met = equal(expectedBy(op), state);
-    if (op.outcome !== "unknown" && refused(op)) return met ? [] : [state];
+    if (op.outcome !== "unknown" && isRejected(op)) return met ? [] : [state];
     return met ? [setBy(op)] : [];
   },
   fingerprint: textOf,
-  readsOnly: (op) => op.f === "read" || (op.f === "cas" && op.outcome !== "unknown" && refused(op)),
+  readsOnly: (op) =>
+    op.f === "read" || (op.f === "cas" && op.outcome !== "unknown" && isRejected(op)),
   stateAfter: (op) => (op.f === "read" ? seenBy(op) : writtenBy(op)),
-  isSource: (op, look) => writtenBy(op) !== undefined && equal(writtenBy(op), seenBy(look)),
+  isSource: (op, read) => writtenBy(op) !== undefined && equal(writtenBy(op), seenBy(read)),
   pruningHints: {
     needs: (op) =>
       op.f === "read"
         ? textOf(op.output ?? null)
-        : op.f === "cas" && (op.outcome === "unknown" || !refused(op))
+        : op.f === "cas" && (op.outcome === "unknown" || !isRejected(op))
           ? textOf(expectedBy(op))
           : null,
     makes: (op) =>
       op.f === "write"
         ? textOf(op.input ?? null)
-        : op.f === "cas" && (op.outcome === "unknown" || !refused(op))
+        : op.f === "cas" && (op.outcome === "unknown" || !isRejected(op))
           ? textOf(setBy(op))
           : null,
   },
-  failureTells: (op) => op.f === "cas" && op.output === false,
+  failureIsObservation: (op) => op.f === "cas" && op.output === false,
   validate: (op) =>
     op.f === "cas" && !(Array.isArray(op.input) && op.input.length === 2)
       ? "a cas takes two values, like [1 2]: the expected value and the new value"
@@ -55,10 +56,10 @@ export function writtenBy(op: HistoryOperation): unknown {
 export function seenBy(op: HistoryOperation): unknown {
   if (op.outcome !== "ok") return undefined;
   if (op.f === "read") return op.output ?? null;
-  return op.f === "cas" && !refused(op) ? expectedBy(op) : undefined;
+  return op.f === "cas" && !isRejected(op) ? expectedBy(op) : undefined;
 }
 
-function refused(op: HistoryOperation): boolean {
+function isRejected(op: HistoryOperation): boolean {
   return op.outcome === "fail" || op.output === false;
 }
 

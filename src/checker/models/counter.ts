@@ -24,9 +24,9 @@ export const counter: Model<number> = {
   readsOnly: (op) => op.f === "read",
   stateAfter: (op) => (typeof op.output === "number" ? op.output : undefined),
   pruningHints: {
-    mayYet: (state, op) => state <= Number(op.output ?? 0),
+    isReachable: (state, op) => state <= Number(op.output ?? 0),
     restarts: (op) => changeOf(op) < 0,
-    begins: (look) => (op) => op.key === look.key,
+    begins: (read) => (op) => op.key === read.key,
   },
   validate: (op) =>
     op.f === "read" && op.outcome === "ok" && typeof (op.output ?? 0) !== "number"

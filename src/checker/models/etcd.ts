@@ -76,7 +76,7 @@ export const etcd: Model<Store> = {
     JSON.stringify([revision, entries.map(Object.values), leases]),
   readsOnly: (op) => op.f === "range",
   pruningHints: {
-    mayYet(store, op) {
+    isReachable(store, op) {
       const { revision } = op.output as EtcdAnswer;
       return revision <= 0 || store.revision <= revision;
     },

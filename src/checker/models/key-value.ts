@@ -33,10 +33,10 @@ export const keyValue: Model<unknown> = {
     op.f === "append"
       ? undefined
       : ((op.f === "get" ? op.output : op.f === "put" ? op.input : null) ?? NOTHING),
-  isSource: (op, look) =>
-    look.f === "get" &&
+  isSource: (op, read) =>
+    read.f === "get" &&
     (op.f === "put" || op.f === "append") &&
-    plain(look.output).endsWith(plain(op.input)),
+    plain(read.output).endsWith(plain(op.input)),
   // Appends that are overwritten before anyone reads them have n! indistinguishable orders, so merge those states.
   narrowedTo(operations) {
     const read = textsRead(operations);
@@ -55,11 +55,12 @@ export const keyValue: Model<unknown> = {
   },
   pruningHints: {
     restarts: (op) => op.f === "put" || op.f === "delete",
-    mayYet: (state, op) => op.f !== "get" || plain(op.output ?? NOTHING).startsWith(plain(state)),
-    begins(look) {
-      const text = plain(look.output ?? NOTHING);
+    isReachable: (state, op) =>
+      op.f !== "get" || plain(op.output ?? NOTHING).startsWith(plain(state)),
+    begins(read) {
+      const text = plain(read.output ?? NOTHING);
       return ({ f, key, input }) =>
-        key === look.key &&
+        key === read.key &&
         (f === "delete" || (f === "put" && text.startsWith(plain(input ?? NOTHING))));
     },
     mayMatter(certain) {

@@ -38,7 +38,7 @@ export interface Model<S> {
   /**
    * Returns true if a failed operation reveals something about the state. By default, failed operations are ignored.
    */
-  failureTells?(op: HistoryOperation): boolean;
+  failureIsObservation?(op: HistoryOperation): boolean;
   /** Whether an operation's effect depends on the calling process, as with a lock's owner. */
   readonly byProcess?: boolean;
   /** Optional hints that prune the search. They affect only speed, not correctness. */
@@ -49,7 +49,7 @@ export interface Model<S> {
    */
   stateAfter?(this: void, op: HistoryOperation): S | undefined;
   /** Returns true if `op` wrote the value that `read` saw. Used only in proofs, to show where a value came from. */
-  isSource?(this: void, op: HistoryOperation, look: HistoryOperation): boolean;
+  isSource?(this: void, op: HistoryOperation, read: HistoryOperation): boolean;
   /**
    * Returns a model with fewer states that gives the same verdict for these operations on one object, and for any
    * subset of them.
@@ -77,9 +77,9 @@ export interface PruningHints<S> {
    * Returns true if the operation's result is still reachable from `state` without a reset. {@link restarts} identifies
    * the operations that are resets, and {@link begins} identifies the resets that could lead to a given read's result.
    */
-  mayYet?(this: void, state: S, op: HistoryOperation): boolean;
+  isReachable?(this: void, state: S, op: HistoryOperation): boolean;
   restarts?(this: void, op: HistoryOperation): boolean;
-  begins?(this: void, look: HistoryOperation): (op: HistoryOperation) => boolean;
+  begins?(this: void, read: HistoryOperation): (op: HistoryOperation) => boolean;
   /**
    * Returns a predicate for operations that a real-time search can place as soon as they are valid, without branching.
    */

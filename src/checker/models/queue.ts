@@ -27,7 +27,7 @@ export const queue: Model<Waiting> = {
   fingerprint: textOf,
   stateAfter: (op) =>
     op.f === "drain" || (op.f === "dequeue" && takenBy(op).length === 0) ? [] : undefined,
-  isSource: (op, look) => op.f === "enqueue" && takenBy(look)[0] === textOf(op.input),
+  isSource: (op, read) => op.f === "enqueue" && takenBy(read)[0] === textOf(op.input),
   pruningHints: {
     assumesEmpty: true,
     // With unique values and no drains, no other operation can take the head, and concurrent enqueues don't affect it.

@@ -16,8 +16,8 @@ export const register: Model<unknown> = {
   fingerprint: textOf,
   readsOnly: (op) => op.f === "read",
   stateAfter: (op) => (op.f === "write" ? op.input : op.output) ?? null,
-  isSource: (op, look) =>
-    op.f === "write" && look.f === "read" && equal(op.input, look.output ?? null),
+  isSource: (op, read) =>
+    op.f === "write" && read.f === "read" && equal(op.input, read.output ?? null),
   pruningHints: {
     needs: (op) => (op.f === "read" ? textOf(op.output ?? null) : null),
     makes: (op) => (op.f === "write" ? textOf(op.input ?? null) : null),

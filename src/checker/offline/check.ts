@@ -5,7 +5,7 @@ import { eventual } from "./eventual.ts";
 import { checkLinearizable } from "./linearizable/check.ts";
 import { modelFor } from "../models/for-history.ts";
 import type { AnyModel } from "../models/model.ts";
-import { afterOnePass } from "./prechecks/index.ts";
+import { withPrechecks } from "./prechecks/index.ts";
 import type { History } from "../operation.ts";
 import { checkSequential } from "./sequential/check.ts";
 import { SESSIONS } from "./sessions/index.ts";
@@ -16,8 +16,8 @@ export type { Checker };
 
 /** All checkers, ordered from strongest to weakest within each family. */
 export const CHECKERS: readonly Checker[] = [
-  afterOnePass("linearizable", checkLinearizable),
-  afterOnePass("sequential", checkSequential),
+  withPrechecks("linearizable", checkLinearizable),
+  withPrechecks("sequential", checkSequential),
   ...CAUSAL,
   ...SESSIONS,
   eventual,

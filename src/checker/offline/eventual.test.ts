@@ -40,9 +40,9 @@ function byDefinition({ operations }: History): Answer {
       ? "no"
       : "unknown";
   });
-  const asked = answers.filter((answer) => answer !== null);
-  if (asked.includes("no")) return "no";
-  return asked.length === 0 || asked.includes("unknown") ? "unknown" : "yes";
+  const applicable = answers.filter((answer) => answer !== null);
+  if (applicable.includes("no")) return "no";
+  return applicable.length === 0 || applicable.includes("unknown") ? "unknown" : "yes";
 }
 
 function check(history: History) {
@@ -101,7 +101,7 @@ describe("eventual consistency", () => {
       answer: "no",
       anomaly: "divergence",
       evidence: [0, 1, 2, 3],
-      eli5: "In the end c1 read x = 1 and c2 read x = 2: they never agreed.",
+      eli5: "In the end, c1 read x = 1 and c2 read x = 2: they never agreed.",
     });
     expect(check({ operations: operations.slice(0, 2) }).answer).toBe("unknown");
     expect(check({ operations: operations.slice(0, 3) }).answer).toBe("yes");

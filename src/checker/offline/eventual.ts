@@ -18,7 +18,7 @@ import { elementsOf } from "../models/set.ts";
 import { initialState, startingAs } from "../models/starting.ts";
 import { outOfBounds } from "./prechecks/counter.ts";
 import { completed, verdictOf } from "./prechecks/anomaly.ts";
-import { missingElement, onlyGrows, strangeElement } from "./prechecks/set.ts";
+import { missingElement, onlyGrows, unexpectedElement } from "./prechecks/set.ts";
 import type { History, HistoryOperation } from "../operation.ts";
 import { nameOf } from "../describe.ts";
 import type { Verdict } from "../verdict.ts";
@@ -30,7 +30,7 @@ export const eventual: Checker = {
   applies: (history, model) => (accumulates(history, model) ? null : whyNotRegisters(history)),
   check(history, model) {
     const sums = accumulates(history, model) ? startingAs(model, history) : null;
-    let asked = false;
+    let hasFinalReads = false;
     let unsure: Verdict | null = null;
     for (const [key, operations] of byKey(history)) {
       const writes = sums
@@ -42,7 +42,7 @@ export const eventual: Checker = {
         if (op.called > end) last.set(op.process, op);
       const reads = [...last.values()];
       if (reads.length === 0) continue;
-      asked = true;
+      hasFinalReads = true;
       const verdict = sums
         ? checkSum(history, sums, writes, reads)
         : checkKey(history, key, writes, reads);
@@ -50,7 +50,7 @@ export const eventual: Checker = {
       unsure ??= verdict;
     }
     if (unsure) return unsure;
-    if (!asked)
+    if (!hasFinalReads)
       return unknown(
         history,
         "Nobody read anything after the last change, so there's no way to tell.",
@@ -82,7 +82,7 @@ function checkSum(
   const initial = initialState(model, reads[0]!.key);
   const isSet = model.id === "set";
   const anomaly = isSet
-    ? (strangeElement(all, initial) ?? missingElement(all, initial))
+    ? (unexpectedElement(all, initial) ?? missingElement(all, initial))
     : outOfBounds(all, initial);
   if (anomaly) return verdictOf(anomaly, consistency);
   if (
@@ -90,9 +90,9 @@ function checkSum(
     1
   )
     return null;
-  const sentence =
+  const message =
     "The last reads differ, but a change of unknown outcome may have taken effect between them.";
-  return unknown(history, sentence, sentence);
+  return unknown(history, message, message);
 }
 
 /** Checks the final reads of one register. Returns null if they agree on a valid value. */
@@ -104,21 +104,21 @@ function checkKey(
 ): Verdict | null {
   const written = (read: HistoryOperation) => writes.filter((op) => valueOf(op) === valueOf(read));
   const isInitial = readsInitial(history);
-  const strange = reads.find(
+  const unexpected = reads.find(
     (read) => written(read).length === 0 && (!isInitial(read) || writes.some(isSure)),
   );
-  if (strange) {
-    const sure = isInitial(strange) ? writes.findLast(isSure) : undefined;
-    const said = told(key, strange);
+  if (unexpected) {
+    const sure = isInitial(unexpected) ? writes.findLast(isSure) : undefined;
+    const description = describeRead(key, unexpected);
     if (!sure)
-      return no(history, [strange], "lost write", {
-        eli5: `In the end ${said}, which nobody wrote.`,
-        expert: `After the last write ${said}${when(strange)}, which nobody wrote.`,
+      return no(history, [unexpected], "lost write", {
+        eli5: `In the end, ${description}, which nobody wrote.`,
+        expert: `After the last write, ${description}${when(unexpected)}, which nobody wrote.`,
       });
     const lost = formatValue(sure.input);
-    return no(history, [sure, strange], "lost write", {
-      eli5: `In the end ${said} although the write of ${lost} had been acknowledged.`,
-      expert: `After the last write ${said}${when(strange)} although the write of ${lost} had been acknowledged.`,
+    return no(history, [sure, unexpected], "lost write", {
+      eli5: `In the end, ${description} although the write of ${lost} had been acknowledged.`,
+      expert: `After the last write, ${description}${when(unexpected)} although the write of ${lost} had been acknowledged.`,
     });
   }
   const first = reads[0]!;
@@ -131,13 +131,13 @@ function checkKey(
   if (late)
     return unknown(
       history,
-      `${told(key, first)} and ${told(key, other)}, but ${nameOf(late.process)}'s write may just have arrived in between.`,
-      `${told(key, first)} and ${told(key, other)}; ${nameOf(late.process)}'s write of ${formatValue(late.input)} has an unknown outcome and may have taken effect between them.`,
+      `${describeRead(key, first)} and ${describeRead(key, other)}, but ${nameOf(late.process)}'s write may just have arrived in between.`,
+      `${describeRead(key, first)} and ${describeRead(key, other)}; ${nameOf(late.process)}'s write of ${formatValue(late.input)} has an unknown outcome and may have taken effect between them.`,
     );
   const sources = [first, other].flatMap((read) => written(read).slice(-1));
   return no(history, [...sources, first, other], "divergence", {
-    eli5: `In the end ${told(key, first)} and ${told(key, other)}: they never agreed.`,
-    expert: `After the last write had returned ${told(key, first)}${when(first)} and ${told(key, other)}${when(other)}, and neither read again: the replicas have not converged.`,
+    eli5: `In the end, ${describeRead(key, first)} and ${describeRead(key, other)}: they never agreed.`,
+    expert: `After the last write returned, ${describeRead(key, first)}${when(first)} and ${describeRead(key, other)}${when(other)}, and neither read again: the replicas have not converged.`,
   });
 }
 
@@ -155,7 +155,7 @@ function isSure(op: HistoryOperation): boolean {
   return op.outcome === "ok";
 }
 
-function told(key: string | null, read: HistoryOperation): string {
+function describeRead(key: string | null, read: HistoryOperation): string {
   const value = formatValue(read.output);
   return `${nameOf(read.process)} read ${key === null ? value : `${key} = ${value}`}`;
 }
@@ -168,14 +168,14 @@ function no(
   history: History,
   evidence: readonly HistoryOperation[],
   anomaly: string,
-  sentences: { eli5: string; expert: string },
+  explanation: { eli5: string; expert: string },
 ): Verdict {
   return {
     consistency,
     answer: "no",
     evidence: evidence.toSorted((a, b) => a.called - b.called).map((op) => op.id),
     anomaly,
-    ...sentences,
+    ...explanation,
     explored: history.operations.length,
   };
 }

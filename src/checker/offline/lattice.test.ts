@@ -53,20 +53,20 @@ describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
     fc.assert(
       fc.property(histories, (history) => {
         const { model } = modelFor(history);
-        const standings = latticeOf(history, model, DEFAULT_BUDGET);
-        for (const standing of standings) {
-          if (standing.verdict) {
-            assert.equal(standing.answer, standing.verdict.answer);
-            assert.equal(standing.consistency, standing.verdict.consistency);
+        const statuses = latticeOf(history, model, DEFAULT_BUDGET);
+        for (const status of statuses) {
+          if (status.verdict) {
+            assert.equal(status.answer, status.verdict.answer);
+            assert.equal(status.consistency, status.verdict.consistency);
             continue;
           }
           const checker = CHECKERS.find(
-            (candidate) => candidate.consistency === standing.consistency,
+            (candidate) => candidate.consistency === status.consistency,
           )!;
           const { answer } = checker.check(history, model, DEFAULT_BUDGET);
-          implied[standing.answer]++;
+          implied[status.answer]++;
           // Eventual consistency is unknown if there are no reads after the last write.
-          if (answer !== "unknown") assert.equal(answer, standing.answer);
+          if (answer !== "unknown") assert.equal(answer, status.answer);
         }
       }),
       { numRuns: propertyRuns(500) },
@@ -81,8 +81,8 @@ describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
         const found = latticeOf(history, model, DEFAULT_BUDGET).map(
           ({ consistency }) => consistency,
         );
-        const asked = CHECKERS.filter((checker) => checker.applies(history, model) === null);
-        expect([...found].sort()).toEqual(asked.map(({ consistency }) => consistency).sort());
+        const applicable = CHECKERS.filter((checker) => checker.applies(history, model) === null);
+        expect([...found].sort()).toEqual(applicable.map(({ consistency }) => consistency).sort());
       }),
       { numRuns: propertyRuns(20) },
     );

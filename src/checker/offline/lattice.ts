@@ -225,21 +225,21 @@ export function latticeOf(
   budget: Budget,
   checkers: readonly Checker[] = CHECKERS,
 ): readonly ModelStatus[] {
-  const asked = NODES.flatMap(({ consistency }) => {
+  const applicable = NODES.flatMap(({ consistency }) => {
     const checker = checkers.find((candidate) => candidate.consistency === consistency);
     return checker && checker.applies(history, model) === null ? [checker] : [];
   });
-  const standing = new Map<Consistency, ModelStatus>();
+  const statuses = new Map<Consistency, ModelStatus>();
   const check = (checker: Checker): void => {
     const { consistency } = checker;
-    if (standing.has(consistency)) return;
+    if (statuses.has(consistency)) return;
     const verdict = checker.check(history, model, budget);
-    standing.set(consistency, { consistency, answer: verdict.answer, implied: false, verdict });
+    statuses.set(consistency, { consistency, answer: verdict.answer, implied: false, verdict });
     const follow =
       verdict.answer === "yes" ? weakerThan : verdict.answer === "no" ? strongerThan : null;
     for (const other of follow?.(consistency) ?? [])
-      if (!isDecided(standing.get(other)))
-        standing.set(other, {
+      if (!isDecided(statuses.get(other)))
+        statuses.set(other, {
           consistency: other,
           answer: verdict.answer,
           implied: true,
@@ -248,15 +248,15 @@ export function latticeOf(
   };
   // Work inward from both ends. Most histories are either correct or badly broken, and the weak models are cheap to
   // check.
-  for (let [strong, weak] = [0, asked.length - 1]; strong <= weak;) {
-    check(asked[strong++]!);
-    if (strong <= weak) check(asked[weak--]!);
+  for (let [strong, weak] = [0, applicable.length - 1]; strong <= weak;) {
+    check(applicable[strong++]!);
+    if (strong <= weak) check(applicable[weak--]!);
   }
-  return asked.map(({ consistency }) => standing.get(consistency)!);
+  return applicable.map(({ consistency }) => statuses.get(consistency)!);
 }
 
-function isDecided(standing: ModelStatus | undefined): boolean {
-  return standing !== undefined && standing.answer !== "unknown";
+function isDecided(status: ModelStatus | undefined): boolean {
+  return status !== undefined && status.answer !== "unknown";
 }
 
 /** Returns every model that `consistency` implies, directly or transitively. */

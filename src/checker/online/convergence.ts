@@ -24,7 +24,7 @@ export interface ConvergenceOptions {
   holders?(key: string, world: World): readonly NodeId[];
 }
 
-interface Calm {
+interface QuietPeriod {
   /** The time of the last fault or write. */
   readonly since: Micros;
   /** True once this quiet period has been checked. */
@@ -33,7 +33,7 @@ interface Calm {
 }
 
 /** Creates a monitor that checks that the replicas agree after faults and writes stop. */
-export function convergence(options: ConvergenceOptions): Monitor<Calm> {
+export function convergence(options: ConvergenceOptions): Monitor<QuietPeriod> {
   const faultless = faultlessWhen(
     (slowest) => slowest <= options.within / (options.trips ?? TRIPS),
   );
@@ -45,7 +45,7 @@ export function convergence(options: ConvergenceOptions): Monitor<Calm> {
     guaranteed: (settings) => options.guaranteed(settings),
     start: () => ({ since: 0, checked: false, result: HOLDS }),
     observe(state, step, world) {
-      if (step.events.some(disturbs)) {
+      if (step.events.some(restartsQuietPeriod)) {
         if (state.since === world.time && !state.checked) return state;
         return { ...state, since: world.time, checked: false };
       }
@@ -58,7 +58,7 @@ export function convergence(options: ConvergenceOptions): Monitor<Calm> {
 }
 
 /** Returns true if an event restarts the quiet period: an intervention, a change in a node's status, or an update. */
-function disturbs(event: TraceEvent): boolean {
+function restartsQuietPeriod(event: TraceEvent): boolean {
   switch (event.type) {
     case "intervention":
     case "crash":
@@ -105,11 +105,11 @@ function compare(options: ConvergenceOptions, world: World, since: Micros): Chec
       .filter(({ id }) => holders?.includes(id) ?? true);
     const other = rest.find((item) => item.holds !== first?.holds);
     if (!first || !other) continue;
-    const calm = formatSeconds(since);
+    const quietSince = formatSeconds(since);
     return {
       verdict: "violated",
       eli5: `${first.id} still shows ${key} = ${first.holds} and ${other.id} shows ${key} = ${other.holds}, although everybody has been able to talk for a long time.`,
-      expert: `${key} is ${first.holds} at ${first.id} but ${other.holds} at ${other.id}, with no fault and no write since ${calm}: the replicas have not converged.`,
+      expert: `${key} is ${first.holds} at ${first.id} but ${other.holds} at ${other.id}, with no fault and no write since ${quietSince}: the replicas have not converged.`,
       nodes: [first.id, other.id],
     };
   }

@@ -185,8 +185,8 @@ const write = (value: unknown, key = "x"): Operation => ({ f: "write", key, valu
 const read = (key = "x"): Operation => ({ f: "read", key });
 
 /** Replaces the timestamps in a message with ellipses. */
-function timeless(sentence: string | undefined): string {
-  return (sentence ?? "").replaceAll(/\d+(\.\d+)? ?s\b/g, "…");
+function timeless(message: string | undefined): string {
+  return (message ?? "").replaceAll(/\d+(\.\d+)? ?s\b/g, "…");
 }
 
 describe("the monitor", () => {

@@ -33,7 +33,7 @@ interface Chain<T> {
   readonly before: Chain<T> | null;
 }
 
-interface KeyMemory {
+interface KeyState {
   readonly search: Search;
   readonly initial: readonly unknown[];
   readonly lingering: readonly Pending[];
@@ -44,7 +44,7 @@ interface KeyMemory {
 interface HistorySegment {
   /** The last event before the segment. Operations called at or before it aren't checked. */
   readonly since: EventId;
-  readonly keys: ReadonlyMap<string, KeyMemory>;
+  readonly keys: ReadonlyMap<string, KeyState>;
   readonly result: CheckResult;
 }
 
@@ -96,9 +96,9 @@ export function linearizable(options: LinearizabilityOptions): Monitor<Checked> 
         const call = callIn(event);
         const op = call === null ? returnIn(event) : null;
         if (call !== null && isRegister(call.f))
-          next = checked(next, (stretch) => observeCall(stretch, call));
+          next = checked(next, (segment) => observeCall(segment, call));
         else if (op !== null && isRegister(op.f)) {
-          next = checked(next, (stretch) => observeReturn(stretch, op, world));
+          next = checked(next, (segment) => observeReturn(segment, op, world));
           if (op.f === "write" && op.outcome === "unknown")
             next = { ...next, unknownWrites: { last: op, before: next.unknownWrites } };
         }
@@ -110,7 +110,7 @@ export function linearizable(options: LinearizabilityOptions): Monitor<Checked> 
 }
 
 /** Applies an observation to both the whole run and the guaranteed segment, only once if they are the same. */
-function checked(state: Checked, observe: (stretch: HistorySegment) => HistorySegment): Checked {
+function checked(state: Checked, observe: (segment: HistorySegment) => HistorySegment): Checked {
   const run = observe(state.run);
   const guaranteed =
     state.guaranteed === state.run ? run : state.guaranteed && observe(state.guaranteed);
@@ -125,8 +125,8 @@ function resultOf({ run, guaranteed }: Checked, before: HistorySegment): CheckRe
   if (guaranteed?.result.verdict === "violated") {
     // Prefer the explanation from the whole run, unless the run already had an earlier violation.
     const reason = before.result.verdict === "violated" ? guaranteed.result : run.result;
-    const told = reason.verdict === "violated" ? reason : guaranteed.result;
-    return { ...told, guaranteed: true };
+    const reported = reason.verdict === "violated" ? reason : guaranteed.result;
+    return { ...reported, guaranteed: true };
   }
   return run.result.verdict === "violated" ? { ...run.result, guaranteed: false } : run.result;
 }
@@ -143,7 +143,7 @@ function guaranteedFromNow(
   const present = options.present(world);
   const open = world.nodes.flatMap((node) => node.calls.map((call) => call.operation));
   const writes = [...open, ...links(state.unknownWrites)].filter(({ f }) => f === "write");
-  const keys = new Map<string, KeyMemory>();
+  const keys = new Map<string, KeyState>();
   for (const key of new Set([...present.keys(), ...writes.map((write) => write.key ?? "")])) {
     const initial = present.get(key) ?? [null];
     const values = new Set<unknown>(initial.filter((value) => value !== null));
@@ -160,34 +160,34 @@ function isRegister(f: string): f is "read" | "write" {
   return f === "read" || f === "write";
 }
 
-const UNTOUCHED: KeyMemory = {
+const UNTOUCHED: KeyState = {
   search: startSearch([null]),
   initial: [null],
   lingering: [],
   returned: null,
 };
 
-function withKey(stretch: HistorySegment, key: string, change: KeyMemory): HistorySegment {
-  return { ...stretch, keys: new Map(stretch.keys).set(key, change) };
+function withKey(segment: HistorySegment, key: string, change: KeyState): HistorySegment {
+  return { ...segment, keys: new Map(segment.keys).set(key, change) };
 }
 
-function observeCall(stretch: HistorySegment, call: Call): HistorySegment {
-  if (stretch.result.verdict === "violated") return stretch;
-  const key = stretch.keys.get(call.key) ?? UNTOUCHED;
+function observeCall(segment: HistorySegment, call: Call): HistorySegment {
+  if (segment.result.verdict === "violated") return segment;
+  const key = segment.keys.get(call.key) ?? UNTOUCHED;
   const search = begin(key.search, {
     id: call.id,
     f: call.f as "read" | "write",
     value: call.value,
   });
-  return withKey(stretch, call.key, { ...key, search });
+  return withKey(segment, call.key, { ...key, search });
 }
 
-function observeReturn(stretch: HistorySegment, op: Return, world: World): HistorySegment {
-  if (stretch.result.verdict === "violated" || op.id <= stretch.since) return stretch;
-  const key = stretch.keys.get(op.key) ?? UNTOUCHED;
+function observeReturn(segment: HistorySegment, op: Return, world: World): HistorySegment {
+  if (segment.result.verdict === "violated" || op.id <= segment.since) return segment;
+  const key = segment.keys.get(op.key) ?? UNTOUCHED;
   const search = end(key.search, op.id, op.outcome, answerOf(op, key));
   const returned = { last: op, before: key.returned };
-  const next = withKey(stretch, op.key, { ...key, search, returned });
+  const next = withKey(segment, op.key, { ...key, search, returned });
   if (search.exhausted) {
     if (key.search.exhausted) return next;
     return {
@@ -200,22 +200,22 @@ function observeReturn(stretch: HistorySegment, op: Return, world: World): Histo
     };
   }
   if (search.configurations.length > 0) return next;
-  return { ...next, result: accuse(op, key, returned, world, stretch.since) };
+  return { ...next, result: describeViolation(op, key, returned, world, segment.since) };
 }
 
 /**
  * Returns the value that a read is checked against. Siblings are not a valid register value unless they all predate the
  * guarantee.
  */
-function answerOf(op: Return, { initial, lingering }: KeyMemory): unknown {
+function answerOf(op: Return, { initial, lingering }: KeyState): unknown {
   const left = new Set([...initial, ...lingering.map(({ value }) => value)]);
   const siblings = siblingsIn(op);
   return siblings?.every((value) => left.has(value)) ? siblings[0] : op.answer;
 }
 
-function accuse(
+function describeViolation(
   op: Return,
-  key: KeyMemory,
+  key: KeyState,
   returned: Chain<Return>,
   world: World,
   since: EventId,
@@ -253,7 +253,7 @@ function accuse(
   const isOlder = key.lingering.length === 0 && new Set(core.map(({ value }) => value)).size <= 2;
   return {
     verdict: "violated",
-    ...sentence(op, evidence, isOlder),
+    ...describeConflict(op, evidence, isOlder),
     nodes: [...new Set<NodeId>([op.client, ...evidence.map((item) => item.client)])],
     events: [
       ...new Set<EventId>([...evidence.flatMap((item) => [item.id, item.event]), op.id, op.event]),
@@ -266,7 +266,7 @@ function accuse(
  *
  * @param isOlder Whether the offending read's value is definitely older than the value that the other reads returned.
  */
-function sentence(
+function describeConflict(
   op: Return,
   evidence: readonly Return[],
   isOlder: boolean,

@@ -128,14 +128,14 @@ export function hasOrder(
   initial: readonly unknown[],
   lingering: readonly Pending[] = [],
 ): boolean | null {
-  const moments = history.flatMap((op) => [
+  const endpoints = history.flatMap((op) => [
     { time: op.began, returns: 0, op },
     ...(op.ended === null ? [] : [{ time: op.ended, returns: 1, op }]),
   ]);
   // On a tie, calls come first, so operations whose endpoints coincide are concurrent.
-  moments.sort((a, b) => a.time - b.time || a.returns - b.returns);
+  endpoints.sort((a, b) => a.time - b.time || a.returns - b.returns);
   let search = startSearch(initial, lingering);
-  for (const { op, returns } of moments) {
+  for (const { op, returns } of endpoints) {
     search =
       returns === 1
         ? end(search, op.id, op.outcome, op.value)

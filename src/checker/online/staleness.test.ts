@@ -18,14 +18,14 @@ type Row = readonly [
 ];
 
 function watch(...rows: readonly Row[]): Staleness {
-  const moments = rows
+  const endpoints = rows
     .flatMap((row, i) => [
       { time: row[2], row, i, returns: false },
       ...(row[3] === null ? [] : [{ time: row[3], row, i, returns: true }]),
     ])
     .sort((a, b) => a.time - b.time);
   let state = staleReads.start(world);
-  moments.forEach(({ time, row, i, returns }, n) => {
+  endpoints.forEach(({ time, row, i, returns }, n) => {
     const [client, operation, began, , value, counter, siblings] = row;
     const about = {
       ...(counter === undefined ? {} : { tag: { counter, by: "n1" } }),

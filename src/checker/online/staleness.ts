@@ -31,7 +31,7 @@ interface Order {
 }
 
 /** A value that was acknowledged or returned to a client. */
-interface Told {
+interface Observation {
   readonly client: NodeId;
   readonly f: "write" | "read";
   readonly value: unknown;
@@ -48,7 +48,7 @@ interface Written {
 }
 
 interface KeyHistory {
-  readonly told: readonly Told[];
+  readonly observed: readonly Observation[];
   readonly written: readonly Written[];
 }
 
@@ -69,8 +69,8 @@ export const staleReads: Metric<Staleness> = {
   observe(state, step) {
     let next = state;
     for (const event of step.events) {
-      if (event.type === "call") next = noteCall(next, callIn(event)!);
-      else if (event.type === "return") next = noteReturn(next, returnIn(event)!);
+      if (event.type === "call") next = recordCall(next, callIn(event)!);
+      else if (event.type === "return") next = recordReturn(next, returnIn(event)!);
     }
     return next;
   },
@@ -103,27 +103,27 @@ export const staleReads: Metric<Staleness> = {
 };
 
 function keyOf(state: Staleness, key: string): KeyHistory {
-  return state.keys.get(key) ?? { told: [], written: [] };
+  return state.keys.get(key) ?? { observed: [], written: [] };
 }
 
 function withKey(state: Staleness, key: string, change: KeyHistory): Staleness {
   return { ...state, keys: new Map(state.keys).set(key, change) };
 }
 
-function noteCall(state: Staleness, call: Call): Staleness {
+function recordCall(state: Staleness, call: Call): Staleness {
   if (call.f !== "write") return state;
   const history = keyOf(state, call.key);
   const written = [...history.written, { value: call.value, began: call.began, ended: null }];
   return withKey(state, call.key, { ...history, written: written.slice(-REMEMBERED) });
 }
 
-function noteReturn(state: Staleness, op: Return): Staleness {
+function recordReturn(state: Staleness, op: Return): Staleness {
   if (op.outcome !== "ok") return state;
   const history = keyOf(state, op.key);
   const siblings = op.about["siblings"] as readonly unknown[] | undefined;
   const values = op.f === "read" && siblings ? siblings : [op.answer];
   // The tag belongs to the first sibling, which is the read's main value.
-  const told = values.map((value, i): Told => ({
+  const observed = values.map((value, i): Observation => ({
     client: op.client,
     f: op.f === "read" ? "read" : "write",
     value,
@@ -140,12 +140,13 @@ function noteReturn(state: Staleness, op: Return): Staleness {
         )
       : history.written;
   const next = withKey(state, op.key, {
-    told: [...history.told, ...told].slice(-REMEMBERED),
+    observed: [...history.observed, ...observed].slice(-REMEMBERED),
     written,
   });
   if (op.f !== "read") return next;
-  const newer = history.told.findLast(
-    (candidate) => candidate.at < op.began && told.every((one) => isNewer(candidate, one, history)),
+  const newer = history.observed.findLast(
+    (candidate) =>
+      candidate.at < op.began && observed.every((one) => isNewer(candidate, one, history)),
   );
   if (newer === undefined) return next;
   const stale: Stale = {
@@ -161,7 +162,7 @@ function noteReturn(state: Staleness, op: Return): Staleness {
 }
 
 /** Returns true if `a`'s value was written after `b`'s. */
-function isNewer(a: Told, b: Told, history: KeyHistory): boolean {
+function isNewer(a: Observation, b: Observation, history: KeyHistory): boolean {
   if (a.value === b.value || a.value === null) return false;
   if (b.value === null) return true;
   const writeA = history.written.findLast((write) => write.value === a.value);

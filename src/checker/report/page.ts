@@ -50,7 +50,7 @@ pre { padding: 10px; white-space: pre-wrap }
  */
 export function reportOf(
   { history, format, model, remark }: ReadHistory,
-  reading: ParseOptions,
+  options: ParseOptions,
   verdict: Verdict,
   file: string,
 ): string {
@@ -67,8 +67,8 @@ export function reportOf(
   );
   const assumptions = [
     `${format}, ${plural(excerpt.of, "{n} operation", "{n} operations")}. Model: ${model.title}.`,
-    reading.initial ? `Initial value: ${reading.initial}.` : "",
-    reading.failedCas === "mismatch" ? "A failed cas counts as having found another value." : "",
+    options.initial ? `Initial value: ${options.initial}.` : "",
+    options.failedCas === "mismatch" ? "A failed cas counts as having found another value." : "",
     remark,
   ];
   return markup`<!doctype html>

@@ -12,28 +12,28 @@ export function timelineOf(
   { operations, faults = [] }: Excerpt,
   { evidence = [], witness = [], last }: Verdict,
 ): Html {
-  const places = operations
+  const positions = operations
     .flatMap(({ called, returned }) => (returned === null ? [called] : [called, returned]))
     .sort((a, b) => a - b);
-  const rankOf = (place: number): number => {
-    const rank = places.findLastIndex((candidate) => candidate <= place);
-    return places[rank] === place ? rank : rank + 0.5;
+  const rankOf = (position: number): number => {
+    const rank = positions.findLastIndex((candidate) => candidate <= position);
+    return positions[rank] === position ? rank : rank + 0.5;
   };
-  const accused = operations.find((op) => op.id === last);
-  const middle = accused
-    ? (rankOf(accused.called) + rankOf(accused.returned ?? Infinity)) / 2
-    : places.length / 2;
-  const half = Math.max(middle + 1, places.length - middle);
-  const percentOf = (place: number | null) =>
-    place === null ? 100 : 50 + (50 * (rankOf(place) - middle)) / half;
+  const offender = operations.find((op) => op.id === last);
+  const middle = offender
+    ? (rankOf(offender.called) + rankOf(offender.returned ?? Infinity)) / 2
+    : positions.length / 2;
+  const half = Math.max(middle + 1, positions.length - middle);
+  const percentOf = (position: number | null) =>
+    position === null ? 100 : 50 + (50 * (rankOf(position) - middle)) / half;
   const span = (from: number, to: number | null) =>
     `left:${percentOf(from).toFixed(2)}%;right:${(100 - percentOf(to)).toFixed(2)}%`;
   const bands = faults
-    .filter(({ from, to }) => from < places.at(-1)! && (to ?? Infinity) > places[0]!)
+    .filter(({ from, to }) => from < positions.at(-1)! && (to ?? Infinity) > positions[0]!)
     .map(({ label, from, to }) => markup`<span style="${span(from, to)}">${label}</span>`);
   const row = (op: HistoryOperation): Html => {
     const number = (evidence.length > 0 ? evidence : witness).indexOf(op.id) + 1;
-    const role = op === accused ? "culprit accused" : evidence.includes(op.id) ? "culprit" : "";
+    const role = op === offender ? "culprit accused" : evidence.includes(op.id) ? "culprit" : "";
     return markup`<li class="${role} ${op.outcome}"><span><b>${number > 0 && number}</b>${describeWithOutcome(op)}</span><div><i style="${span(op.called, op.outcome === "unknown" ? null : op.returned)}"></i></div></li>`;
   };
   return markup`<div class="timeline"><div class="bands">${bands}</div><ol>${operations.map(row)}</ol></div>`;

@@ -4,7 +4,7 @@ import type { HistoryOperation } from "../operation.ts";
 import { rolled } from "./rolled.ts";
 
 /** The operations that a random history can contain. There are few values, so collisions are common. */
-interface ScriptSchema {
+interface OperationSchema {
   readonly keys: readonly (string | null)[];
   /** Each function with its possible inputs and outputs. */
   readonly functions: readonly {
@@ -12,7 +12,7 @@ interface ScriptSchema {
     readonly inputs: readonly unknown[];
     readonly outputs: readonly unknown[];
     /** The possible outputs of a failed operation. */
-    readonly refusals?: readonly unknown[];
+    readonly failureOutputs?: readonly unknown[];
   }[];
 }
 
@@ -31,7 +31,7 @@ const etcdAnswer = (revision: number, ...results: unknown[]) => ({
   results,
 });
 
-export const SCHEMAS: Readonly<Record<string, ScriptSchema>> = {
+export const SCHEMAS: Readonly<Record<string, OperationSchema>> = {
   register: {
     keys: KEYS,
     functions: [
@@ -52,7 +52,7 @@ export const SCHEMAS: Readonly<Record<string, ScriptSchema>> = {
           [1, 1],
         ],
         outputs: NOTHING,
-        refusals: [false, undefined],
+        failureOutputs: [false, undefined],
       },
     ],
   },
@@ -236,25 +236,25 @@ export function smallHistory(model: string, most = 6): fc.Arbitrary<readonly His
     const stuck = new Set<number>();
     const drafts: { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }[] = [];
     let clock = 0;
-    for (const other of draws) {
-      if (stuck.has(other.process)) continue;
-      const { f, inputs, outputs, refusals = NOTHING } = pick(schema.functions, other.which);
-      const outcome = other.fate < 14 ? "ok" : other.fate < 18 ? "unknown" : "fail";
-      const from = Math.max((clock += 2), freeFrom[other.process]! + 1);
-      const to = other.fate === 14 || other.fate === 15 ? null : from + other.length * 2 + 1;
-      if (to === null) stuck.add(other.process);
-      else freeFrom[other.process] = to;
+    for (const draft of draws) {
+      if (stuck.has(draft.process)) continue;
+      const { f, inputs, outputs, failureOutputs = NOTHING } = pick(schema.functions, draft.which);
+      const outcome = draft.fate < 14 ? "ok" : draft.fate < 18 ? "unknown" : "fail";
+      const from = Math.max((clock += 2), freeFrom[draft.process]! + 1);
+      const to = draft.fate === 14 || draft.fate === 15 ? null : from + draft.length * 2 + 1;
+      if (to === null) stuck.add(draft.process);
+      else freeFrom[draft.process] = to;
       drafts.push({
         id: 0,
-        process: `c${other.process}`,
+        process: `c${draft.process}`,
         f,
-        key: pick(schema.keys, other.key),
-        input: pick(inputs, other.input),
+        key: pick(schema.keys, draft.key),
+        input: pick(inputs, draft.input),
         output:
           outcome === "ok"
-            ? pick(outputs, other.output)
+            ? pick(outputs, draft.output)
             : outcome === "fail"
-              ? pick(refusals, other.output)
+              ? pick(failureOutputs, draft.output)
               : undefined,
         outcome,
         called: from,
@@ -262,15 +262,15 @@ export function smallHistory(model: string, most = 6): fc.Arbitrary<readonly His
       });
     }
     drafts.sort((a, b) => a.called - b.called);
-    const moments: [time: number, id: number, field: "called" | "returned"][] = [];
+    const endpoints: [time: number, id: number, field: "called" | "returned"][] = [];
     drafts.forEach((op, id) => {
       op.id = id;
-      moments.push([op.called, id, "called"]);
-      if (op.returned !== null) moments.push([op.returned, id, "returned"]);
+      endpoints.push([op.called, id, "called"]);
+      if (op.returned !== null) endpoints.push([op.returned, id, "returned"]);
     });
-    moments
+    endpoints
       .sort((a, b) => a[0] - b[0])
-      .forEach(([, id, field], place) => (drafts[id]![field] = place));
+      .forEach(([, id, field], position) => (drafts[id]![field] = position));
     return drafts;
   });
 }

@@ -10,7 +10,7 @@ import { DEFAULT_BUDGET, type Consistency } from "../verdict.ts";
  * Builds a log of nonoverlapping operations, each given as `process function value`. Calls include the result, as in
  * Knossos.
  */
-export function inTurn(...operations: readonly string[]): string {
+export function sequentialLog(...operations: readonly string[]): string {
   return operations
     .map((op) => `${op.replace(" ", " :invoke :")}\n${op.replace(" ", " :ok :")}\n`)
     .join("");

@@ -15,7 +15,7 @@ export function bruteForce(
   keeps: "real time" | "programs",
 ): boolean {
   const happened = operations.filter(
-    (op) => op.outcome !== "fail" || model.failureTells?.(op) === true,
+    (op) => op.outcome !== "fail" || model.failureIsObservation?.(op) === true,
   );
   const mustPrecede = (a: HistoryOperation, b: HistoryOperation): boolean =>
     a.outcome !== "unknown" &&
@@ -57,7 +57,7 @@ export function isWitness(
     if (after.length === 0) return false;
     states.set(object, after);
   }
-  const placed = new Map(order.map((id, place) => [id, place]));
+  const placed = new Map(order.map((id, position) => [id, position]));
   if (placed.size !== order.length) return false;
   return operations.every((a) => {
     if (a.outcome === "ok" && !placed.has(a.id)) return false;

@@ -102,29 +102,29 @@ export function choicesOf(history: History): readonly Taken[] {
  */
 export function hasSerialization(
   operations: readonly HistoryOperation[],
-  places: readonly number[],
+  indexes: readonly number[],
   before: (a: number, b: number) => boolean,
-  checked: (place: number) => boolean,
+  checked: (index: number) => boolean,
   sources?: readonly (number | null)[],
 ): boolean {
   const holds = new Map<string | null, number>();
   const placed = new Set<number>();
   const goOn = (): boolean => {
-    if (placed.size === places.length) return true;
-    return places.some((place) => {
-      if (placed.has(place)) return false;
-      if (places.some((other) => !placed.has(other) && before(other, place))) return false;
-      const op = operations[place]!;
+    if (placed.size === indexes.length) return true;
+    return indexes.some((index) => {
+      if (placed.has(index)) return false;
+      if (indexes.some((other) => !placed.has(other) && before(other, index))) return false;
+      const op = operations[index]!;
       const held = holds.get(op.key);
-      if (op.f === "read" && checked(place)) {
+      if (op.f === "read" && checked(index)) {
         const value = held === undefined ? null : operations[held]!.input;
         if (value !== op.output) return false;
-        if (sources && sources[place] !== (held ?? null)) return false;
+        if (sources && sources[index] !== (held ?? null)) return false;
       }
-      placed.add(place);
-      if (op.f === "write") holds.set(op.key, place);
+      placed.add(index);
+      if (op.f === "write") holds.set(op.key, index);
       const fits = goOn();
-      placed.delete(place);
+      placed.delete(index);
       if (held === undefined) holds.delete(op.key);
       else holds.set(op.key, held);
       return fits;

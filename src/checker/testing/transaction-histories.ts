@@ -92,7 +92,7 @@ function played(draws: readonly Draw[], lists: boolean, repeated: boolean): Hist
       const held = own[name] !== undefined && step.back < 9 ? own[name] : base[name];
       return ["r", name, held ?? (lists ? [] : null)];
     });
-    const asked = actions.map(([f, key, what]): MicroOperation => [
+    const requested = actions.map(([f, key, what]): MicroOperation => [
       f,
       key,
       f === "r" ? null : what,
@@ -102,7 +102,7 @@ function played(draws: readonly Draw[], lists: boolean, repeated: boolean): Hist
       process: processOf(`c${process + 1}`, 10 * id, 10 * (id + length) + 5),
       f: "txn",
       key: null,
-      input: asked,
+      input: requested,
       output: outcome === "ok" ? actions : undefined,
       outcome,
       called: 10 * id,

@@ -76,22 +76,22 @@ export function accessesOf(history: History, only?: ReadonlySet<number>): Access
   });
   const readSlots = new Set(chosen.filter((op) => !writes(op)).map(slot));
   const kept = chosen.filter((op) => op.outcome === "ok" || readSlots.has(slot(op)));
-  const placeOf = new Map(kept.map((op, place) => [op.id, place]));
+  const indexById = new Map(kept.map((op, index) => [op.id, index]));
   const shared = new Map<string, readonly number[]>();
   const candidatesOf = (read: HistoryOperation) => {
     const name = `${read.f} ${slot(read)}`;
     if (!shared.has(name))
       shared.set(name, [
         ...(isInitial(read) ? [INITIAL] : []),
-        ...(writers.get(slot(read)) ?? []).map((id) => placeOf.get(id)!),
+        ...(writers.get(slot(read)) ?? []).map((id) => indexById.get(id)!),
       ]);
     return shared.get(name)!;
   };
   const last = new Map<string, number>();
-  const list = kept.map((op, place): Access => {
+  const list = kept.map((op, index): Access => {
     const previous = last.get(op.process) ?? -1;
     const open = op.outcome === "unknown";
-    if (!open) last.set(op.process, place);
+    if (!open) last.set(op.process, index);
     return {
       id: op.id,
       process: op.process,

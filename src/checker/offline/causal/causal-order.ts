@@ -26,9 +26,9 @@ export interface CausalOrder {
 /** Builds the graph of program order and reads-from edges. */
 export function causesOf({ list }: Accesses, sources: Sources): Graph {
   const graph = new Graph(list.length);
-  list.forEach((access, place) => {
-    if (access.previous >= 0) graph.add(access.previous, place, true);
-    if (!access.writes && sources[place]! >= 0) graph.add(sources[place]!, place, false);
+  list.forEach((access, index) => {
+    if (access.previous >= 0) graph.add(access.previous, index, true);
+    if (!access.writes && sources[index]! >= 0) graph.add(sources[index]!, index, false);
   });
   return graph;
 }
@@ -44,8 +44,8 @@ export function causalOrder(
   const order = graph.sorted();
   if (order.length < list.length) {
     const done = new Set(order);
-    const readsFrom = list.flatMap((access, place) =>
-      access.writes || done.has(place) ? [] : graph.into[place]!.filter((edge) => !edge.program),
+    const readsFrom = list.flatMap((access, index) =>
+      access.writes || done.has(index) ? [] : graph.into[index]!.filter((edge) => !edge.program),
     );
     const cycle = graph.cycleThrough(readsFrom.slice(0, 64)) ?? graph.cycleThrough(readsFrom)!;
     return { name: "CyclicCO", accesses: jointsOf(cycle) };
@@ -58,7 +58,7 @@ export function causalOrder(
   const step: number[] = [];
   const writes = new Map<string, number[][]>();
   const listOf = new Map<string, number[]>();
-  list.forEach((access, place) => {
+  list.forEach((access, index) => {
     const mine = access.open ? chains++ : chainOf.get(access.process)!;
     chain.push(mine);
     step.push(length[mine] ?? 0);
@@ -66,10 +66,10 @@ export function causalOrder(
     if (!access.writes) return;
     const known = listOf.get(`${mine} ${access.key}`);
     if (known) {
-      known.push(place);
+      known.push(index);
       return;
     }
-    const first = [place];
+    const first = [index];
     listOf.set(`${mine} ${access.key}`, first);
     const lists = writes.get(access.key);
     if (lists) lists.push(first);
@@ -79,9 +79,9 @@ export function causalOrder(
   limits.requireMemory(Int32Array.BYTES_PER_ELEMENT * list.length * chains);
   limits.spendSteps(list.length * chains);
   const clocks = new Int32Array(list.length * chains);
-  for (const place of order) {
-    const base = place * chains;
-    for (const { from } of graph.into[place]!) {
+  for (const index of order) {
+    const base = index * chains;
+    for (const { from } of graph.into[index]!) {
       for (let c = 0; c < chains; c++) {
         const known = clocks[from * chains + c]!;
         if (known > clocks[base + c]!) clocks[base + c] = known;
@@ -130,10 +130,10 @@ export function causalPath(order: CausalOrder, from: number, to: number): readon
 export function withSources(
   list: readonly Access[],
   sources: Sources,
-  places: Iterable<number>,
+  indexes: Iterable<number>,
 ): readonly number[] {
-  const all = new Set(places);
-  for (const place of [...all])
-    if (!list[place]!.writes && sources[place]! > INITIAL) all.add(sources[place]!);
+  const all = new Set(indexes);
+  for (const index of [...all])
+    if (!list[index]!.writes && sources[index]! > INITIAL) all.add(sources[index]!);
   return [...all];
 }

@@ -58,7 +58,7 @@ function someCausalOrder(
     op.f === "write" || op.output === null
       ? null
       : bitsOf(
-          places(operations).filter(
+          indexes(operations).filter(
             (w) => operations[w]!.key === op.key && operations[w]!.input === op.output,
           ),
         ),
@@ -73,7 +73,7 @@ function someCausalOrder(
   return keeping.some((order) => {
     if (writers.some((bits, o) => bits !== null && (bits & order[o]!) === 0)) return false;
     const before = (a: number, b: number) => (order[b]! & (1 << a)) !== 0;
-    const pasts = order.map((_, o) => places(operations).filter((a) => before(a, o)));
+    const pasts = order.map((_, o) => indexes(operations).filter((a) => before(a, o)));
     return holds(before, (o) => pasts[o]!);
   });
 }
@@ -86,19 +86,19 @@ function permutations(n: number): number[][] {
 }
 const ARBITRATIONS = [0, 1, 2, 3, 4, 5].map(permutations);
 
-const places = (operations: readonly HistoryOperation[]) => operations.map((_, place) => place);
+const indexes = (operations: readonly HistoryOperation[]) => operations.map((_, index) => index);
 
 /** Brute-force definitions. CC, CM, and CCv follow Bouajjani et al. 2017, and PRAM follows Lipton & Sandberg. */
 const ORACLES: Readonly<Record<string, (taken: Taken) => boolean>> = {
   causal: (taken) =>
     someCausalOrder(taken, (before, past) =>
-      places(taken.operations).every((o) =>
+      indexes(taken.operations).every((o) =>
         hasSerialization(taken.operations, [...past(o), o], before, (read) => read === o),
       ),
     ),
   "causal-memory": (taken) =>
     someCausalOrder(taken, (before, past) =>
-      places(taken.operations).every((o) =>
+      indexes(taken.operations).every((o) =>
         hasSerialization(
           taken.operations,
           [...past(o), o],
@@ -111,14 +111,14 @@ const ORACLES: Readonly<Record<string, (taken: Taken) => boolean>> = {
     someCausalOrder(taken, (_before, past) =>
       ARBITRATIONS[taken.operations.length]!.some((arbitration) => {
         const rank = (o: number) => arbitration.indexOf(o);
-        return places(taken.operations).every((o) => {
+        return indexes(taken.operations).every((o) => {
           const op = taken.operations[o]!;
           if (!past(o).every((a) => rank(a) < rank(o))) return false;
           if (op.f === "write") return true;
           const known = past(o)
-            .map((place) => ({ place, op: taken.operations[place]! }))
+            .map((index) => ({ index, op: taken.operations[index]! }))
             .filter((item) => item.op.f === "write" && item.op.key === op.key)
-            .sort((a, b) => rank(a.place) - rank(b.place));
+            .sort((a, b) => rank(a.index) - rank(b.index));
           return (known.at(-1)?.op.input ?? null) === op.output;
         });
       }),
@@ -167,7 +167,7 @@ function views(
   return [...new Set(operations.map((op) => op.process))].every((process) =>
     hasSerialization(
       operations,
-      places(operations).filter(
+      indexes(operations).filter(
         (o) => operations[o]!.f === "write" || operations[o]!.process === process,
       ),
       (a, b) => before(a, b, process),
@@ -184,7 +184,7 @@ function sourcesOf(
   return operations.reduce<(number | null)[][]>(
     (all, op) => {
       if (op.f === "write") return all.map((sources) => [...sources, null]);
-      const from: (number | null)[] = places(operations).filter((w) => {
+      const from: (number | null)[] = indexes(operations).filter((w) => {
         const write = operations[w]!;
         return write.f === "write" && write.key === op.key && write.input === op.output;
       });

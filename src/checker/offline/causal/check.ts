@@ -57,7 +57,7 @@ export function checker(consistency: Consistency, condition: Condition): Checker
 
 /** Looks for a read of a value that was never written, which every consistency model forbids. */
 function thinAirRead({ list }: Accesses, sources: Sources): Pattern | null {
-  const read = list.findIndex((access, place) => !access.writes && sources[place] === NOBODY);
+  const read = list.findIndex((access, index) => !access.writes && sources[index] === NOBODY);
   return read < 0 ? null : { name: "ThinAirRead", accesses: [read], read };
 }
 

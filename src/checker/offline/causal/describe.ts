@@ -8,7 +8,7 @@ import type { Consistency } from "../../verdict.ts";
 import type { Evidence } from "./witness.ts";
 import type { Pattern } from "./pattern.ts";
 
-interface Told {
+interface Description {
   readonly anomaly: string;
   readonly eli5: string;
   readonly expert: string;
@@ -18,16 +18,16 @@ export function describe(
   history: History,
   consistency: Consistency,
   { pattern, alone, ids }: Evidence,
-): Told {
+): Description {
   const operationOf = new Map(history.operations.map((op) => [op.id, op]));
-  const at = (place: number | undefined) =>
-    place === undefined ? undefined : operationOf.get(alone.list[place]!.id);
+  const at = (index: number | undefined) =>
+    index === undefined ? undefined : operationOf.get(alone.list[index]!.id);
   const story = ids.map((id) => describeHistoryOperation(operationOf.get(id)!)).join("; ");
   const repeated = alone.list.some(({ candidates }) => candidates.length > 1)
     ? ", whichever of the equal writes each read returned"
     : "";
   const anomaly = anomalyOf(consistency, pattern);
-  const { eli5, expert } = sentences(history, consistency, pattern, {
+  const { eli5, expert } = describePattern(history, consistency, pattern, {
     read: at(pattern.read),
     newer: at(pattern.newer),
     sourceless: pattern.name === "WriteCOInitRead" || pattern.name === "WriteHBInitRead",
@@ -48,7 +48,7 @@ interface Part {
   readonly sourceless: boolean;
 }
 
-function sentences(
+function describePattern(
   history: History,
   consistency: Consistency,
   pattern: Pattern,

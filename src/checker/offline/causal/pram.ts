@@ -17,8 +17,8 @@ export function pram(accesses: Accesses, sources: Sources, limits: Limits): Patt
   if (simpler) return simpler;
   return firstConflict(accesses, sources, limits, (_process, reads) => {
     const graph = new Graph(accesses.list.length);
-    accesses.list.forEach(({ previous }, place) => {
-      if (previous >= 0) graph.add(previous, place, true);
+    accesses.list.forEach(({ previous }, index) => {
+      if (previous >= 0) graph.add(previous, index, true);
     });
     for (const read of reads) if (sources[read]! >= 0) graph.add(sources[read]!, read, false);
     return { graph };

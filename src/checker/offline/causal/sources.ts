@@ -45,8 +45,8 @@ export function explain(accesses: Accesses, condition: Condition, limits: Limits
 function search(accesses: Accesses, condition: Condition, limits: Limits): Explained {
   const { list } = accesses;
   const sources = list.map(({ candidates }) => candidates[0] ?? NOBODY);
-  const choosers = list.flatMap(({ candidates }, place) => (candidates.length > 1 ? [place] : []));
-  const depthOf = new Map(choosers.map((place, depth) => [place, depth]));
+  const choosers = list.flatMap(({ candidates }, index) => (candidates.length > 1 ? [index] : []));
+  const depthOf = new Map(choosers.map((index, depth) => [index, depth]));
   /** Recorded failures, indexed by the depth of the last read involved and then by that read's source. */
   const failures: Map<number, Failure[]>[] = choosers.map(() => new Map());
   const involved = new Set<number>();
@@ -56,8 +56,8 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
     const known = failures[depth]!.get(source) ?? [];
     limits.explored += known.length;
     return known.find((failure) => {
-      for (const [place, choice] of failure)
-        if (place !== choosers[depth] && sources[place] !== choice) return false;
+      for (const [index, choice] of failure)
+        if (index !== choosers[depth] && sources[index] !== choice) return false;
       return true;
     });
   };
@@ -66,7 +66,7 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
    * none.
    */
   const learn = (failure: Failure): number => {
-    const depth = Math.max(-1, ...[...failure.keys()].map((place) => depthOf.get(place)!));
+    const depth = Math.max(-1, ...[...failure.keys()].map((index) => depthOf.get(index)!));
     if (depth < 0) return depth;
     const bytes = BYTES.failure + BYTES.choice * failure.size;
     limits.requireMemory(bytes);
@@ -88,24 +88,24 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
       limits.spend(COST * Math.max(1, list.length));
       pattern = condition(accesses, sources, limits);
       if (!pattern) return result("yes");
-      for (const place of pattern.accesses) involved.add(place);
-      const choices = pattern.accesses.filter((place) => depthOf.has(place));
-      depth = learn(new Map(choices.map((place) => [place, sources[place]!])));
+      for (const index of pattern.accesses) involved.add(index);
+      const choices = pattern.accesses.filter((index) => depthOf.has(index));
+      depth = learn(new Map(choices.map((index) => [index, sources[index]!])));
     } else {
       limits.spend(1);
-      const place = choosers[depth]!;
+      const index = choosers[depth]!;
       const blocked: Failure[] = [];
-      const choice = likeliest(list[place]!.candidates, place, (source) => {
+      const choice = likeliest(list[index]!.candidates, index, (source) => {
         const failure = failing(depth, source);
         if (failure) blocked.push(failure);
         return !failure;
       });
       if (choice !== undefined) {
-        sources[place] = choice;
+        sources[index] = choice;
         depth++;
       } else {
         const together = new Map(blocked.flatMap((failure) => [...failure]));
-        together.delete(place);
+        together.delete(index);
         depth = learn(together);
       }
     }
@@ -136,9 +136,9 @@ function likeliest(
 }
 
 /** Returns the given accesses plus every possible source of the reads among them. */
-export function withCandidates({ list }: Accesses, places: Iterable<number>): Set<number> {
-  const all = new Set(places);
-  for (const place of [...all])
-    for (const source of list[place]!.candidates) if (source >= 0) all.add(source);
+export function withCandidates({ list }: Accesses, indexes: Iterable<number>): Set<number> {
+  const all = new Set(indexes);
+  for (const index of [...all])
+    for (const source of list[index]!.candidates) if (source >= 0) all.add(source);
   return all;
 }

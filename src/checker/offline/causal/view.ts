@@ -44,8 +44,8 @@ export function conflictIn(
   const writes = new Map<string, number[]>();
   const reads = view.reads.filter((read) => sources[read]! >= INITIAL);
   for (const read of reads) writes.set(list[read]!.key, []);
-  list.forEach((access, place) => {
-    if (access.writes) writes.get(access.key)?.push(place);
+  list.forEach((access, index) => {
+    if (access.writes) writes.get(access.key)?.push(index);
   });
   const words = (graph.size + 31) >> 5;
   limits.requireMemory(Uint32Array.BYTES_PER_ELEMENT * graph.size * words);
@@ -57,7 +57,7 @@ export function conflictIn(
     for (let i = 0; i < words; i++) past[to + i]! |= past[of + i]!;
     past[to + (from >> 5)]! |= 1 << (from & 31);
   };
-  const told = (parts: readonly number[]) =>
+  const toAccesses = (parts: readonly number[]) =>
     withSources(
       list,
       sources,
@@ -77,7 +77,7 @@ export function conflictIn(
         graph.cycleThrough(inferred.slice(0, 64)) ??
         graph.cycleThrough(inferred) ??
         graph.cycleThrough(suspects)!;
-      return { name: "CyclicHB", accesses: told(explained(graph, cycle)), process };
+      return { name: "CyclicHB", accesses: toAccesses(explained(graph, cycle)), process };
     }
     const rank = new Int32Array(graph.size);
     order.forEach((node, i) => {
@@ -97,7 +97,7 @@ export function conflictIn(
         if (newer === undefined) continue;
         const path = graph.path(newer, read)!;
         const parts = [newer, read, ...explained(graph, path)];
-        return { name: "WriteHBInitRead", accesses: told(parts), read, newer, process };
+        return { name: "WriteHBInitRead", accesses: toAccesses(parts), read, newer, process };
       }
       // Handle the latest write first. Most of the others precede it, so they won't need their own edges.
       before.sort((a, b) => rank[b]! - rank[a]!);
@@ -133,8 +133,8 @@ function explained(graph: Graph, path: readonly Edge[]): readonly number[] {
 /** The reads of each process, in program order. */
 export function readsOfEach({ list, processes }: Accesses): ReadonlyMap<string, readonly number[]> {
   const reads = new Map<string, number[]>(processes.map((process) => [process, []]));
-  list.forEach((access, place) => {
-    if (!access.writes) reads.get(access.process)!.push(place);
+  list.forEach((access, index) => {
+    if (!access.writes) reads.get(access.process)!.push(index);
   });
   return reads;
 }

@@ -31,8 +31,8 @@ export function evidenceOf(
   condition: Condition,
   budget: Budget,
 ): Evidence {
-  const places = [...withCandidates(whole, refuted.accesses)];
-  const isWrite = (place: number) => whole.list[place]!.writes;
+  const indexes = [...withCandidates(whole, refuted.accesses)];
+  const isWrite = (index: number) => whole.list[index]!.writes;
   const limits = new Limits({ ...budget, states: Math.max(budget.states, SHRINKING) });
   const fails = (only: ReadonlySet<number>) => {
     limits.explored += history.operations.length;
@@ -41,16 +41,16 @@ export function evidenceOf(
     return answer === "no" ? { alone, pattern: pattern! } : null;
   };
   let left = {
-    ids: new Set(places.map((place) => whole.list[place]!.id)),
+    ids: new Set(indexes.map((index) => whole.list[index]!.id)),
     alone: whole,
     pattern: refuted.pattern!,
   };
   // Remove reads first, which makes most writes irrelevant. Start with large chunks, because most operations aren't
   // involved.
   const candidates = [
-    ...places.filter((place) => !isWrite(place)),
-    ...places.filter((place) => isWrite(place)),
-  ].map((place) => whole.list[place]!.id);
+    ...indexes.filter((index) => !isWrite(index)),
+    ...indexes.filter((index) => isWrite(index)),
+  ].map((index) => whole.list[index]!.id);
   for (let size = 1 << (31 - Math.clz32(candidates.length)); size >= 1; size >>= 1) {
     for (let i = 0; i < candidates.length && limits.reached === null; i += size) {
       const out = new Set(candidates.slice(i, i + size));
@@ -61,7 +61,7 @@ export function evidenceOf(
     }
   }
   const { alone, pattern } = fails(left.ids) ?? left;
-  const order = new Map(whole.list.map((access, place) => [access.id, place]));
+  const order = new Map(whole.list.map((access, index) => [access.id, index]));
   return {
     ids: [...left.ids].toSorted((a, b) => order.get(a)! - order.get(b)!),
     pattern,

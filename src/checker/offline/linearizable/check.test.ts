@@ -6,7 +6,7 @@ import { check } from "../check.ts";
 import { MODELS } from "../../models/index.ts";
 import { anomalyIn } from "../prechecks/index.ts";
 import type { HistoryOperation } from "../../operation.ts";
-import { unheard } from "../order/parts.ts";
+import { withUnknownOutcome } from "../order/parts.ts";
 import { allKeys } from "../sequential/all-keys.ts";
 import { bruteForce, isWitness } from "../../testing/oracle.ts";
 import { smallHistory } from "../../testing/histories.ts";
@@ -56,14 +56,14 @@ function alone(
 
 describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
   describe.each(MODELS.map((model) => ({ id: model.id, model })))("$id", ({ id, model }) => {
-    const ask = (operations: readonly HistoryOperation[], as = model): Verdict =>
+    const search = (operations: readonly HistoryOperation[], as = model): Verdict =>
       SEARCHES[consistency]({ operations }, as, DEFAULT_BUDGET);
 
     test("agrees with brute force and returns a valid witness or evidence", () => {
       const seen = { yes: 0, no: 0, unknown: 0 };
       for (const operations of historiesOf(id))
         about(operations, () => {
-          const verdict = ask(operations);
+          const verdict = search(operations);
           seen[verdict.answer]++;
           assert.equal(verdict.answer, bruteForce(operations, model, keeps) ? "yes" : "no");
           const anomaly = anomalyIn({ operations }, model, keeps === "real time");
@@ -82,7 +82,7 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
           const { sources = [] } = verdict;
           const evidence = new Set(verdict.evidence!.filter((value) => !sources.includes(value)));
           const heard = (some: ReadonlySet<number>) =>
-            operations.map((op) => (some.has(op.id) ? op : unheard(op)));
+            operations.map((op) => (some.has(op.id) ? op : withUnknownOutcome(op)));
           assert.equal(bruteForce(heard(evidence), model, keeps), false);
           for (const value of evidence) {
             const others = new Set([...evidence].filter((other) => other !== value));
@@ -98,11 +98,11 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
         fc.property(smallHistory(id), smallHistory(id, 1), (operations, more) => {
           if (!bruteForce(operations, model, keeps)) return;
           const extra = more.map((op) => ({
-            ...unheard(op),
+            ...withUnknownOutcome(op),
             process: "c9",
             id: operations.length,
           }));
-          assert.equal(ask([...operations, ...extra]).answer, "yes");
+          assert.equal(search([...operations, ...extra]).answer, "yes");
         }),
         { numRuns: propertyRuns(300) },
       );
@@ -113,7 +113,7 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
         about(operations, () => {
           const answer = bruteForce(operations, model, keeps) ? "yes" : "no";
           const renamed = operations.map((op) => ({ ...op, process: `other ${op.process}` }));
-          assert.equal(ask(renamed, allKeys(model)).answer, answer);
+          assert.equal(search(renamed, allKeys(model)).answer, answer);
         });
     });
   });
@@ -142,15 +142,17 @@ describe("the smallest prefix", () => {
       fc.property(smallHistory("register"), (operations) => {
         const verdict = SEARCHES.linearizable({ operations }, model, DEFAULT_BUDGET);
         if (verdict.answer !== "no") return;
-        const places = operations
+        const positions = operations
           .filter((op) => op.outcome !== "unknown" && op.returned !== null)
           .map((op) => op.returned!)
           .sort((a, b) => a - b);
-        const first = places.find((place) => {
+        const first = positions.find((position) => {
           const known = operations
-            .filter((op) => op.called < place)
+            .filter((op) => op.called < position)
             .map((op) =>
-              op.outcome === "fail" || (op.returned ?? Infinity) <= place ? op : unheard(op),
+              op.outcome === "fail" || (op.returned ?? Infinity) <= position
+                ? op
+                : withUnknownOutcome(op),
             );
           return !bruteForce(known, model, "real time");
         });
@@ -184,11 +186,11 @@ describe("a budget that is too small", () => {
     expect(
       check({ operations }, { model, budget: { states: Infinity, memory: 500_000 } }).expert,
     ).toContain("The memory limit was reached");
-    let asked = 0;
+    let stopCalls = 0;
     const stopped = check(
       { operations },
-      { model, budget: { states: 1e9, stop: () => ++asked > 2 } },
+      { model, budget: { states: 1e9, stop: () => ++stopCalls > 2 } },
     );
-    expect([stopped.answer, asked]).toEqual(["unknown", 3]);
+    expect([stopped.answer, stopCalls]).toEqual(["unknown", 3]);
   });
 });

@@ -46,7 +46,7 @@ const PREFIX = 20_000;
 /**
  * A key's budget in the first round is `states` plus `each` per operation. Each later round multiplies it by `growth`.
  */
-const TURN = { states: 1_000, each: 20, growth: 8 };
+const ROUND_BUDGET = { states: 1_000, each: 20, growth: 8 };
 /** A prefix with at most this many operations is used whole in the proof, without looking for a window. */
 const SHORT = 7;
 /** The grace periods to try for crashed operations, measured in calls and returns. See `Problem.grace`. */
@@ -58,7 +58,7 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
   const witness: Point[] = [];
   const undecided = new Set(objectsOf(history.operations, model));
   let waiting = [...undecided];
-  for (let factor = 1; waiting.length > 0; factor *= TURN.growth) {
+  for (let factor = 1; waiting.length > 0; factor *= ROUND_BUDGET.growth) {
     let violation: Violation | null = null;
     const again: typeof waiting = [];
     for (const object of waiting) {
@@ -67,8 +67,10 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
         ? upTo(object, violation.last.returned!)
         : object;
       const own = narrowed(model, operations);
-      const turn = tracker.atMost(factor * (TURN.states + TURN.each * operations.length));
-      const found = orderOf(operations, own, turn);
+      const roundBudget = tracker.atMost(
+        factor * (ROUND_BUDGET.states + ROUND_BUDGET.each * operations.length),
+      );
+      const found = orderOf(operations, own, roundBudget);
       if (found.answer === "yes") {
         undecided.delete(object);
         for (const point of pointsOf(found.order, history.operations)) witness.push(point);
@@ -80,10 +82,10 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
           ? smallestPrefix(operations, own, found.stuckAt, tracker)
           : (staleReadAfter(found.stuckAt, operations, own, tracker) ?? violation));
       // Retry only if the search ran out of states. Otherwise it ran out of memory, and would again.
-      if (turn.isEmpty()) again.push(object);
+      if (roundBudget.isExhausted()) again.push(object);
     }
     if (violation) return proofOf(violation, history, model, tracker);
-    waiting = tracker.isEmpty() ? [] : again;
+    waiting = tracker.isExhausted() ? [] : again;
   }
   const [consistency, { explored }] = ["linearizable", tracker] as const;
   if (undecided.size === 0)
@@ -96,7 +98,7 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
       expert: "",
     };
   const keys = model.partition === "by key" ? [...undecided].flatMap(([op]) => op!.key ?? []) : [];
-  return { consistency, explored, answer: "unknown", ...outOfBudget(!tracker.isEmpty(), keys) };
+  return { consistency, explored, answer: "unknown", ...outOfBudget(!tracker.isExhausted(), keys) };
 }
 
 function narrowed(model: AnyModel, operations: readonly HistoryOperation[]): AnyModel {
@@ -134,13 +136,13 @@ function orderOf(
  * search could try every order of the earlier operations.
  */
 function violationAt(
-  place: number,
+  position: number,
   all: readonly HistoryOperation[],
   model: AnyModel,
   tracker: BudgetTracker,
 ): Violation | null {
-  const last = all.find((op) => op.returned === place);
-  const operations = upTo(all, place);
+  const last = all.find((op) => op.returned === position);
+  const operations = upTo(all, position);
   if (!last || operations.length <= SHORT) return null;
   const window = windowWithoutOrder(operations, last, model, tracker);
   return window && { operations, last, isFirst: true, window };
@@ -152,7 +154,7 @@ function violationAt(
  * read.
  */
 function staleReadAfter(
-  place: number,
+  position: number,
   operations: readonly HistoryOperation[],
   model: AnyModel,
   tracker: BudgetTracker,
@@ -160,17 +162,21 @@ function staleReadAfter(
   const { needs, makes } = model.pruningHints ?? {};
   if (!needs || !makes) return null;
   const pending = operations.filter(
-    (op) => op.outcome === "unknown" || (op.outcome === "ok" && op.returned! >= place),
+    (op) => op.outcome === "unknown" || (op.outcome === "ok" && op.returned! >= position),
   );
   const writable = new Set(pending.map(makes));
   const suspects = pending.filter(
     (op) => op.outcome === "ok" && needs(op) !== null && !writable.has(needs(op)),
   );
-  const read = suspects.find((op) => op.called > place) ?? suspects.at(-1);
+  const read = suspects.find((op) => op.called > position) ?? suspects.at(-1);
   const violation = read && violationAt(read.returned!, operations, model, tracker);
   if (!violation) return null;
   const before = upTo(operations, read.returned! - 1);
-  const { answer } = orderOf(before, model, tracker.atMost(PREFIX + TURN.each * before.length));
+  const { answer } = orderOf(
+    before,
+    model,
+    tracker.atMost(PREFIX + ROUND_BUDGET.each * before.length),
+  );
   return { ...violation, isFirst: answer === "yes" };
 }
 
@@ -209,9 +215,11 @@ function smallestPrefix(
   const most = PREFIX + 2 * tracker.explored;
   for (let at = low; low < high; at = (low + high) >> 1) {
     const prefix = upTo(operations, returns[at]!.returned!);
-    const { answer, stuckAt: place } = orderOf(prefix, model, tracker.atMost(most));
+    const { answer, stuckAt: position } = orderOf(prefix, model, tracker.atMost(most));
     const near =
-      answer === "yes" || place === stuckAt ? null : violationAt(place, operations, model, tracker);
+      answer === "yes" || position === stuckAt
+        ? null
+        : violationAt(position, operations, model, tracker);
     if (near) return near;
     if (answer === "no") high = at;
     else low = at + 1;

@@ -1,5 +1,5 @@
 import { findOrder, type Found } from "../order/search.ts";
-import { partsOf, unheard } from "../order/parts.ts";
+import { partsOf, withUnknownOutcome } from "../order/parts.ts";
 import type { BudgetTracker } from "../order/budget.ts";
 import type { StateSpace } from "../order/space.ts";
 import type { HistoryOperation } from "../../operation.ts";
@@ -48,11 +48,13 @@ function chainsOf(certain: readonly HistoryOperation[]): HistoryOperation[][] {
  */
 export function upTo(
   operations: readonly HistoryOperation[],
-  place: number,
+  position: number,
 ): readonly HistoryOperation[] {
   const isKnown = (op: HistoryOperation) =>
-    (op.returned ?? Infinity) <= place || (op.outcome === "fail" && op.output !== false);
-  return operations.filter((op) => op.called < place).map((op) => (isKnown(op) ? op : unheard(op)));
+    (op.returned ?? Infinity) <= position || (op.outcome === "fail" && op.output !== false);
+  return operations
+    .filter((op) => op.called < position)
+    .map((op) => (isKnown(op) ? op : withUnknownOutcome(op)));
 }
 
 /** Returns true if `a` must precede `b` in real time. */

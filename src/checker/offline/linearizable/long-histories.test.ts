@@ -8,7 +8,7 @@ import type { HistoryOperation } from "../../operation.ts";
 import { BudgetTracker } from "../order/budget.ts";
 import { StateSpace } from "../order/space.ts";
 import { smallHistory } from "../../testing/histories.ts";
-import { inTurn, checked } from "../../testing/logs.ts";
+import { sequentialLog, checked } from "../../testing/logs.ts";
 import { bruteForce } from "../../testing/oracle.ts";
 import { rollsOf } from "../../testing/rolled.ts";
 import { DEFAULT_BUDGET } from "../../verdict.ts";
@@ -108,16 +108,18 @@ test.each([40, 320])(
 );
 
 test("a proof includes the writes of the seen and possible values, but no irrelevant failure", () => {
-  const text = `${inTurn("0 write 4", "0 write 1").repeat(5)}${inTurn("0 write 2")}
-    1 :invoke :cas [2 4]\n1 :fail :cas [2 4]\n2 :invoke :write 3\n${inTurn("3 read 4")}`;
+  const text = `${sequentialLog("0 write 4", "0 write 1").repeat(5)}${sequentialLog("0 write 2")}
+    1 :invoke :cas [2 4]\n1 :fail :cas [2 4]\n2 :invoke :write 3\n${sequentialLog("3 read 4")}`;
   const { evidence, last, eli5 } = checked(text);
   expect([evidence, last]).toEqual([[8, 10, 12, 13], 13]);
   expect(eli5).toContain("During this read the register could hold only 2 or 3, not 4.");
 });
 
 test("a crashed write explains its value once, and the proof shows both appearances", () => {
-  const filler = inTurn("0 write 1", "0 read 1").repeat(40);
-  const { evidence } = checked(`9 :invoke :write 4\n${(filler + inTurn("1 read 4")).repeat(2)}`);
+  const filler = sequentialLog("0 write 1", "0 read 1").repeat(40);
+  const { evidence } = checked(
+    `9 :invoke :write 4\n${(filler + sequentialLog("1 read 4")).repeat(2)}`,
+  );
   expect(evidence).toEqual(expect.arrayContaining([0, 81, 162]));
   expect(evidence!.length).toBeLessThanOrEqual(8);
 });
@@ -157,7 +159,9 @@ test("the orders of appends that nobody reads are not tried", () => {
 
 test("a crashed operation may take effect arbitrarily late", () => {
   const crashed = Array.from({ length: 9 }, (_, i) => `${i + 1} :invoke :add 1\n`).join("");
-  expect(checked(crashed + inTurn("0 read 0").repeat(300) + inTurn("0 read 9")).answer).toBe("yes");
+  expect(
+    checked(crashed + sequentialLog("0 read 0").repeat(300) + sequentialLog("0 read 9")).answer,
+  ).toBe("yes");
 });
 
 test("a stale read of a value that is never written again is found without trying all earlier orders", () => {
@@ -165,7 +169,7 @@ test("a stale read of a value that is never written again is found without tryin
     Array.from({ length: 8 }, (_, i) => `${i} :${type} :write ${i}\n`).join("");
   const text =
     (all("invoke") + all("ok")).repeat(100) +
-    inTurn(
+    sequentialLog(
       ...Array.from({ length: 8 }, (_, i) => [`0 write ${i}`, `0 read ${i}`]).flat(),
       "0 write 77",
       "0 write 78",
@@ -177,6 +181,6 @@ test("a stale read of a value that is never written again is found without tryin
 });
 
 test("a value that only a crashed write makes possible is shown with that write", () => {
-  const text = `9 :invoke :write 1\n${inTurn("0 write 1").repeat(7)}${inTurn("0 write 2", "0 write 3", "1 read 2")}`;
+  const text = `9 :invoke :write 1\n${sequentialLog("0 write 1").repeat(7)}${sequentialLog("0 write 2", "0 write 3", "1 read 2")}`;
   expect(checked(text).evidence).toEqual([0, 8, 9, 10]);
 });

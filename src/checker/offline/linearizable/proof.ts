@@ -7,11 +7,11 @@ import { evidenceOf } from "../order/witness.ts";
 import { deadEndsOf, triedOrders } from "../order/dead-ends.ts";
 import type { BudgetTracker } from "../order/budget.ts";
 import { StateSpace } from "../order/space.ts";
-import { accuse, describePossible } from "../../describe.ts";
+import { describeViolation, describePossible } from "../../describe.ts";
 import { equal, textOf } from "../../value.ts";
 import type { Verdict } from "../../verdict.ts";
 import { orderInRealTime, precedes } from "./intervals.ts";
-import { certainly, perhaps, windowFrom, type Window } from "./window.ts";
+import { asDefinite, asTentative, windowFrom, type Window } from "./window.ts";
 
 /** A nonlinearizable prefix of one object's operations. */
 export interface Violation {
@@ -46,7 +46,7 @@ export function proofOf(
     new Set(isFirst ? [last.id] : []),
     tracker,
     (some, share) => orderInRealTime(some, space, share).answer === "no",
-    window ? (op) => perhaps(op, space.model) : undefined,
+    window ? (op) => asTentative(op, space.model) : undefined,
   );
   const needed = [...(window?.anchor ? [window.anchor.id] : []), ...ids].map(
     (id) => history.operations[id]!,
@@ -55,7 +55,7 @@ export function proofOf(
     ? writersAround(needed, possible, violation, model)
     : deadEndsOf(needed, history.operations, space, tracker, precedes);
   const held = possible.length === 0 ? "" : describePossible(last, possible, seenBy(last));
-  const { eli5, expert } = accuse(history, needed, isFirst ? last : null, sources, held);
+  const { eli5, expert } = describeViolation(history, needed, isFirst ? last : null, sources, held);
   return {
     consistency: "linearizable",
     answer: "no",
@@ -87,7 +87,7 @@ function possibleValues(
   if (seenBy(last) === undefined) return [];
   const written = [
     initialState(space.model, last.key),
-    ...operations.map((op) => writtenBy(certainly(op))),
+    ...operations.map((op) => writtenBy(asDefinite(op))),
   ];
   const values = new Map(
     written
@@ -122,19 +122,19 @@ function writersAround(
   if (needed.length > MAX_LISTED) return { sources: null, tried: [] };
   const shown = new Map(needed.map((op) => [op.id, op]));
   const current = new Set([window!.anchor?.id, ...window!.operations.map((op) => op.id)]);
-  for (const look of [...needed, ...possible.map((value) => asReadOf(last, value))]) {
+  for (const read of [...needed, ...possible.map((value) => asReadOf(last, value))]) {
     const writers = operations.filter(
       (op) =>
-        op.id !== look.id && op.called < look.returned! && model.isSource?.(op, look) === true,
+        op.id !== read.id && op.called < read.returned! && model.isSource?.(op, read) === true,
     );
     // An old write with an unknown outcome can make a value possible long after its latest write was overwritten.
-    const pending = needed.includes(look)
+    const pending = needed.includes(read)
       ? undefined
       : writers.findLast((op) => current.has(op.id) && op.outcome !== "fail");
     const latest = pending ?? writers.findLast((op) => op.outcome !== "fail") ?? writers.at(-1);
     // A write with an unknown outcome can explain one appearance of its value, at any time.
     const open =
-      look.id === last.id && needed.includes(look) && needed.length > 2
+      read.id === last.id && needed.includes(read) && needed.length > 2
         ? writers.findLast((op) => op.outcome === "unknown")
         : undefined;
     for (const op of [latest, open]) if (op) shown.set(op.id, op);
@@ -142,7 +142,7 @@ function writersAround(
   // If results have no single source, as in a bank, treat every update since the anchor as a source.
   const changes = model.isSource
     ? []
-    : window!.operations.filter((op) => op.outcome !== "fail" && !model.readsOnly(certainly(op)));
+    : window!.operations.filter((op) => op.outcome !== "fail" && !model.readsOnly(asDefinite(op)));
   if (changes.length > MAX_LISTED) return { sources: null, tried: [] };
   for (const op of changes) shown.set(op.id, op);
   const all = [...shown.values()];

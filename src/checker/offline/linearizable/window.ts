@@ -7,7 +7,7 @@
  */
 import type { AnyModel } from "../../models/model.ts";
 import type { HistoryOperation } from "../../operation.ts";
-import { partsOf, unheard } from "../order/parts.ts";
+import { partsOf, withUnknownOutcome } from "../order/parts.ts";
 import type { BudgetTracker } from "../order/budget.ts";
 import { StateSpace } from "../order/space.ts";
 import { orderInRealTime, precedes } from "./intervals.ts";
@@ -25,18 +25,19 @@ export interface Window {
 const NEAREST = 6;
 /** The total state budget for all anchors. */
 const STATES = 100_000;
-const PERHAPS = "perhaps ";
+const TENTATIVE = "perhaps ";
 
 /** Returns a version of the operation that either takes effect between its call and its return or has no effect. */
-export function perhaps(op: HistoryOperation, model: AnyModel): HistoryOperation {
-  if (op.outcome === "unknown" || op.f.startsWith(PERHAPS)) return op;
-  if (op.outcome === "fail" || model.readsOnly(op)) return { ...unheard(op), outcome: "fail" };
-  return { ...op, f: PERHAPS + op.f };
+export function asTentative(op: HistoryOperation, model: AnyModel): HistoryOperation {
+  if (op.outcome === "unknown" || op.f.startsWith(TENTATIVE)) return op;
+  if (op.outcome === "fail" || model.readsOnly(op))
+    return { ...withUnknownOutcome(op), outcome: "fail" };
+  return { ...op, f: TENTATIVE + op.f };
 }
 
 /** Reverses {@link asTentative}, returning the version of the operation that does take effect. */
-export function certainly(op: HistoryOperation): HistoryOperation {
-  return { ...op, f: op.f.replace(PERHAPS, "") };
+export function asDefinite(op: HistoryOperation): HistoryOperation {
+  return { ...op, f: op.f.replace(TENTATIVE, "") };
 }
 
 /**
@@ -56,7 +57,7 @@ export function windowWithoutOrder(
   );
   for (
     let back = 1;
-    back <= anchors.length && !share.isEmpty();
+    back <= anchors.length && !share.isExhausted();
     back += back < NEAREST ? 1 : back
   ) {
     const window = windowFrom(anchors.at(-back)!, prefix, model);
@@ -80,11 +81,13 @@ export function windowFrom(
     ...(anchor && { initialOf: () => state }),
     pruningHints: {},
     step: (before: unknown, op): readonly unknown[] =>
-      op.f.startsWith(PERHAPS)
-        ? [...model.step(before, certainly(op)), before]
+      op.f.startsWith(TENTATIVE)
+        ? [...model.step(before, asDefinite(op)), before]
         : model.step(before, op),
-    readsOnly: (op) => !op.f.startsWith(PERHAPS) && model.readsOnly(op),
+    readsOnly: (op) => !op.f.startsWith(TENTATIVE) && model.readsOnly(op),
   });
-  const later = certain.map((op) => (!anchor || precedes(anchor, op) ? op : perhaps(op, model)));
+  const later = certain.map((op) =>
+    !anchor || precedes(anchor, op) ? op : asTentative(op, model),
+  );
   return { anchor, operations: [...later, ...optional], space };
 }

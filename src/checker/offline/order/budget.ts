@@ -23,17 +23,17 @@ export class BudgetTracker {
    * Counts one explored state against this budget and its parent. Returns false once the budget is exhausted or the
    * caller has canceled.
    */
-  pay(): boolean {
+  spend(): boolean {
     if (this.ended || this.explored >= this.budget.states) return false;
     this.explored++;
-    if (this.from !== null) this.ended = !this.from.pay();
+    if (this.from !== null) this.ended = !this.from.spend();
     else if (this.explored % INTERVAL === 0) this.ended = this.budget.stop?.() === true;
     return !this.ended;
   }
 
   /** Returns true if the budget is exhausted or the caller has canceled. */
-  isEmpty(): boolean {
-    this.ended ||= this.from === null ? this.budget.stop?.() === true : this.from.isEmpty();
+  isExhausted(): boolean {
+    this.ended ||= this.from === null ? this.budget.stop?.() === true : this.from.isExhausted();
     return this.ended || this.explored >= this.budget.states;
   }
 

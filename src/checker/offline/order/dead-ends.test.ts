@@ -12,7 +12,7 @@ import { smallHistory } from "../../testing/histories.ts";
 import { bruteForce } from "../../testing/oracle.ts";
 import { SEARCHES } from "../../testing/searches.ts";
 import { DEFAULT_BUDGET } from "../../verdict.ts";
-import { partsOf, unheard } from "./parts.ts";
+import { partsOf, withUnknownOutcome } from "./parts.ts";
 
 type Question = "linearizable" | "sequential";
 
@@ -68,7 +68,7 @@ describe.each(["linearizable", "sequential"] as const)("%s", (question) => {
           const { evidence = [], sources = [], tried = [] } = verdict;
           const shown = operations
             .filter((op) => evidence.includes(op.id))
-            .map((op) => (sources.includes(op.id) ? unheard(op) : op));
+            .map((op) => (sources.includes(op.id) ? withUnknownOutcome(op) : op));
           const keeps = question === "linearizable" ? "real time" : "programs";
           assert.equal(bruteForce(shown, model, keeps), false);
           // The operations shown must include the source of every result.

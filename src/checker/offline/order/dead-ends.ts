@@ -1,6 +1,6 @@
 import { initialState } from "../../models/starting.ts";
 import type { HistoryOperation } from "../../operation.ts";
-import { partsOf, unheard } from "./parts.ts";
+import { partsOf, withUnknownOutcome } from "./parts.ts";
 import type { BudgetTracker } from "./budget.ts";
 import { findOrder } from "./search.ts";
 import type { StateSpace } from "./space.ts";
@@ -25,7 +25,7 @@ const WANTED = 4;
 const MAX_OPERATIONS = 12;
 /** The total state budget for finding sources. `STATES_PER_SEARCH` limits each individual search. */
 const STATES = 50_000;
-const QUESTION = 5_000;
+const STATES_PER_SEARCH = 5_000;
 /** The step limit for enumerating attempted orders. They only illustrate the violation, so stopping early is safe. */
 const STEPS = 20_000;
 
@@ -51,7 +51,7 @@ export function deadEndsOf(
   const isNear = (op: HistoryOperation) => space.model.partition === "whole" || keys.has(op.key);
   const others = all
     .filter((op) => !own.has(op.id) && op.outcome !== "fail" && isNear(op))
-    .map(unheard);
+    .map(withUnknownOutcome);
   const sources = sourcesOf(certain, others, space, tracker.atMost(STATES));
   if (sources === null || evidence.length + sources.length > MAX_OPERATIONS) return nothing;
   const shown = [...certain, ...sources].sort((a, b) => a.called - b.called);
@@ -67,7 +67,7 @@ function sourcesOf(
 ): readonly HistoryOperation[] | null {
   const found = explain(certain, others, space, tracker);
   const explained = found ? certain : explainable(certain, others, space, tracker);
-  const rest = certain.filter((op) => !explained.includes(op)).map(unheard);
+  const rest = certain.filter((op) => !explained.includes(op)).map(withUnknownOutcome);
   let sources = found ?? explain(explained, [...others, ...rest], space, tracker) ?? [];
   sources = sources.filter((op) => !rest.includes(op));
   if (sources.length > 4 * MAX_OPERATIONS) return null;
@@ -75,7 +75,7 @@ function sourcesOf(
     const fewer: readonly HistoryOperation[] = sources.filter((other) => other !== source);
     if (explain(explained, [...fewer, ...rest], space, tracker) !== null) sources = fewer;
   }
-  return tracker.isEmpty() ? null : sources;
+  return tracker.isExhausted() ? null : sources;
 }
 
 /**
@@ -91,7 +91,7 @@ function explainable(
   let explained: readonly HistoryOperation[] = [];
   for (const op of certain) {
     const more = [...explained, op];
-    const rest = certain.filter((operation) => !more.includes(operation)).map(unheard);
+    const rest = certain.filter((operation) => !more.includes(operation)).map(withUnknownOutcome);
     if (explain(more, [...others, ...rest], space, tracker) !== null) explained = more;
   }
   return explained;
@@ -115,7 +115,7 @@ function explain(
     optional: optional.map((op) => ({ op, chain: 0, after: 0 })),
     realTime: false,
   };
-  const { answer, order } = findOrder(problem, tracker.atMost(QUESTION));
+  const { answer, order } = findOrder(problem, tracker.atMost(STATES_PER_SEARCH));
   return answer === "yes" ? others.filter((op) => order.includes(op.id)) : null;
 }
 

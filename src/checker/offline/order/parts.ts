@@ -18,7 +18,7 @@ export function partsOf(operations: readonly HistoryOperation[], model: AnyModel
   const certain: HistoryOperation[] = [];
   const optional: HistoryOperation[] = [];
   for (const op of operations) {
-    if (op.outcome === "ok" || (op.outcome === "fail" && model.failureTells?.(op) === true))
+    if (op.outcome === "ok" || (op.outcome === "fail" && model.failureIsObservation?.(op) === true))
       certain.push(op);
     else if (op.outcome === "unknown" && !model.readsOnly(op)) optional.push(op);
   }
@@ -27,7 +27,7 @@ export function partsOf(operations: readonly HistoryOperation[], model: AnyModel
 }
 
 /** Returns a version of the operation with an unknown outcome and no output. */
-export function unheard(op: HistoryOperation): HistoryOperation {
+export function withUnknownOutcome(op: HistoryOperation): HistoryOperation {
   if (op.outcome === "unknown" && op.output === undefined) return op;
   // Searches copy operations often, so omit the line numbers and times, which they don't need.
   const { id, process, f, key, input, called } = op;

@@ -83,19 +83,19 @@ class OrderSearch {
   private readonly kinds: readonly number[];
   private readonly called: readonly number[];
   private readonly returned: readonly number[];
-  private readonly looks: readonly number[];
+  private readonly readOnly: readonly number[];
   private readonly chainOf: number[] = [];
   /** The first move of each chain, followed by the end of the last chain. */
   private readonly starts = [0];
   private readonly certain: number;
   /** For each certain move, the first read-only move at or after it in its chain, or -1 if there is none. */
-  private readonly nextLook: readonly number[];
+  private readonly nextRead: readonly number[];
   /** Like `nextRead`, but for moves that reset the state. `optionalRestarts` lists the optional moves that reset it. */
   private readonly nextRestart: readonly number[];
   private readonly optionalRestarts: readonly number[];
   /** For each read, the most recently found reset that could lead to its result, or -1 if there is none. */
   private readonly beginning: number[];
-  private readonly foresees: boolean;
+  private readonly checksReachability: boolean;
   private readonly eager: readonly number[];
   /** For each move, the moves that must precede it, in addition to those in its chain. */
   private readonly before: readonly (readonly number[] | undefined)[];
@@ -143,9 +143,9 @@ class OrderSearch {
     this.kinds = ops.map((op) => space.classOf(op));
     this.called = ops.map((op) => (realTime ? op.called : -1));
     this.returned = ops.map((op) => (realTime ? (op.returned ?? Infinity) : Infinity));
-    this.looks = ops.map((_, move) => (space.readsOnly(this.kinds[move]!) ? 1 : 0));
+    this.readOnly = ops.map((_, move) => (space.readsOnly(this.kinds[move]!) ? 1 : 0));
     const { pruningHints = {} } = model as { readonly pruningHints?: PruningHints<unknown> };
-    this.foresees = pruningHints.mayYet !== undefined;
+    this.checksReachability = pruningHints.isReachable !== undefined;
     const certainOps = ops.slice(0, this.certain);
     const optionalOps = ops.slice(this.certain);
     const isEager = realTime ? pruningHints.eager?.(certainOps, optionalOps) : undefined;
@@ -160,7 +160,7 @@ class OrderSearch {
     this.demand = pruningHints.needs
       ? new Demand(this.space, ops, this.certain, pruningHints)
       : null;
-    this.nextLook = this.nextInChain((move) => this.looks[move] === 1);
+    this.nextRead = this.nextInChain((move) => this.readOnly[move] === 1);
     const restarts = (move: number) => pruningHints.restarts?.(ops[move]!) === true;
     this.nextRestart = this.nextInChain(restarts);
     this.optionalRestarts = optional.map((_, i) => this.certain + i).filter(restarts);
@@ -193,7 +193,7 @@ class OrderSearch {
         this.waiting -= fork.choices.length;
         continue;
       }
-      if (!this.tracker.pay() || this.bytes > this.tracker.memory) return this.found("unknown");
+      if (!this.tracker.spend() || this.bytes > this.tracker.memory) return this.found("unknown");
       this.choose(fork.choices[fork.next]!, fork.choices[fork.next + 1]!);
       fork.next += 2;
       if (this.enter()) return this.found("yes");
@@ -270,7 +270,7 @@ class OrderSearch {
         for (;;) {
           const move = this.heads[chain]!;
           if (move === this.starts[chain + 1] || !this.isReady(move, due)) break;
-          if (this.looks[move] === 0 && this.eager[move] === 0) break;
+          if (this.readOnly[move] === 0 && this.eager[move] === 0) break;
           const next = this.space.next(this.state, this.kinds[move]!);
           if (next.length !== 1 || (next[0] !== this.state && this.eager[move] === 0)) break;
           this.place(move, next[0]!);
@@ -383,16 +383,16 @@ class OrderSearch {
 
   /** Returns true if the result of some unplaced read has become unreachable. */
   private leadsNowhere(): boolean {
-    if (!this.foresees) return false;
+    if (!this.checksReachability) return false;
     for (let chain = 0; chain < this.heads.length; chain++) {
       const head = this.heads[chain]!;
       if (head === this.starts[chain + 1]) continue;
-      const look = this.nextLook[head]!;
-      if (look < 0 || this.space.mayYet(this.state, this.kinds[look]!)) continue;
-      const known = this.beginning[look]!;
+      const read = this.nextRead[head]!;
+      if (read < 0 || this.space.isReachable(this.state, this.kinds[read]!)) continue;
+      const known = this.beginning[read]!;
       if (known >= 0 && !this.isPlaced(known)) continue;
-      this.beginning[look] = this.beginningOf(look);
-      if (this.beginning[look] < 0) return true;
+      this.beginning[read] = this.beginningOf(read);
+      if (this.beginning[read] < 0) return true;
     }
     return false;
   }
@@ -445,12 +445,12 @@ class OrderSearch {
   }
 
   /** Returns an unplaced reset that can precede the read and could lead to its result, or -1 if there is none. */
-  private beginningOf(look: number): number {
-    const begins = this.space.model.pruningHints?.begins?.(this.ops[look]!);
+  private beginningOf(read: number): number {
+    const begins = this.space.model.pruningHints?.begins?.(this.ops[read]!);
     if (!begins) return -1;
-    const isInTime = (move: number) => this.called[move]! < this.returned[look]!;
+    const isInTime = (move: number) => this.called[move]! < this.returned[read]!;
     for (let chain = 0; chain < this.heads.length; chain++) {
-      const end = chain === this.chainOf[look] ? look : this.starts[chain + 1]!;
+      const end = chain === this.chainOf[read] ? read : this.starts[chain + 1]!;
       let move = this.nextRestart[this.heads[chain]!]!;
       for (; move >= 0 && move < end && isInTime(move); move = this.nextRestart[move + 1]!)
         if (begins(this.ops[move]!)) return move;
@@ -483,7 +483,7 @@ class OrderSearch {
    * there is none.
    */
   private nextInChain(is: (move: number) => boolean): number[] {
-    if (!this.foresees) return [];
+    if (!this.checksReachability) return [];
     const next = [...this.chainOf.map(() => -1), -1];
     for (let chain = 0; chain < this.starts.length - 1; chain++) {
       let found = -1;

@@ -21,11 +21,11 @@ export class StateSpace {
   private readonly samples: HistoryOperation[] = [];
   /** The cached successor states, indexed by operation class and then by state. */
   private readonly steps: (Map<number, readonly number[]> | undefined)[] = [];
-  private readonly chances: (Map<number, boolean> | undefined)[] = [];
+  private readonly reachable: (Map<number, boolean> | undefined)[] = [];
   /** A shared one-element array for each state, because most steps have exactly one successor. */
   private readonly alone: (readonly number[])[] = [];
   private readonly effects: string[] = [];
-  private readonly looking: boolean[] = [];
+  private readonly readOnly: boolean[] = [];
   /** The estimated memory used by the cached states and steps. */
   bytes = 0;
 
@@ -52,9 +52,9 @@ export class StateSpace {
       this.classes.set(text, number);
       this.samples.push(op);
       this.effects.push(effect);
-      this.looking.push(this.model.readsOnly(op));
+      this.readOnly.push(this.model.readsOnly(op));
       this.steps.push(undefined);
-      this.chances.push(undefined);
+      this.reachable.push(undefined);
     }
     this.classified.set(op, number);
     return number;
@@ -66,7 +66,7 @@ export class StateSpace {
   }
 
   readsOnly(kind: number): boolean {
-    return this.looking[kind]!;
+    return this.readOnly[kind]!;
   }
 
   /**
@@ -88,11 +88,11 @@ export class StateSpace {
     return next;
   }
 
-  mayYet(state: number, kind: number): boolean {
-    const row = (this.chances[kind] ??= new Map<number, boolean>());
+  isReachable(state: number, kind: number): boolean {
+    const row = (this.reachable[kind] ??= new Map<number, boolean>());
     let may = row.get(state);
     if (may === undefined) {
-      may = this.model.pruningHints?.mayYet?.(this.states[state], this.samples[kind]!) ?? true;
+      may = this.model.pruningHints?.isReachable?.(this.states[state], this.samples[kind]!) ?? true;
       row.set(state, may);
       this.bytes += BYTES.step;
     }

@@ -1,14 +1,14 @@
 import type { HistoryOperation } from "../../operation.ts";
-import { unheard } from "./parts.ts";
+import { withUnknownOutcome } from "./parts.ts";
 import type { BudgetTracker } from "./budget.ts";
 
 /** The fraction of the remaining budget to spend on minimizing evidence, capped at `MAX_STATES`. */
 const SHARE = 0.5;
 const MAX_STATES = 200_000;
 /** The base state budget for each search. Most are cheap, and an expensive one shouldn't starve the rest. */
-const QUESTION = 5_000;
+const STATES_PER_SEARCH = 5_000;
 /** The additional state budget per operation for each search. */
-const EACH = 20;
+const STATES_PER_OPERATION = 20;
 /** The number of operations in the first suffix of the history to try. */
 const WINDOW = 8;
 
@@ -27,16 +27,19 @@ export function evidenceOf(
   known: ReadonlySet<number>,
   tracker: BudgetTracker,
   hasNone: (operations: readonly HistoryOperation[], tracker: BudgetTracker) => boolean,
-  weaken: (op: HistoryOperation) => HistoryOperation = unheard,
+  weaken: (op: HistoryOperation) => HistoryOperation = withUnknownOutcome,
 ): readonly number[] {
   const share = tracker.share(SHARE).atMost(MAX_STATES);
   const weakened = operations.map(weaken);
   let kept = operations.filter((op) => op.outcome !== "unknown");
   const standsWithout = (dropped: ReadonlySet<HistoryOperation>): boolean => {
-    if (share.isEmpty()) return false;
+    if (share.isExhausted()) return false;
     const heard = new Set(kept.filter((op) => !dropped.has(op)).map((op) => op.id));
     const rest = operations.map((op, i) => (heard.has(op.id) ? op : weakened[i]!));
-    return hasNone(rest, share.atMost(QUESTION + EACH * operations.length));
+    return hasNone(
+      rest,
+      share.atMost(STATES_PER_SEARCH + STATES_PER_OPERATION * operations.length),
+    );
   };
   const open = () => kept.filter((op) => !known.has(op.id));
   // The evidence for a violation is usually near the end of the history.

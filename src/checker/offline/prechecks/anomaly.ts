@@ -4,10 +4,10 @@ import type { Consistency, Verdict } from "../../verdict.ts";
 /** A violation that can be found without a search. */
 export interface Anomaly {
   readonly anomaly: string;
-  readonly accused: HistoryOperation;
+  readonly offender: HistoryOperation;
   /** The other operations that prove the violation. */
   readonly others: readonly HistoryOperation[];
-  readonly sentence: string;
+  readonly message: string;
 }
 
 /**
@@ -15,21 +15,24 @@ export interface Anomaly {
  *
  * @param initial The object's initial state.
  */
-export type Pass = (operations: readonly HistoryOperation[], initial: unknown) => Anomaly | null;
+export type Precheck = (
+  operations: readonly HistoryOperation[],
+  initial: unknown,
+) => Anomaly | null;
 
 export function verdictOf(
-  { anomaly, accused, others, sentence }: Anomaly,
+  { anomaly, offender, others, message }: Anomaly,
   consistency: Consistency,
 ): Verdict {
-  const evidence = [...new Set([accused, ...others].map((op) => op.id))].sort((a, b) => a - b);
+  const evidence = [...new Set([offender, ...others].map((op) => op.id))].sort((a, b) => a - b);
   return {
     consistency,
     answer: "no",
     anomaly,
     evidence,
-    last: accused.id,
-    eli5: sentence,
-    expert: sentence,
+    last: offender.id,
+    eli5: message,
+    expert: message,
     explored: 0,
   };
 }

@@ -1,7 +1,7 @@
 import { transferOf, type Accounts } from "../../models/bank.ts";
 import type { HistoryOperation } from "../../operation.ts";
 import { nameOf, describeHistoryOperation } from "../../describe.ts";
-import { completed, type Pass } from "./anomaly.ts";
+import { completed, type Precheck } from "./anomaly.ts";
 
 type Balances = Readonly<Record<string, number>>;
 
@@ -9,7 +9,7 @@ const totalOf = (balances: Balances) =>
   Object.values(balances).reduce((sum, balance) => sum + balance, 0);
 
 /** Checks the invariants of Jepsen's bank test: every balance is a number, and transfers preserve the total. */
-export const wrongBalances: Pass = (operations, initial) => {
+export const wrongBalances: Precheck = (operations, initial) => {
   const reads = completed(operations, "read");
   const start = Object.fromEntries(
     Object.entries(initial as Accounts).flatMap(([name, { held }]) =>
@@ -30,40 +30,42 @@ export const wrongBalances: Pass = (operations, initial) => {
     isClosed && Object.values(balances).filter(Number.isInteger).length === accounts.size;
   let total = hasTotal(start) ? totalOf(start) : null;
   let before: HistoryOperation | null = null;
-  for (const accused of reads) {
-    const balances = accused.output as Balances;
+  for (const offender of reads) {
+    const balances = offender.output as Balances;
     if (hasTotal(balances)) {
       const now = totalOf(balances);
       if (total !== null && now !== total)
         return {
           anomaly: "wrong total",
-          accused,
+          offender,
           others: before ? [before] : [],
-          sentence: `The total ${now < total ? "fell" : "rose"} from ${total} to ${now}: ${before ? `${describeHistoryOperation(before)}, then ` : ""}${describeHistoryOperation(accused)}. A transfer never changes the total.`,
+          message: `The total ${now < total ? "fell" : "rose"} from ${total} to ${now}: ${before ? `${describeHistoryOperation(before)}, then ` : ""}${describeHistoryOperation(offender)}. A transfer never changes the total.`,
         };
-      [total, before] = [now, accused];
+      [total, before] = [now, offender];
     }
     const missing = Object.keys(balances).find((name) => typeof balances[name] !== "number");
     if (missing !== undefined)
       return {
         anomaly: "nil balance",
-        accused,
+        offender,
         others: [],
-        sentence: `${nameOf(accused.process)} found no balance in account ${missing}.`,
+        message: `${nameOf(offender.process)} found no balance in account ${missing}.`,
       };
   }
   return null;
 };
 
-export const negativeBalance: Pass = (operations) => {
-  for (const accused of completed(operations, "read")) {
-    const overdrawn = Object.entries(accused.output as Balances).find(([, balance]) => balance < 0);
+export const negativeBalance: Precheck = (operations) => {
+  for (const offender of completed(operations, "read")) {
+    const overdrawn = Object.entries(offender.output as Balances).find(
+      ([, balance]) => balance < 0,
+    );
     if (overdrawn)
       return {
         anomaly: "negative balance",
-        accused,
+        offender,
         others: [],
-        sentence: `${nameOf(accused.process)} read ${overdrawn[1]} in account ${overdrawn[0]}, but no account may go below zero.`,
+        message: `${nameOf(offender.process)} read ${overdrawn[1]} in account ${overdrawn[0]}, but no account may go below zero.`,
       };
   }
   return null;

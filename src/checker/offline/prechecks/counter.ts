@@ -1,13 +1,13 @@
 import { changeOf } from "../../models/counter.ts";
 import type { HistoryOperation } from "../../operation.ts";
 import { describeHistoryOperation } from "../../describe.ts";
-import { byReturn, completed, type Pass } from "./anomaly.ts";
+import { byReturn, completed, type Precheck } from "./anomaly.ts";
 
 /**
  * Checks that each counter read includes every update acknowledged before its call, and no update that began after its
  * return.
  */
-export const outOfBounds: Pass = (operations, initial) => {
+export const outOfBounds: Precheck = (operations, initial) => {
   const changes = operations.filter((op) => op.f !== "read" && op.outcome !== "fail");
   // Floating-point sums depend on the order of addition, so check only integers.
   if (![initial, ...changes.map(changeOf)].every(Number.isInteger)) return null;
@@ -19,16 +19,16 @@ export const outOfBounds: Pass = (operations, initial) => {
     changes,
     (change, read) => change.called < read.returned!,
   );
-  for (const accused of reads) {
-    const least = Number(initial) + sure.get(accused)!.up + begun.get(accused)!.down;
-    const most = Number(initial) + begun.get(accused)!.up + sure.get(accused)!.down;
-    const value = Number(accused.output ?? 0);
+  for (const offender of reads) {
+    const least = Number(initial) + sure.get(offender)!.up + begun.get(offender)!.down;
+    const most = Number(initial) + begun.get(offender)!.up + sure.get(offender)!.down;
+    const value = Number(offender.output ?? 0);
     if (value >= least && value <= most) continue;
     return {
       anomaly: "count out of bounds",
-      accused,
-      others: acknowledged.filter((op) => op.returned! < accused.called).slice(-1),
-      sentence: `${describeHistoryOperation(accused, true)}, but given all changes up to then, the counter could hold only ${least === most ? least : `${least} to ${most}`}.`,
+      offender,
+      others: acknowledged.filter((op) => op.returned! < offender.called).slice(-1),
+      message: `${describeHistoryOperation(offender, true)}, but given all changes up to then, the counter could hold only ${least === most ? least : `${least} to ${most}`}.`,
     };
   }
   return null;

@@ -9,25 +9,25 @@ import type { History } from "../../operation.ts";
 import { objectsOf } from "../order/parts.ts";
 import { negativeBalance, wrongBalances } from "./bank.ts";
 import { outOfBounds } from "./counter.ts";
-import { verdictOf, type Anomaly, type Pass } from "./anomaly.ts";
+import { verdictOf, type Anomaly, type Precheck } from "./anomaly.ts";
 import { lostInQueue, takenTooOften } from "./queue.ts";
 import { lostPut, revisionGoesBack } from "./revisions.ts";
-import { misorderedSet, missingElement, strangeElement } from "./set.ts";
+import { misorderedSet, missingElement, unexpectedElement } from "./set.ts";
 import { textFromNowhere, valueFromNowhere } from "./thin-air.ts";
 
 /**
  * The prechecks for each model. `always` finds violations of any order, and `inRealTime` finds violations of real-time
  * order.
  */
-const PASSES: Readonly<
-  Record<string, { readonly always?: Pass; readonly inRealTime?: readonly Pass[] }>
+const PRECHECKS: Readonly<
+  Record<string, { readonly always?: Precheck; readonly inRealTime?: readonly Precheck[] }>
 > = {
   register: { always: valueFromNowhere },
   "cas-register": { always: valueFromNowhere },
   "key-value": { always: textFromNowhere },
   queue: { always: takenTooOften, inRealTime: [lostInQueue] },
   "unordered-queue": { always: takenTooOften, inRealTime: [lostInQueue] },
-  set: { always: strangeElement, inRealTime: [missingElement, misorderedSet] },
+  set: { always: unexpectedElement, inRealTime: [missingElement, misorderedSet] },
   counter: { inRealTime: [outOfBounds] },
   bank: { always: (...object) => wrongBalances(...object) ?? negativeBalance(...object) },
   "overdraft-bank": { always: wrongBalances },
@@ -36,20 +36,20 @@ const PASSES: Readonly<
 
 /** Runs the prechecks on every key and returns the earliest anomaly, or null if there is none. */
 export function anomalyIn(history: History, kind: AnyModel, realTime: boolean): Anomaly | null {
-  const { always, inRealTime = [] } = PASSES[kind.id] ?? {};
+  const { always, inRealTime = [] } = PRECHECKS[kind.id] ?? {};
   const model = startingAs(kind, history);
   let first: Anomaly | null = null;
   for (const operations of objectsOf(history.operations, model)) {
     const initial = initialState(model, operations[0]?.key ?? null);
     let anomaly = always?.(operations, initial) ?? null;
     if (realTime) for (const pass of inRealTime) anomaly ??= pass(operations, initial);
-    if (anomaly && (!first || anomaly.accused.called < first.accused.called)) first = anomaly;
+    if (anomaly && (!first || anomaly.offender.called < first.offender.called)) first = anomaly;
   }
   return first;
 }
 
 /** Creates a checker that runs the prechecks first and searches only if they find nothing. */
-export function afterOnePass(
+export function withPrechecks(
   consistency: "linearizable" | "sequential",
   search: Checker["check"],
 ): Checker {

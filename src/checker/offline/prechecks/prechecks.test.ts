@@ -5,7 +5,7 @@ import { propertyRuns } from "../../../../tools/vite/test-tiers.ts";
 import { counter } from "../../models/counter.ts";
 import { set } from "../../models/set.ts";
 import { smallHistory } from "../../testing/histories.ts";
-import { inTurn, checked } from "../../testing/logs.ts";
+import { sequentialLog, checked } from "../../testing/logs.ts";
 import { bruteForce, isWitness } from "../../testing/oracle.ts";
 import { orderOfIncrements } from "./counter.ts";
 import { anomalyIn } from "./index.ts";
@@ -30,10 +30,10 @@ test.each([
   ],
   ['"1" and 1 differ in type', [1], ["0 write 1", '0 read "1"']],
   ["read -1 in account 0", [0], ["1 read {0 -1, 1 20}"]],
-])("%s", (sentence, evidence, operations) => {
-  const verdict = checked(inTurn(...operations));
+])("%s", (message, evidence, operations) => {
+  const verdict = checked(sequentialLog(...operations));
   expect(verdict).toMatchObject({ answer: "no", evidence, explored: 0 });
-  expect(verdict.expert).toContain(sentence);
+  expect(verdict.expert).toContain(message);
 });
 
 test("agrees with brute force on grow-only sets", () => {
@@ -50,7 +50,7 @@ test("agrees with brute force on grow-only sets", () => {
       return (
         !order &&
         anomaly !== null &&
-        !bruteForce([...new Set([anomaly.accused, ...anomaly.others])], set, "real time")
+        !bruteForce([...new Set([anomaly.offender, ...anomaly.others])], set, "real time")
       );
     }),
     { numRuns: propertyRuns(3_000) },
@@ -62,12 +62,12 @@ test("agrees with brute force on grow-only sets", () => {
 
 test("2,000 adds and a read need no search", () => {
   const all = Array.from({ length: 2_000 }, (_, i) => i);
-  const adds = inTurn(...all.map((i) => `0 add ${i}`));
-  expect(checked(adds + inTurn(`1 read [${all.join()}]`))).toMatchObject({
+  const adds = sequentialLog(...all.map((i) => `0 add ${i}`));
+  expect(checked(adds + sequentialLog(`1 read [${all.join()}]`))).toMatchObject({
     answer: "yes",
     explored: 0,
   });
-  expect(checked(adds + inTurn(`1 read [${all.toSpliced(700, 1).join()}]`))).toMatchObject({
+  expect(checked(adds + sequentialLog(`1 read [${all.toSpliced(700, 1).join()}]`))).toMatchObject({
     evidence: [700, 2_000],
     explored: 0,
   });
@@ -77,9 +77,11 @@ test.each([
   ["[]", "[1]"],
   ["0", "1"],
 ])("eventual consistency checks only the last read: %s, then %s", (stale, fresh) => {
-  const text = inTurn("0 add 1", `1 read ${stale}`);
+  const text = sequentialLog("0 add 1", `1 read ${stale}`);
   expect(checked(text, { consistency: "eventual" }).answer).toBe("no");
-  expect(checked(text + inTurn(`1 read ${fresh}`), { consistency: "eventual" }).answer).toBe("yes");
+  expect(checked(text + sequentialLog(`1 read ${fresh}`), { consistency: "eventual" }).answer).toBe(
+    "yes",
+  );
 });
 
 test("linearizes a counter that goes up by 1 without a search, whenever an order exists", () => {
@@ -92,5 +94,8 @@ test("linearizes a counter that goes up by 1 without a search, whenever an order
     }),
     { numRuns: propertyRuns(3_000) },
   );
-  expect(checked(inTurn("0 add 1", "1 read 1"))).toMatchObject({ answer: "yes", explored: 0 });
+  expect(checked(sequentialLog("0 add 1", "1 read 1"))).toMatchObject({
+    answer: "yes",
+    explored: 0,
+  });
 });

@@ -8,25 +8,25 @@ import {
 } from "../../models/etcd.ts";
 import type { HistoryOperation } from "../../operation.ts";
 import { nameOf, describeHistoryOperation } from "../../describe.ts";
-import { byReturn, type Pass } from "./anomaly.ts";
+import { byReturn, type Precheck } from "./anomaly.ts";
 
 const revisionOf = (op: HistoryOperation): number => (op.output as EtcdAnswer).revision;
 
 /** Checks that etcd's revision never decreases. */
-export const revisionGoesBack: Pass = (operations) => {
+export const revisionGoesBack: Precheck = (operations) => {
   const answered = operations.filter((op) => op.outcome === "ok" && revisionOf(op) > 0);
   const returns = answered.toSorted(byReturn);
   let highest: HistoryOperation | undefined;
   let next = 0;
-  for (const accused of answered) {
-    for (; returns[next]!.returned! < accused.called; next++)
+  for (const offender of answered) {
+    for (; returns[next]!.returned! < offender.called; next++)
       if (!highest || revisionOf(returns[next]!) > revisionOf(highest)) highest = returns[next];
-    if (highest && revisionOf(accused) < revisionOf(highest))
+    if (highest && revisionOf(offender) < revisionOf(highest))
       return {
         anomaly: "stale revision",
-        accused,
+        offender,
         others: [highest],
-        sentence: `${nameOf(accused.process)} was told revision ${revisionOf(accused)}, although ${nameOf(highest.process)} had been told revision ${revisionOf(highest)} before.`,
+        message: `${nameOf(offender.process)} was told revision ${revisionOf(offender)}, although ${nameOf(highest.process)} had been told revision ${revisionOf(highest)} before.`,
       };
   }
   return null;
@@ -45,7 +45,7 @@ const isRange = (op: HistoryOperation): number => (op.f === "range" ? 1 : 0);
  * Checks, in revision order, that no two puts share a revision and that each read of a key returns its last put or
  * something newer.
  */
-export const lostPut: Pass = (operations) => {
+export const lostPut: Precheck = (operations) => {
   const isPlaced = (op: HistoryOperation) => op.outcome === "ok" && revisionOf(op) > 0;
   const mayRemove = operations
     .filter((op) => !isPlaced(op))
@@ -63,9 +63,9 @@ export const lostPut: Pass = (operations) => {
     .sort((a, b) => revisionOf(a) - revisionOf(b) || isRange(a) - isRange(b))) {
     const anomaly = (anomaly: string, other: HistoryOperation) => ({
       anomaly,
-      accused: op,
+      offender: op,
       others: [other],
-      sentence: `${describeHistoryOperation(op)}, although ${describeHistoryOperation(other)}.`,
+      message: `${describeHistoryOperation(op)}, although ${describeHistoryOperation(other)}.`,
     });
     for (const step of stepsOf(op)) {
       if (step.type === "delete" || step.type === "revoke")

@@ -7,29 +7,29 @@ import { elementsOf } from "../../models/set.ts";
 import type { HistoryOperation } from "../../operation.ts";
 import { nameOf, describeHistoryOperation } from "../../describe.ts";
 import { textOf } from "../../value.ts";
-import { byReturn, completed, type Anomaly, type Pass } from "./anomaly.ts";
+import { byReturn, completed, type Anomaly, type Precheck } from "./anomaly.ts";
 import { fromNowhere } from "./thin-air.ts";
 
 /** Finds a read that contains a duplicate element or an element that was never added. */
-export const strangeElement: Pass = (operations, initial) => {
+export const unexpectedElement: Precheck = (operations, initial) => {
   const adds = addsOf(operations);
   const atFirst = new Set(initial as string[]);
-  for (const accused of completed(operations, "read")) {
-    const elements = elementsOf(accused.output);
+  for (const offender of completed(operations, "read")) {
+    const elements = elementsOf(offender.output);
     const twice = elements.find((element, i) => element === elements[i + 1]);
     if (twice !== undefined)
       return {
         anomaly: "duplicate elements",
-        accused,
+        offender,
         others: adds.get(twice)?.slice(0, 1) ?? [],
-        sentence: `${describeHistoryOperation(accused, true)}, which has ${twice} twice. A set has each element once.`,
+        message: `${describeHistoryOperation(offender, true)}, which has ${twice} twice. A set has each element once.`,
       };
-    const strange = elements.find((element) => !adds.has(element) && !atFirst.has(element));
-    if (strange === undefined) continue;
-    const failed = operations.find((op) => op.f === "add" && textOf(op.input) === strange);
+    const unexpected = elements.find((element) => !adds.has(element) && !atFirst.has(element));
+    if (unexpected === undefined) continue;
+    const failed = operations.find((op) => op.f === "add" && textOf(op.input) === unexpected);
     return fromNowhere(
-      accused,
-      failed ? `although the add of ${strange} failed` : `but nobody added ${strange}`,
+      offender,
+      failed ? `although the add of ${unexpected} failed` : `but nobody added ${unexpected}`,
       failed,
     );
   }
@@ -37,7 +37,7 @@ export const strangeElement: Pass = (operations, initial) => {
 };
 
 /** Finds a read that is missing an element whose add was acknowledged earlier and that is never removed. */
-export const missingElement: Pass = (operations) => {
+export const missingElement: Precheck = (operations) => {
   const removed = new Set(
     operations.filter((op) => op.f === "remove").map((op) => textOf(op.input)),
   );
@@ -46,16 +46,16 @@ export const missingElement: Pass = (operations) => {
     const element = textOf(add.input);
     if (!removed.has(element) && !lasting.has(element)) lasting.set(element, add);
   }
-  for (const accused of completed(operations, "read")) {
-    const elements = new Set(elementsOf(accused.output));
+  for (const offender of completed(operations, "read")) {
+    const elements = new Set(elementsOf(offender.output));
     for (const [element, add] of lasting) {
-      if (add.returned! > accused.called) break;
+      if (add.returned! > offender.called) break;
       if (!elements.has(element))
         return {
           anomaly: "missing element",
-          accused,
+          offender,
           others: [add],
-          sentence: `${describeHistoryOperation(accused, true)}, without ${element}, although ${nameOf(add.process)}'s add of ${element} had been acknowledged.`,
+          message: `${describeHistoryOperation(offender, true)}, without ${element}, although ${nameOf(add.process)}'s add of ${element} had been acknowledged.`,
         };
     }
   }
@@ -63,7 +63,7 @@ export const missingElement: Pass = (operations) => {
 };
 
 /** Checks that the reads of a grow-only set fit a real-time order. Requires that `unexpectedElement` found nothing. */
-export const misorderedSet: Pass = (operations, initial) => {
+export const misorderedSet: Precheck = (operations, initial) => {
   const found =
     (initial as string[]).length === 0 && onlyGrows(operations) ? arrange(operations) : [];
   return Array.isArray(found) ? null : found;
@@ -74,7 +74,7 @@ export function orderOfGrowingSet(
   operations: readonly HistoryOperation[],
 ): readonly number[] | null {
   const found =
-    onlyGrows(operations) && !strangeElement(operations, []) ? arrange(operations) : null;
+    onlyGrows(operations) && !unexpectedElement(operations, []) ? arrange(operations) : null;
   return Array.isArray(found) ? found : null;
 }
 
@@ -159,14 +159,14 @@ function arrange(operations: readonly HistoryOperation[]): number[] | Anomaly {
 }
 
 function misordered(
-  accused: HistoryOperation,
+  offender: HistoryOperation,
   others: readonly HistoryOperation[],
   why: string,
 ): Anomaly {
   return {
     anomaly: "incompatible orders",
-    accused,
+    offender,
     others,
-    sentence: `${describeHistoryOperation(accused, true)}, ${why}.`,
+    message: `${describeHistoryOperation(offender, true)}, ${why}.`,
   };
 }

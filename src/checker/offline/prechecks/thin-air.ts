@@ -4,7 +4,7 @@ import { plain } from "../../models/key-value.ts";
 import type { HistoryOperation } from "../../operation.ts";
 import { describeHistoryOperation, formatValue } from "../../describe.ts";
 import { equal, textOf } from "../../value.ts";
-import { completed, type Anomaly, type Pass } from "./anomaly.ts";
+import { completed, type Anomaly, type Precheck } from "./anomaly.ts";
 
 /**
  * Builds the anomaly for a read of a value that was never successfully written.
@@ -13,47 +13,47 @@ import { completed, type Anomaly, type Pass } from "./anomaly.ts";
  * @param failed A failed operation that would have explained the value.
  */
 export function fromNowhere(
-  accused: HistoryOperation,
+  offender: HistoryOperation,
   why: string,
   failed?: HistoryOperation,
 ): Anomaly {
   return {
     anomaly: failed ? "aborted read" : "value from nowhere",
-    accused,
+    offender,
     others: failed ? [failed] : [],
-    sentence: `${describeHistoryOperation(accused, true)}, ${why}.`,
+    message: `${describeHistoryOperation(offender, true)}, ${why}.`,
   };
 }
 
-export const valueFromNowhere: Pass = (operations, initial) => {
+export const valueFromNowhere: Precheck = (operations, initial) => {
   const written = new Set([textOf(initial)]);
   for (const op of operations) if (op.outcome !== "fail") written.add(textOf(writtenBy(op)));
-  const accused = operations.find(
+  const offender = operations.find(
     (op) => seenBy(op) !== undefined && !written.has(textOf(seenBy(op))),
   );
-  if (!accused) return null;
-  const seen = seenBy(accused);
+  if (!offender) return null;
+  const seen = seenBy(offender);
   const failed = operations.findLast(
-    (op) => op.called < accused.returned! && equal(writtenBy(op), seen),
+    (op) => op.called < offender.returned! && equal(writtenBy(op), seen),
   );
   if (failed)
-    return fromNowhere(accused, `although the write of ${formatValue(seen)} failed`, failed);
+    return fromNowhere(offender, `although the write of ${formatValue(seen)} failed`, failed);
   const lookalike = typeof seen === "string" ? seen : textOf(textOf(seen));
   if (written.has(lookalike))
     return fromNowhere(
-      accused,
+      offender,
       `which nobody wrote: ${textOf(seen)} and ${lookalike} differ in type`,
     );
   if (Array.isArray(seen) && seen.length > 1 && seen.every((item) => written.has(textOf(item))))
-    return fromNowhere(accused, "several values at once, but a register holds only one");
+    return fromNowhere(offender, "several values at once, but a register holds only one");
   return fromNowhere(
-    accused,
-    accused.f === "read" ? "which nobody wrote" : `but nobody wrote ${formatValue(seen)}`,
+    offender,
+    offender.f === "read" ? "which nobody wrote" : `but nobody wrote ${formatValue(seen)}`,
   );
 };
 
 /** Checks that each get returns a string that was put, followed by zero or more strings that were appended. */
-export const textFromNowhere: Pass = (operations, initial) => {
+export const textFromNowhere: Precheck = (operations, initial) => {
   const inputs = (f: string) =>
     operations
       .filter((op) => op.f === f && op.outcome !== "fail")

@@ -26,7 +26,7 @@ export function allKeys(model: AnyModel): AnyModel {
   const heldBy = (states: States, { key }: HistoryOperation): Held =>
     states.get(key ?? "") ?? untouchedOf(key ?? "");
   const { pruningHints, initialOf: _, stateAfter: _after, narrowedTo: _narrowed, ...rest } = model;
-  const { mayYet, restarts, begins, mayMatter } = pruningHints ?? {};
+  const { isReachable, restarts, begins, mayMatter } = pruningHints ?? {};
   const whole: Model<States> = {
     ...rest,
     id: `${model.id} of all keys`,
@@ -47,8 +47,12 @@ export function allKeys(model: AnyModel): AnyModel {
       return text;
     },
     pruningHints: {
-      ...(mayYet && restarts && begins
-        ? { mayYet: (states, op) => mayYet(heldBy(states, op).state, op), restarts, begins }
+      ...(isReachable && restarts && begins
+        ? {
+            isReachable: (states, op) => isReachable(heldBy(states, op).state, op),
+            restarts,
+            begins,
+          }
         : {}),
       ...(mayMatter ? { mayMatter } : {}),
     },

@@ -14,7 +14,7 @@ import { StateSpace } from "../order/space.ts";
 import { findOrder, type Found } from "../order/search.ts";
 import type { History, HistoryOperation } from "../../operation.ts";
 import { deadEndsOf } from "../order/dead-ends.ts";
-import { accuseWithoutTime, outOfBudget } from "../../describe.ts";
+import { describeSequentialViolation, outOfBudget } from "../../describe.ts";
 import type { Budget, Verdict } from "../../verdict.ts";
 import { objectsOf, partsOf } from "../order/parts.ts";
 import { orderOfAll } from "../linearizable/check.ts";
@@ -35,16 +35,16 @@ export function checkSequential(history: History, kind: AnyModel, budget: Budget
     if (own.length === operations.length) break;
     const space = new StateSpace(model);
     if (orderInPrograms(own, space, tracker.share(SHORTCUT)).answer === "no")
-      return reproduce(own, history, space, tracker);
+      return rejected(own, history, space, tracker);
   }
   const space = new StateSpace(allKeys(model));
   const found = orderInPrograms(operations, space, tracker);
   if (found.answer === "yes") return accepted(found.order, tracker);
-  if (found.answer === "no") return reproduce(operations, history, space, tracker);
+  if (found.answer === "no") return rejected(operations, history, space, tracker);
   return {
     consistency: "sequential",
     answer: "unknown",
-    ...outOfBudget(!tracker.isEmpty()),
+    ...outOfBudget(!tracker.isExhausted()),
     explored: tracker.explored,
   };
 }
@@ -53,7 +53,7 @@ function accepted(witness: readonly number[], { explored }: BudgetTracker): Verd
   return { consistency: "sequential", answer: "yes", witness, eli5: "", expert: "", explored };
 }
 
-function reproduce(
+function rejected(
   operations: readonly HistoryOperation[],
   history: History,
   space: StateSpace,
@@ -79,7 +79,7 @@ function reproduce(
     evidence: [...evidence, ...(sources ?? [])].sort((a, b) => a - b),
     ...(sources === null ? {} : { sources }),
     tried,
-    ...accuseWithoutTime(history, alone, sources),
+    ...describeSequentialViolation(history, alone, sources),
     explored: tracker.explored,
   };
 }

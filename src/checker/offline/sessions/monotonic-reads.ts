@@ -16,26 +16,26 @@ export function monotonicReads({ list }: Accesses, sources: Sources): Pattern | 
     now: number;
   }
   const seen = new Map<string, Seen>();
-  for (let place = 0; place < list.length; place++) {
-    const { writes, process, key } = list[place]!;
-    const source = sources[place]!;
+  for (let index = 0; index < list.length; index++) {
+    const { writes, process, key } = list[index]!;
+    const source = sources[index]!;
     if (writes || source < INITIAL) continue;
     const slot = `${process} ${key}`;
     const before = seen.get(slot);
     if (!before) {
       // Every process starts at the initial value, whether or not it reads that value.
-      const last = new Map([[INITIAL, -1]]).set(source, place);
+      const last = new Map([[INITIAL, -1]]).set(source, index);
       seen.set(slot, { last, now: source });
       continue;
     }
     if (source !== before.now && before.last.has(source)) {
       const first = before.last.get(source)!;
       const between = before.last.get(before.now)!;
-      const reads = [...(first < 0 || source === INITIAL ? [] : [first]), between, place];
+      const reads = [...(first < 0 || source === INITIAL ? [] : [first]), between, index];
       const accesses = withSources(list, sources, reads);
-      return { name: "monotonic-reads", accesses, read: place, newer: before.now };
+      return { name: "monotonic-reads", accesses, read: index, newer: before.now };
     }
-    before.last.set(source, place);
+    before.last.set(source, index);
     before.now = source;
   }
   return null;

@@ -24,11 +24,11 @@ export function monotonicWrites(
     const graph = new Graph(list.length);
     inOrder(graph, sources, reads);
     const last = new Map<string, number>();
-    list.forEach((access, place) => {
+    list.forEach((access, index) => {
       if (!access.writes) return;
       const before = last.get(access.process);
-      if (before !== undefined) graph.add(before, place, true);
-      if (!access.open) last.set(access.process, place);
+      if (before !== undefined) graph.add(before, index, true);
+      if (!access.open) last.set(access.process, index);
     });
     return { graph };
   });

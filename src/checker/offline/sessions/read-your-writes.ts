@@ -20,35 +20,35 @@ import type { Pattern, Sources } from "../causal/pattern.ts";
 export function readYourWrites({ list }: Accesses, sources: Sources): Pattern | null {
   /** Each process's writes to each key so far. `lastRead` maps a write to the last read of it by the same process. */
   const written = new Map<string, number[]>();
-  const slotOf = (place: number) => `${list[place]!.process} ${list[place]!.key}`;
+  const slotOf = (index: number) => `${list[index]!.process} ${list[index]!.key}`;
   const lastRead = new Map<number, number>();
-  list.forEach((access, place) => {
-    const source = sources[place]!;
+  list.forEach((access, index) => {
+    const source = sources[index]!;
     if (!access.writes && source >= 0 && list[source]!.process === access.process)
-      lastRead.set(source, place);
+      lastRead.set(source, index);
   });
-  for (let place = 0; place < list.length; place++) {
-    const access = list[place]!;
+  for (let index = 0; index < list.length; index++) {
+    const access = list[index]!;
     if (access.writes) {
       if (access.open) continue;
-      const before = written.get(slotOf(place));
-      if (before) before.push(place);
-      else written.set(slotOf(place), [place]);
+      const before = written.get(slotOf(index));
+      if (before) before.push(index);
+      else written.set(slotOf(index), [index]);
       continue;
     }
-    const own = written.get(slotOf(place)) ?? [];
-    const source = sources[place]!;
+    const own = written.get(slotOf(index)) ?? [];
+    const source = sources[index]!;
     if (source === INITIAL && own.length > 0) {
       const newer = own.at(-1)!;
-      return { name: "read-your-writes", accesses: [newer, place], read: place, newer };
+      return { name: "read-your-writes", accesses: [newer, index], read: index, newer };
     }
-    if (lastRead.get(source) !== place) continue;
+    if (lastRead.get(source) !== index) continue;
     // This is the process's last read of its own write, so all of its other writes so far must precede that write.
     const after = (write: number) => (lastRead.get(write) ?? -1) > source && !list[source]!.open;
     const newer = own.find((write) => write !== source && after(write));
     if (newer === undefined) continue;
-    const parts = withSources(list, sources, [place, newer, lastRead.get(newer)!]);
-    return { name: "read-your-writes", accesses: parts, read: place, newer };
+    const parts = withSources(list, sources, [index, newer, lastRead.get(newer)!]);
+    return { name: "read-your-writes", accesses: parts, read: index, newer };
   }
   return null;
 }

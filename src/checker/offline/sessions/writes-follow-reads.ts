@@ -23,20 +23,20 @@ export function writesFollowReads(
   const { list } = accesses;
   const simpler = monotonicReads(accesses, sources);
   if (simpler) return simpler;
-  const standsFor = list.flatMap((access, place) => (access.writes ? [] : [place]));
+  const standsFor = list.flatMap((access, index) => (access.writes ? [] : [index]));
   return firstConflict(accesses, sources, limits, (_process, reads) => {
     const graph = new Graph(list.length + standsFor.length);
     inOrder(graph, sources, reads);
     const known = new Map<string, number>();
     let node = list.length;
-    list.forEach((access, place) => {
+    list.forEach((access, index) => {
       const before = known.get(access.process);
       if (access.writes) {
-        if (before !== undefined) graph.add(before, place, true);
+        if (before !== undefined) graph.add(before, index, true);
         return;
       }
       if (before !== undefined) graph.add(before, node, true);
-      if (sources[place]! >= 0) graph.add(sources[place]!, node, false);
+      if (sources[index]! >= 0) graph.add(sources[index]!, node, false);
       known.set(access.process, node++);
     });
     return { graph, standsFor };

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { inTurn, checked } from "../../testing/logs.ts";
+import { sequentialLog, checked } from "../../testing/logs.ts";
 
 const LEVELS = [
   "strict-serializable",
   "strong-session-snapshot-isolation",
   "snapshot-isolation",
 ] as const;
-const TRANSFERS = inTurn(
+const TRANSFERS = sequentialLog(
   "1 transfer {:from a, :to b, :amount 1}",
   "2 transfer {:from c, :to d, :amount 2}",
 );
@@ -22,7 +22,7 @@ test.each([
     ["3 read {a 4, b 6, c 5, d 5}", "4 read {a 5, b 5, c 3, d 7}"],
   ],
 ])("%s: %s", (_, answers, reads) => {
-  const text = TRANSFERS + inTurn(...reads);
+  const text = TRANSFERS + sequentialLog(...reads);
   expect(
     LEVELS.map((consistency) => checked(text, { consistency, initial: "5" }).answer).join(" "),
   ).toBe(answers);

@@ -16,7 +16,7 @@ import type { Budget, Consistency, Verdict } from "../../verdict.ts";
 /** The maximum snapshot ages, measured in calls and returns, to try before searching all orders. */
 const AGES = [0, 32, 512];
 /** The state budget per operation for each of those attempts. */
-const EACH = 100;
+const STATES_PER_OPERATION = 100;
 
 export function checkBank(
   history: History,
@@ -56,7 +56,7 @@ function inAnyOrder(
     const witness = orderOfAll(
       earlier,
       startingAs(bank, history),
-      tracker.atMost(EACH * operations.length),
+      tracker.atMost(STATES_PER_OPERATION * operations.length),
     );
     if (witness)
       return { answer: "yes", witness, eli5: "", expert: "", explored: tracker.explored };
@@ -66,11 +66,11 @@ function inAnyOrder(
     ...budget,
     states: budget.states - tracker.explored,
   });
-  const sentence =
+  const message =
     "No order of the transfers, regardless of timing, gives the balances that these operations need.";
   return {
     ...verdict,
     explored: verdict.explored + tracker.explored,
-    ...(verdict.answer === "no" && { eli5: sentence, expert: sentence }),
+    ...(verdict.answer === "no" && { eli5: message, expert: message }),
   };
 }

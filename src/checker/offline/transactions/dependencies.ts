@@ -55,14 +55,14 @@ export function dependenciesOf(transactions: Transactions): Dependencies {
     return fresh;
   };
   const writers = new Map<string, number[]>();
-  transactions.list.forEach((transaction, place) => {
+  transactions.list.forEach((transaction, index) => {
     for (const [f, key, value] of transaction.actions)
-      if (f === "r") of(key).readers.push([transaction, place, value]);
+      if (f === "r") of(key).readers.push([transaction, index, value]);
     for (const key of transaction.writes.keys()) {
       of(key);
       const known = writers.get(key);
-      if (known) known.push(place);
-      else writers.set(key, [place]);
+      if (known) known.push(index);
+      else writers.set(key, [index]);
     }
   });
   for (const [key, { readers }] of keys) {
@@ -75,7 +75,7 @@ export function dependenciesOf(transactions: Transactions): Dependencies {
       ofRegister(
         transactions,
         key,
-        new Set(readers.map(([, place]) => place)),
+        new Set(readers.map(([, index]) => index)),
         writers.get(key) ?? [],
         add,
       );
@@ -129,13 +129,13 @@ function ofList(
   // A value that was written twice doesn't identify its writer.
   const authors = longest.map((element) => {
     const known = transactions.writersOf(key, element);
-    return known.length === 1 ? known[0]!.place : -1;
+    return known.length === 1 ? known[0]!.index : -1;
   });
   const proof = by ? [by.id] : [];
   const shown = new Set(texts);
-  const hasAppended = (place: number) => transactions.list[place]!.writes.get(key)!;
+  const hasAppended = (index: number) => transactions.list[index]!.writes.get(key)!;
   const unseen = by
-    ? writers.filter((place) => !hasAppended(place).some((element) => shown.has(textOf(element))))
+    ? writers.filter((index) => !hasAppended(index).some((element) => shown.has(textOf(element))))
     : [];
   /** `next[i + 1]` is the index of the first element after `i` that has a known writer, or -1 if there is none. */
   const next: number[] = [];
@@ -147,20 +147,20 @@ function ofList(
     const then = next[i + 1]!;
     if (then >= 0) add(kind, from, authors[then]!, proof, old, longest[then]);
     else
-      for (const place of unseen)
-        if (!transactions.list[place]!.optional)
-          add(kind, from, place, proof, old, hasAppended(place)[0]);
+      for (const index of unseen)
+        if (!transactions.list[index]!.optional)
+          add(kind, from, index, proof, old, hasAppended(index)[0]);
   };
-  authors.forEach((place, i) => {
-    if (place >= 0) onward("ww", place, i, longest[i]);
+  authors.forEach((index, i) => {
+    if (index >= 0) onward("ww", index, i, longest[i]);
   });
-  for (const [transaction, place] of readers) {
+  for (const [transaction, index] of readers) {
     for (const [, other, value] of transaction.reads) {
       if (other !== key) continue;
       const last = listOf(value).length - 1;
       if (last >= 0 && authors[last]! >= 0)
-        add("wr", authors[last]!, place, [], longest[last], undefined);
-      onward("rw", place, last, undefined);
+        add("wr", authors[last]!, index, [], longest[last], undefined);
+      onward("rw", index, last, undefined);
     }
   }
 }
@@ -177,13 +177,13 @@ function ofRegister(
   const overwrites = new Map<number, number[]>();
   const roots = new Set(writers);
   const initialIsWritten = transactions.writersOf(key, transactions.initialOf(key)).length > 0;
-  const push = (map: Map<number, number[]>, at: number, place: number) => {
+  const push = (map: Map<number, number[]>, at: number, index: number) => {
     const known = map.get(at);
-    if (known) known.push(place);
-    else map.set(at, [place]);
+    if (known) known.push(index);
+    else map.set(at, [index]);
   };
-  readers.forEach((place) => {
-    const transaction = list[place]!;
+  readers.forEach((index) => {
+    const transaction = list[index]!;
     for (const [, other, value] of transaction.reads) {
       if (other !== key) continue;
       let source = -1;
@@ -191,26 +191,26 @@ function ofRegister(
         if (initialIsWritten) continue;
       } else {
         const known = transactions.writersOf(key, value);
-        if (known.length !== 1 || known[0]!.place < 0) continue;
-        source = known[0]!.place;
-        add("wr", source, place, [], value, undefined);
+        if (known.length !== 1 || known[0]!.index < 0) continue;
+        source = known[0]!.index;
+        add("wr", source, index, [], value, undefined);
       }
-      push(readersOf, source, place);
-      if (source >= 0 && source !== place && transaction.writes.has(key)) {
-        push(overwrites, source, place);
-        roots.delete(place);
+      push(readersOf, source, index);
+      if (source >= 0 && source !== index && transaction.writes.has(key)) {
+        push(overwrites, source, index);
+        roots.delete(index);
       }
     }
   });
-  const written = (place: number) => list[place]!.writes.get(key)![0];
+  const written = (index: number) => list[index]!.writes.get(key)![0];
   overwrites.set(-1, [...roots]);
   for (const [source, later] of overwrites) {
-    for (const place of later) {
-      if (list[place]!.optional) continue;
+    for (const index of later) {
+      if (list[index]!.optional) continue;
       const proof = source < 0 ? [] : [list[source]!.id];
-      if (source >= 0) add("ww", source, place, [], written(source), written(place));
+      if (source >= 0) add("ww", source, index, [], written(source), written(index));
       for (const reader of readersOf.get(source) ?? [])
-        add("rw", reader, place, proof, undefined, written(place));
+        add("rw", reader, index, proof, undefined, written(index));
     }
   }
 }

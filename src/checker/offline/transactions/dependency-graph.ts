@@ -29,22 +29,22 @@ export class DependencyGraph {
   #addRealTime({ list }: Transactions): void {
     const base = list.length;
     const returns = list
-      .map(({ returned }, place) => ({ returned, place }))
+      .map(({ returned }, index) => ({ returned, index }))
       .filter(({ returned }) => returned < Infinity)
       .sort((a, b) => a.returned - b.returned);
     const add = (from: number, to: number) =>
       this.#out[from]!.push({ kind: "rt", from, to, key: "", proof: NO_PROOF });
-    returns.forEach(({ place }, i) => {
+    returns.forEach(({ index }, i) => {
       this.#out.push([]);
-      add(place, base + i);
+      add(index, base + i);
       if (i > 0) add(base + i - 1, base + i);
     });
     let i = 0;
-    for (const { called, place } of list
-      .map((transaction, place) => ({ called: transaction.called, place }))
+    for (const { called, index } of list
+      .map((transaction, index) => ({ called: transaction.called, index }))
       .sort((a, b) => a.called - b.called)) {
       while (i < returns.length && returns[i]!.returned < called) i++;
-      if (i > 0) add(base + i - 1, place);
+      if (i > 0) add(base + i - 1, index);
     }
   }
 

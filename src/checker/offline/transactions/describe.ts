@@ -7,7 +7,7 @@ import type { AnomalyProof } from "./result.ts";
 import { nameOf } from "./phenomena.ts";
 import type { Transaction, Transactions } from "./transaction.ts";
 
-export interface Told {
+export interface Description {
   readonly anomaly: string;
   readonly eli5: string;
   readonly expert: string;
@@ -20,7 +20,7 @@ export function describeAnomalyProof(
   { list }: Transactions,
   result: AnomalyProof | null,
   level: Consistency,
-): Told {
+): Description {
   if (!result) {
     const names = [...list.map(nameOf)].join(", ");
     return {
@@ -31,7 +31,7 @@ export function describeAnomalyProof(
   }
   const { anomaly, cycle } = result;
   if (!cycle) return { anomaly, eli5: `${result.eli5}.`, expert: `${result.expert} (${anomaly}).` };
-  const names = [...new Set(cycle.map(({ from }) => from))].map((place) => nameOf(list[place]!));
+  const names = [...new Set(cycle.map(({ from }) => from))].map((index) => nameOf(list[index]!));
   const arrows = cycle.map((edge): Arrow => ({
     from: list[edge.from]!.id,
     to: list[edge.to]!.id,
@@ -42,7 +42,7 @@ export function describeAnomalyProof(
   return {
     anomaly,
     cycle: arrows,
-    eli5: `${simply(anomaly, names)}.`,
+    eli5: `${describeSimply(anomaly, names)}.`,
     expert: `${anomaly}, a dependency cycle: ${edges}. So each would have to come before itself.`,
   };
 }
@@ -75,7 +75,7 @@ function at(time: number | null | undefined): string {
   return time === null || time === undefined ? "" : ` at ${formatSeconds(time)}`;
 }
 
-function simply(anomaly: string, names: readonly string[]): string {
+function describeSimply(anomaly: string, names: readonly string[]): string {
   const all = `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
   if (anomaly.endsWith("-realtime"))
     return `${all} don't fit any order that puts finished transactions before later ones`;

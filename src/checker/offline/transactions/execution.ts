@@ -42,16 +42,16 @@ export class Execution {
   }
 
   /** Returns true if the transaction can commit next. */
-  fits(place: number): boolean {
+  fits(index: number): boolean {
     const now = this.order.length;
     let earliest = this.#serial ? now : 0;
-    const previous = this.#previous[place] ?? -1;
+    const previous = this.#previous[index] ?? -1;
     if (previous >= 0) earliest = Math.max(earliest, this.#committed[previous]!);
     if (earliest > now) return false;
-    for (const key of this.#writes[place]!.keys())
+    for (const key of this.#writes[index]!.keys())
       earliest = Math.max(earliest, this.#of(key).since.at(-1)!);
     let spans: readonly (readonly [number, number])[] = [[earliest, now]];
-    for (const [, key, value] of this.#reads[place]!) {
+    for (const [, key, value] of this.#reads[index]!) {
       const both: [number, number][] = [];
       for (const [since, until] of this.#spansOf(key, value, earliest))
         for (const [from, to] of spans)
@@ -62,9 +62,9 @@ export class Execution {
     return true;
   }
 
-  commit(place: number): void {
-    this.#committed[place] = this.order.push(place);
-    for (const [key, values] of this.#writes[place]!) {
+  commit(index: number): void {
+    this.#committed[index] = this.order.push(index);
+    for (const [key, values] of this.#writes[index]!) {
       const held = this.#of(key);
       held.since.push(this.order.length);
       if (this.#lists.has(key)) {
@@ -76,9 +76,9 @@ export class Execution {
 
   /** Undoes the last commit. */
   undo(): void {
-    const place = this.order.pop()!;
-    this.#committed[place] = Infinity;
-    for (const key of this.#writes[place]!.keys()) {
+    const index = this.order.pop()!;
+    this.#committed[index] = Infinity;
+    for (const key of this.#writes[index]!.keys()) {
       const held = this.#of(key);
       held.since.pop();
       held.versions.pop();

@@ -13,14 +13,14 @@ import {
   whyNotTransactions,
 } from "./transaction.ts";
 
-interface Question {
+interface IsolationCheck {
   readonly consistency: Consistency;
   readonly level: Level;
   /** Whether a transaction must see its own process's earlier commits. */
   readonly sessions?: boolean;
 }
 
-const QUESTIONS: readonly Question[] = [
+const QUESTIONS: readonly IsolationCheck[] = [
   { consistency: "strict-serializable", level: "strict-serializable" },
   { consistency: "serializable", level: "serializable" },
   { consistency: "strong-session-snapshot-isolation", level: "snapshot-isolation", sessions: true },
@@ -47,7 +47,7 @@ export const TRANSACTIONS: readonly Checker[] = QUESTIONS.map((question) => ({
 }));
 
 function transactionsFor(
-  { sessions }: Question,
+  { sessions }: IsolationCheck,
   history: History,
   only?: ReadonlySet<number>,
 ): Transactions {
@@ -55,7 +55,7 @@ function transactionsFor(
   return sessions === true ? inSessions(transactions) : transactions;
 }
 
-function check(history: History, question: Question, budget: Budget): Verdict {
+function check(history: History, question: IsolationCheck, budget: Budget): Verdict {
   const { consistency, level } = question;
   if (history.operations.length === 0)
     return { consistency, eli5: "", expert: "", answer: "yes", explored: 0 };
@@ -63,7 +63,7 @@ function check(history: History, question: Question, budget: Budget): Verdict {
   const checked = isolation(whole, level, budget);
   const { answer, order, explored } = checked;
   if (answer === "yes") {
-    const witness = order?.map((place) => whole.list[place]!.id);
+    const witness = order?.map((index) => whole.list[index]!.id);
     return {
       consistency,
       eli5: "",
@@ -82,12 +82,19 @@ function check(history: History, question: Question, budget: Budget): Verdict {
       explored,
     };
   const { ids, alone, left } = smallest(history, question, budget, whole, checked);
-  const told = describeAnomalyProof(alone, left.result, consistency);
+  const description = describeAnomalyProof(alone, left.result, consistency);
   // Blame the last transaction to return, since its result completes the proof.
   const last = alone.list
     .filter(({ returned }) => returned < Infinity)
     .sort((a, b) => b.returned - a.returned)[0];
-  return { consistency, answer, evidence: ids, ...(last && { last: last.id }), ...told, explored };
+  return {
+    consistency,
+    answer,
+    evidence: ids,
+    ...(last && { last: last.id }),
+    ...description,
+    explored,
+  };
 }
 
 interface Smallest {
@@ -102,7 +109,7 @@ interface Smallest {
  */
 function smallest(
   history: History,
-  question: Question,
+  question: IsolationCheck,
   budget: Budget,
   whole: Transactions,
   checked: Isolation,

@@ -59,7 +59,7 @@ export function isolation(transactions: Transactions, level: Level, budget: Budg
   if (weak && !isAmbiguous(transactions))
     return { answer: "yes", order: null, result: null, explored };
   const serial = rank(level) >= rank("serializable");
-  const sure = [...list.keys()].filter((place) => !list[place]!.optional);
+  const sure = [...list.keys()].filter((index) => !list[index]!.optional);
   const end = ({ called, returned }: Transaction) => (returned < Infinity ? returned : called);
   const byReturn = sure.toSorted((a, b) => end(list[a]!) - end(list[b]!));
   const likely = serial ? graph.serialOrder(byReturn) : graph.commitOrder(byReturn);

@@ -17,9 +17,9 @@ export function canRun(
   serial: boolean,
 ): boolean {
   const execution = new Execution(transactions, serial);
-  return order.every((place) => {
-    const fits = execution.fits(place);
-    execution.commit(place);
+  return order.every((index) => {
+    const fits = execution.fits(index);
+    execution.commit(index);
     return fits;
   });
 }
@@ -48,8 +48,8 @@ export function searchOrder(
   const tries = [0];
   while (tries.length > 0) {
     if (missing === 0) return { answer: "yes", order: [...execution.order], explored };
-    const place = tries[tries.length - 1]!++;
-    if (place >= list.length) {
+    const index = tries[tries.length - 1]!++;
+    if (index >= list.length) {
       tries.pop();
       if (execution.order.length === 0) break;
       const last = execution.order.at(-1)!;
@@ -58,22 +58,22 @@ export function searchOrder(
       if (!list[last]!.optional) missing++;
       continue;
     }
-    if (done[place] || [...before[place]!].some((value) => !done[value] && !list[value]!.optional))
+    if (done[index] || [...before[index]!].some((value) => !done[value] && !list[value]!.optional))
       continue;
     if (++explored > budget.states || budget.stop?.()) {
       spent = true;
       break;
     }
-    if (!execution.fits(place)) continue;
-    execution.commit(place);
-    done[place] = 1;
-    if (!list[place]!.optional) missing--;
+    if (!execution.fits(index)) continue;
+    execution.commit(index);
+    done[index] = 1;
+    if (!list[index]!.optional) missing--;
     if (serial) {
       const state = `${done.join("")} ${execution.contents()}`;
       if (seen.has(state)) {
         execution.undo();
-        done[place] = 0;
-        if (!list[place]!.optional) missing++;
+        done[index] = 0;
+        if (!list[index]!.optional) missing++;
         continue;
       }
       // When memory runs out, keep searching without memoizing, at the cost of revisiting some states.

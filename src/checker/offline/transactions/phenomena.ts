@@ -59,7 +59,7 @@ function wrongValues(transactions: Transactions, transaction: Transaction): Anom
         );
         return;
       }
-      if (writers.every((writer) => writer.place < 0))
+      if (writers.every((writer) => writer.index < 0))
         add(
           "G1a",
           "read-committed",
@@ -76,7 +76,7 @@ function wrongValues(transactions: Transactions, transaction: Transaction): Anom
           `${name} read ${what()}, which only it writes, and only later`,
         );
       const last = !isList || i === values.length - 1;
-      if (last && writers.every((writer) => !writer.final && writer.id !== id && writer.place >= 0))
+      if (last && writers.every((writer) => !writer.final && writer.id !== id && writer.index >= 0))
         add(
           "G1b",
           "read-committed",

@@ -36,7 +36,7 @@ export interface Transaction {
 /** A transaction that wrote a particular value to a key. */
 export interface Writer {
   /** The transaction's index in the list, or -1 if it failed. */
-  readonly place: number;
+  readonly index: number;
   readonly id: number;
   /** True if this is the transaction's last write to the key, which is the one that others may see. */
   readonly final: boolean;
@@ -60,9 +60,9 @@ export interface Transactions {
 /** Adds session order, which requires each transaction to see its own process's earlier commits. */
 export function inSessions(transactions: Transactions): Transactions {
   const last = new Map<string, number>();
-  const previous = transactions.list.map(({ operation: { process, outcome } }, place) => {
+  const previous = transactions.list.map(({ operation: { process, outcome } }, index) => {
     const before = last.get(process) ?? -1;
-    if (outcome === "ok") last.set(process, place);
+    if (outcome === "ok") last.set(process, index);
     return before;
   });
   return { previous, ...transactions };
@@ -137,15 +137,15 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
 
   const writers = new Map<string, Map<string, Writer[]>>();
   const list: Transaction[] = [];
-  const note = (id: number, place: number, actions: readonly MicroOperation[]) => {
+  const recordWrites = (id: number, index: number, actions: readonly MicroOperation[]) => {
     actions.forEach(([f, key, value], i) => {
       if (f === "r") return;
       const final = !actions.some(([g, other], j) => j > i && g !== "r" && other === key);
       const ofKey = writers.get(key) ?? new Map<string, Writer[]>();
       writers.set(key, ofKey);
       const known = ofKey.get(textOf(value));
-      if (known) known.push({ place, id, final });
-      else ofKey.set(textOf(value), [{ place, id, final }]);
+      if (known) known.push({ index, id, final });
+      else ofKey.set(textOf(value), [{ index, id, final }]);
     });
   };
   const wrote = (actions: readonly MicroOperation[], which: (slot: string) => boolean) =>
@@ -153,12 +153,12 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
   for (const { operation, actions } of chosen) {
     const { id, called, returned, outcome } = operation;
     if (outcome === "fail") {
-      note(id, -1, actions);
+      recordWrites(id, -1, actions);
       continue;
     }
     const unsure = outcome === "unknown";
     if (unsure && !wrote(actions, (slot) => read.has(slot))) continue;
-    note(id, list.length, actions);
+    recordWrites(id, list.length, actions);
     const alone = (slot: string) => read.has(slot) && authors.get(slot)!.size === 1;
     list.push({
       id,
