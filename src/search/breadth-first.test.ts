@@ -22,7 +22,7 @@ describe("the published counts of distinct states", () => {
   });
 });
 
-describe("a violation is told by a shortest path", () => {
+describe("a violation is reported with a shortest path", () => {
   test("four gallons take six steps", () => {
     const { violation } = exploreAll(dieHard(4));
     expect(violation?.path.map(({ label }) => label)).toEqual([
@@ -36,17 +36,17 @@ describe("a violation is told by a shortest path", () => {
     expect(violation?.path.at(-1)?.state).toEqual(violation?.state);
   });
 
-  test("an update is lost after both have read and both have written", () => {
+  test("an update is lost after two reads and two writes", () => {
     const { violation, complete } = exploreAll(lostUpdate(2));
     expect(violation?.path).toHaveLength(4);
     expect(complete).toBe(false);
   });
 
-  test("a hasty transaction manager is convicted, with symmetry and without, at the same depth", () => {
+  test("finds a premature commit at the same depth with and without symmetry", () => {
     const plain = exploreAll(twoPhaseCommit(4, { hasty: true }));
     const symmetric = exploreAll(twoPhaseCommit(4, { hasty: true, symmetric: true }));
     expect(plain.violation?.path).toHaveLength(symmetric.violation!.path.length);
-    // The path is one of states as they were found, not of canonical ones: each step leads from the one before.
+    // The path contains actual states, not canonical ones, so each step is a successor of the previous state.
     let state = symmetric.violation!.initial;
     for (const step of symmetric.violation!.path) {
       const possible = [...twoPhaseCommit(4, { hasty: true }).successors(state)];
@@ -70,7 +70,7 @@ describe("symmetry", () => {
 });
 
 describe("progress and limits", () => {
-  test("reports often, never counts back, and may be left", () => {
+  test("reports progress often, never decreases its counts, and can be abandoned", () => {
     const search = breadthFirst(twoPhaseCommit(5));
     const reports: Progress[] = [];
     for (let i = 0; i < 40; i++) reports.push(search.next().value as Progress);
@@ -82,7 +82,7 @@ describe("progress and limits", () => {
     expect(reports.at(-1)!.frontier).toBeGreaterThan(0);
   });
 
-  test("limits end it without a claim of completeness", () => {
+  test("stops at a limit and reports an incomplete exploration", () => {
     const few = exploreAll(twoPhaseCommit(5), { states: 100, depth: null });
     expect(few.states).toBeGreaterThanOrEqual(100);
     expect(few.states).toBeLessThan(200);

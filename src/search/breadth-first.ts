@@ -1,30 +1,30 @@
 /**
- * Exhaustive exploration, the nearest states first, so that the first violation found is a shortest one. Memory holds
- * fingerprints and parents of all states seen, but whole states only of the frontier; a path is told by walking it again.
+ * Exhaustive breadth-first exploration, so the first violation found has a shortest path. It stores a fingerprint and
+ * parent for every visited state but full states only for the frontier, and rebuilds a path by replaying it.
  */
 import { Seen } from "./seen.ts";
 import type { Successor, TransitionSystem } from "./transition-system.ts";
 
-/** How far an exploration has come. */
+/** The progress of an exploration. */
 export interface Progress {
   /** Distinct states seen, up to fingerprint and symmetry. */
   readonly states: number;
-  /** Successors generated, those seen before included. */
+  /** The number of successors generated, including duplicates. */
   readonly generated: number;
-  /** All states of this depth and less have been looked at. */
+  /** All states at this depth or less have been expanded. */
   readonly depth: number;
-  /** States seen that have not been looked at. */
+  /** The number of states that have been found but not expanded. */
   readonly frontier: number;
 }
 
-/** What an exploration came to. */
+/** The result of an exploration. */
 export interface Exploration<S, L> extends Progress {
-  /** Nothing is left to look at. */
+  /** Whether every reachable state was explored. */
   readonly complete: boolean;
   readonly violation: Violation<S, L> | null;
 }
 
-/** A state in which something is wrong, and a shortest way to it. */
+/** A state that violates an invariant, and a shortest path to it. */
 export interface Violation<S, L> {
   readonly what: string;
   readonly state: S;
@@ -32,7 +32,7 @@ export interface Violation<S, L> {
   readonly path: readonly Successor<S, L>[];
 }
 
-/** Where an exploration ends by itself; null: nowhere. */
+/** The limits at which an exploration stops. Null means no limit. */
 export interface Limits {
   readonly states: number | null;
   readonly depth: number | null;
@@ -40,7 +40,7 @@ export interface Limits {
 
 export const NO_LIMITS: Limits = { states: null, depth: null };
 
-/** How many states are looked at between two reports. */
+/** The number of states to expand between progress reports. */
 const STRIDE = 64;
 
 interface Waiting<S> {
@@ -49,8 +49,8 @@ interface Waiting<S> {
 }
 
 /**
- * Explores a system. It reports after every few states and may be left at any report: what has been counted by then
- * stands. Ends at the first violation.
+ * Explores a system until it finds a violation, reaches a limit, or runs out of states. Yields progress every few
+ * states. The caller can stop at any yield, and the counts so far remain valid.
  */
 export function* breadthFirst<S, L>(
   system: TransitionSystem<S, L>,
@@ -92,7 +92,7 @@ export function* breadthFirst<S, L>(
     }
     while (place < level.length) {
       const { number: parent, state } = level[place]!;
-      // What has been looked at is let go.
+      // Release the state so that it can be garbage collected.
       level[place++] = undefined as never;
       for (const successor of system.successors(state)) {
         generated++;
@@ -116,7 +116,7 @@ function fingerprintOf<S, L>(system: TransitionSystem<S, L>, state: S): number {
   return system.fingerprint(system.canonical ? system.canonical(state) : state);
 }
 
-/** Finds the states again that have these fingerprints one after the other. */
+/** Rebuilds a path from its fingerprints. Throws if the system isn't deterministic. */
 function retrace<S, L>(
   system: TransitionSystem<S, L>,
   fingerprints: readonly number[],
@@ -147,7 +147,7 @@ function retrace<S, L>(
   return { initial, path };
 }
 
-/** Explores to the end, or to the limits. */
+/** Runs {@link breadthFirst} to completion and returns its result. */
 export function exploreAll<S, L>(
   system: TransitionSystem<S, L>,
   limits: Limits = NO_LIMITS,

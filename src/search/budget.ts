@@ -1,7 +1,7 @@
 import type { Intervention } from "../sim/intervention.ts";
 import { FAULT_BUDGETS, type FaultBudget } from "./fault-budget.ts";
 
-/** What of an allowance an intervention uses up; null for what is free. */
+/** Returns the fault budget entry that an intervention counts against, or null if it's free. */
 export function costOf(what: Intervention): keyof FaultBudget | null {
   switch (what.type) {
     case "crash":
@@ -34,7 +34,7 @@ export function costOf(what: Intervention): keyof FaultBudget | null {
   }
 }
 
-/** What is left of an allowance after some interventions. */
+/** Returns the fault budget that remains after these interventions. */
 export function leftOf(
   allowance: FaultBudget,
   steps: readonly { readonly what: Intervention }[],
@@ -47,7 +47,7 @@ export function leftOf(
   return left;
 }
 
-/** Whether some interventions stay within an allowance. */
+/** Returns whether these interventions fit within the fault budget. */
 export function within(
   allowance: FaultBudget,
   steps: readonly { readonly what: Intervention }[],

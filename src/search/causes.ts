@@ -1,6 +1,6 @@
 /**
- * Why a promise broke. A run is data, so its causes are computed, not guessed: it is replayed without each thing in which it differs
- * from a healthy run. If the promise then holds, that thing was a cause.
+ * Finds the causes of a violation by replaying the run without each rule change, parameter change, or intervention in
+ * turn. If the invariant then holds, the removed item was a cause.
  */
 import type { Intervention, Script } from "../sim/intervention.ts";
 import { Run } from "../sim/run.ts";
@@ -14,16 +14,16 @@ export type Suspect =
 
 export interface Cause {
   readonly suspect: Suspect;
-  /** The same run without it, in which the promise holds. */
+  /** The same script without the suspect. The invariant holds in that run. */
   readonly script: string;
 }
 
-/** Of more interventions than this the latest are looked at: each costs a replay. */
+/** Only this many of the latest interventions are tested, because each costs a replay. */
 const MAX_INTERVENTIONS = 24;
 
 /**
- * The causes of a violation, the plainest first: rules that are off, settings, then what was done to the run.
- * @param script a run that breaks the promise; it ends with the break.
+ * Yields the causes of a violation, simplest first: rules that are off, then parameters, then interventions.
+ * @param script A run that ends with the violation.
  */
 export function* causesOf(
   scenario: Scenario,
@@ -36,7 +36,7 @@ export function* causesOf(
 }
 
 function* suspectsIn(script: Script): Generator<{ suspect: Suspect; without: Script }> {
-  // What a recording was is not what it becomes.
+  // The original hash, version, and end time don't apply to a modified script.
   const { hash: _, version: __, until: ___, ...whole } = script;
   const turns = whole.steps.map(({ what }) => what);
   const off = [
@@ -55,7 +55,7 @@ function* suspectsIn(script: Script): Generator<{ suspect: Suspect; without: Scr
     ),
   ]);
   for (const [parameter, value] of set) {
-    // Who asks is no flaw of the system.
+    // The workload only determines which requests are sent, so it isn't a flaw in the system.
     if (parameter === "workload") continue;
     const parameters = Object.fromEntries(
       Object.entries(whole.parameters).filter(([id]) => id !== parameter),
@@ -75,7 +75,7 @@ function* suspectsIn(script: Script): Generator<{ suspect: Suspect; without: Scr
   }
 }
 
-/** Whether the promise holds as long as the broken one was played. A script that makes no sense any more proves nothing. */
+/** Returns whether the invariant holds at time `until`. A script that is no longer valid returns false. */
 function holdsIn(scenario: Scenario, script: Script, until: number, monitor: string): boolean {
   try {
     const run = new Run(scenario, script);

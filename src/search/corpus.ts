@@ -6,39 +6,39 @@ import type { Start } from "./play.ts";
 import type { Step } from "../sim/message-ref.ts";
 import type { RiskLevel } from "./signature.ts";
 
-/** A world worth starting from, and how it was reached. */
+/** A saved world that later walks can start from, and the steps that led to it. */
 export interface CorpusEntry {
   readonly start: Start;
   readonly steps: readonly Step[];
-  /** Never played on itself. */
+  /** A snapshot. Copy it before playing. */
   readonly world: World;
   readonly signature: number;
-  /** What the knobs are turned to. */
+  /** The parameter values, joined into one key. */
   readonly setting: string;
   readonly riskLevel: RiskLevel;
   readonly missed: Missed;
-  /** Who did something telling last. */
+  /** The node of the most recent event. */
   readonly focus: NodeId | null;
   /** How many walks have started from it. */
   picks: number;
 }
 
-/** The worlds of one kind, at least one, and how many walks have started from them. */
+/** The entries with the same risk level and `missed` value (at least one), and their total number of picks. */
 interface Kind {
   readonly list: CorpusEntry[];
   picks: number;
 }
 
-/** Whether something may break soon in it. */
+/** Returns whether an invariant looks likely to be violated soon in this world. */
 export function isTense({ riskLevel, missed }: Pick<CorpusEntry, "riskLevel" | "missed">): boolean {
   return riskLevel !== "calm" || missed === "now";
 }
 
-/** How many worlds are kept of each kind. */
+/** The maximum number of entries of each kind. */
 const MAX_ENTRIES = 120;
-/** One that fewer walks have started from than these has not had its chance. */
+/** An entry with fewer picks than this is rarely evicted. */
 const CHANCES = 4;
-/** How often walks start from each kind of world, in proportion: the product of these two. */
+/** The weight for picking each kind of entry is the product of its values in these two tables. */
 const BY_RISK_LEVEL: Readonly<Record<RiskLevel, number>> = {
   calm: 1,
   tense: 3,
@@ -49,28 +49,30 @@ const BY_RISK_LEVEL: Readonly<Record<RiskLevel, number>> = {
 const BY_MISSED: Readonly<Record<Missed, number>> = { never: 1, earlier: 1, now: 12 };
 
 /**
- * The situations that walks have come to, as abstract signatures, and a world for each of those met last. Walks that start
- * where few others have been, or where something is tense, reach what no walk from the start would (coverage guidance, as
- * fuzzers have it).
+ * Counts the abstract signatures that walks have reached, and saves worlds for recent ones. Starting from a rare or
+ * risky world lets a walk reach states that walks from time zero would miss, as in coverage-guided fuzzing.
  */
 export class Corpus {
-  /** By their tension, and whether a rule was missed. */
+  /** Entries grouped by risk level and by whether a rule was missed. */
   private readonly kinds = new Map<string, Kind>();
   private readonly met = new Map<number, number>();
 
-  /** How many different situations have been met. */
+  /** The number of distinct signatures seen. */
   get situations(): number {
     return this.met.size;
   }
 
-  /** Counts a situation; how often it has been met before. */
+  /** Counts a visit to a signature and returns the number of earlier visits. */
   meet(signature: number): number {
     const before = this.met.get(signature) ?? 0;
     this.met.set(signature, before + 1);
     return before;
   }
 
-  /** Whether there was room for it. @param world copies the world, which is only asked for when there is room for it. */
+  /**
+   * Adds an entry, evicting a heavily used one if its kind is full. Returns whether the entry was added.
+   * @param world Returns a copy of the world. It's called only if the entry is added.
+   */
   keep(found: Omit<CorpusEntry, "picks" | "world">, world: () => World, rng: Rng): boolean {
     const name = `${found.riskLevel} ${found.missed}`;
     const kind = this.kinds.get(name) ?? { list: [], picks: 0 };
@@ -88,12 +90,12 @@ export class Corpus {
     return true;
   }
 
-  /** The least worn of a few; null while there is none. */
+  /** Samples a few entries of a random kind and returns the least used, or null if the corpus is empty. */
   pick(rng: Rng): CorpusEntry | null {
     const kind = rng.weighted([...this.kinds.values()], weightOf);
     if (!kind) return null;
     const all = kind.list;
-    // Under some settings a kind is common, under others rare: each setting has its share.
+    // A kind can be common under some settings and rare under others, so give each setting an equal chance.
     const setting = rng.pick([...new Set(all.map((entry) => entry.setting))]);
     const list = all.filter((entry) => entry.setting === setting);
     const best = list[rng.best(list.length, 4, (i) => -this.worn(list[i]!))]!;
@@ -102,7 +104,10 @@ export class Corpus {
     return best;
   }
 
-  /** One whose settings are worth another run: something was alarming under them, or a rule was missed. Null while there is none. */
+  /**
+   * Returns an entry whose settings deserve another run because they led to an alarming state or a missed rule. Returns
+   * null if there is none.
+   */
   promising(rng: Rng): CorpusEntry | null {
     const some = rng.weighted([...this.kinds.values()], (kind) => {
       const { missed, riskLevel } = kind.list[0]!;
@@ -116,7 +121,7 @@ export class Corpus {
   }
 }
 
-/** A kind whose few worlds have been tried again and again counts for less. */
+/** Returns the weight for picking a kind. It decreases as the kind's entries are picked repeatedly. */
 function weightOf({ list, picks }: Kind): number {
   const { riskLevel, missed } = list[0]!;
   return (BY_RISK_LEVEL[riskLevel] * BY_MISSED[missed]) / (1 + picks / list.length / (4 * CHANCES));

@@ -9,9 +9,9 @@ import { FAULT, type Found } from "./request.ts";
 import type { Shrunk } from "./shrink.ts";
 
 /**
- * A bad run as it is handed out: its script as text, which has been read back, played from its start and convicted again.
- * Null when that fails, which only a scenario that is not deterministic brings about.
- * @param kept how many of its interventions were there before the search.
+ * Builds the reported counterexample and verifies it by parsing its script and replaying it from the start. Returns
+ * null if the failure doesn't reproduce, which happens only if the scenario isn't deterministic.
+ * @param kept The number of interventions that were in the script before the search.
  */
 export function foundRun(scenario: Scenario, run: Shrunk, kept: number): Found | null {
   const script: Script = {
@@ -49,14 +49,17 @@ export function foundRun(scenario: Scenario, run: Shrunk, kept: number): Found |
   };
 }
 
-/** The number of the event by which a promise broke last. The search plays without meters, whose remarks are events too. */
+/**
+ * Returns the ID of the monitor's last verdict event. It can differ from the ID during the search, which runs without
+ * metrics and therefore without their annotation events.
+ */
 function verdictIn(run: Run, monitor: string): number | undefined {
   return run
     .events(run.trace.first, run.world.lastEvent)
     .findLast(({ type, data }) => type === "verdict" && data.monitor === monitor)?.id;
 }
 
-/** Plays a script's text to its end; the run when it breaks that promise there, else null. */
+/** Replays a script to its end. Returns the run if it violates the monitor (or, for `FAULT`, throws), otherwise null. */
 export function reproduceAgain(scenario: Scenario, text: string, monitor: string): Run | null {
   const schema = scriptSchemaOf(scenario);
   const script = parseScript(text, schema);

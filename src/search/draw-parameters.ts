@@ -6,8 +6,9 @@ import { scenarioAt } from "../sim/variant.ts";
 import type { Rng } from "./rng.ts";
 
 /**
- * Random knobs for the start of a run, those that are turned before the start too. The given ones stay. What cannot work is left out, and so
- * are crowds and costly values, unless given: such a run takes seconds.
+ * Picks random initial parameter values, including start-only ones, and keeps the values that the script sets. Skips
+ * invalid combinations. Also skips large clusters and costly values unless the script sets them, because those runs
+ * take seconds.
  */
 export function drawParameters(
   scenario: Scenario,

@@ -1,33 +1,33 @@
 import type { Scenario } from "../sim/scenario.ts";
 
 /**
- * What a search may do to a run: at most so many of each, in one run. Making good again (restart, resume, heal, repent) is free.
- * `null` in place of an allowance means {@link neutralFaultBudget}.
+ * The maximum number of each kind of intervention that a search may add to one run. Repairs (restart, resume, heal, and
+ * making a node honest) are free. A null budget means {@link neutralFaultBudget}.
  */
 export interface FaultBudget {
-  /** Nodes taken down. */
+  /** Node crashes. */
   readonly crashes: number;
   /** Links cut, one direction or both. */
   readonly cuts: number;
   readonly partitions: number;
   readonly pauses: number;
-  /** Single messages lost. */
+  /** Dropped messages. */
   readonly drops: number;
-  /** Single messages doubled. */
+  /** Duplicated messages. */
   readonly duplicates: number;
-  /** Single messages delayed or hastened, so that others overtake. */
+  /** Messages that are delayed or delivered early, which reorders them. */
   readonly delays: number;
-  /** Clocks set to another rate within the fault model. */
+  /** Clock rate changes within the fault model. */
   readonly drifts: number;
-  /** Timers rung before they are due. */
+  /** Timers fired early. */
   readonly fires: number;
-  /** Operations asked of clients. */
+  /** Client requests. */
   readonly requests: number;
-  /** Nodes that turn traitor, in one way or another. */
+  /** Nodes that become Byzantine. */
   readonly betrayals: number;
 }
 
-/** The kinds of an allowance, in the order in which a form lists them. */
+/** The keys of a fault budget, in the order that the search form lists them. */
 export const FAULT_BUDGETS: readonly (keyof FaultBudget)[] = [
   "crashes",
   "cuts",
@@ -42,15 +42,15 @@ export const FAULT_BUDGETS: readonly (keyof FaultBudget)[] = [
   "betrayals",
 ];
 
-/** Most of one kind that may be allowed. */
+/** The maximum value of any fault budget entry. */
 export const MAX_ALLOWED = 99;
 
-/** A request that makes no sense, in one sentence; nothing was searched. */
+/** Thrown for an invalid search request, before any searching is done. */
 export class SearchError extends Error {
   override readonly name = "SearchError";
 }
 
-/** What the lesson's fault model suggests. */
+/** Returns the default fault budget for a lesson's fault model. */
 export function neutralFaultBudget(scenario: Scenario): FaultBudget {
   const { faults } = scenario;
   const atMost = (possible: boolean, count: number): number => (possible ? count : 0);
@@ -69,7 +69,7 @@ export function neutralFaultBudget(scenario: Scenario): FaultBudget {
   };
 }
 
-/** Why an allowance is impossible in a lesson, in one sentence; null when it is possible. */
+/** Returns an error message if the fault budget is invalid for this lesson, otherwise null. */
 export function refusal(allowance: FaultBudget, scenario: Scenario): string | null {
   for (const kind of FAULT_BUDGETS) {
     const count: unknown = allowance[kind];

@@ -1,22 +1,25 @@
 /**
- * Fingerprints of plain immutable data: what differs in value differs in print, whatever the objects' identity. Numbers that
- * are moments (large ones) are kept apart, because they are compared to a moment, not to zero.
+ * Hashes plain immutable data by value, regardless of object identity. Large numbers are treated as timestamps and
+ * returned separately, so that the caller can make them relative to the current time.
  */
 import { fingerprint, mix } from "../sim/random.ts";
 
-/** 64 bits of structure, and the moments in it, in a fixed order. */
+/** A 64-bit hash of a value's structure, plus the timestamps that it contains, in a fixed order. */
 export interface Fingerprint {
   readonly a: number;
   readonly b: number;
   readonly moments: readonly number[];
 }
 
-/** Gives each name the name that it bears in the canonical form; the others stay as they are. */
+/** Maps node names to their canonical names. Names that aren't in the map stay the same. */
 export type Renaming = ReadonlyMap<string, string>;
 
 export const SAME_NAMES: Renaming = new Map();
 
-/** @param from numbers of at least this much are moments. */
+/**
+ * Returns the fingerprint of a value after renaming its nodes.
+ * @param from Numbers with at least this magnitude are treated as timestamps.
+ */
 export function fingerprintOf(value: unknown, names: Renaming, from: number): Fingerprint {
   const printer = new Printer(names, from);
   printer.walk(value);
@@ -25,7 +28,7 @@ export function fingerprintOf(value: unknown, names: Renaming, from: number): Fi
 
 const texts = new Map<string, number>();
 
-/** Texts come again and again: types, keys, names. */
+/** Hashes a string. Results are cached because the same types, keys, and names recur constantly. */
 function textFingerprint(text: string): number {
   let hash = texts.get(text);
   if (hash === undefined) {
@@ -102,7 +105,7 @@ class Printer {
     }
   }
 
-  /** In an order that depends on the keys' new names alone. */
+  /** Hashes entries in order of their renamed keys, so that insertion order doesn't matter. */
   private walkEntries(entries: [unknown, unknown][]): void {
     const named = entries.map(([key, value]): [unknown, unknown] => [
       typeof key === "string" ? (this.names.get(key) ?? key) : key,
@@ -113,7 +116,7 @@ class Printer {
     else if (named.every(([key]) => typeof key === "number"))
       named.sort(([x], [y]) => (x as number) - (y as number));
     for (const [key, value] of named) {
-      // A key has its new name already.
+      // String keys were already renamed above.
       if (typeof key === "string") this.take(textFingerprint(key));
       else this.walk(key);
       this.walk(value);

@@ -1,6 +1,7 @@
 /**
- * What a lesson's records teach the search: under which settings a rule matters, which kinds of fault broke a promise without it, about
- * when, and how long that took to show. Seeds, nodes, messages and exact times are not taken over: every run is still searched for.
+ * Search guidance from a lesson's stored counterexample: the settings under which a rule matters, the kinds of faults
+ * that violated an invariant without it, and their rough timing. It omits seeds, nodes, messages, and exact times, so
+ * the search still has to find each run.
  */
 import type { Intervention, Script } from "../sim/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
@@ -12,13 +13,16 @@ import type { Move } from "./moves.ts";
 import type { SearchRequest } from "./request.ts";
 
 export interface Hint {
-  /** The knobs at the start, the learner's own among them. */
+  /** The initial parameters, including those that the user set. */
   readonly parameters: Script["parameters"];
-  /** For each intervention, in their order: how long after the one before it came, in simulated µs, and the moves that do such a thing. */
+  /**
+   * For each intervention in order: the time since the previous one, in simulated µs, and the moves that can produce
+   * it.
+   */
   readonly steps: readonly { readonly gap: Micros; readonly moves: readonly Move[] }[];
-  /** The kinds of operation that clients were asked for. */
+  /** The operation types that clients were told to send. */
   readonly operations: readonly string[];
-  /** How long after the last intervention the promise broke, in simulated µs. */
+  /** The time from the last intervention to the violation, in simulated µs. */
   readonly wait: Micros;
 }
 
@@ -41,7 +45,10 @@ const MOVES_FOR: Partial<Readonly<Record<Intervention["type"], readonly Move[]>>
   heal: ["heal"],
 };
 
-/** One hint for each rule that is off and has a record of the promise that is looked for, unless the record's settings cannot work with the script's. */
+/**
+ * Returns a hint for each stored counterexample whose rule is off and whose invariant matches the target. Skips those
+ * whose settings are incompatible with the script's.
+ */
 export function hintsFor(
   scenario: LessonScenario,
   { script, target }: Pick<SearchRequest, "script" | "target">,

@@ -10,7 +10,7 @@ const cell = (column: string, text: string, settled = true): Cell => ({
   title: text,
 });
 
-/** Every answer that a hundred throws give. */
+/** Returns the distinct results over 100 seeds. */
 function answers(holdings: Holdings): string[] {
   const all = Array.from({ length: 100 }, (_, random) =>
     someHolders(holdings, null, new Rng(random)),
@@ -18,7 +18,7 @@ function answers(holdings: Holdings): string[] {
   return [...new Set(all.map((one) => (one ? `${one.column}: ${one.nodes.join()}` : "")))].sort();
 }
 
-test("the border runs between those that hold a value and those that lack it", () => {
+test("separates the servers that hold a value from those that don't", () => {
   const holdings = new Map([
     ["n1", [cell("x", "new"), cell("y", "same")]],
     ["n2", [cell("x", "new"), cell("y", "same")]],
@@ -27,7 +27,7 @@ test("the border runs between those that hold a value and those that lack it", (
   expect(answers(holdings)).toEqual(["x: n1,n2", "x: n3"]);
 });
 
-test("there is none where all hold the same, whether they know it to be settled or not", () => {
+test("returns null if all servers hold the same value, settled or not", () => {
   const holdings = new Map([
     ["n1", [cell("1", "a")]],
     ["n2", [cell("1", "a", false)]],

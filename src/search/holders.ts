@@ -2,18 +2,19 @@ import type { NodeId } from "../sim/behavior.ts";
 import type { Cell } from "../sdk/view/view.ts";
 import type { Rng } from "./rng.ts";
 
-/** What each server holds, as the stage shows it. */
+/** The data cells that each server shows on the canvas. */
 export type Holdings = ReadonlyMap<NodeId, readonly Cell[]>;
 
-/** Something that only some servers hold. `column`: its key, or its index in a log. */
+/** The servers that hold a value that others lack. `column` is the value's key or log index. */
 export interface Holders {
   readonly nodes: readonly NodeId[];
   readonly column: string | undefined;
 }
 
 /**
- * The servers that hold one and the same thing which others lack: a value, a log's entry. A partition along that border keeps it from
- * spreading. Null when all hold the same. @param focus the node whose holdings are preferred.
+ * Picks a set of servers that share a value or log entry that the others lack. Partitioning them off keeps it from
+ * spreading. Returns null if all servers hold the same data.
+ * @param focus Sets that include this node are preferred.
  */
 export function someHolders(holdings: Holdings, focus: NodeId | null, rng: Rng): Holders | null {
   const byCell = new Map<string, { nodes: NodeId[]; column: string | undefined }>();
@@ -25,7 +26,7 @@ export function someHolders(holdings: Holdings, focus: NodeId | null, rng: Rng):
       else if (known.nodes.at(-1) !== node) known.nodes.push(node);
     }
   }
-  // Many cells part the servers alike: each border counts once.
+  // Many cells split the servers the same way, so count each split once.
   const borders = new Map([...byCell.values()].map((holders) => [holders.nodes.join(), holders]));
   const all = [...borders.values()].filter(({ nodes }) => nodes.length < holdings.size);
   if (all.length === 0) return null;

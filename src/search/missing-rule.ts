@@ -1,16 +1,16 @@
-/** Whether a rule that is off was missed in a step: the node is asked what it would have done with every rule on. */
+/** Detects when a disabled rule is "missed," meaning that a node would have acted differently with every rule on. */
 import type { Effect, Step } from "../sim/behavior.ts";
 import type { Reaction } from "../sim/engine.ts";
 import type { Settings } from "../sim/settings.ts";
 import type { Rng } from "./rng.ts";
 import type { Play } from "./play.ts";
 
-/** Whether a rule that is off has been missed in a run: in its last step, or before. */
+/** When a disabled rule would have changed a node's behavior: never, in an earlier step, or in the last step. */
 export type Missed = "never" | "earlier" | "now";
 
 const wholes = new WeakMap<Settings, Settings | null>();
 
-/** The same settings with every rule on; null when none is off. */
+/** Returns the same settings with every rule on, or null if they're all on already. */
 export function withAllRules(settings: Settings): Settings | null {
   if (!wholes.has(settings)) wholes.set(settings, switchedOn(settings));
   return wholes.get(settings)!;
@@ -21,7 +21,10 @@ function switchedOn({ parameters, rules }: Settings): Settings | null {
   return { parameters, rules: Object.fromEntries(Object.keys(rules).map((id) => [id, true])) };
 }
 
-/** Whether the node would have sent, stored or noted other kinds of things under these settings. Programs are pure, so asking changes nothing. */
+/**
+ * Returns whether the node would have sent, stored, or logged different kinds of things under these settings. Behaviors
+ * are pure, so this has no side effects.
+ */
 export function differsUnder(
   { behavior, before, event, step }: Reaction,
   settings: Settings,
@@ -32,7 +35,7 @@ export function differsUnder(
   try {
     other = behavior.react(behavior.react(before, switched).state, event);
   } catch {
-    // The rule forbids the very state that the node is in.
+    // The node's current state is impossible with the rule on.
     return true;
   }
   return (
@@ -50,14 +53,20 @@ function kindOf({ type, params }: Effect): string {
   return type === "log" ? params.name : type;
 }
 
-/** On one occasion so many nodes are asked in any case. Of the later ones, about as many for each time that the rule was missed. */
+/** The first this many checks for an occasion always run. Each missed rule earns about this many more. */
 const ASKS = 60;
 
-/** Asks nodes whether they miss a rule. That costs two steps, so it is seldom done on occasions on which the rule was never missed. */
+/**
+ * Samples steps for missed rules. A check costs two extra steps, so it's rarely run for occasions that have never
+ * revealed one.
+ */
 export class MissingRules {
   private readonly answers = new Map<string, { asked: number; missed: number }>();
 
-  /** Whether a rule was missed in a walk's last step. @param occasion what has just happened, in a word. */
+  /**
+   * Returns whether a rule was missed in the walk's last step, or false if the step isn't sampled.
+   * @param occasion A one-word label for what just happened.
+   */
   isMissed({ reaction, world }: Play, occasion: string, rng: Rng): boolean {
     const whole = reaction && withAllRules(world.settings);
     if (!whole) return false;

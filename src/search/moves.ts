@@ -1,6 +1,6 @@
 /**
- * What a walk may do at a moment, chosen by what the kernel knows of the world: who has just acted, what travels, which
- * timers run, who is down. It knows no protocol.
+ * Generates the moves that a random walk can make. They are protocol-independent and use only what the simulator knows:
+ * which node just acted, which messages are in flight, which timers are running, and which nodes are down.
  */
 import type { NodeId, Operation } from "../sim/behavior.ts";
 import type { Intervention } from "../sim/intervention.ts";
@@ -12,7 +12,7 @@ import type { FaultBudget } from "./fault-budget.ts";
 import type { Rng } from "./rng.ts";
 import { someHolders, type Holdings } from "./holders.ts";
 
-/** The kinds of move; each walk has its own weights for them. */
+/** The move types. Each walk assigns them its own weights. */
 export const MOVES = [
   "crash",
   "reboot",
@@ -43,30 +43,33 @@ export const MOVES = [
 
 export type Move = (typeof MOVES)[number];
 
-/** A move: what is done now, and what makes it good again later, unless the walk lets it be. */
+/** A move: an intervention to apply now and an optional follow-up, usually its repair. */
 export interface Action {
   readonly what: Intervention;
-  /** What comes with it in the same instant. */
+  /** More interventions to apply at the same time. */
   readonly too?: readonly Intervention[];
   readonly after?: { readonly delay: Micros; readonly what: Intervention };
 }
 
-/** What a walk knows beyond the world. */
+/** Information from the walk that steers the choice of move. */
 export interface MoveHints {
-  /** The node that has just done something telling. */
+  /** The node that just did something notable. */
   readonly focus: NodeId | null;
-  /** Knobs that are the learner's own: no walk turns them. Null: none is, and what is promised may change, too. */
+  /**
+   * Parameters that the user set, which walks must not change. If null, walks may change any parameter, even one that
+   * affects what is guaranteed.
+   */
   readonly fixed: Readonly<Record<string, unknown>> | null;
-  /** The kinds of operation that are mostly asked for; none: any. */
+  /** The preferred operation types. Empty means no preference. */
   readonly operations: readonly string[];
   holdings(): Holdings;
 }
 
-/** Moves in one world. */
+/** Generates random moves for one world. */
 export class Moves {
   private readonly servers: readonly NodeState[];
   private readonly others: readonly NodeState[];
-  /** The key that the move is about; null: any. */
+  /** The key that the move's requests should use, or null for any key. */
   private key: string | null = null;
 
   constructor(
@@ -80,7 +83,7 @@ export class Moves {
     this.others = world.nodes.filter((node) => node.spec.kind === "client");
   }
 
-  /** A move of a kind; null when there is none at this moment, or none is allowed any more. */
+  /** Returns a move of this type, or null if none is possible now or its budget is used up. */
   make(kind: Move): Action | null {
     const { left } = this;
     switch (kind) {
@@ -173,7 +176,7 @@ export class Moves {
         };
   }
 
-  /** An honest node turns traitor, often for good; no more at once than the fault model has. */
+  /** Makes an honest node Byzantine, usually permanently, without exceeding the fault model's limit. */
   private betray(): Action | null {
     const { faults, byzantineBehaviors = [] } = this.scenario;
     const honest = this.world.nodes.filter(({ traitor }) => traitor === null);
@@ -192,7 +195,7 @@ export class Moves {
     return { what, after: { delay: this.while(), what: repents } };
   }
 
-  /** One clock goes wrong, as far as the fault model has it; often another one goes wrong the other way. */
+  /** Makes one clock drift within the fault model's bound, and often makes another drift the opposite way. */
   private drift(): Action | null {
     const most = this.scenario.faults.drift * this.rng.pick([1, 1, 1, 0.5]);
     const share = this.rng.chance(0.5) ? most : -most;
@@ -203,7 +206,7 @@ export class Moves {
     return { what, too: [drifting(this.rng.pick(others), -share)] };
   }
 
-  /** One clock against all others: it runs as slow and they as fast as the fault model has it, or the other way round. */
+  /** Makes one clock drift as far as the fault model allows, and all other clocks drift the opposite way. */
   private skew(): Action | null {
     const most = this.scenario.faults.drift;
     const share = this.rng.chance(0.5) ? most : -most;
@@ -213,7 +216,7 @@ export class Moves {
       what: drifting(one, share),
       too: others.map((node) => drifting(node, -share)),
     };
-    // Clocks are trusted where nobody can be asked: often the one that differs is soon alone with its own.
+    // A node relies on its clock when it can't reach its peers, so often isolate the skewed node soon afterward.
     if (this.left.partitions === 0 || others.length === 0 || this.rng.chance(0.4)) return action;
     const delay = this.rng.between(100, 3_000) * MILLISECOND;
     return {
@@ -225,7 +228,7 @@ export class Moves {
     };
   }
 
-  /** What no fault model has, and a hand on the page can do all the same. */
+  /** Picks an intervention that is outside every fault model but that the user can still make in the lab. */
   private tamper(): Action {
     const node = this.chosen(this.servers).spec.id;
     const link = this.rng.pick([null, "timers"] as const);
@@ -296,8 +299,8 @@ export class Moves {
   }
 
   /**
-   * Any two sides; where there is a border already, often the same with a node or two gone over.
-   * @param asking as for `partition`.
+   * Splits the servers into two groups. If a partition already exists, often moves just one or two nodes across it.
+   * @param requestProbability See `partition`.
    */
   private split(asking: number): Action | null {
     const ids = this.servers.map(({ spec }) => spec.id);
@@ -311,7 +314,10 @@ export class Moves {
     return one.length === 0 || other.length === 0 ? null : this.partition([one, other], asking);
   }
 
-  /** Those that hold something on one side, sometimes with one more, and the rest on the other. Where all hold the same: any two sides. */
+  /**
+   * Separates the servers that hold some value, sometimes with one extra server, from the rest. Falls back to a random
+   * split if all servers hold the same data.
+   */
   private splitByData(): Action | null {
     const { rng, aims } = this;
     const holders = someHolders(aims.holdings(), aims.focus, rng);
@@ -324,7 +330,7 @@ export class Moves {
     return this.partition([one, rest.filter((id) => id !== company)]);
   }
 
-  /** Some of the servers, but not all; often neither one alone nor all but one. */
+  /** Returns a random proper subset of the servers, biased toward at least two on each side. */
   private some(ids: readonly NodeId[]): NodeId[] {
     const least = ids.length > 3 && this.rng.chance(0.5) ? 2 : 1;
     const count = this.rng.between(least, ids.length - least);
@@ -336,7 +342,7 @@ export class Moves {
     });
   }
 
-  /** A side after one node or two have gone over: anybody but whom it is about. */
+  /** Returns one side of a partition after one or two nodes switch sides. The focus node never switches. */
   private shifted(ids: readonly NodeId[], side: readonly NodeId[]): NodeId[] {
     const others = ids.filter((id) => id !== this.aims.focus);
     const movers = this.rng.chance(0.7)
@@ -346,8 +352,9 @@ export class Moves {
   }
 
   /**
-   * Each client goes to one side or the other, or hears both.
-   * @param asking how likely clients are asked for something at once: who is cut off learns of that late.
+   * Partitions the servers. Each client joins one side or stays connected to both.
+   * @param requestProbability The probability that clients send requests immediately, before the isolated nodes notice
+   *   the partition.
    */
   private partition(groups: readonly (readonly NodeId[])[], asking = 0.75): Action {
     const sides = groups.map((group) => [...group]);
@@ -406,7 +413,7 @@ export class Moves {
     return { what: { type: "fire", node: node.spec.id, timer } };
   }
 
-  /** The same timer of two nodes of a kind: who would have been first is second. */
+  /** Fires the same timer on two servers simultaneously to make them race. */
   private fireTwins(): Action | null {
     const up = this.servers.filter((node) => node.status === "up" && node.timers.length > 0);
     if (up.length < 2) return null;
@@ -423,11 +430,14 @@ export class Moves {
     };
   }
 
-  /** A knob that may be turned while the run goes on. Where some are the learner's own, no other one may change what is promised. */
+  /**
+   * Changes a parameter that can be set during a run. Unless `fixed` is null, the change must not affect what is
+   * guaranteed.
+   */
   private turn(): Action | null {
     const { fixed } = this.aims;
     const { nodes, settings } = this.world;
-    // A switch reaches a paused node at once, as no message would: what it did then would be nobody's fault.
+    // Unlike a message, a setting change reaches a paused node immediately, which could cause a spurious violation.
     if (nodes.some((node) => node.status === "paused")) return null;
     const turns = this.scenario.parameters.flatMap(({ id, atStart, excludeFromSearch, values }) =>
       atStart || excludeFromSearch || (fixed !== null && Object.hasOwn(fixed, id))
@@ -452,7 +462,7 @@ export class Moves {
 
   // ── Clients ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** One client is asked for something, or all at once: what comes together may be what must not. */
+  /** Sends a request from one client, or from all clients at the same time to provoke conflicts. */
   private request(): Action | null {
     const clients = this.others.filter((node) => node.status === "up");
     if (clients.length === 0 || this.scenario.operations.length === 0) return null;
@@ -463,7 +473,9 @@ export class Moves {
     return { what: this.asked(this.chosen(clients), this.operation(), this.values(1)[0]!) };
   }
 
-  /** Each client is asked for something, mostly the same kind of thing, but not the same. */
+  /**
+   * Returns a request for each running client, within the budget. They usually share an operation type but not a value.
+   */
   private requests(): Intervention[] {
     if (this.scenario.operations.length === 0) return [];
     const clients = this.others.filter((node) => node.status === "up");
@@ -474,7 +486,10 @@ export class Moves {
     return some.map((client, i) => this.asked(client, alike ? kind : this.operation(), values[i]!));
   }
 
-  /** Operations that name no key concern the whole service: what they can break is rarer, and more. */
+  /**
+   * Picks an operation type. Keyless operations are preferred because they affect the whole service, so their bugs are
+   * rarer and more severe.
+   */
   private operation(): OperationSpec {
     const { operations } = this.scenario;
     const wanted = operations.filter(({ f }) => this.aims.operations.includes(f));
@@ -492,7 +507,7 @@ export class Moves {
     return { type: "client", client: client.spec.id, operation };
   }
 
-  /** Without a key a value speaks of servers: of one, each value of another, or of a set of them. */
+  /** Returns values for keyless operations. Each names a server, usually a different one, or a set of servers. */
   private values(count: number): string[] {
     const left = this.servers.map(({ spec }) => spec.id);
     return Array.from({ length: count }, () => {
@@ -508,7 +523,7 @@ export class Moves {
     return (some.length > 0 ? some : this.servers).map((node) => node.spec.id).join("+");
   }
 
-  /** Who has just done something telling, or who is in a mode that no other of its kind is in, or anybody. */
+  /** Picks a node, preferring the focus node and then any node that is the only one of its kind in its state. */
   private chosen(nodes: readonly NodeState[]): NodeState {
     const focus = nodes.find((node) => node.spec.id === this.aims.focus);
     if (focus && this.rng.chance(0.75)) return focus;
@@ -518,7 +533,7 @@ export class Moves {
     return this.rng.pick(singular.length > 0 && this.rng.chance(0.7) ? singular : nodes);
   }
 
-  /** How long something lasts: a blink, a message's way, a timeout, or longer. */
+  /** Picks a duration on one of four scales: very brief, about one network hop, about one timeout, or longer. */
   private while(): Micros {
     return this.rng.pick([
       this.rng.between(1, 50) * MILLISECOND,
@@ -529,7 +544,7 @@ export class Moves {
   }
 }
 
-/** The node goes down and comes back without its disk. */
+/** Returns a move that crashes a node and restarts it with an empty disk. */
 function wiping(node: NodeId, delay: Micros): Action {
   return {
     what: { type: "crash", node },
@@ -537,12 +552,12 @@ function wiping(node: NodeId, delay: Micros): Action {
   };
 }
 
-/** The node's clock runs fast by this share, or slow where it is negative. */
+/** Returns an intervention that speeds up the node's clock by the fraction `by`, or slows it if `by` is negative. */
 function drifting(node: NodeState, by: number): Intervention {
   return { type: "drift", node: node.spec.id, rate: Math.round(1_000 * (1 + by)) * 1_000 };
 }
 
-/** Whether another node of the same kind is in the same mode. */
+/** Returns whether `other` is a different node of the same kind in the same state. */
 function alike(node: NodeState, other: NodeState): boolean {
   return other !== node && other.spec.kind === node.spec.kind && other.stateName === node.stateName;
 }

@@ -9,10 +9,10 @@ import { scenarioAt } from "../sim/variant.ts";
 import type { World } from "../sim/world.ts";
 import type { SearchTarget } from "./target.ts";
 
-/** How a run starts, short of its interventions. */
+/** A run's initial configuration, without its timed interventions. */
 export type Start = Pick<Script, "scenario" | "seed" | "parameters" | "rules" | "initially">;
 
-/** How a script starts, under a seed and knobs that may be others. */
+/** Returns a script's initial configuration, optionally with a different seed or parameters. */
 export function startOf(
   { scenario, seed, parameters, rules, initially }: Start,
   other: Partial<Pick<Start, "seed" | "parameters">> = {},
@@ -20,22 +20,22 @@ export function startOf(
   return { scenario, seed, parameters, rules, ...(initially && { initially }), ...other };
 }
 
-/** Why a run is over: what was charged happened, or a machine threw. */
+/** The event that ends a run: a violation of the search target, or an error thrown by protocol code. */
 export type FailureEvent = TraceEventOf<"verdict"> | TraceEventOf<"error">;
 
-/** A run without a history: it plays on, remembers its interventions, and knows when it is convicted. */
+/** A lightweight run that keeps no trace. It only plays forward, and records its interventions and first failure. */
 export class Play {
   readonly scenario: LessonScenario;
   steps: Step[] = [];
-  /** What the last step or intervention did. */
+  /** The events produced by the last step or intervention. */
   events: TraceEvent[] = [];
-  /** The last reaction of a node in the last step; null when none reacted. */
+  /** The last node reaction in the last step, or null if no node reacted. */
   reaction: Reaction | null = null;
-  /** The first verdict that counts. */
+  /** The first verdict that matches the search target. */
   reproduced: TraceEventOf<"verdict"> | null = null;
-  /** The first machine that threw. */
+  /** The first error thrown by protocol code. */
   broken: TraceEventOf<"error"> | null = null;
-  /** Queue entries and interventions played here. */
+  /** The number of queue entries and interventions that this instance has processed. */
   played = 0;
   private readonly engine: Engine;
 
@@ -65,12 +65,12 @@ export class Play {
     return this.engine.world.time;
   }
 
-  /** From time zero. */
+  /** Starts the run at time zero. */
   begin(): void {
     this.engine.start(this.start.initially);
   }
 
-  /** From a moment of another play of the same start. The world is copied. */
+  /** Continues from a copy of a world that was reached from the same initial configuration. */
   resume(world: World, steps: readonly Step[]): void {
     this.engine.world = world.copy();
     this.engine.breakReason = null;
@@ -80,7 +80,7 @@ export class Play {
     this.broken = null;
   }
 
-  /** Plays the next entry that is due at `limit` or before; false when there is none. */
+  /** Processes the next queue entry that is due at or before `limit`. Returns false if there is none. */
   next(limit: Micros): boolean {
     this.events = [];
     this.reaction = null;
@@ -89,13 +89,13 @@ export class Play {
     return moved;
   }
 
-  /** Plays to a time, whatever happens on the way. */
+  /** Plays to a time without stopping at failures. */
   settle(time: Micros): void {
     while (this.next(time)) continue;
     this.engine.idle(time);
   }
 
-  /** An intervention, after everything due at its time or before. What the settling of the instant did is part of `events`. */
+  /** Applies an intervention after processing everything due at or before `at`. `events` includes both. */
   act(at: Micros, what: Intervention): void {
     const step = aimedStep(this.world, { at, what });
     this.events.length = 0;

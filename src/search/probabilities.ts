@@ -1,34 +1,35 @@
 /**
- * How likely a walk is to do what. The numbers were found by trying: what counted was whether, and how soon, the search convicts each
- * lesson's rules unaided (see each lesson's `counterexamples.json`). Anyone who changes one searches for all of them again: `npm run convictions`.
+ * The probabilities that steer random walks. They were tuned by measuring whether, and how quickly, an unaided search
+ * finds a counterexample for each rule (see each lesson's `counterexamples.json`). If you change one, search for all of
+ * them again with `npm run counterexamples`.
  */
 export const PROBABILITIES = {
-  /** The share of the work that goes to walks that follow a hint, where there is one. */
+  /** The fraction of the work that goes to hinted walks, if there are any hints. */
   followsHint: 0.8,
-  /** A walk that follows a hint starts where another such walk was. */
+  /** The probability that a hinted walk starts from a world that another hinted walk saved. */
   hintedStartsMidway: 0.65,
-  /** A new walk that follows a hint makes its kinds of move in their order. */
+  /** The probability that a new hinted walk makes the hint's moves in their original order. */
   followsOutline: 0.5,
-  /** A walk that follows a hint makes moves of its own, too. */
+  /** The probability that a hinted walk also makes moves that aren't in the hint. */
   keepsOwnMoves: 0.5,
-  /** A walk starts where another one was, and not at the beginning. Tuned when tense situations came to be preferred. */
+  /** The probability that a walk starts from a corpus entry. Tuned together with the preference for risky worlds. */
   startsMidway: 0.65,
-  /** Where something may break soon, a walk tries one of a few telling moves first. Tuned on changes of Raft's members. */
+  /** The probability that a walk from a risky world opens with a targeted move. Tuned on Raft membership changes. */
   triesFirst: 0.75,
-  /** After that first move, clients are asked for something: much damage shows only in an answer. */
+  /** The probability that a client request follows the targeted move. Many bugs show up only in a response. */
   asksAfterwards: 0.4,
-  /** That first move is one of a hint's, where the walk follows one. */
+  /** The probability that a hinted walk takes its targeted move from the hint. */
   triesHintFirst: 0.6,
-  /** A walk that starts midway acts at once. Tuned together with `startsMidway`. */
+  /** The probability that a walk from a corpus entry moves immediately. Tuned together with `startsMidway`. */
   actsAtOnce: 0.6,
-  /** A walk that starts midway waits for nothing before its first move. */
+  /** The probability that a walk from a corpus entry skips its initial quiet period. */
   skipsCalm: 0.5,
-  /** A new run takes the settings of one in which something alarming was seen, or a rule was missed. */
+  /** The probability that a new run reuses settings that led to an alarming state or a missed rule. */
   promisingSettings: 0.5,
-  /** A move strikes the node that was struck last. Added together with clocks that are set wrong. */
+  /** The probability that a move targets the same node as the previous one. Introduced for clock faults. */
   strikesAgain: 0.5,
-  /** Once all is repaired, a knob is turned: some promises are about what comes when nobody asks for anything any more. */
+  /** The probability of changing a parameter after the final repair. Some invariants apply only once requests stop. */
   turnsAtTheEnd: 0.5,
-  /** A walk that hunts turns a knob on the way, and does something beyond the fault model with as much again. */
+  /** The probability that a fuzzing walk changes a parameter and, independently, that it exceeds the fault model. */
   hunts: 0.3,
 } as const;

@@ -8,17 +8,17 @@ import type { World } from "../sim/world.ts";
 import type { SearchTarget } from "./target.ts";
 import { Play, type FailureEvent, type Start } from "./play.ts";
 
-/** A convicted run, played again. */
+/** A replay that reproduced the failure. */
 export interface Replayed {
-  /** Its interventions as they were carried out: messages by the numbers that they have in this run. */
+  /** The interventions as applied, with the message IDs of this replay. */
   readonly steps: readonly Step[];
   readonly failure: FailureEvent;
   readonly at: Micros;
-  /** Trace events up to the conviction. */
+  /** The number of trace events up to the failure. */
   readonly events: number;
-  /** The world before each of its own interventions, and what had been done to it. Never played on themselves. */
+  /** A snapshot before each intervention that this replay applied. Copy the worlds before playing them. */
   readonly checkpoints: readonly Checkpoint[];
-  /** Queue entries and interventions that it took to find out. */
+  /** The number of queue entries and interventions that the replay processed. */
   readonly played: number;
 }
 
@@ -28,23 +28,23 @@ export interface Checkpoint {
   readonly steps: readonly Step[];
 }
 
-/** Where a replay begins, and what is asked of it. */
+/** Where a replay starts and which failure it looks for. */
 export interface ReplayConfig {
   readonly scenario: LessonScenario;
   readonly start: Start;
   readonly target: SearchTarget;
-  /** The machine's throwing is the crime, not a verdict. */
+  /** If true, look for an error thrown by protocol code instead of a violation. */
   readonly fault: boolean;
-  /** A world that the first `steps` lead to; null: time zero. */
+  /** The checkpoint to start from, or null to start at time zero. */
   readonly base: Checkpoint | null;
-  /** It has to happen by then. */
+  /** The failure must occur by this time. */
   readonly limit: Micros;
 }
 
 /**
- * Plays a list of interventions. A message that has another number in this run, because an earlier step is missing, is
- * found again by sender, receiver and type; a step about a message that is not there is left out, and so is a setting that cannot work.
- * Null when nothing charged happens by the limit.
+ * Replays a list of interventions. Removing a step shifts message IDs, so messages are matched by sender, recipient,
+ * and type. Steps that refer to a missing message or produce invalid settings are skipped. The result's `failure` is
+ * null if the target failure doesn't occur by the limit.
  */
 export function replay(
   { scenario, start, target, fault, base, limit }: ReplayConfig,
@@ -57,7 +57,7 @@ export function replay(
   const names = new Set(play.scenario.nodes.map(({ id }) => id));
   const checkpoints: Checkpoint[] = [];
   for (const step of steps) {
-    // Under other knobs there may be fewer nodes, and fewer keys.
+    // With different parameters, some nodes and keys may not exist.
     if (!nodesIn(step.what).every((node) => names.has(node))) continue;
     const key = step.what.type === "client" ? step.what.operation.key : undefined;
     if (key !== undefined && !play.scenario.keys.includes(key)) continue;

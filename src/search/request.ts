@@ -1,91 +1,95 @@
-/** The sentences that a search and its caller exchange: plain data, so that they may cross to a worker. */
+/**
+ * The requests and reports that a search exchanges with its caller. They're plain data, so they can be sent to a
+ * worker.
+ */
 import type { Script } from "../sim/intervention.ts";
 import type { Micros } from "../sim/time.ts";
 import type { FaultBudget } from "./fault-budget.ts";
 
-/** `both`: walks first; then, if nothing was found, everything within reach, the nearest first. */
+/** `both` runs random walks and, if they find nothing in a small lesson, a breadth-first exploration too. */
 export type Method = "walks" | "exhaustive" | "both";
 
 /** What to look for, and where. */
 export interface SearchRequest {
   /**
-   * The run to start from: lesson, seed, settings at the start, interventions. Those after `from` are let go. Settings named
-   * here are the learner's own, and no walk turns them.
+   * The run to start from. Interventions after `from` are discarded. Settings in the script count as the user's
+   * choices, so walks don't change them.
    */
   readonly script: Script;
   /**
-   * Looks for faults of the lesson itself. The script's knobs are nobody's choice, only where each walk begins: walks turn them on the way, and
-   * shrinking puts back what does not matter. Hands also do what the fault model excludes: they set clocks, wipe disks, hold timers and
-   * messages. A violation counts only where the promise was made. Left out: the knobs are the learner's own.
+   * Enables fuzzing, which looks for bugs in the lesson itself. The script's parameters are only a starting point:
+   * walks change them, and shrinking resets those that don't matter. Walks also exceed the fault model by setting
+   * clocks, wiping disks, and holding timers and messages. Only violations of guaranteed invariants count. Defaults to
+   * false.
    */
   readonly hunting?: boolean;
-  /** Takes no hints from the lesson's records (`hints.ts`). Left out: it does. */
+  /** If true, the search ignores hints from the lesson's stored counterexamples (see `hints.ts`). */
   readonly unaided?: boolean;
-  /** From this moment of the script, in simulated µs; 0: from the start, where each walk may have a seed of its own. */
+  /** The time to search from, in simulated µs. At 0, each walk can use its own seed. */
   readonly from: Micros;
-  /** What may be done; null: what the lesson's fault model suggests. */
+  /** The fault budget, or null for the lesson's default. */
   readonly allowance: FaultBudget | null;
-  /** The promise (a monitor's id) to be broken; null: any that was made. */
+  /** The ID of the monitor to violate, or null for any guaranteed invariant. */
   readonly target: string | null;
-  /** Promises that are not looked for, because bad runs of them are known. Left out: none. */
+  /** The IDs of monitors to ignore because their counterexamples are already known. */
   readonly except?: readonly string[];
   readonly method: Method;
-  /** The search's own chance. Same request, same seed, same result, however fast the machine. */
+  /** The seed for the search's own random choices. The same request gives the same result on any machine. */
   readonly seed: number;
-  /** At most so many walks; null: no end. */
+  /** The maximum number of walks, or null for no limit. */
   readonly runs: number | null;
-  /** At most so many states explored exhaustively; null: no end. */
+  /** The maximum number of states to explore exhaustively, or null for the default limit. */
   readonly states: number | null;
-  /** This worker's place among those that share one search: it takes walks `index`, `index + of`, … */
+  /** This worker's position among those that share the search. It runs walks `index`, `index + of`, and so on. */
   readonly worker: { readonly index: number; readonly of: number };
 }
 
 /** What has been explored so far. */
 export interface Explored {
-  /** Walks played. */
+  /** The number of walks played. */
   readonly runs: number;
-  /** Distinct states seen: abstract ones by walks, whole ones by exhaustive exploration. */
+  /** The number of distinct states seen: abstract signatures for walks, and full states for exhaustive exploration. */
   readonly states: number;
-  /** The most steps from the start that an exhaustive exploration has completed; 0 for walks. */
+  /** The depth that exhaustive exploration has completed. It's 0 for walks. */
   readonly depth: number;
-  /** States seen whose successors have not been looked at yet; 0 for walks. */
+  /** The number of states found but not yet expanded. It's 0 for walks. */
   readonly frontier: number;
-  /** Queue entries and interventions played, by both methods and by shrinking: the measure of work. */
+  /** The total work: queue entries and interventions processed by both methods and by shrinking. */
   readonly steps: number;
-  /** Everything within the allowance and the span has been explored. Never a proof beyond these. */
+  /** Whether everything within the fault budget and time span was explored. This proves nothing beyond those bounds. */
   readonly complete: boolean;
 }
 
-/** Stands for a monitor where a node's program threw: no promise was broken, but the program is wrong. */
+/** Used in place of a monitor ID when the failure is an error thrown by protocol code. */
 export const FAULT = "fault";
 
-/** A bad run. */
+/** A counterexample. */
 export interface Found {
-  /** The script as text. It replays, in the page and in the terminal, to the same violation. */
+  /** The script text. It reproduces the same violation in the browser and in the CLI. */
   readonly script: string;
-  /** The broken promise (a monitor's id, or {@link FAULT}), and whether the system makes it under the settings of that moment. */
+  /** The violated monitor's ID (or {@link FAULT}), and whether the settings at that time guarantee its invariant. */
   readonly monitor: string;
   readonly guaranteed: boolean;
-  /** The monitor's title, and its finding in a sentence to a child and to an expert. */
+  /** The monitor's title, and its result in both wordings. */
   readonly title: string;
   readonly eli5: string;
   readonly expert: string;
-  /** When it is broken, in simulated µs. */
+  /** The time of the violation, in simulated µs. */
   readonly at: Micros;
-  /** How many interventions the search has added to the script, and how many trace events it takes until the promise is broken. */
+  /** The number of interventions that the search added, and the number of trace events up to the violation. */
   readonly interventions: number;
   readonly events: number;
 }
 
-/** How a search stands. It comes often: the caller measures wall time between two of them and may stop at any. */
+/** A progress report. Reports are frequent, so the caller can check the wall time and stop after any of them. */
 export interface Report {
   readonly phase: "walks" | "exhaustive" | "shrinking";
   readonly explored: Explored;
-  /** The bad run as far as it has been shrunk; null while nothing has been found. */
+  /** The counterexample as shrunk so far, or null if none has been found. */
   readonly best: Found | null;
 }
 
-/** What a search came to. Nothing found is never a proof: `explored` says what was looked at. */
+/** The result of a search. Finding nothing isn't a proof of correctness, so `explored` reports the coverage. */
 export interface Outcome {
   readonly found: Found | null;
   readonly explored: Explored;

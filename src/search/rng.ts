@@ -1,6 +1,6 @@
 import { between, drawAgain, fraction, happens, pick, type RandomValue } from "../sim/random.ts";
 
-/** A walk's own chance: one draw after the other from one number, the same for the same number. */
+/** A deterministic random number generator for one walk. The same seed produces the same sequence. */
 export class Rng {
   private draws = 0;
 
@@ -10,7 +10,7 @@ export class Rng {
     return drawAgain(this.random, this.draws++);
   }
 
-  /** In [0, 1). */
+  /** Returns a number in [0, 1). */
   fraction(): number {
     return fraction(this.draw());
   }
@@ -28,7 +28,7 @@ export class Rng {
     return pick(this.draw(), items);
   }
 
-  /** Of so many draws of a number below `count`, the one with the highest score. */
+  /** Draws `draws` random integers below `count` and returns the one with the highest score. */
   best(count: number, draws: number, score: (number: number) => number): number {
     let best = 0;
     let highest = -Infinity;
@@ -40,7 +40,7 @@ export class Rng {
     return best;
   }
 
-  /** One of the items, each as likely as its weight; null when all weights are zero. */
+  /** Picks an item with probability proportional to its weight. Returns null if all weights are zero. */
   weighted<T>(items: readonly T[], weight: (item: T) => number): T | null {
     let left = this.fraction() * items.reduce((sum, item) => sum + weight(item), 0);
     for (const item of items) {

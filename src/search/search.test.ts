@@ -32,7 +32,7 @@ const NOTHING: FaultBudget = {
   betrayals: 0,
 };
 
-/** The fewest interventions that each planted bug takes. */
+/** Each planted bug's rule, its invariant, and the minimum number of interventions that triggers it. */
 const BUGS = [
   ["on-disk", "nothing-forgotten", 2],
   ["no-repeats", "nothing-twice", 1],
@@ -61,7 +61,7 @@ function request(script: Script, change: Partial<SearchRequest> = {}): SearchReq
   };
 }
 
-/** Carries a search out to its end. */
+/** Runs a search to completion and collects its reports. */
 function searched(
   of: SearchRequest,
   scenario = planted,
@@ -79,19 +79,19 @@ const schema = scriptSchemaOf(planted);
 
 describe("planted bugs", () => {
   for (const method of ["walks", "exhaustive"] as const) {
-    test.each(BUGS)(`${method}: %s off breaks %s`, (rule, monitor, fewest) => {
+    test.each(BUGS)(`${method}: turning off %s violates %s`, (rule, monitor, fewest) => {
       const { found } = searched(request(off(rule), { method }));
       expect(found).toMatchObject({ monitor, guaranteed: true });
-      // Shrinking ends where nothing it tries makes the run shorter; what exhaustion finds is a shortest one.
+      // Shrinking stops at a local minimum, but exhaustive exploration finds a shortest counterexample.
       expect(found!.interventions).toBeLessThanOrEqual(method === "walks" ? 6 : fewest);
-      // The text alone convicts, and its hash is met.
+      // The script text alone reproduces the violation and its hash.
       const script = parseScript(found!.script, schema);
       expect(script.steps).toHaveLength(found!.interventions);
       expect(script.rules).toEqual({ [rule]: false });
       expect(reproduceAgain(planted, found!.script, monitor)?.hash()).toBe(script.hash);
     });
 
-    test(`${method}: with all rules on nothing is found`, () => {
+    test(`${method}: finds nothing with all rules on`, () => {
       const { found, explored } = searched(request(off(), { method, runs: 300, states: 20_000 }));
       expect(found).toBe(null);
       expect(method === "walks" ? explored.runs : explored.depth).toBeGreaterThan(0);
@@ -99,15 +99,15 @@ describe("planted bugs", () => {
     });
   }
 
-  test("only the promise that is asked for", () => {
+  test("reports only the requested invariant", () => {
     const both = off("on-disk", "no-repeats");
     const { found } = searched(request(both, { target: "nothing-forgotten" }));
     expect(found?.monitor).toBe("nothing-forgotten");
   });
 });
 
-describe("traitors", () => {
-  /** The sender may count wrong: what a receiver hears twice it takes twice, where it is allowed to. */
+describe("Byzantine faults", () => {
+  /** A Byzantine sender repeats the number 1, which receivers accept twice if `no-repeats` is off. */
   const byzantine: LessonScenario = {
     ...planted,
     faults: { ...planted.faults, traitors: 1 },
@@ -122,7 +122,7 @@ describe("traitors", () => {
     ],
   };
 
-  test.each(["walks", "exhaustive"] as const)("%s: somebody is made one", (method) => {
+  test.each(["walks", "exhaustive"] as const)("%s: makes a node Byzantine", (method) => {
     const allowance = { ...NOTHING, betrayals: 1 };
     const { found } = searched(request(off("no-repeats"), { method, allowance }), byzantine);
     expect(found).toMatchObject({ monitor: "nothing-twice", interventions: 1 });
@@ -130,14 +130,14 @@ describe("traitors", () => {
     expect(reproduceAgain(byzantine, found!.script, "nothing-twice")).not.toBe(null);
   });
 
-  test("nobody is, where none are allowed", () => {
+  test("makes no node Byzantine if the budget is zero", () => {
     const none = request(off("no-repeats"), { allowance: NOTHING, runs: 100, states: 5_000 });
     expect(searched(none, byzantine).found).toBe(null);
   });
 });
 
-describe("the allowance", () => {
-  test("what is not allowed is not done: the bug that needs it is not found", () => {
+describe("the fault budget", () => {
+  test("doesn't find a bug that needs a fault outside the budget", () => {
     for (const method of ["walks", "exhaustive"] as const) {
       const allowance = { ...NOTHING, cuts: 1, delays: 1 };
       const { found } = searched(
@@ -147,7 +147,7 @@ describe("the allowance", () => {
     }
   });
 
-  test("no walk does more than is allowed", () => {
+  test("no walk exceeds the budget", () => {
     fc.assert(
       fc.property(
         fc.record({
@@ -182,7 +182,7 @@ describe("the allowance", () => {
     );
   });
 
-  test("walks choose among variants that are no crowd, unless one is asked for", () => {
+  test("walks avoid large-cluster variants unless the script selects one", () => {
     const of = (count: string) =>
       planted.nodes.flatMap((node, i) =>
         i === 0
@@ -190,7 +190,7 @@ describe("the allowance", () => {
           : Array.from({ length: Number(count) }, (_, j) => ({ ...node, id: `${node.id}-${j}` })),
       );
     const values = ["1", "2", "90"].map((value) => ({ value, label: value }));
-    /** Breaks in every run, so that each walk hands out how it began. */
+    /** Is violated in every run, so that each walk returns its initial configuration. */
     const broken: Monitor<number> = {
       id: "broken",
       title: "",
@@ -228,12 +228,12 @@ describe("the allowance", () => {
     [{ drifts: 1 }, /drifts: 1 are allowed, but the fault model of planted has none/],
     [{ requests: 2 }, /requests: 2 are allowed, but/],
     [{ betrayals: 1 }, /betrayals: 1 are allowed, but/],
-  ])("an impossible one is refused in a sentence: %j", (some, sentence) => {
+  ])("rejects an invalid budget with a message: %j", (some, sentence) => {
     const of = request(off(), { allowance: { ...NOTHING, ...some } });
     expect(() => search(planted, of).next()).toThrow(sentence);
   });
 
-  test("what else makes no sense is refused too", () => {
+  test("rejects other invalid request fields", () => {
     const refused = (change: Partial<SearchRequest>) => () =>
       search(planted, request(off(), change)).next();
     expect(refused({ target: "in-ordre" })).toThrow(
@@ -253,7 +253,7 @@ describe("determinism", () => {
     }
   });
 
-  test("another seed walks elsewhere", () => {
+  test("different seeds produce different walks", () => {
     const steps = (seed: number) => searched(request(off(), { seed, runs: 5 })).explored.steps;
     expect(new Set([1, 2, 3, 4].map(steps)).size).toBeGreaterThan(1);
   });
@@ -266,19 +266,19 @@ describe("determinism", () => {
   });
 });
 
-describe("from a moment on", () => {
+describe("searching from a given time", () => {
   const begun = parseScript(
     "scenario planted\nseed 3\nrule on-disk off\nat 150ms crash r1\nat 900ms crash r2\n",
     schema,
   );
 
-  test("what was done by then stays, what came later goes, the rest is the search's", () => {
+  test("keeps earlier interventions, discards later ones, and adds its own", () => {
     for (const method of ["walks", "exhaustive"] as const) {
       const { found } = searched(request(begun, { method, from: 200 * MILLISECOND }));
       const script = parseScript(found!.script, schema);
       expect(script.seed).toBe(3);
       expect(script.steps[0]).toEqual(begun.steps[0]);
-      // r1 had taken the first number before it went down.
+      // r1 received the first number before it crashed.
       expect(script.steps.slice(1)).toMatchObject([{ what: { type: "restart", node: "r1" } }]);
       expect(script.steps[1]!.at).toBeGreaterThanOrEqual(200 * MILLISECOND);
       expect(found!.interventions).toBe(1);
@@ -287,8 +287,8 @@ describe("from a moment on", () => {
   });
 });
 
-describe("stopped half-way", () => {
-  test("what was explored by then is in the last report, and a bad run as far as it was shrunk", () => {
+describe("stopping early", () => {
+  test("the last report has the statistics and the partly shrunk counterexample", () => {
     const steps = search(planted, request(off("on-disk")));
     let last: Report | null = null;
     for (;;) {
@@ -304,7 +304,7 @@ describe("stopped half-way", () => {
 });
 
 describe("shrinking", () => {
-  test("keeps the verdict and the allowance, and never adds an intervention", () => {
+  test("preserves the verdict, stays within the budget, and never adds an intervention", () => {
     const allowance = neutralFaultBudget(planted);
     fc.assert(
       fc.property(fc.constantFrom(...BUGS), fc.nat(10_000), ([rule, monitor], seed) => {

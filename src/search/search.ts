@@ -1,4 +1,4 @@
-/** Finds a bad run: walks, then everything within reach; what is found is shrunk and verified from its text. */
+/** Finds a counterexample by random walks or exhaustive exploration, shrinks it, and verifies it from its script text. */
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { MAX_TIME, SECOND } from "../sim/time.ts";
 import { scenarioAt } from "../sim/variant.ts";
@@ -22,10 +22,10 @@ import { Walks, type Catch } from "./walks.ts";
 import { WorldSystem, type Situation } from "./world-system.ts";
 
 /**
- * Carries a search out. It reports after every run or few states; the caller measures wall time in between, and may
- * leave it at any report: what was explored by then, and the bad run as far as it was shrunk, are in the report.
- * The same request gives the same reports, whatever the machine.
- * @throws SearchError for a request that makes no sense.
+ * Runs a search, yielding a report after every walk or every few states. The caller can stop at any report, which
+ * includes the statistics and the counterexample as shrunk so far. The same request gives the same reports on any
+ * machine.
+ * @throws SearchError if the request is invalid.
  */
 export function* search(
   scenario: LessonScenario,
@@ -35,21 +35,21 @@ export function* search(
   return yield* searching.carryOut();
 }
 
-/** A lesson with at most so many servers is small enough to explore exhaustively unasked. */
+/** The `both` method explores exhaustively only if the lesson has at most this many servers. */
 const SMALL = 3;
-/** So many steps of walks, then of exhaustive exploration, when both are asked for. */
+/** The number of steps that the `both` method gives to its first walks and to exhaustive exploration. */
 const SHARE = 400_000;
-/** An exhaustive exploration looks no further than so much simulated time from where it starts. */
+/** How far past its starting time an exhaustive exploration goes, in simulated µs. */
 const SPAN = 15 * SECOND;
-/** Whole worlds of the frontier are held in memory: more states than these are not explored unasked. */
+/** The default state limit. It bounds memory use, because the frontier holds full worlds. */
 const MAX_STATES = 400_000;
-/** Verifying a run from its text costs a replay: while it is shrunk, that is done once in the work of so many. */
+/** Verifying a script costs a replay, so shrinking verifies only once per this many replays' worth of work. */
 const VERIFIES_EVERY = 32;
 
 class Searching {
   private readonly request: SearchRequest;
   private readonly allowance: FaultBudget;
-  /** The learner's own knobs. */
+  /** The parameters that the user set. */
   private readonly own: SearchRequest["script"]["parameters"];
   private readonly target: SearchTarget;
   private readonly base: Checkpoint | null;
@@ -75,7 +75,7 @@ class Searching {
     this.walks = new Walks(scenario, this.request, this.allowance, this.target, this.base);
   }
 
-  /** The moment to start from; null for the start. */
+  /** Plays the script up to `request.from` and returns a checkpoint, or null if the search starts from scratch. */
   private reach(): Checkpoint | null {
     const { script, from } = this.request;
     if (from === 0 && script.steps.length === 0) return null;
@@ -98,10 +98,7 @@ class Searching {
     return { found: this.best, explored: this.explored() };
   }
 
-  /**
-   * Walks first; then, where the setting is small enough to get anywhere, everything within reach for as much work again; then
-   * walks.
-   */
+  /** Runs walks. If the lesson is small enough, pauses them once for an equal amount of exhaustive exploration. */
   private *both(): Generator<Report, Catch | null> {
     const servers = this.scenario.nodes.filter(({ kind }) => kind !== "client").length;
     const small = servers <= SMALL && this.request.worker.index === 0;
@@ -110,10 +107,13 @@ class Searching {
     return (yield* this.exhaust(SHARE)) ?? (yield* this.walk(null));
   }
 
-  /** Explores everything: first all runs with one intervention, then with two, and so on. @param work at most so many steps; null: no end but the request's. */
+  /**
+   * Explores all runs with one intervention, then with two, and so on.
+   * @param work The step limit, or null to use only the request's limits.
+   */
   private *exhaust(work: number | null = null): Generator<Report, Catch | null> {
     const { script, states, worker } = this.request;
-    // Workers that share a search each explore under a seed of their own, where the run has not begun.
+    // When searching from the start, each worker explores a different seed.
     const seed = this.base ? script.seed : script.seed + worker.index;
     const start = startOf(script, { seed });
     const kept = this.base?.steps.length ?? 0;
@@ -144,7 +144,10 @@ class Searching {
     }
   }
 
-  /** @param work at most so many steps; null: no end but the request's. */
+  /**
+   * Runs random walks until one finds a violation.
+   * @param work The step limit, or null to use only the request's limits.
+   */
   private *walk(work: number | null): Generator<Report, Catch | null> {
     const { runs, target, except = [] } = this.request;
     const faultsCount = target === null && !except.includes(FAULT);
@@ -156,7 +159,7 @@ class Searching {
     ) {
       const caught = this.walks.walk();
       if (caught?.failure.type === "verdict") return caught;
-      // A program that throws is a bad run too, unless there is a broken promise to be shown.
+      // An error in protocol code is also a counterexample, but keep looking because a violation takes priority.
       if (caught && faultsCount && fault === null) {
         fault = caught;
         yield* this.makeShort(caught);
@@ -166,7 +169,7 @@ class Searching {
     return null;
   }
 
-  /** Shrinks what was caught; the best so far is always one that its own text convicts. */
+  /** Shrinks a failing run. `best` is updated only with runs whose script text reproduces the failure. */
   private *makeShort({ start, steps, failure }: Catch): Generator<Report, void> {
     const kept = this.base?.steps.length ?? 0;
     const fault = failure.type === "error";

@@ -3,8 +3,8 @@ import { mix } from "../sim/random.ts";
 const EMPTY = -1;
 
 /**
- * The states that have been seen, as fingerprints, each with its number in the order of finding, the number of the state
- * that led to it and its depth: 28 bytes a state. An open-addressed table of typed arrays.
+ * The set of visited states, as an open-addressed hash table in typed arrays. Each state is numbered in order of
+ * discovery and stores its fingerprint, parent, and depth.
  */
 export class Seen {
   private slots: Int32Array;
@@ -24,7 +24,10 @@ export class Seen {
     return this.count;
   }
 
-  /** Takes a state; its number, or -1 when it had been seen. @param parent -1 for an initial state. */
+  /**
+   * Adds a state and returns its number, or -1 if it was already seen.
+   * @param parent The parent's number, or -1 for an initial state.
+   */
   add(fingerprint: number, parent: number): number {
     if (this.count === this.fingerprints.length) this.grow();
     const slot = this.slotOf(fingerprint);
@@ -41,7 +44,7 @@ export class Seen {
     return this.depths[number]!;
   }
 
-  /** The fingerprints on the way from an initial state to this one, both included. */
+  /** Returns the fingerprints on the path from an initial state to this one, including both ends. */
   pathTo(number: number): number[] {
     const path: number[] = [];
     for (let at = number; at >= 0; at = this.parents[at]!) path.push(this.fingerprints[at]!);

@@ -1,6 +1,6 @@
 /**
- * Makes a bad run short: the fewest interventions, then the fewest events, in times that can be read. Every change is kept
- * only if the run is convicted of the same again (delta debugging: Zeller & Hildebrandt 2002).
+ * Shrinks a counterexample by minimizing its interventions, then its events, and then rounding its times. A change is
+ * kept only if the same failure reproduces (delta debugging: Zeller & Hildebrandt 2002).
  */
 import type { Intervention, LinkRef } from "../sim/intervention.ts";
 import type { NodeId } from "../sim/behavior.ts";
@@ -10,18 +10,18 @@ import type { Start } from "./play.ts";
 import type { Step } from "../sim/message-ref.ts";
 import { replay, type Replayed, type ReplayConfig } from "./replay.ts";
 
-/** The run as far as it has been shrunk. */
+/** A counterexample as shrunk so far. */
 export interface Shrunk extends Replayed {
   readonly start: Start;
 }
 
-/** How long after the conviction so far a shorter script may take, in simulated µs. */
+/** How much later than the current best a candidate may fail, in simulated µs. */
 const SLACK = 2 * SECOND;
 
-/** Of so few interventions any two are left out together; of more, only two that belong together. */
+/** With at most this many interventions, try removing every pair. With more, try only related pairs. */
 const FEW = 4;
 
-/** What times are rounded to, the coarsest first. */
+/** The units to round times to, coarsest first. */
 const GRAINS: readonly Micros[] = [
   SECOND,
   500 * MILLISECOND,
@@ -31,9 +31,10 @@ const GRAINS: readonly Micros[] = [
 ];
 
 /**
- * Shrinks a run. Yields after every trial, so that the caller may stop; the best by then stands. Every improvement is
- * handed to `better`.
- * @param own the learner's knobs, which stay as they are.
+ * Shrinks a failing run and returns the result. Yields the number of steps played after each replay, so the caller can
+ * stop early.
+ * @param own The parameters that the user set, which stay unchanged.
+ * @param better Called whenever the best run changes.
  */
 export function* shrink(
   trial: ReplayConfig,
@@ -81,7 +82,9 @@ class Shrinker {
     yield* this.singles();
   }
 
-  /** Plays a candidate; whether it was convicted and is no worse. */
+  /**
+   * Replays a candidate and adopts it if it still fails and has no more interventions. Returns whether it was adopted.
+   */
   private *attempt(
     steps: readonly Step[],
     start: Start = this.best.start,
@@ -102,7 +105,7 @@ class Shrinker {
     return true;
   }
 
-  /** The place of the last checkpoint of the best run that a candidate comes through as well; -1 when there is none. */
+  /** Returns the index of the last checkpoint that a candidate shares with the best run, or -1 if there is none. */
   private lastShared(steps: readonly Step[]): number {
     const own = this.steps;
     const differs = own.findIndex((step, i) => step !== steps[i]);
@@ -111,7 +114,7 @@ class Shrinker {
     );
   }
 
-  /** Knobs that only the search turned go back where they can. */
+  /** Tries resetting each parameter that the search changed to its default. */
   private *ownSettings(): Generator<number, void> {
     for (const parameter of Object.keys(this.best.start.parameters)) {
       if (Object.hasOwn(this.own, parameter)) continue;
@@ -123,7 +126,7 @@ class Shrinker {
     }
   }
 
-  /** Halves, quarters, …: most of what a walk did has nothing to do with it. */
+  /** Tries removing halves, then quarters, and so on, because most of a walk is irrelevant to the failure. */
   private *chunks(): Generator<number, void> {
     for (let size = Math.ceil(this.steps.length / 2); size > 1; size = Math.floor(size / 2)) {
       for (let i = 0; i < this.steps.length;) {
@@ -133,14 +136,14 @@ class Shrinker {
     }
   }
 
-  /** Each alone, the last first: later ones matter to fewer others. */
+  /** Tries removing each intervention, starting with the last because fewer others depend on it. */
   private *singles(): Generator<number, void> {
     for (let i = this.steps.length - 1; i >= 0; i--) {
       if (i < this.steps.length) yield* this.attempt(this.steps.toSpliced(i, 1));
     }
   }
 
-  /** What only made another good again goes with it: a crash and its restart, a cut and its healing. */
+  /** Tries removing pairs of interventions, such as a crash and its restart, or a cut and its heal. */
   private *pairs(): Generator<number, void> {
     for (let i = 0; i < this.steps.length; i++) {
       for (let j = i + 1; j < this.steps.length; j++) {
@@ -151,7 +154,7 @@ class Shrinker {
     }
   }
 
-  /** One intervention for another that is easier to tell. */
+  /** Tries replacing each intervention with a simpler one. */
   private *simpler(): Generator<number, void> {
     for (let i = 0; i < this.steps.length; i++) {
       const step = this.steps[i]!;
@@ -165,7 +168,7 @@ class Shrinker {
     }
   }
 
-  /** Idle stretches go: everything from a step on happens earlier. Kept when the run has fewer events. */
+  /** Removes idle time by moving a step and all later ones earlier. Keeps the change unless it adds events. */
   private *earlier(): Generator<number, void> {
     for (let i = 0; i < this.steps.length; i++) {
       for (const by of [8, 4, 2, 1].map((seconds) => seconds * SECOND)) {
@@ -186,7 +189,7 @@ class Shrinker {
     this.better(run);
   }
 
-  /** Times, delays and rates become round. */
+  /** Tries rounding intervention times and message delays. */
   private *rounder(): Generator<number, void> {
     for (let i = 0; i < this.steps.length; i++) {
       const low = Math.max(this.steps[i - 1]?.at ?? 0, this.trial.base?.world.time ?? 0);
@@ -224,7 +227,7 @@ function belongTogether(earlier: Intervention, later: Intervention): boolean {
   return later.type === earlier.type;
 }
 
-/** What may stand in an intervention's place, the simplest first. */
+/** Yields simpler replacements for an intervention, simplest first. */
 function* simplerThan(what: Intervention): Generator<Intervention> {
   switch (what.type) {
     case "cut":
@@ -245,7 +248,7 @@ function* simplerThan(what: Intervention): Generator<Intervention> {
   }
 }
 
-/** A cut between two nodes, one node alone, or fewer nodes named. */
+/** Yields simpler versions of a two-way partition: a cut if each side is one node, or else one node fewer. */
 function* smallerPartitions(groups: readonly (readonly NodeId[])[]): Generator<Intervention> {
   const [left, right, ...more] = groups;
   if (!left || !right || more.length > 0) return;

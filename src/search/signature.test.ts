@@ -1,4 +1,4 @@
-/** How tense a situation is, on nodes that show what they are given. */
+/** Tests risk levels using stub nodes that display their configuration. */
 import { describe, expect, test } from "vitest";
 import type { Behavior } from "../sim/behavior.ts";
 import { emptyScript } from "../sim/intervention.ts";
@@ -8,7 +8,7 @@ import { SearchTarget } from "./target.ts";
 import { Play } from "./play.ts";
 import { Signatures, type RiskLevel } from "./signature.ts";
 
-/** A log in short: `1` an entry of term 1, `1!` one that is settled, `1C` one out of the ordinary. */
+/** A stub node. In `log`, `1` is an entry from term 1, `1!` is a settled one, and `1C` is a configuration change. */
 interface Shown {
   readonly isLeader?: boolean;
   readonly term: number;
@@ -73,7 +73,7 @@ function riskLevelOf(...shown: readonly Shown[]): RiskLevel {
 const follower = (term: number, log: string): Shown => ({ term, log });
 const leader = (term: number, log: string): Shown => ({ isLeader: true, term, log });
 
-describe("tension", () => {
+describe("risk level", () => {
   test.each<[RiskLevel, string, readonly Shown[]]>([
     ["calm", "one leader and its copies", [leader(1, "1! 1"), follower(1, "1! 1")]],
     ["calm", "one change on its way", [leader(1, "1! 1C"), follower(1, "1!")]],

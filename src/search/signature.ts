@@ -1,6 +1,7 @@
 /**
- * Abstract signatures of worlds: what an onlooker would call a situation. Two worlds have the same one when their nodes, in
- * whatever order, have the same status, mode, clock, rank of epoch, and last content.
+ * Computes abstract signatures of worlds for coverage guidance. Two worlds with the same parameters and partition
+ * status share a signature if their servers, in any order, match in status, state, clock drift, epoch rank, and last
+ * cell.
  */
 import { TRUE_RATE } from "../sim/clock.ts";
 import { fingerprint } from "../sim/random.ts";
@@ -10,30 +11,32 @@ import type { NodeState, World } from "../sim/world.ts";
 import type { Holdings } from "./holders.ts";
 
 interface Look {
-  /** It leads or wants to. */
+  /** Whether the node is a leader or a candidate. */
   readonly claims: boolean;
   readonly isLeader: boolean;
   readonly epoch: number | null;
   readonly cells: readonly Cell[];
-  /** Those of them that say more than their epoch and are not settled: business out of the ordinary. */
+  /** The unsettled cells that show more than their epoch, such as configuration changes. */
   readonly pending: readonly Cell[];
 }
 
-/** How many ranks of epochs are told apart. */
+/** The highest epoch rank that signatures distinguish. Older epochs share this rank. */
 const MAX_RANKS = 2;
 
-/** A situation as an onlooker sees it. */
+/** A protocol-independent summary of a world. */
 export interface StateSummary {
-  /** 32 bits. */
+  /** A 32-bit hash of the abstract state. */
   readonly signature: number;
-  /** Nothing is broken yet, but something may be soon. */
+  /** How close the world appears to be to a violation. */
   readonly riskLevel: RiskLevel;
 }
 
 /**
- * `tense`: several want the crown in one epoch, or what is settled somewhere stands otherwise elsewhere. `rivals`: several
- * wear the crown. `precarious`: something out of the ordinary is not settled, and who wears the crown has already put
- * something else on top of it or in its place. `alarming`: something newer stands in the place of what is settled.
+ * How close a world appears to be to a violation.
+ * - `tense`: several nodes claim leadership in one epoch, or a node disagrees with a settled cell.
+ * - `rivals`: several nodes are leaders.
+ * - `precarious`: a special entry is unsettled, and a leader has already added another one or replaced it.
+ * - `alarming`: a node holds a newer entry in the position of a settled one.
  */
 export type RiskLevel = "calm" | "tense" | "rivals" | "precarious" | "alarming";
 
@@ -73,7 +76,7 @@ export class Signatures {
     };
   }
 
-  /** What each server holds. */
+  /** Returns the data cells of each server. */
   holdings(world: World): Holdings {
     const servers = world.nodes.filter(({ spec }) => spec.kind !== "client");
     return new Map(servers.map((node) => [node.spec.id, this.look(node).cells]));
@@ -126,7 +129,10 @@ function riskLevelOf(looks: readonly Look[]): RiskLevel {
   return riskLevel;
 }
 
-/** Two things out of the ordinary wait for one crown, or in the place of one it has something that nobody else has heard of. */
+/**
+ * Returns whether a leader has two pending special entries, or holds an unreplicated entry at the position of another
+ * node's pending one.
+ */
 function precarious(looks: readonly Look[]): boolean {
   return looks.some(
     ({ isLeader, cells, pending }) =>

@@ -1,4 +1,4 @@
-/** The situations that walks have come to, and how often: a new one is kept as a place to start from. */
+/** Tracks the abstract states that walks reach, and saves new ones to the corpus as starting points. */
 import { fingerprint, mix } from "../sim/random.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { Corpus, isTense } from "./corpus.ts";
@@ -7,29 +7,31 @@ import type { Missed } from "./missing-rule.ts";
 import type { Play } from "./play.ts";
 import { Signatures } from "./signature.ts";
 
-/** A world that took more interventions is not started from: its scripts would be too long to tell. */
+/** Worlds that took more interventions than this aren't saved, because their scripts would be too long to explain. */
 const MAX_STEPS = 28;
-/** An occasion always leads to a look while one look in so many finds something tense and new. */
+/** An occasion is always sampled as long as one in this many samples finds a new risky state. */
 const WORTH = 2;
 
 export class Situations {
   readonly corpus = new Corpus();
   private readonly signatures = new Map<LessonScenario, Signatures>();
 
-  /** For each occasion: how often it has led to a look, and how often that to a tense situation that was kept. */
+  /** For each occasion: how often it was sampled, and how often that added a risky state to the corpus. */
   private readonly yields = new Map<string, { looks: number; kept: number }>();
 
-  /** @param given how many interventions had been made before the search began. @param most how many more a kept world may have taken. */
+  /**
+   * @param given The number of interventions made before the search began.
+   * @param most The maximum number of additional interventions in a saved world.
+   */
   constructor(
     private readonly given: number,
     private readonly most = MAX_STEPS,
   ) {}
 
   /**
-   * Keeps the present situation of a walk, if few have been there. A look costs several steps, so an occasion that seldom shows anything new
-   * is mostly passed over.
-   *
-   * @param occasion what has just happened, in a word.
+   * Saves the walk's current world if its signature is rare. Computing a signature costs as much as several steps, so
+   * occasions that rarely reveal anything new are usually skipped.
+   * @param occasion A one-word label for what just happened.
    */
   meet(play: Play, rng: Rng, occasion: string, missed: Missed): void {
     if (play.reproduced !== null || play.broken !== null) return;
@@ -43,7 +45,7 @@ export class Situations {
     if (this.keep(play, rng, missed)) known.kept++;
   }
 
-  /** The onlooker of a scenario, who remembers the states that it has seen. */
+  /** Returns the scenario's `Signatures` instance, which caches the node states it has seen. */
   signaturesOf(scenario: LessonScenario): Signatures {
     let signatures = this.signatures.get(scenario);
     if (!signatures) this.signatures.set(scenario, (signatures = new Signatures(scenario)));
@@ -55,7 +57,7 @@ export class Situations {
     const signature = mix(glance.signature ^ fingerprint(`${glance.riskLevel} ${missed}`));
     const { riskLevel } = glance;
     const tense = isTense({ riskLevel, missed });
-    // Tense situations are worth several worlds each: moments matter in them.
+    // Timing matters in risky states, so save several worlds for each of their signatures.
     if (this.corpus.meet(signature) > (missed === "now" ? 12 : tense ? 3 : 0)) return false;
     const focus = play.events.findLast((event) => event.node !== null)?.node ?? null;
     const { start, steps, world } = play;

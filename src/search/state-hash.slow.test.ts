@@ -30,7 +30,7 @@ function explore(rules: Readonly<Record<string, boolean>>, symmetric: boolean, m
 }
 
 describe("symmetry of interchangeable nodes", () => {
-  test("fewer states, the same verdicts", () => {
+  test("explores fewer states and reaches the same verdicts", () => {
     for (const rules of [{}, { "on-disk": false }, { "no-repeats": false }]) {
       const plain = explore(rules, false);
       const symmetric = explore(rules, true);
@@ -41,7 +41,7 @@ describe("symmetry of interchangeable nodes", () => {
     }
   });
 
-  test("who is named by a parameter is not interchangeable", () => {
+  test("a node that another node's configuration names isn't interchangeable", () => {
     const play = (scenario: LessonScenario) => {
       const script = emptyScript("planted", 1);
       const begun = new Play(scenario, script, new SearchTarget(scenario, script, null));
@@ -60,21 +60,21 @@ describe("symmetry of interchangeable nodes", () => {
 });
 
 describe("exhaustive exploration of a lesson", () => {
-  test("every run with so many interventions, to the end of the run", () => {
+  test("explores every run within the intervention limit to its end", () => {
     const { complete, violation, states } = explore({}, true, 1);
     expect({ complete, violation }).toEqual({ complete: true, violation: null });
     expect(states).toBeGreaterThan(50);
   });
 
-  test("more interventions, more states", () => {
+  test("allowing more interventions explores more states", () => {
     expect(explore({}, true, 2).states).toBeGreaterThan(explore({}, true, 1).states);
   });
 });
 
-describe("prints of data", () => {
+describe("fingerprints of data", () => {
   const fingerprint = (value: unknown) => fingerprintOf(value, SAME_NAMES, 1_000);
 
-  test("what differs in value differs in print, what does not does not", () => {
+  test("different values have different fingerprints, and equal values have the same one", () => {
     const values: unknown[] = [
       null,
       0,
@@ -99,7 +99,7 @@ describe("prints of data", () => {
     expect(fingerprint({ a: 1, b: undefined })).toEqual(fingerprint({ a: 1 }));
   });
 
-  test("moments are kept apart", () => {
+  test("timestamps are returned separately", () => {
     const one = fingerprint({ heard: 5_000, term: 3 });
     const other = fingerprint({ heard: 7_000, term: 3 });
     expect([one.a, one.b]).toEqual([other.a, other.b]);
@@ -107,7 +107,7 @@ describe("prints of data", () => {
     expect(other.moments).toEqual([7_000]);
   });
 
-  test("renamed nodes: keys and values, whatever their order", () => {
+  test("renaming applies to keys and values, regardless of key order", () => {
     const swap = new Map([
       ["n1", "n2"],
       ["n2", "n1"],

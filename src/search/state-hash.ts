@@ -1,18 +1,17 @@
 /**
- * When two worlds are the same to an exhaustive exploration. A world's print holds all that nodes and hands can make of it
- * from here on: memory, disk, clock, timers and open operations of every node, what travels and when it arrives, the
- * network, the settings, the monitors' memories, and (in `world-system.ts`) what of the allowance is left.
+ * Decides when exhaustive exploration treats two worlds as the same state. The hash covers everything that affects the
+ * future: each node's state, disk, clock, timers, and pending operations; in-flight messages and their arrival times;
+ * the network; the settings; the monitors' states; and (in `world-system.ts`) the remaining fault budget.
  *
- * Two things are abstracted from, so that worlds can meet at all:
+ * Two things are abstracted away so that different paths can reach the same state:
  *
- * - When it is. Moments count as distances from now, in nodes' memories by their own clock. Monitors' memories hold moments and
- *   numbers of events, of which only the order counts.
- * - Luck. What chance would draw next depends on the moment and on a node's name; exploration takes one sample of it in each
- *   state. So it covers every order and every fault within the allowance under the latencies that were drawn, and never
- *   claims more.
+ * - Absolute time. Timestamps are relative to now, using the local clock for node state. For timestamps and event IDs
+ *   in monitor state, only their order counts.
+ * - Randomness. Random draws depend on the time and the node's name, and exploration takes one sample in each state. It
+ *   therefore covers every ordering and fault within the budget, but only for the latencies that were drawn.
  *
- * Servers that nothing tells apart (kind, program, parameters, disk, links, and no client or parameter that names them) are
- * interchangeable: of the worlds that differ in their names alone one is explored.
+ * Servers are interchangeable if they have the same kind, behavior, configuration, disk, and links, and no client or
+ * configuration names them. Of the worlds that differ only in those servers' names, just one is explored.
  */
 import { fingerprint, mix } from "../sim/random.ts";
 import { readClock } from "../sim/clock.ts";
@@ -23,11 +22,11 @@ import type { NodeState, World } from "../sim/world.ts";
 import { fingerprintOf, SAME_NAMES, type Fingerprint, type Renaming } from "./fingerprint.ts";
 import { joined53 } from "./transition-system.ts";
 
-/** In nodes' memories numbers from here on are moments, in local µs. */
+/** In node state, numbers at least this large are treated as timestamps in local µs. */
 const LOCAL_MOMENT = 100_000;
-/** In monitors' memories numbers from here on are moments or numbers of events. */
+/** In monitor state, numbers at least this large are treated as timestamps or event IDs. */
 const STAMP = 64;
-/** More orders of nodes that look alike than these are not tried out. */
+/** If there are more permutations of indistinguishable nodes than this, symmetry reduction is skipped. */
 const MAX_ORDERS = 24;
 
 export class StateHasher {
@@ -35,10 +34,10 @@ export class StateHasher {
   private readonly groups: readonly (readonly number[])[];
   private readonly fingerprints = new WeakMap<object, Map<Renaming, Fingerprint>>();
   private readonly cuts = new WeakMap<Network, readonly (readonly [number, number])[]>();
-  /** One renaming for each order of the nodes. */
+  /** Caches the renaming for each permutation of the nodes. */
   private readonly renamings = new Map<string, Renaming>();
 
-  /** @param world the one that exploration starts from. */
+  /** @param world The world that exploration starts from. */
   constructor(
     private readonly scenario: Scenario,
     world: World,
@@ -51,7 +50,10 @@ export class StateHasher {
     return this.groups.length > 0;
   }
 
-  /** 53 bits. `more`: what else the future depends on. */
+  /**
+   * Returns the world's 53-bit hash.
+   * @param more Any other state that affects the future.
+   */
   of(world: World, more: string): number {
     let least = Number.POSITIVE_INFINITY;
     for (const order of this.orders(world)) {
@@ -61,12 +63,12 @@ export class StateHasher {
     return least;
   }
 
-  /** The orders of nodes that may be canonical: `order[place]` is the node that takes this place. */
+  /** Returns the node permutations that could be canonical. `order[i]` is the node that takes position `i`. */
   private orders(world: World): readonly (readonly number[])[] {
     const identity = world.nodes.map((_, i) => i);
     let orders: (readonly number[])[] = [identity];
     for (const group of this.groups) {
-      // Most are told apart by what does not depend on names; only those that look alike are tried in all orders.
+      // Sort nodes by a hash that ignores names, and permute only the ties.
       const looks = group.map((i) => ({ i, look: this.look(world, world.nodes[i]!) }));
       looks.sort((x, y) => x.look - y.look);
       const ties: number[][] = [];
@@ -91,7 +93,7 @@ export class StateHasher {
     return orders;
   }
 
-  /** What can be said of a node without names. */
+  /** Hashes a node with the names of all interchangeable nodes masked. */
   private look(world: World, node: NodeState): number {
     const anonymous = this.renaming("anonymous", () => {
       const nobody: [string, string][] = this.groups
@@ -155,7 +157,7 @@ export class StateHasher {
     return joined53(a, b);
   }
 
-  /** Which directions are stalled, when their connections retransmit and give up, and in which order messages wait. */
+  /** Hashes the stalled directions, their connections' retransmission and timeout times, and their queued messages. */
   private stallsFingerprint(world: World, placeOf: readonly number[], names: Renaming): number {
     const { network, time } = world;
     const way = (from: number, to: number) => mix(placeOf[from]! * network.size + placeOf[to]! + 1);
@@ -240,7 +242,7 @@ export class StateHasher {
   }
 }
 
-/** The places of numbers in their order. */
+/** Replaces each number with its rank in sorted order. */
 function ranks(moments: readonly Micros[]): readonly number[] {
   if (moments.length === 0) return moments;
   const sorted = [...new Set(moments)].sort((a, b) => a - b);
@@ -255,7 +257,7 @@ function permutations(items: readonly number[]): readonly (readonly number[])[] 
   );
 }
 
-/** Groups of at least two servers that nothing tells apart. */
+/** Returns the groups of two or more interchangeable servers, as node indices. */
 function interchangeable(scenario: Scenario, world: World): readonly (readonly number[])[] {
   const { nodes } = scenario;
   const links = (node: number): string =>
@@ -272,7 +274,7 @@ function interchangeable(scenario: Scenario, world: World): readonly (readonly n
   for (const node of world.nodes) {
     notice(node.spec.config);
     if (node.spec.kind === "client" && node.state !== undefined) {
-      // A client that has a list of servers asks them in this order.
+      // A client contacts its servers in list order, so those servers aren't interchangeable.
       const { id } = node.spec;
       const data = JSON.stringify(node.spec.behavior.data(node.state)) ?? "";
       for (const other of nodes)
@@ -297,7 +299,7 @@ function interchangeable(scenario: Scenario, world: World): readonly (readonly n
   return groups.filter((group) => group.length > 1);
 }
 
-/** Whether two nodes have the same links, if one stands for the other. */
+/** Returns whether two nodes have the same link configurations, ignoring order. */
 function sameLinks(a: string, b: string): boolean {
   const sorted = (text: string): string =>
     (JSON.parse(text) as unknown[])

@@ -7,39 +7,39 @@ import { MOVES, type Move } from "./moves.ts";
 import { PROBABILITIES } from "./probabilities.ts";
 
 /**
- * What a walk does how often, drawn anew for each: some moves often and others never, soon or late, after one kind of event or
- * another (swarm testing, Groce et al. 2012). A walk with a bit of everything rarely gets far into any one corner.
+ * Draws a new random configuration for each walk: which moves it favors or omits, when it makes them, and which events
+ * trigger them (swarm testing, Groce et al. 2012). A walk that does a bit of everything rarely reaches a corner case.
  */
 export interface SwarmWeights {
-  /** How often it makes each kind of move, in proportion to the others. */
+  /** The relative weight of each move type. */
   readonly often: Readonly<Record<Move, number>>;
-  /** The kinds of operation that it mostly asks for; none: any. */
+  /** The preferred operation types. Empty means no preference. */
   readonly operations: readonly string[];
-  /** How likely it is to act when an event of a kind happens, at most once an instant. */
+  /** The probability that an event of each type triggers a move. A step triggers at most one. */
   readonly alert: Partial<Record<TraceEvent["type"], number>>;
-  /** How likely it is to act when a rule that is off has just been missed. */
+  /** The probability of making a move right after a disabled rule would have changed a node's behavior. */
   readonly onMissingRule: number;
-  /** How long after an event it acts. */
+  /** The minimum and maximum delay between a triggering event and its move. */
   readonly reaction: readonly [Micros, Micros];
-  /** Mean time between two moves that no event called for; null: never. */
+  /** The mean time between spontaneous moves, or null for no spontaneous moves. */
   readonly pace: Micros | null;
-  /** It watches for so long before its first move. */
+  /** The quiet period before the first move. */
   readonly calm: Micros;
-  /** Its first move comes at once, whatever the pace. */
+  /** Whether the first move happens immediately, regardless of `pace`. */
   readonly atOnce: boolean;
-  /** How many moves it makes at most. */
+  /** The maximum number of moves. */
   readonly moves: number;
-  /** How likely another move follows in the same instant. */
+  /** The probability that another move follows at the same time. */
   readonly burst: number;
-  /** In the end it repairs everything, and watches for so long; null: it does not. */
+  /** How long the walk continues after repairing all faults at the end, or null to skip the repair. */
   readonly afterRepair: Micros | null;
-  /** How long it watches after its last move. */
+  /** How long the walk continues after its last move. */
   readonly timeout: Micros;
-  /** Moves that it makes at fixed times after its start, in simulated µs; null: none. */
+  /** Moves scheduled at fixed offsets from the walk's start, in simulated µs, or null for none. */
   readonly outline: readonly { readonly after: Micros; readonly move: Move }[] | null;
 }
 
-/** Kinds of move that go together; a walk has a few families in mind. Partitions undo more than anything else. */
+/** Families of related moves. Each walk uses a few. Partitions have a high weight because they expose the most bugs. */
 const FAMILIES: readonly { readonly often: number; readonly moves: readonly Move[] }[] = [
   {
     often: 4,
@@ -57,10 +57,13 @@ const FAMILIES: readonly { readonly often: number; readonly moves: readonly Move
 ];
 const REPAIRS: readonly Move[] = ["restart", "heal", "resume"];
 
-/** Clocks that may be so far apart are part of what a lesson is about. */
+/** If a fault model allows at least this much drift, clocks are central to the lesson and get more weight. */
 const WILD_DRIFT = 0.2;
 
-/** The weights of a walk. `midway`: it starts where another one was. `tries`: it tries one thing there. */
+/**
+ * Draws the weights for one walk. `midway` means that it starts from a corpus entry, and `tries` means that it opens
+ * with one targeted move.
+ */
 export function weightsFor(
   scenario: Scenario,
   { hint, midway, tries }: { hint: Hint | null; midway: boolean; tries: boolean },
@@ -72,17 +75,17 @@ export function weightsFor(
     return hint && rng.chance(PROBABILITIES.followsOutline) ? forOutline(drawn, hint, rng) : drawn;
   const later = forMidway(drawn, rng);
   if (!tries) return later;
-  // A hint's wait is short already.
+  // A hinted walk's timeout is already short.
   return forOneTry(hint ? later : { ...later, timeout: Math.round(later.timeout / 2) }, rng);
 }
 
-/** @param scenario how long it takes to be well again, how far its clocks may be off, and whether anything can be asked in it. */
+/** Draws random weights that suit the scenario's recovery time, fault model, and client operations. */
 function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
   const { faults, recovery, operations } = scenario;
   const often = Object.fromEntries(MOVES.map((move) => [move, 0])) as Record<Move, number>;
   for (let i = rng.pick([1, 2, 2, 3]); i > 0; i--) {
     const family = rng.weighted(FAMILIES, ({ often: usual, moves }) => {
-      // What names no key concerns the service as a whole: there requests are half of the lesson.
+      // Keyless operations affect the whole service, so requests matter more in lessons that have them.
       if (moves.includes("request")) {
         if (operations.length === 0) return 0;
         return operations.some((spec) => !spec.arguments.includes("key")) ? 2.5 * usual : usual;
@@ -132,9 +135,9 @@ function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
   };
 }
 
-/** For a walk that follows a hint: the kinds of move that have worked, not many more of them, and about as long a wait. */
+/** Adapts weights to a hint by using its move types, a similar number of moves, and a similar timeout. */
 function forHint(weights: SwarmWeights, { steps, operations, wait }: Hint, rng: Rng): SwarmWeights {
-  // A record is as short as can be. What made it likely may be missing, so some walks keep their own moves too.
+  // A stored counterexample is minimal and may lack the moves that made it likely, so some walks keep their own too.
   const keeps = rng.chance(PROBABILITIES.keepsOwnMoves);
   const often = { ...weights.often };
   for (const move of MOVES) if (!keeps && !REPAIRS.includes(move)) often[move] = 0;
@@ -151,7 +154,7 @@ function forHint(weights: SwarmWeights, { steps, operations, wait }: Hint, rng: 
   };
 }
 
-/** For a walk that makes a hint's kinds of move in their order and at about their distances, and no others. */
+/** Adapts weights so that the walk makes only the hint's move types, in order and with similar timing. */
 function forOutline(weights: SwarmWeights, { steps }: Hint, rng: Rng): SwarmWeights {
   let after = 0;
   const outline = steps.map(({ gap, moves }) => {
@@ -170,7 +173,7 @@ function forOutline(weights: SwarmWeights, { steps }: Hint, rng: Rng): SwarmWeig
   };
 }
 
-/** For a walk that tries one thing in a tense moment: it does little else, and repairs nothing. */
+/** Adapts weights for one targeted move from a risky world. The walk does little else and skips the final repair. */
 function forOneTry(weights: SwarmWeights, rng: Rng): SwarmWeights {
   const asks = rng.chance(PROBABILITIES.asksAfterwards);
   return {
@@ -183,7 +186,7 @@ function forOneTry(weights: SwarmWeights, rng: Rng): SwarmWeights {
   };
 }
 
-/** For a walk that starts midway: it waits less, often not at all. */
+/** Adapts weights for a walk that starts from a corpus entry by shortening or skipping its quiet period. */
 function forMidway(weights: SwarmWeights, rng: Rng): SwarmWeights {
   return {
     ...weights,

@@ -5,22 +5,22 @@ import type { TraceEventOf } from "../sim/trace.ts";
 import { scenarioAt } from "../sim/variant.ts";
 
 /**
- * What counts as a bad run. A broken promise does. A violation that the system does not promise to avoid counts when it is
- * the target by name, or when the learner's own settings took the promise away: AP against linearizability. It does not when
- * only a knob that the search turned did so.
+ * Decides which violations count as counterexamples. Violating a guaranteed invariant counts. An invariant that isn't
+ * guaranteed counts if it's the named target, or if the user's settings removed the guarantee (as AP mode does for
+ * linearizability). It doesn't count if the search removed the guarantee by changing a parameter.
  */
 export class SearchTarget {
   private readonly parameters: Settings["parameters"];
   private readonly rules: Settings["rules"];
 
-  /** @param script its settings, at the start and in its steps, are the learner's own. */
+  /** @param script The user's script. Its initial settings and setting changes count as the user's choices. */
   constructor(
     private readonly scenario: Scenario,
     private readonly script: Script,
     readonly target: string | null,
     /** These monitors' verdicts do not count. */
     private readonly except: readonly string[] = [],
-    /** Only this monitor's verdicts count; null: any. */
+    /** If set, only this monitor's verdicts count. */
     private readonly only: string | null = null,
   ) {
     const defaults = startingSettings(scenario);
@@ -36,12 +36,12 @@ export class SearchTarget {
     this.rules = those(defaults.rules, rules);
   }
 
-  /** The same charge, of one monitor. */
+  /** Returns a copy of this target that is restricted to one monitor. */
   of(monitor: string): SearchTarget {
     return new SearchTarget(this.scenario, this.script, this.target, this.except, monitor);
   }
 
-  /** Whether a verdict that has just changed, under these settings, is what the search looks for. */
+  /** Returns whether a new verdict under these settings is a violation that the search is looking for. */
   counts({ data }: TraceEventOf<"verdict">, settings: Settings): boolean {
     if (data.result.verdict !== "violated") return false;
     if (this.only !== null && data.monitor !== this.only) return false;

@@ -2,35 +2,31 @@ import { mix } from "../sim/random.ts";
 
 /** One step that a system can take from a state. */
 export interface Successor<S, L> {
-  /** What happens, for the path that is told. */
+  /** Describes the step in a reported path. */
   readonly label: L;
   readonly state: S;
 }
 
 /**
- * A system as its initial states and what can happen in each state: everything that exhaustive exploration needs to know
- * of a model. States are immutable.
+ * A model for exhaustive exploration, defined by its initial states and each state's successors. States are immutable.
  */
 export interface TransitionSystem<S, L = string> {
   initial(): Iterable<S>;
   successors(state: S): Iterable<Successor<S, L>>;
-  /** A whole number below 2^53; states of equal fingerprints are taken for the same. {@link fingerprint53} makes one of a text. */
+  /** Returns an integer below 2^53. States with equal fingerprints are treated as the same. See {@link fingerprint53}. */
   fingerprint(state: S): number;
   /**
-   * Symmetry: one of the states that differ only in the names of what is interchangeable, the same for all of them. Only
-   * its fingerprint is used; what is explored further is the state that was found.
+   * Returns the representative of all states that differ only in the names of interchangeable parts. Only its
+   * fingerprint is used, and exploration continues from the original state.
    */
   canonical?(state: S): S;
-  /** What is wrong with a state, in a sentence; null when nothing is. */
+  /** Returns a description of the invariant that this state violates, or null if there is none. */
   violation?(state: S): string | null;
 }
 
 const LOW = 0x20_0000;
 
-/**
- * A fingerprint of 53 bits. Among a million states two differing ones meet by chance with a probability of about 1 in
- * 18,000.
- */
+/** Hashes a string to 53 bits. Among a million states, the probability of any collision is about 1 in 18,000. */
 export function fingerprint53(text: string): number {
   let a = 0x811c9dc5;
   let b = 0x1b873593;
@@ -42,7 +38,7 @@ export function fingerprint53(text: string): number {
   return joined53(a, b);
 }
 
-/** 53 bits of two numbers of 32. */
+/** Combines two 32-bit hashes into one 53-bit integer. */
 export function joined53(a: number, b: number): number {
   return (mix(a ^ mix(b)) >>> 0) * LOW + (mix(b) >>> 11);
 }

@@ -1,4 +1,4 @@
-/** One random walk through a run: it makes its moves at telling moments, and in the end may repair everything and watch. */
+/** Plays one random walk. It makes moves after notable events, and may finish by repairing all faults and playing on. */
 import type { NodeId } from "../sim/behavior.ts";
 import { rejectionReason } from "../sim/rejection.ts";
 import { SECOND, type Micros } from "../sim/time.ts";
@@ -15,30 +15,30 @@ import type { Step } from "../sim/message-ref.ts";
 import type { Situations } from "./situations.ts";
 import type { SwarmWeights } from "./swarm-weights.ts";
 
-/** No walk goes on beyond so much simulated time after where the search starts. */
+/** No walk continues more than this long past the search's start time, in simulated µs. */
 const MAX_WALK_DURATION = 60 * SECOND;
 
 /** What all walks of a search share. */
 export interface Search {
-  /** When it starts, in simulated µs. */
+  /** The search's start time, in simulated µs. */
   readonly from: Micros;
-  /** How many interventions had been made before that. */
+  /** The number of interventions made before the search began. */
   readonly given: number;
   readonly hunting: boolean;
   readonly allowance: FaultBudget;
-  /** Knobs that no walk turns; null: any may be turned, whatever that does to what is promised. */
+  /** Parameters that walks must not change. If null, they may change any, even one that affects what is guaranteed. */
   readonly fixed: Readonly<Record<string, unknown>> | null;
   readonly situations: Situations;
   readonly missingRules: MissingRules;
 }
 
-/** An action that waits for its time. */
+/** A scheduled intervention or move. */
 interface Due {
   readonly at: Micros;
-  /** Null: a move to be chosen then, about this node. */
+  /** The intervention, or null to choose a move for the `focus` node when the time comes. */
   readonly what: Step["what"] | null;
   readonly focus: NodeId | null;
-  /** The kind of move, where it is not to be chosen. */
+  /** The move type. If omitted, it's drawn from the weights. */
   readonly kind?: Move;
 }
 
@@ -48,13 +48,14 @@ export class Walk {
     private readonly play: Play,
     private readonly weights: SwarmWeights,
     private readonly rng: Rng,
-    /** Whether a rule that is off has been missed on the way here. */
+    /** Whether a disabled rule would have changed a node's behavior earlier in this run. */
     private missed: Exclude<Missed, "now">,
   ) {}
 
   /**
-   * Plays it to its end. @param focus the node that its first move is about. @param first the kind of that move, where it starts at
-   * once; null: as its weights have it.
+   * Plays the walk to its end.
+   * @param focus The node that an immediate first move targets.
+   * @param first The type of that move, or null to draw it from the weights.
    */
   run(focus: NodeId | null, first: Move | null): void {
     const { play, weights, rng, search } = this;
@@ -75,7 +76,7 @@ export class Walk {
     };
     if (weights.atOnce) plan({ at: begun, what: null, focus, ...(first ? { kind: first } : {}) });
     else planNext(calm);
-    // Clocks that go wrong do no harm by themselves: first they do, then the rest happens.
+    // Clock drift is harmless by itself, so schedule it early enough for other faults to follow.
     const clocks = rng.weighted(["drift", "skew"] as const, (move) => weights.often[move]);
     for (const { after, move } of weights.outline ?? [])
       plan({ at: begun + after, what: null, focus: null, kind: move });
@@ -87,7 +88,7 @@ export class Walk {
         plan({ at: calm + rng.between(0, weights.timeout), what: null, focus: null, kind });
     }
 
-    // Misfortunes rarely come singly: who was struck is often struck again.
+    // Remember the last target, because moves often hit the same node again.
     let lastStruck: NodeId | null = null;
     const carryOut = (at: Micros, action: Action): void => {
       play.act(at, action.what);
@@ -130,10 +131,10 @@ export class Walk {
         for (const what of repairs(play.world)) {
           if (play.reproduced === null) carryOut(end, { what });
         }
-        // Some promises are about what comes when nobody asks for anything any more.
+        // Some invariants apply only once requests stop, which takes a parameter change.
         if (play.reproduced === null && rng.chance(PROBABILITIES.turnsAtTheEnd))
           strike(end, null, "turn");
-        // What was planned beyond the end is not waited for, so that nothing disturbs the peace.
+        // Discard the remaining moves so that the system can recover undisturbed.
         agenda.length = 0;
         moves = weights.moves;
         continue;
@@ -152,7 +153,7 @@ export class Walk {
     }
   }
 
-  /** The event of the last step that calls for a move, if one does. New situations are kept on the way. */
+  /** Returns the event in the last step that triggers a move, if any. Also offers the current world to the corpus. */
   private telling(): TraceEvent | null {
     const { play, weights, rng } = this;
     let told: TraceEvent | null = null;
@@ -170,7 +171,7 @@ export class Walk {
   }
 }
 
-/** What an event has changed that may make a new situation, in a word; null for what is always going on. */
+/** Returns a one-word label for an event that may lead to a new abstract state, or null for a routine event. */
 function occasionOf({ type, data }: TraceEvent): string | null {
   if (type === "stateName") return data.to;
   if (type === "log") return data.name;
@@ -178,7 +179,7 @@ function occasionOf({ type, data }: TraceEvent): string | null {
   return type === "return" ? data.outcome : null;
 }
 
-/** What makes everything good again. */
+/** Returns the interventions that restart crashed nodes, resume paused ones, and heal all links. */
 function repairs(world: World): readonly Step["what"][] {
   const { network } = world;
   const cut = [...network.directions()].some(([from, to]) => network.link(from, to)!.cut);

@@ -1,4 +1,4 @@
-/** Seeded random walks through a lesson's runs: where each starts, and with which weights. They are guided to where few have been. */
+/** Runs seeded random walks, choosing each one's starting point and weights. Rarely visited states are preferred. */
 import { streamOf } from "../sim/random.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { FaultBudget } from "./fault-budget.ts";
@@ -18,19 +18,19 @@ import { Situations } from "./situations.ts";
 import { weightsFor } from "./swarm-weights.ts";
 import { Walk, type Search } from "./walk.ts";
 
-/** A run that did something wrong, as it was found. */
+/** A failing run as it was found, before shrinking. */
 export interface Catch {
   readonly start: Start;
   readonly steps: readonly Step[];
   readonly failure: FailureEvent;
 }
 
-/** Hints that have led nowhere in so many steps get no more work than other walks. */
+/** After this many steps without a result, hinted walks get only half of the work. */
 const TRUSTS_HINTS = 500_000;
 
-/** What is tried first in a tense moment. */
+/** The opening moves for a walk that starts from a risky world. */
 const FIRST = ["split", "split and ask", "split and ask", "split by data", "request"] as const;
-/** What is tried first where a rule has just been missed: that it cannot be made up for. */
+/** The opening moves after a rule was just missed. They keep the system from repairing the damage. */
 const DECISIVE = [
   "reboot",
   "isolate",
@@ -43,16 +43,14 @@ const DECISIVE = [
 
 export class Walks {
   runs = 0;
-  /** Queue entries and interventions played. */
+  /** The number of queue entries and interventions processed. */
   played = 0;
   private readonly search: Search;
-  /** Walks that follow a hint keep their situations to themselves. */
+  /** Each hint has its own corpus. */
   private readonly hinted: readonly { readonly hint: Hint; readonly search: Search }[];
   private playedByHints = 0;
 
-  /**
-   * @param base the world to start from and how it was reached; null: the start, with seeds and knobs of the walks' own.
-   */
+  /** @param base The checkpoint to start from, or null to start at time zero with random seeds and parameters. */
   constructor(
     private readonly scenario: LessonScenario,
     private readonly request: SearchRequest,
@@ -84,13 +82,13 @@ export class Walks {
     return this.search.situations.corpus;
   }
 
-  /** How many different situations walks have met. */
+  /** The number of distinct abstract states seen, summed over all corpora. */
   get situations(): number {
     const all = [this.search, ...this.hinted.map(({ search }) => search)];
     return all.reduce((sum, { situations }) => sum + situations.corpus.situations, 0);
   }
 
-  /** The next walk; what it caught, or null. */
+  /** Plays the next walk. Returns its failing run, or null if nothing failed. */
   walk(): Catch | null {
     const { seed, worker } = this.request;
     const number = worker.index + this.runs * worker.of;
@@ -107,7 +105,7 @@ export class Walks {
     if (from) play.resume(from.world, from.steps);
     else if (this.base) play.resume(this.base.world, this.base.steps);
     else play.begin();
-    // Where something may break soon, one telling move at this very moment is the first thing to try.
+    // If a violation looks close, try one targeted move immediately.
     const first =
       from && isTense(from) && rng.chance(PROBABILITIES.triesFirst)
         ? rng.pick(firstMoves(from, hint, rng))

@@ -1,16 +1,16 @@
 /**
- * A lesson as a transition system: its states are worlds of the kernel, its steps what may happen next in one.
+ * Models a lesson as a transition system whose states are simulator worlds.
  *
- * Time passes as the kernel has it: the next thing due happens, or a hand comes before it (delay-bounded scheduling: Emmi,
- * Qadeer & Rakamarić 2011). Within the allowance a hand delivers any message that travels, holds one back, rings any timer that runs, drops,
- * doubles, crashes, restarts, cuts, parts. So every path is a run that the page can play, and its interventions are a script.
+ * In each step, either the next queue entry is processed or an intervention happens first (delay-bounded scheduling:
+ * Emmi, Qadeer & Rakamarić 2011). Within the fault budget, an intervention can deliver, delay, drop, or duplicate a
+ * message, fire a timer, crash or restart a node, or cut or partition the network. Every path is therefore a script
+ * that the page can play.
  *
- * Runs with few interventions come first: `most` is raised step by step (as iterative context bounding does: Musuvathi & Qadeer
- * 2007), for most bugs need few.
+ * Most bugs need few interventions, so the caller raises `most` one at a time, as in iterative context bounding
+ * (Musuvathi & Qadeer 2007).
  *
- * Where the order of two steps makes no difference only one order is looked at: a node goes down, or its links do, right
- * after it has done something, for until then nothing about it would be otherwise; a message is dropped, doubled or held
- * back right when it is sent.
+ * When the order of two steps doesn't matter, only one order is explored. A node or its links fail only right after
+ * that node acts, and a message is dropped, duplicated, or delayed only right after it's sent.
  */
 import type { NodeId } from "../sim/behavior.ts";
 import type { Intervention, LinkRef } from "../sim/intervention.ts";
@@ -24,15 +24,15 @@ import type { Step } from "../sim/message-ref.ts";
 import type { Successor, TransitionSystem } from "./transition-system.ts";
 import { StateHasher } from "./state-hash.ts";
 
-/** How much later a message comes that is held back. */
+/** The delay added to a delayed message, in simulated µs. */
 const HELD_BACK = 500 * MILLISECOND;
 
-/** A world on the way, and how it was reached. */
+/** A state in the exploration: a world and the interventions that led to it. */
 export interface Situation {
-  /** Never played on itself. */
+  /** A snapshot. Copy it before playing. */
   readonly world: World;
   readonly steps: readonly Step[];
-  /** Who did something last, by index; -1: nobody. */
+  /** The index of the node that acted last, or -1 if none has. */
   readonly last: number;
   /** Messages with higher numbers were sent in the last step. */
   readonly mark: number;
@@ -40,19 +40,19 @@ export interface Situation {
 }
 
 export class WorldSystem implements TransitionSystem<Situation> {
-  /** Queue entries and interventions played. */
+  /** The number of queue entries and interventions processed. */
   played = 0;
-  /** An intervention within the allowance was left out only because a run had `most` of them. */
+  /** Whether the `most` limit excluded an intervention that the fault budget would have allowed. */
   bounded = false;
   private readonly fingerprints: StateHasher;
   private readonly first: Situation;
   private readonly drift: number;
 
   /**
-   * @param play stands where exploration starts; it is used up.
-   * @param kept how many of its interventions were there before, and count for no allowance.
-   * @param end nothing is looked at beyond this moment.
-   * @param most no run has more interventions than these.
+   * @param play A run positioned where exploration starts. Exploration overwrites its state.
+   * @param kept The number of existing interventions, which don't count against the budget.
+   * @param end The time at which exploration stops, in simulated µs.
+   * @param most The maximum number of interventions to add to a run.
    */
   constructor(
     private readonly play: Play,
@@ -140,7 +140,7 @@ export class WorldSystem implements TransitionSystem<Situation> {
     if (left.requests > 0) yield* this.requests(world);
   }
 
-  /** Clocks are set before anything happens, in the order of the nodes. */
+  /** Yields clock drifts, which are applied only before anything else happens and only in node order. */
   private *drifts(world: World, own: readonly Step[]): Generator<Intervention> {
     const set = own.map(({ what }) => (what as { node: NodeId }).node);
     const from = Math.max(-1, ...set.map((node) => world.node(node).index));
@@ -219,7 +219,7 @@ export class WorldSystem implements TransitionSystem<Situation> {
       const others = nodes.filter((node) => node.index !== index);
       const clients = others.filter((node) => node.spec.kind === "client");
       const ids = (some: typeof others): NodeId[] => some.map((node) => node.spec.id);
-      // Clients hear both sides, or are all on the other one, or one of them is on this one.
+      // Clients reach both sides, or all join the other servers, or one of them joins the isolated server.
       const servers = ids(others.filter((node) => !clients.includes(node)));
       if (servers.length > 0) yield { type: "partition", groups: [[spec.id], servers] };
       if (clients.length > 0) yield { type: "partition", groups: [[spec.id], ids(others)] };

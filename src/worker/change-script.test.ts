@@ -22,7 +22,7 @@ const change = (changes: ScriptChanges): string =>
   formatScript(changed(parseScript(SCRIPT), changes));
 
 describe("a changed script", () => {
-  test("differs in the settings that were asked for, from the beginning to the end", () => {
+  test("applies the requested settings for the whole run", () => {
     expect(change({ parameters: { mode: "AP" }, rules: { "hinted-handoff": true } })).toBe(
       `scenario cap
 seed 7
@@ -35,19 +35,19 @@ at 4s heal
     );
   });
 
-  test("takes another seed and keeps the rest", () => {
+  test("changes the seed and keeps everything else", () => {
     expect(change({ seed: 8 })).toBe(
       SCRIPT.replace("version 1\n", "").replace("seed 7", "seed 8").replace(END, ""),
     );
   });
 
-  test("of another lesson has what was done to nodes and links, and none of the settings", () => {
+  test("keeps node and link interventions but no settings when the lesson changes", () => {
     expect(change({ scenario: "raft-election" })).toBe(
       "scenario raft-election\nseed 7\nat 1s crash n1\nat 4s heal\n",
     );
   });
 });
 
-test("a script without its end has everything else", () => {
+test("withoutEnd removes only the end time and hash", () => {
   expect(formatScript(withoutEnd(parseScript(SCRIPT)))).toBe(SCRIPT.replace(END, ""));
 });

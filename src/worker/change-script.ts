@@ -2,8 +2,9 @@ import type { Intervention, Script } from "../sim/intervention.ts";
 import type { ScriptChanges } from "./messages/index.ts";
 
 /**
- * The same script under other settings, without its end. What is changed is so from the beginning to the end: steps that
- * set it are left out. Another lesson takes over nothing but the seed and what was done to nodes and links.
+ * Returns a copy of the script with `changes` applied and without its end time, hash, or version. A changed setting
+ * applies to the whole run, so steps that set it are removed. Switching to another lesson drops all of the script's
+ * settings.
  */
 export function changed(script: Script, changes: ScriptChanges): Script {
   const { scenario, seed = script.seed, parameters = {}, rules = {} } = changes;
@@ -21,7 +22,7 @@ export function changed(script: Script, changes: ScriptChanges): Script {
   };
 }
 
-/** The script without where it ends and what that end is like. */
+/** Returns the script without its end time and final hash. */
 export function withoutEnd({ until: _until, hash: _hash, ...script }: Script): Script {
   return script;
 }

@@ -1,8 +1,8 @@
-/** The judge's worker. It cannot be asked to stop while it thinks: to stop it, the page ends it and makes another. */
+/** The checker's worker. A check is synchronous, so the page cancels one by terminating and replacing the worker. */
 import type { CheckerRequest } from "./messages/checking.ts";
 import { answer } from "./checking.ts";
 
-/** Progress is sent so often at most, in wall ms. */
+/** The minimum time between progress messages, in wall ms. */
 const OFTEN = 120;
 
 self.addEventListener("message", ({ data }: MessageEvent<CheckerRequest>) => {

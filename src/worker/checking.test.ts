@@ -48,8 +48,8 @@ INFO jepsen.util - 1 :invoke :read nil
 INFO jepsen.util - 1 :ok :read 1
 `;
 
-describe("a run", () => {
-  test("a stale read breaks linearizability alone", () => {
+describe("checking a run", () => {
+  test("a stale read violates only linearizability", () => {
     const { lattice, completed, excerpt } = reply(
       replies({ type: "lattice", operations: STALE }),
       "standing",
@@ -65,7 +65,7 @@ describe("a run", () => {
     expect(told.eli5).toContain("c2 read 1");
   });
 
-  test("an operation that is still open is not counted, and may have happened", () => {
+  test("a pending operation doesn't count as completed and may have taken effect", () => {
     const { lattice, completed } = reply(
       replies({ type: "lattice", operations: [operation("c1", "write", 1, 0, null)] }),
       "standing",
@@ -74,7 +74,7 @@ describe("a run", () => {
     expect(lattice[0]!.answer).toBe("yes");
   });
 
-  test("where no model knows what clients ask for, there is nothing to judge", () => {
+  test("checks nothing if no model supports the clients' operations", () => {
     const asked = { ...operation("c1", "read", 1, 0, 1), operation: { f: "book" } };
     const { lattice, completed } = reply(
       replies({ type: "lattice", operations: [asked] }),
@@ -84,7 +84,7 @@ describe("a run", () => {
     expect(completed).toBe(1);
   });
 
-  test("a long run shows its latest part, and always the culprits", () => {
+  test("the excerpt of a long run is shortened but always includes the evidence", () => {
     const later = Array.from({ length: 900 }, (_, i) =>
       operation("c3", "write", 10 + i, 10 + 2 * i, 11 + 2 * i),
     );
@@ -100,8 +100,8 @@ describe("a run", () => {
   });
 });
 
-describe("a text", () => {
-  test("says what it was taken for, and what can be asked of it", () => {
+describe("checking a history given as text", () => {
+  test("reports the detected format and the available checks", () => {
     const read = reply(replies({ type: "read", text: LOG, reading: {} }), "read");
     expect(read).toMatchObject({ format: "Jepsen log", operations: 3, processes: 2 });
     expect(read.model).toBe("register");
@@ -111,7 +111,7 @@ describe("a text", () => {
     expect(read.questions[0]).toBe("linearizable");
   });
 
-  test("is judged, then by everything else that can be asked", () => {
+  test("runs the default check and then all the others", () => {
     const told = replies({ type: "check", text: LOG, reading: {}, consistency: null });
     const { verdict, excerpt } = reply(told, "verdict");
     expect(verdict).toMatchObject({ consistency: "linearizable", answer: "no" });
@@ -121,7 +121,7 @@ describe("a text", () => {
     expect(lattice.find((result) => result.consistency === "linearizable")?.verdict).toBe(verdict);
   });
 
-  test("is judged by the question that was asked", () => {
+  test("checks the requested consistency model", () => {
     const told = replies({
       type: "check",
       text: LOG,
@@ -134,18 +134,18 @@ describe("a text", () => {
     });
   });
 
-  test("that is no history is refused in one sentence", () => {
+  test("rejects text that isn't a history", () => {
     const told = replies({ type: "read", text: "dear diary", reading: {} });
     expect(told).toHaveLength(1);
     expect(reply(told, "refused").sentence).toContain("supported formats are");
   });
 
-  test("that is not well-formed is refused with its line", () => {
+  test("rejects a malformed history with the line number", () => {
     const text = LOG.replace(":invoke :read nil", ":ok :read 1");
     expect(reply(replies({ type: "read", text, reading: {} }), "refused").line).toBe(5);
   });
 
-  test("a model that does not know its functions is refused", () => {
+  test("rejects a model that doesn't support the history's functions", () => {
     const told = replies({
       type: "check",
       text: LOG,
@@ -156,7 +156,7 @@ describe("a text", () => {
   });
 });
 
-test("the questions beside the one that was asked have a deadline", () => {
+test("applies a deadline to every check except the requested one", () => {
   const text = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil";
   let minutes = 0;
   const told = replies(

@@ -1,4 +1,4 @@
-/** The judge's side of the page: requests in, replies out; what runs it (a worker, a test) does not matter. */
+/** Handles the page's checker requests. It doesn't use worker APIs, so tests can call it directly. */
 import { CHECKERS, usualQuestion } from "../checker/offline/check.ts";
 import type { Checker } from "../checker/offline/checker.ts";
 import { excerptOf, quotesOf } from "../checker/excerpt.ts";
@@ -22,16 +22,20 @@ import type {
   Understood,
 } from "./messages/checking.ts";
 
-/** A run that plays is judged again and again: each question gets so many states. */
+/** The state budget for each check of a live run. It's small because the run is rechecked as it plays. */
 const LIVE: Budget = { states: 200_000 };
-/** Beside the question that was asked, each of the others gets so many. */
+/** The state budget for each secondary check, meaning every check except the requested one. */
 const BESIDE: Budget = { states: 2_000_000 };
-/** And so many wall ms: what a state costs grows with the number of processes. */
+/** The time limit for each secondary check, in wall ms. The cost of a state grows with the number of processes. */
 const BESIDE_MS = 2_000;
 
 const NODES = [...OBJECT_LATTICE, ...TRANSACTION_LATTICE];
 
-/** @param send is given every reply, in order. @param now wall ms. */
+/**
+ * Handles one request. Errors are sent as a `refused` reply.
+ * @param send Receives every reply, in order.
+ * @param now Returns the time in wall ms.
+ */
 export function answer(
   request: CheckerRequest,
   send: (reply: CheckerReply) => void,
@@ -152,7 +156,10 @@ function checked(
   }));
 }
 
-/** A bank can be asked as an object and as transactions; a picture shows one of the two lattices. */
+/**
+ * Returns the checkers in the same lattice as `requested`. A bank history can be checked both as an object and as
+ * transactions, but the diagram shows only one of the two lattices.
+ */
 function familyOf(asked: Consistency, checkers: readonly Checker[]): readonly Checker[] {
   return checkers.filter(({ consistency }) => isIsolation(consistency) === isIsolation(asked));
 }
@@ -173,7 +180,7 @@ function readAs(text: string, reading: ParseOptions) {
 }
 
 function askable(history: History, model: AnyModel): readonly Checker[] {
-  // Transactions have names of their own for the order of everything.
+  // Transaction histories use isolation levels instead of the consistency models for objects.
   return CHECKERS.filter(
     (checker) =>
       checker.applies(history, model) === null &&

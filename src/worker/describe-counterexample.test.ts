@@ -29,21 +29,21 @@ const NEW_THEN_OLD = [
   "",
 ].join("\n");
 
-describe("a bad run is told", () => {
+describe("describeCounterexample", () => {
   const story = describeCounterexample(cap, NEW_THEN_OLD, "linearizable")!;
 
-  test("with all that was done before the break, as scripts write it, and nothing after it", () => {
+  test("lists every intervention before the violation as a script line, and none after it", () => {
     const interventions = story.steps.filter((step) => step.type === "intervention");
     expect(interventions.map((step) => step.line)).toEqual(INTERVENTIONS);
     expect(story.steps.at(-1)!.type).toBe("break");
     expect(story.steps.filter((step) => step.type === "break")).toHaveLength(1);
   });
 
-  test("under the settings that it starts with, where they are not the lesson’s own", () => {
+  test("lists the initial settings that differ from the lesson’s defaults", () => {
     expect(story.settings).toEqual(["Automatic requests: Off", "without reads write back"]);
   });
 
-  test("in the order of time, each step at both levels, the operations that prove it among them", () => {
+  test("orders steps by time, describes each in both wordings, and includes the evidence", () => {
     const times = story.steps.map((step) => step.at);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
     for (const step of story.steps)
@@ -56,7 +56,7 @@ describe("a bad run is told", () => {
     expect(proof.join(" ")).toContain("c2 asked for x and got a");
   });
 
-  test("who stood by is left out: the story is made of what led to it", () => {
+  test("omits events that didn't lead to the violation", () => {
     const steps = describeCounterexample(
       election,
       "scenario raft-election\nseed 3\nrule one-vote-per-term off\nrule pre-vote off\nat 4s fire n1 electionTimeout\nat 4s fire n2 electionTimeout\nat 4s fire n4 electionTimeout\nuntil 6s\n",
@@ -64,13 +64,13 @@ describe("a bad run is told", () => {
     )?.steps;
     expect(steps).toBeDefined();
     expect(steps!.length).toBeLessThan(40);
-    // Both who won say so themselves, not only by their states.
+    // The evidence is each winner's log event, which says more than its state change.
     const proof = steps!.filter((step) => step.type === "proof");
     expect(proof.length).toBeGreaterThan(1);
     for (const step of proof) expect(step.eli5).not.toMatch(/went from/);
   });
 
-  test("a run that keeps the promise has no story", () => {
+  test("returns null if the invariant holds", () => {
     expect(
       describeCounterexample(
         cap,

@@ -1,6 +1,6 @@
 /**
- * A run that breaks a promise, told step by step: what was done to it, the turns that led to the break, and the break
- * itself. What lies beside its causes (Lamport 1978) is left out.
+ * Describes a counterexample step by step: the interventions, the key events that led to the violation, and the
+ * violation itself. Events outside the violation's causal past (Lamport 1978) are omitted.
  */
 import type { MessageId, Script } from "../sim/intervention.ts";
 import { Run } from "../sim/run.ts";
@@ -16,12 +16,12 @@ import type { Story, StoryStep } from "./messages/searching.ts";
 import { describeIntervention } from "./describe-intervention.ts";
 import { Rows } from "./rows.ts";
 
-/** More steps than this between the interventions are no story: the earliest are left out, and details before turns. */
+/** The limit on steps other than interventions. Minor events are dropped before key events, oldest first. */
 const MAX_STEPS = 14;
 
 /**
- * @param text a script whose run breaks the promise of this monitor, or with {@link FAULT} makes a program throw.
- * @returns null when it does not.
+ * Replays a script and returns the steps that lead to its violation, or null if the violation doesn't occur.
+ * @param monitor The ID of the violated monitor, or {@link FAULT} if protocol code throws.
  */
 export function describeCounterexample(
   lesson: LessonScenario,
@@ -90,12 +90,12 @@ function breaks(event: TraceEvent, monitor: string): boolean {
   );
 }
 
-/** What carries the story on. Clients' other answers do not: of those, only what proves the break matters. */
+/** Whether a row is worth a step. Client responses and annotations are included only when they are evidence. */
 function isTurning({ weight, type }: TraceRow): boolean {
   return weight !== "detail" && type !== "return" && type !== "remark";
 }
 
-/** An intervention, or nothing but its direct effect, which is described with it. */
+/** Whether a row is an intervention or its direct effect, which the intervention's step already describes. */
 function isIntervention(kind: TraceRow["type"]): boolean {
   return ["intervention", "crash", "restart", "pause", "resume"].includes(kind);
 }
@@ -113,8 +113,8 @@ function step(kind: StoryStep["type"], row: TraceRow): StoryStep {
 }
 
 /**
- * The events that prove the break. Where a node remarks in the same step on what it has become, the remark is what people
- * understand: it takes the place of the bare change of state.
+ * Returns the events that are evidence of the violation. If an event is a detail, such as a state change, and its node
+ * logs something notable at the same time, the log event replaces it because it's easier to understand.
  */
 function proofOf(rows: readonly TraceRow[], events: readonly EventId[]): ReadonlySet<EventId> {
   return new Set(
@@ -134,14 +134,14 @@ function proofOf(rows: readonly TraceRow[], events: readonly EventId[]): Readonl
   );
 }
 
-/** At most so many rows as make a story; what proves the break is always among them. */
+/** Keeps the `MAX_STEPS` most important rows. Evidence is always kept, even beyond that limit. */
 function shortened(rows: readonly TraceRow[], proof: ReadonlySet<EventId>): ReadonlySet<TraceRow> {
   const worth = (row: TraceRow): number => (proof.has(row.id) ? 2 : row.weight === "turn" ? 1 : 0);
   const best = rows.toSorted((a, b) => worth(b) - worth(a) || b.id - a.id);
   return new Set(best.filter((row, i) => i < MAX_STEPS || proof.has(row.id)));
 }
 
-/** Whether an event is one of these, or among their causes. */
+/** Returns a function that tests whether an event is one of `events` or happened before one of them. */
 function causesOf(rows: readonly TraceRow[], events: readonly EventId[]): (id: EventId) => boolean {
   const order = new HappenedBefore();
   for (const row of rows) order.push(row);
@@ -152,7 +152,7 @@ function causesOf(rows: readonly TraceRow[], events: readonly EventId[]): (id: E
   };
 }
 
-/** What a message is called: whose, of what kind, and for whom. */
+/** Returns a function that names a message by its sender, label, and recipient. */
 function namesOf(events: readonly TraceEvent[], rows: Rows): (message: MessageId) => string {
   const names = new Map<MessageId, string>();
   for (const event of events) {

@@ -4,7 +4,7 @@ import { intervention } from "../sim/testing/arbitraries.ts";
 import { chatterLesson } from "../sdk/testing/chatter-lesson.ts";
 import { describeIntervention } from "./describe-intervention.ts";
 
-test("whatever can be done to a run is told in a sentence at both levels", () => {
+test("every intervention is described by a sentence in both wordings", () => {
   const scenario = chatterLesson();
   fc.assert(
     fc.property(intervention, (what) => {
@@ -19,7 +19,7 @@ test("whatever can be done to a run is told in a sentence at both levels", () =>
   );
 });
 
-test("of a crowd's sides a few are named", () => {
+test("a partition of a large cluster names only a few nodes on each side", () => {
   const side = (from: number) => Array.from({ length: 500 }, (_, i) => `n${from + i}`);
   const groups = [side(1), side(501)];
   const told = describeIntervention({ type: "partition", groups }, chatterLesson(), String);

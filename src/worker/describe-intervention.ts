@@ -1,4 +1,4 @@
-/** What a hand, or the search in its place, did to a run: a sentence at both levels. */
+/** Describes an intervention by the user or the search in one sentence, in both wordings. */
 import type { Intervention, LinkRef, MessageId } from "../sim/intervention.ts";
 import { describeOperation } from "../sim/operation.ts";
 import { topicInfos } from "../sim/byzantine.ts";
@@ -7,7 +7,7 @@ import { formatIntervention } from "../sim/script-text.ts";
 import { formatSpan } from "../sim/time.ts";
 import { timerName } from "../sim/text/timer-name.ts";
 
-/** Of more names than this a sentence says a few. */
+/** A list of more than `MANY` names is shortened to the first `FEW`. */
 const MANY = 12;
 const FEW = 3;
 
@@ -16,7 +16,10 @@ export interface Told {
   readonly expert: string;
 }
 
-/** @param nameOf says what a message is: `n1’s RequestVote to n2`. */
+/**
+ * Describes an intervention in both wordings.
+ * @param nameOf Returns a message's name, such as `n1’s RequestVote to n2`.
+ */
 export function describeIntervention(
   what: Intervention,
   scenario: LessonScenario,
@@ -227,7 +230,7 @@ function percent(share: number): string {
   return `${Math.round(share * 1_000) / 10}%`;
 }
 
-/** The groups of a partition: `n1 and n2 from n3, n4, and n5`. */
+/** Lists the groups of a partition: `n1 and n2 from n3, n4, and n5`. */
 function sides(groups: readonly (readonly string[])[], between: string): string {
   return groups.map(list).join(between);
 }

@@ -1,4 +1,4 @@
-/** Why a run breaks a promise, in words: what it would have taken to keep it, and the two things that break it. */
+/** Explains a violation: which changes would have prevented it, and the two events that show it. */
 import type { Script } from "../sim/intervention.ts";
 import { parseScript } from "../sim/script.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
@@ -8,7 +8,7 @@ import type { Explanation } from "./messages/searching.ts";
 import { describeIntervention, type Told } from "./describe-intervention.ts";
 import { describeCounterexample } from "./describe-counterexample.ts";
 
-/** More than so many causes explain nothing. */
+/** The maximum number of causes to list. A longer list no longer works as an explanation. */
 const MAX_CAUSES = 4;
 const FACTS = 2;
 

@@ -1,4 +1,4 @@
-/** A run's trace as text for elsewhere. */
+/** Exports a run's trace as text for other tools. */
 import type { Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { formatScript } from "../sim/script-text.ts";
@@ -6,10 +6,10 @@ import type { TraceFormat } from "./messages/index.ts";
 import { shivizLog } from "./shiviz.ts";
 import { toExportedEvent } from "./trace-format.ts";
 
-/** Goes up when a reader of older traces could no longer make sense of one. */
+/** Increment this when a format change would break existing trace readers. */
 const TRACE_VERSION = 1;
 
-/** Everything up to the playhead. */
+/** Returns the trace up to the playhead as JSON Lines or as a ShiViz log. */
 export function exportTrace(
   run: Run<LessonScenario>,
   as: TraceFormat,
@@ -19,8 +19,8 @@ export function exportTrace(
 }
 
 /**
- * JSON lines: first a header that names the run and holds its whole script, then every trace event in order,
- * one per line, in the format that `trace-format.ts` defines.
+ * Formats the trace as JSON Lines: a header with the lesson ID and the full script, then one line per trace event in
+ * the format that `trace-format.ts` defines.
  */
 function traceLines(run: Run<LessonScenario>, print: typeof formatScript): string {
   const recording = run.record();

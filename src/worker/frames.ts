@@ -1,4 +1,4 @@
-/** Turns the run at the playhead into the frame that the page needs: the difference to the frame before. */
+/** Builds frames for the page. A frame describes the run at the playhead as a delta from the previous frame. */
 import { formatLatency, type Latency, type LinkConditions } from "../sim/conditions.ts";
 import { isLargeCluster } from "../sim/large-cluster.ts";
 import type { UndoHistory } from "../sim/undo-history.ts";
@@ -27,15 +27,18 @@ import type {
 } from "./messages/frame.ts";
 import { Rows } from "./rows.ts";
 
-/** At most so many rows go to the page in one frame; the newest. */
+/** The maximum number of trace rows in one frame. If there are more, only the newest are sent. */
 const MAX_ROWS = 60_000;
-/** How far back a caption is looked for after a jump, in trace events. */
+/** How many trace events to search backward for a caption after a seek. */
 const CAPTION_REACH = 4_000;
-/** An answer that went well is not told within so long of anything else, in simulated µs. */
+/** A successful response becomes the caption only if it comes this long after the last notable event, in simulated µs. */
 const STORY_TIME = 2_000_000;
-/** Readings are refreshed this often even if no meter has changed, because old samples leave their windows. In simulated µs. */
+/**
+ * How often metric values are refreshed when no metric's state has changed, in simulated µs. Values still change as old
+ * samples leave their windows.
+ */
 const READING_INTERVAL = 200_000;
-/** Networks with more directions than this tell only those that hands have changed. */
+/** If a network has more directed links than this, frames include conditions only for links that the user changed. */
 const MAX_DIRECTIONS = 400;
 
 interface SentNode {
@@ -66,7 +69,7 @@ export class Frames {
   private branch: Branch | null = null;
   private lastRow: EventId = 0;
   private lastEvent: EventId = 0;
-  /** The last row that tells the story, and the last answer that went well. */
+  /** The caption candidates: the latest notable row, and the latest successful response. */
   private story: TraceRow | null = null;
   private answer: TraceRow | null = null;
 
@@ -77,7 +80,10 @@ export class Frames {
     this.rows = new Rows(run.scenario);
   }
 
-  /** @param whole send everything, because the playhead has jumped. */
+  /**
+   * Builds the next frame.
+   * @param whole Send the full state instead of a delta, because the playhead jumped.
+   */
   make(whole: boolean, breakReason: BreakReason | null): Frame {
     const { run } = this;
     const { world } = run;
@@ -147,7 +153,7 @@ export class Frames {
     return frames;
   }
 
-  /** All nodes of a world that is looked at aside. */
+  /** Returns frames for all nodes of any world, without affecting what the next delta contains. */
   nodesOf(world: World): NodeFrame[] {
     return world.nodes.map((node) => this.nodeFrame(node));
   }
@@ -209,7 +215,7 @@ export class Frames {
     return frames;
   }
 
-  /** What has become of the messages that the page still shows. */
+  /** Returns the outcome of each message that the page still shows but that is no longer in flight. */
   private landings(world: World): Landing[] {
     const gone = new Set<number>();
     for (const id of this.packets.keys()) if (!world.packets.has(id)) gone.add(id);
@@ -226,14 +232,14 @@ export class Frames {
           lost: { reason: event.data.reason, at: event.data.at },
         });
     }
-    // A recording's message stays on the stage for a while after it has arrived.
+    // In a recording, a message stays on the canvas for a while after its delivery event.
     if (this.run.scenario.recorded)
       for (const id of gone) landed.push({ id, time: world.time, lost: null });
     for (const id of gone) this.packets.delete(id);
     return landed;
   }
 
-  // ── Network, meters, verdicts ───────────────────────────────────────────────────────────────────────────────
+  // ── Network, metrics, verdicts ──────────────────────────────────────────────────────────────────────────────
 
   private changedNetwork(world: World): NetworkFrame | null {
     const { network, holdTimers, connections } = world;
@@ -243,7 +249,7 @@ export class Frames {
     this.network = network;
     this.timersHeld = holdTimers;
     const { scenario } = this.run;
-    // In a crowd only what hands have touched is told; what a partition cuts, the partition says.
+    // For a large cluster, send only the links that the user changed. The page derives the rest from the partition.
     const pairs = [...(isLargeCluster(scenario.nodes) ? network.touched() : network.directions())];
     const name = (i: number) => scenario.nodes[i]!.id;
     const directions = pairs.map(([a, b]) => ({
@@ -301,7 +307,7 @@ export class Frames {
   }
 
   private verdicts(world: World, whole: boolean): Frame["verdicts"] {
-    // `promised` depends on the settings, which were compared just before.
+    // `guaranteed` depends on the settings, so they are cached and compared along with the results.
     if (
       !whole &&
       this.results.length > 0 &&
@@ -352,7 +358,7 @@ export class Frames {
     return this.run.events(first, last).map((event) => this.rows.row(event));
   }
 
-  /** The last row worth a sentence. An answer that went well waits until the story has had its time. */
+  /** Returns the caption for the latest notable row. A successful response replaces it only after `STORY_TIME`. */
   private findCaption(world: World, whole: boolean, added: readonly TraceRow[]): Caption | null {
     if (whole || world.lastEvent < this.lastEvent) {
       this.story = null;
@@ -387,7 +393,7 @@ export class Frames {
     for (const row of found.reverse()) this.noteForCaption(row);
   }
 
-  // ── Lanes ───────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── Branches ────────────────────────────────────────────────────────────────────────────────────────────────
 
   private changedBranches(): BranchFrame[] | null {
     const { run } = this;

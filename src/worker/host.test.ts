@@ -22,7 +22,7 @@ const OPEN = {
   from: "start",
 } as const;
 
-/** What a page holds: frames applied one after the other. */
+/** Applies frames in order to rebuild the state that the page would hold. */
 class Mirror {
   nodes = new Map<string, NodeFrame>();
   packets = new Map<number, PacketFrame>();
@@ -87,7 +87,7 @@ test("a lesson opens with everything that the page needs", async () => {
   expect(structuredClone(reply)).toEqual(reply);
 });
 
-test("frames applied one after another equal a whole one, through acts, jumps, steps and lanes", async () => {
+test("accumulated deltas equal a full frame across interventions, seeks, steps, and branches", async () => {
   const { frame, mirror } = await asking();
   const steps = randomFaults(scenario, 5, 12 * SECOND).map(formatStep);
   const compare = async () => {
@@ -119,7 +119,7 @@ test("frames applied one after another equal a whole one, through acts, jumps, s
   expect(mirror.rows.length).toBeGreaterThan(1_000);
 });
 
-test("a preset does on the stage what it says: the vote is split, with pre-vote and without", async () => {
+test("the split-vote preset splits the vote, with or without pre-vote", async () => {
   for (const rule of ["on", "off"]) {
     for (let seed = 1; seed <= 60; seed++) {
       const { ask, frame, mirror } = await asking(
@@ -143,7 +143,7 @@ test("a preset does on the stage what it says: the vote is split, with pre-vote 
   }
 });
 
-test("a nap after voting: forgotten, it makes two leaders of a term; remembered, it does not", async () => {
+test("a restart after voting elects two leaders in one term unless the vote is durable", async () => {
   for (const remembered of [true, false]) {
     let violations = 0;
     for (let seed = 1; seed <= 30; seed++) {
@@ -159,8 +159,8 @@ test("a nap after voting: forgotten, it makes two leaders of a term; remembered,
   }
 });
 
-describe("what cannot be done is refused in a sentence, and nothing is lost", () => {
-  test("a damaged script, an unknown lesson", async () => {
+describe("an invalid request is rejected with a message and leaves the run intact", () => {
+  test("a malformed script or an unknown lesson", async () => {
     const asked = host();
     await asked.answer(OPEN);
     expect(await asked.answer({ type: "open", script: "seed 7", from: "start" })).toMatchObject({
@@ -188,14 +188,14 @@ describe("what cannot be done is refused in a sentence, and nothing is lost", ()
     expect((await asked.answer({ type: "seek", to: SECOND })).type).toBe("frame");
   });
 
-  test("before a lesson is open", async () => {
+  test("a request before any lesson is open", async () => {
     expect(await host().answer({ type: "advance", to: 1 })).toMatchObject({
       type: "refused",
       why: "no lesson is open yet",
     });
   });
 
-  test("an act that does nothing, and one of two", async () => {
+  test("an intervention that has no effect, alone or next to a valid one", async () => {
     const { ask, mirror } = await asking();
     expect(await ask({ type: "act", text: "restart n1" })).toMatchObject({
       type: "refused",
@@ -213,7 +213,7 @@ describe("what cannot be done is refused in a sentence, and nothing is lost", ()
   });
 });
 
-test("what a run begins with is its usual state, and nobody's action", async () => {
+test("initial conditions count as the baseline, not as user interventions", async () => {
   const { frame, mirror } = await asking(
     "scenario raft-election\nlatency all 100ms\ncrash n3\nat 1s latency n1-n2 20ms\n",
   );
@@ -232,7 +232,7 @@ test("what a run begins with is its usual state, and nobody's action", async () 
   ]);
 });
 
-test("a recording opens again at its end with the same hash, and says so when it differs", async () => {
+test("a saved script reopens at its end with the same hash, and warns on a mismatch", async () => {
   const { ask, frame, mirror } = await asking();
   await frame({ type: "seek", to: 5 * SECOND });
   await frame({ type: "act", text: "crash n1\nat 6s restart n1" });
@@ -264,7 +264,7 @@ test("a recording opens again at its end with the same hash, and says so when it
   });
 });
 
-test("a violation stops the run, names the two leaders, and can be stepped back before", async () => {
+test("a violation stops the run and names both leaders, and stepping back undoes it", async () => {
   const script = formatScript({
     scenario: "raft-election",
     seed: 3,
@@ -286,7 +286,7 @@ test("a violation stops the run, names the two leaders, and can be stepped back 
   expect(back.verdicts!.every((verdict) => verdict.result.verdict === "holds")).toBe(true);
 });
 
-test("a machine that throws stops the run: told with its cause, and one step back it runs again", async () => {
+test("an error in protocol code stops the run and shows its cause, and stepping back undoes it", async () => {
   const nodes = scenario.nodes.map((node) => {
     if (node.id !== "n4") return node;
     const react: typeof node.behavior.react = (state, event) => {
@@ -322,7 +322,7 @@ test("a machine that throws stops the run: told with its cause, and one step bac
   expect(mirror.nodes.get("n4")!.status).toBe("up");
 });
 
-test("client operations up to the playhead, with what is still open", async () => {
+test("the history lists client operations up to the playhead, including pending ones", async () => {
   const { ask, frame } = await asking();
   await frame({ type: "seek", to: 20 * SECOND });
   const reply = await ask({ type: "history" });
@@ -332,8 +332,8 @@ test("client operations up to the playhead, with what is still open", async () =
     expect(operation.returned === null).toBe(operation.outcome === null);
 });
 
-describe("what a hand can take back, leave behind and take elsewhere", () => {
-  test("undo and redo say what they would do, and come to the same fingerprint", async () => {
+describe("undo, branches, chaos mode, and export", () => {
+  test("undo and redo are labeled and restore the same hash", async () => {
     const { frame, ask } = await asking();
     const before = await frame({ type: "seek", to: 3 * SECOND });
     expect(before.undo).toEqual({ undo: null, redo: null });
@@ -350,7 +350,7 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
     });
   });
 
-  test("lanes take names, give their scripts, and go", async () => {
+  test("branches can be renamed, saved as scripts, and deleted", async () => {
     const { frame, ask } = await asking();
     await frame({ type: "seek", to: 6 * SECOND });
     await frame({ type: "seek", to: 3 * SECOND });
@@ -369,7 +369,7 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
     expect(await ask({ type: "branch", id: 9 })).toMatchObject({ type: "refused" });
   });
 
-  test("random trouble strikes only where nothing has been played yet, and stands in the script", async () => {
+  test("chaos mode injects faults only in unplayed time and records them in the script", async () => {
     const { frame, ask } = await asking();
     await frame({ type: "advance", to: 2 * SECOND });
     await frame({ type: "chaos", level: 3 });
@@ -386,7 +386,7 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
     expect(calm.undo.undo).toBe(faulty.undo.undo);
   });
 
-  test("one step back, looked at aside, is what a step back shows", async () => {
+  test("previewing the previous step returns the same nodes as stepping back", async () => {
     const { frame, ask } = await asking();
     await frame({ type: "seek", to: 2 * SECOND });
     const before = await ask({ type: "before" });
@@ -394,7 +394,7 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
     expect(before).toEqual({ type: "before", nodes: back.nodes });
   });
 
-  test("a trace is a header that holds the script, and every event, one a line", async () => {
+  test("an exported trace has a header with the script, then one line per event", async () => {
     const { frame, ask } = await asking();
     const { event, hash } = await frame({ type: "seek", to: 4 * SECOND });
     const reply = await ask({ type: "export", as: "trace" });
@@ -411,7 +411,7 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
     expect((await again.frame({ type: "seek", to: 4 * SECOND })).hash).toBe(hash);
   });
 
-  test("a ShiViz log has for each event a line and a clock, and every clock is one that ShiViz can follow", async () => {
+  test("a ShiViz log has a description and a valid vector clock for each event", async () => {
     const { frame, ask } = await asking();
     await frame({ type: "seek", to: 4 * SECOND });
     await frame({ type: "act", text: "crash n2" });
@@ -425,7 +425,7 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
     for (const { groups } of found) {
       const { host, clock: told } = groups as { host: string; clock: string };
       const clock = JSON.parse(told) as Record<string, number>;
-      // Each host counts its own events without a gap, and knows of others only what has happened.
+      // Each host numbers its own events without gaps, and its clock covers only past events of other hosts.
       seen[host] = (seen[host] ?? 0) + 1;
       expect(clock[host]).toBe(seen[host]);
       for (const [other, count] of Object.entries(clock))
@@ -435,7 +435,7 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
   });
 });
 
-describe("what is chosen before the start", () => {
+describe("parameters that are fixed at the start of a run", () => {
   const chosen = chosenLesson();
   const setUps: LessonScenario = {
     ...chosen,
@@ -451,7 +451,7 @@ describe("what is chosen before the start", () => {
     return { asked, reply };
   };
 
-  test("the page is told of the variant: its nodes, their places, their links", async () => {
+  test("the manifest has the variant's nodes, positions, and links", async () => {
     for (const talkers of ["2", "3", "5"]) {
       const { asked, reply } = await open(`set talkers ${talkers}`);
       if (reply.type !== "opened") throw new Error(JSON.stringify(reply));
@@ -474,7 +474,7 @@ describe("what is chosen before the start", () => {
     }
   });
 
-  test("lines that choose it and do nothing else take a new run; all others are refused", async () => {
+  test("setting only these parameters restarts the run, and mixing or scheduling them is rejected", async () => {
     const { asked } = await open();
     await asked.answer({ type: "advance", to: SECOND });
     expect(await asked.answer({ type: "act", text: " set talkers 5; set disk notes;" })).toEqual({
@@ -496,7 +496,7 @@ describe("what is chosen before the start", () => {
     });
   });
 
-  test("random trouble knows the nodes that there are", async () => {
+  test("chaos mode targets the variant's nodes", async () => {
     const { asked } = await open("set talkers 5", "seed 4");
     await asked.answer({ type: "chaos", level: 3 });
     await asked.answer({ type: "advance", to: 60 * SECOND });
@@ -506,7 +506,7 @@ describe("what is chosen before the start", () => {
   });
 });
 
-test("meters tell their curves as they stand at the playhead, and the page hears whether there are any", async () => {
+test("metrics return their plots at the playhead, and the manifest says that plots exist", async () => {
   const sent = (time: number, count: number): Plot => ({
     id: "sent",
     title: "Messages sent",

@@ -1,4 +1,4 @@
-/** Answers the page's requests with the run that it holds. Knows nothing of workers, so that tests can ask it directly. */
+/** Holds the open run and answers the page's requests. It doesn't use worker APIs, so tests can call it directly. */
 import type { BreakReason } from "../sim/journal.ts";
 import { UndoHistory } from "../sim/undo-history.ts";
 import { emptyScript, type Script, type TimedIntervention } from "../sim/intervention.ts";
@@ -22,7 +22,7 @@ import { exportTrace } from "./export.ts";
 import { manifestOf } from "./manifest.ts";
 import { continues, startTraffic } from "./start-traffic.ts";
 
-/** Where scenarios come from. */
+/** Loads scenarios by ID. */
 export interface Library {
   readonly ids: readonly string[];
   load(id: string): Promise<LessonScenario | null>;
@@ -31,14 +31,14 @@ export interface Library {
 type Seek = Extract<Request, { readonly type: "seek" }>;
 type Opened = Extract<Request, { readonly type: "open" }>;
 
-/** A script that has been read, and how such a script is written. */
+/** A parsed script with its scenario and the function that formats it back into text. */
 interface Read {
   readonly scenario: LessonScenario;
   readonly script: Script;
   readonly print: (script: Script) => string;
 }
 
-/** Requests that would change what happens. */
+/** Requests that modify the run. Recordings reject them. */
 const CHANGES: ReadonlySet<Request["type"]> = new Set([
   "act",
   "preset",
@@ -56,7 +56,7 @@ interface Session extends Pick<Read, "print"> {
   readonly frames: Frames;
   readonly schema: ScriptSchema;
   chaosLevel: ChaosLevel;
-  /** What the page follows, and its standing as last sent. */
+  /** The attempt that the page is tracking, and the status that was last sent for it. */
   following: Attempt | null;
   lastStanding: AttemptStatus | null;
 }
@@ -65,8 +65,8 @@ export class Host {
   private session: Session | null = null;
 
   /**
-   * @param enough says that a slice of work is over. Made anew for each slice.
-   * @param goesOn is told between the slices of a long seek how far it has come, and answers whether to go on.
+   * @param startSlice Starts a time slice and returns a function that reports whether the slice is over.
+   * @param shouldContinue Receives progress between the slices of a long seek, and resolves to false to cancel it.
    */
   constructor(
     private readonly library: Library,
@@ -74,7 +74,7 @@ export class Host {
     private readonly goesOn = (_: Progress) => Promise.resolve(true),
   ) {}
 
-  /** Never throws: what cannot be done is refused in a sentence, and what was open stays as it was. */
+  /** Handles one request. Never throws: a failed request gets a `refused` reply, and the current run stays open. */
   async answer(request: Request): Promise<Reply> {
     try {
       if (request.type === "open") return await this.open(request);
@@ -91,7 +91,7 @@ export class Host {
     }
   }
 
-  /** Answers whether it got there. */
+  /** Seeks in time slices. Returns false if the seek was canceled before it reached `to`. */
   private async seek(run: Run<LessonScenario>, to: number): Promise<boolean> {
     while (!run.seek(to, this.enough()))
       if (!(await this.goesOn({ type: "progress", at: run.time, to }))) return false;
@@ -129,7 +129,7 @@ export class Host {
     const script = from === "start" ? withoutEnd(read) : read;
     const run = new Run(scenario, script);
     if (scenario.recorded) {
-      // All of a recording is known, so the time line and the diagrams show it whole.
+      // Play the recording to its end once, so that the timeline and diagrams show all of it.
       run.seek(scenario.recorded.facts.duration);
       run.seekStep(0);
     }
@@ -256,7 +256,7 @@ export class Host {
     };
   }
 
-  /** Plays on. Where nothing has been played before, random trouble strikes on the way. */
+  /** Plays forward. In chaos mode, injects random faults, but only in time that hasn't been played yet. */
   private advance(to: number): Reply {
     const { run, undoHistory, chaosLevel } = this.session!;
     const enough = this.enough();
@@ -276,7 +276,7 @@ export class Host {
     }
   }
 
-  /** @returns what alarm the act raised; null also where it would do nothing. */
+  /** Applies an intervention and returns its break reason, if any. An intervention that is rejected returns null. */
   private tryAct(action: TimedIntervention): BreakReason | null {
     try {
       return this.session!.run.intervene(action);
@@ -298,7 +298,7 @@ export class Host {
     return this.frame(run.time < before, breakReason, { notice });
   }
 
-  /** Does what can be done of it; refuses when nothing can. */
+  /** Applies every valid intervention and collects the rejections. Throws `ActionError` if all are rejected. */
   private carryOut(actions: readonly TimedIntervention[]): {
     readonly breakReason: BreakReason | null;
     readonly rejections: readonly string[];
@@ -338,12 +338,12 @@ export class Host {
   }
 }
 
-/** The whole lane, opening at the playhead. */
+/** Returns the current branch's script, including future interventions, set to open at the playhead. */
 function withWhatComes(run: Run<LessonScenario>): Script {
   return { ...withoutEnd(run.scriptOf(run.branch.id)), until: run.time };
 }
 
-/** Names are for one line of a time line. */
+/** Normalizes a branch name to fit on one line of the timeline. An empty name becomes null. */
 function branchName(name: string | null): string | null {
   const shortened = name?.replaceAll(/\s+/g, " ").trim().slice(0, 60) ?? "";
   return shortened === "" ? null : shortened;
@@ -353,10 +353,13 @@ function limited(time: number): number {
   return Math.min(MAX_TIME, Math.max(0, Math.round(time)));
 }
 
-/** What lines choose before the start, where they do that and nothing else: `set servers 5`; null for any other lines. */
+/**
+ * If every line sets a start-only parameter at the current time (`set servers 5`), returns those values. Otherwise
+ * returns null.
+ */
 function choicesIn(text: string, schema: ScriptSchema, now: number): Script["parameters"] | null {
   if (!schema.atStart.some((parameter) => text.includes(parameter))) return null;
-  // As if every knob could be set at any time.
+  // Parse as if every parameter could be set during the run.
   const actions = parseActions(text, { ...schema, atStart: [] }, now);
   const choices = actions.flatMap(({ at, what }) =>
     at === now && what.type === "set" && schema.atStart.includes(what.parameter)
@@ -366,7 +369,7 @@ function choicesIn(text: string, schema: ScriptSchema, now: number): Script["par
   return choices.length === actions.length ? Object.fromEntries(choices) : null;
 }
 
-/** What a recording says that this run does not confirm. */
+/** Returns a warning if the script's lesson version or final hash doesn't match this replay, otherwise null. */
 function differs(
   script: Script,
   scenario: LessonScenario,
@@ -381,7 +384,7 @@ function differs(
   return null;
 }
 
-/** The meters' curves at the playhead. */
+/** Returns the plots of all metrics at the playhead. */
 function plotsOf({ scenario, world }: Run<LessonScenario>): Plot[] {
   return scenario.metrics.flatMap((metric, i) =>
     metric.plots ? [...metric.plots(world.metrics[i], world)] : [],

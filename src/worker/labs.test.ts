@@ -1,4 +1,4 @@
-/** What must be true of every lab: it opens alive, reacts to faults, and its guide matches its scenario. */
+/** Checks that every lab opens with activity, reacts to faults, and has a guide that matches its scenario. */
 import { describe, expect, test } from "vitest";
 import { testSize } from "../../tools/vite/test-tiers.ts";
 import type { SceneLesson } from "../sdk/teaching/scenes.ts";

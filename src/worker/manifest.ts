@@ -6,7 +6,7 @@ import { recordsOf } from "../sdk/teaching/record.ts";
 import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
 import type { Chart, Manifest } from "./messages/manifest.ts";
 
-/** What the page needs to know of a scenario when it opens. */
+/** Builds the manifest, which holds the static facts that the page needs when it opens a scenario. */
 export function manifestOf(scenario: LessonScenario): Manifest {
   const charts: Record<string, StyledChart> = {};
   for (const node of scenario.nodes) {

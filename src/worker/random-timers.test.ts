@@ -1,4 +1,4 @@
-/** Nobody can know when a miner finds the next block, so no frame tells it. */
+/** A miner finds blocks at random, so frames must not reveal when its timer will fire. */
 import { expect, test } from "vitest";
 import { scenario } from "../lessons/blockchain/scenario.ts";
 import type { NodeFrame } from "./messages/frame.ts";
@@ -20,7 +20,7 @@ test("a miner’s time to the next block is hidden, other timers are not", async
   expect(joining.map(({ label }) => label)).toEqual(["joining"]);
 });
 
-test("a block that waits for a hand is shown", async () => {
+test("a mining timer that is waiting for the user is shown", async () => {
   const held = await timersOf("m1", "scenario blockchain\nseed 1\nat 1s hold timers\nuntil 20s");
   expect(held).toMatchObject([{ label: "mining", waits: true }]);
 });

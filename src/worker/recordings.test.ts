@@ -14,7 +14,7 @@ function newHost() {
   };
 }
 
-test("a recording's script leads back to the same moment", async () => {
+test("a recording's script reopens at the same state", async () => {
   const ask = newHost();
   const { frame, manifest } = await ask({ type: "open", script: recordingText(SMALL) }, "opened");
   expect([frame.time, frame.end]).toEqual([0, manifest.recording?.duration]);
@@ -24,7 +24,7 @@ test("a recording's script leads back to the same moment", async () => {
   expect((await ask({ type: "open", script: text }, "opened")).frame.hash).toBe(there.frame.hash);
 });
 
-test("every message that the page is shown is taken off the stage again", async () => {
+test("every message shown in a recording is later removed from the canvas", async () => {
   const ask = newHost();
   await ask({ type: "open", script: recordingText(SMALL) }, "opened");
   expect((await ask({ type: "advance", to: 50_000 }, "frame")).frame.packets).toHaveLength(2);
@@ -35,7 +35,7 @@ test.each<Request>([
   { type: "act", text: "crash n1" },
   { type: "chaos", level: 2 },
   { type: "open", script: recordingText(SMALL), changes: { seed: 2 } },
-])("a recording refuses $do", async (request) => {
+])("a recording rejects $type", async (request) => {
   const ask = newHost();
   await ask({ type: "open", script: recordingText(SMALL) }, "opened");
   expect((await ask(request, "refused")).why).toMatch(
@@ -43,13 +43,13 @@ test.each<Request>([
   );
 });
 
-test("a ShiViz log that was exported here comes back with the same order of events", async () => {
+test("exporting and reimporting a ShiViz log preserves the order of events", async () => {
   const ask = newHost();
   await ask({ type: "open", script: "scenario raft-election\nat 3s crash n1\nuntil 4s" }, "opened");
   const { text } = await ask({ type: "export", as: "shiviz" }, "export");
   await ask({ type: "open", script: recordingOfTrace(text)! }, "opened");
   const again = await ask({ type: "export", as: "shiviz" }, "export");
-  // The second log has the first one's events as notes, between sendings and arrivals of its own.
+  // The second log contains the first one's events as log events, mixed with its own sends and deliveries.
   const [first, second] = [
     eventsIn(text),
     eventsIn(again.text).filter(({ text: told }) => /^\S+ s \S+ s /.test(told)),

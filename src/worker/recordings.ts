@@ -1,4 +1,4 @@
-/** Recordings in the worker. This is fetched when the first one opens, and each recording is a chunk of its own. */
+/** Opens recordings in the worker. This module and each recording are separate chunks, loaded on demand. */
 import { openRecording } from "../recordings/open.ts";
 
 const shelf = import.meta.glob<string>("/src/lessons/*/recordings/*.{jsonl,txt}", {

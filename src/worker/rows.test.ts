@@ -4,7 +4,10 @@ import { chatterLesson } from "../sdk/testing/chatter-lesson.ts";
 import type { TraceEvent } from "../sim/trace.ts";
 import { Rows } from "./rows.ts";
 
-/** The label of an operation's end. @param answered as the client says it; left out where it says nothing. */
+/**
+ * Returns the label of an operation's return row.
+ * @param answered Whether the client got a response. Omit it if the client doesn't report that.
+ */
 function labelOf(outcome: Outcome, answered?: boolean): string {
   const about = answered === undefined ? {} : { answered };
   const operation = { f: "write", key: "x", value: 1 };
@@ -14,7 +17,7 @@ function labelOf(outcome: Outcome, answered?: boolean): string {
   } as unknown as TraceEvent).label;
 }
 
-test("a refusal, silence and an unknown outcome are told apart", () => {
+test("refused, unanswered, and unknown outcomes have different labels", () => {
   expect(labelOf("fail", true)).toBe("write x 1 refused");
   expect(labelOf("fail", false)).toBe("write x 1 unanswered");
   expect(labelOf("fail")).toBe("write x 1 failed");
@@ -22,7 +25,7 @@ test("a refusal, silence and an unknown outcome are told apart", () => {
   expect(labelOf("unknown", false)).toBe("write x 1 unanswered");
 });
 
-test("what a run began with is told as nobody's action", () => {
+test("an initial condition isn't described as a user's action", () => {
   const event = { id: 5, time: 0, node: null, peer: null, message: 0, cause: 0 };
   const data = { what: { type: "crash", node: "n2" }, initially: true };
   const row = new Rows(chatterLesson()).row({

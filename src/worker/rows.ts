@@ -1,4 +1,4 @@
-/** Trace events as lines that people read: a few words, and a sentence at both levels. */
+/** Converts trace events to event log rows, each with a short label and a sentence in both wordings. */
 import type { Message } from "../sim/behavior.ts";
 import type { Intervention } from "../sim/intervention.ts";
 import type { CheckResult } from "../sim/monitor.ts";
@@ -13,7 +13,7 @@ import { timerName } from "../sim/text/timer-name.ts";
 import type { TraceRow } from "./messages/frame.ts";
 import { describeIntervention } from "./describe-intervention.ts";
 
-/** The longest line of script that a sentence quotes, in characters. */
+/** The maximum length of an intervention's script line or description in a row, in characters. */
 const MAX_LINE_LENGTH = 160;
 
 type Told = Pick<TraceRow, "label" | "eli5" | "expert" | "weight"> &
@@ -97,7 +97,7 @@ const VERDICTS: Readonly<Record<CheckResult["verdict"], string>> = {
   unknown: "unknown",
 };
 
-/** Makes the rows of one scenario's traces. */
+/** Converts one scenario's trace events to rows. */
 export class Rows {
   private readonly kinds: ReadonlyMap<string, NodeRenderer | undefined>;
   private readonly messages = new WeakMap<Message, MessageView>();
@@ -106,7 +106,7 @@ export class Rows {
     this.kinds = new Map(scenario.nodes.map((node) => [node.id, scenario.renderers[node.kind]]));
   }
 
-  /** How a message shows, as its sender's kind presents it. */
+  /** Returns a message's view from the renderer for its sender's kind. Views are cached. */
   messageView(from: string, message: Message): MessageView {
     let view = this.messages.get(message);
     if (!view) {
@@ -329,7 +329,7 @@ export class Rows {
     const reason = describeReason(data ?? {});
     const answered = data?.["answered"];
     const node = event.node!;
-    // A trace's span that fails may have had its effect all the same.
+    // A failed span in an imported trace may still have had an effect.
     const isSpan = this.scenario.recorded?.facts.model === "none";
     switch (outcome) {
       case "ok": {
@@ -356,7 +356,7 @@ export class Rows {
             expert: `${request} timed out after ${after}${reason}. It had no effect.`,
             weight: "event",
           };
-        // Where the client does not say whether anybody answered, it is no refusal that we know of.
+        // Call it “refused” only if the client reports that it got a response.
         return {
           label: `${asked} ${answered === true ? "refused" : "failed"}`,
           eli5: `${node} asked for “${asked},” but it didn’t work${reason}.`,
@@ -392,7 +392,10 @@ function isInitial(event: TraceEvent): boolean {
   return event.type === "intervention" && event.data.initially === true;
 }
 
-/** A title may be a name (“Election safety”) or a sentence (“No key is lost”), so it stands apart. */
+/**
+ * Returns the first sentence of a verdict. The title follows a colon because it may be a name (“Election safety”) or a
+ * full sentence (“No key is lost”).
+ */
 function leadOf(title: string, verdict: CheckResult["verdict"], guaranteed: boolean): string {
   if (verdict === "holds") return `Holds again: ${title}.`;
   if (verdict === "unknown" && guaranteed) return `Inconclusive: ${title}.`;
@@ -402,10 +405,10 @@ function leadOf(title: string, verdict: CheckResult["verdict"], guaranteed: bool
     : `Violated (expected in this mode): ${title}.`;
 }
 
-/** The trace has its reasons in English; `{0}` is the node that was asked. */
+/** Formats a failure reason in parentheses. `{0}` in the reason stands for the node that received the request. */
 function describeReason({ reason, coordinator }: Readonly<Record<string, unknown>>): string {
   if (typeof reason !== "string") return "";
-  // A real system's error may end with a full stop of its own.
+  // An error message from a real system may already end with a period.
   return ` (${reason.replace("{0}", String(coordinator)).replace(/\.$/, "")})`;
 }
 
@@ -417,7 +420,7 @@ function join(lead: string, more: string | undefined): string {
   return more === undefined ? lead : `${lead} ${more}`;
 }
 
-/** A partition of a thousand nodes names them all; the script keeps it, a sentence need not. */
+/** Truncates long text, such as a partition that lists a thousand nodes. The script keeps the full line. */
 function clipped(line: string): string {
   return line.length <= MAX_LINE_LENGTH ? line : `${line.slice(0, MAX_LINE_LENGTH)} …`;
 }

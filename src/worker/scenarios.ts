@@ -1,4 +1,4 @@
-/** The scenarios by id. Each is a chunk of its own, fetched when its lesson opens. */
+/** The scenario loaders. Each scenario is a separate chunk, loaded when its lesson opens. */
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 
 const found = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
@@ -9,7 +9,7 @@ const byId = new Map(Object.entries(found).map(([path, load]) => [path.split("/"
 
 export const scenarioIds: readonly string[] = [...byId.keys()];
 
-/** Fetches a scenario; null when there is none of that name. */
+/** Loads a scenario. Returns null if the ID is unknown. */
 export async function loadScenario(id: string): Promise<LessonScenario | null> {
   return (await byId.get(id)?.()) ?? null;
 }

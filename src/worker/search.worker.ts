@@ -1,4 +1,4 @@
-/** One of the search's workers: orders in, replies out. Between its slices it receives a request to end. */
+/** A search worker. It yields between time slices so that it can receive a stop request. */
 import type { SearchCall, SearchReply } from "./messages/searching.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 import { carryOut, explain, usual } from "./searching.ts";
@@ -6,7 +6,7 @@ import { carryOut, explain, usual } from "./searching.ts";
 const library = { ids: scenarioIds, load: loadScenario };
 const send = (reply: SearchReply): void => self.postMessage(reply);
 
-/** A task of its own after everything that waits; a timeout would be held back the more often it is used. */
+/** Yields to the event loop through a message channel, because browsers throttle nested timeouts. */
 const { port1, port2 } = new MessageChannel();
 let next: (() => void) | null = null;
 port1.addEventListener("message", () => next?.());

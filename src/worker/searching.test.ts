@@ -25,7 +25,7 @@ const order = (more: Partial<Order> = {}): Order => ({
   ...more,
 });
 
-/** A clock that passes by itself, so that slices end, and a hand that stops the search after so many of them. */
+/** A fake runner whose clock advances on every read and that stops the search after `slices` time slices. */
 function runner(slices = Number.POSITIVE_INFINITY): Runner {
   let now = 0;
   let left = slices;
@@ -46,7 +46,7 @@ async function search(asked: Order, by: Runner = runner()): Promise<SearchReply[
 }
 
 describe("a search in a worker", () => {
-  test("what it finds has a story that ends with the break, and its text breaks the promise again", async () => {
+  test("describes the counterexample, and its script reproduces the violation", async () => {
     const last = (await search(order())).at(-1)!;
     if (last.type !== "found") throw new Error(JSON.stringify(last));
     const { script, story, monitor, at } = last.found;
@@ -61,14 +61,14 @@ describe("a search in a worker", () => {
     );
   });
 
-  test("one worker with a seed finds the same, however its time is cut into slices", async () => {
+  test("finds the same result for a seed, regardless of time slicing", async () => {
     const one = (await search(order({ seed: 3 }))).at(-1);
     let now = 0;
     const hasty: Runner = { ...runner(), now: () => (now += 1_000) };
     expect((await search(order({ seed: 3 }), hasty)).at(-1)).toEqual(one);
   });
 
-  test("stopped half-way it says what it has explored", async () => {
+  test("reports what it explored when it's stopped early", async () => {
     const script = "scenario raft-election\nseed 1\n";
     const replies = await search(order({ script }), runner(3));
     const last = replies.at(-1)!;
@@ -77,7 +77,7 @@ describe("a search in a worker", () => {
     expect(last.explored.complete).toBe(false);
   });
 
-  test("what makes no sense is refused in a sentence", async () => {
+  test("rejects an invalid request with a message", async () => {
     const why = async (more: Partial<Order>): Promise<string> => {
       const replies = await search(order(more));
       expect(replies).toHaveLength(1);
@@ -92,7 +92,7 @@ describe("a search in a worker", () => {
     );
   });
 
-  test("what may usually happen follows the lesson’s fault model", async () => {
+  test("derives the default fault budget from the lesson’s fault model", async () => {
     expect(await usual("scenario raft-election\n", library)).toEqual({
       type: "usual",
       allowance: neutralFaultBudget(election),

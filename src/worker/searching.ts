@@ -1,4 +1,4 @@
-/** The search's side of the page: an order in, replies out, in slices. What runs it (a worker, a test) does not matter. */
+/** Handles the page's search requests in time slices. It doesn't use worker APIs, so tests can call it directly. */
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript, scenarioOf, ScriptError } from "../sim/script.ts";
 import { scenarioAt } from "../sim/variant.ts";
@@ -12,24 +12,24 @@ import type { Library } from "./host.ts";
 import { explanationOf } from "./explanation.ts";
 import { describeCounterexample } from "./describe-counterexample.ts";
 
-/** What a search needs of what runs it. */
+/** The clock and scheduling functions that a search needs from its environment. */
 export interface Runner {
-  /** Wall ms. */
+  /** Returns the time in wall ms. */
   now(): number;
-  /** Settles when everything else that waits has had its turn. */
+  /** Yields to the event loop and resolves after pending tasks have run. */
   breathe(): Promise<void>;
-  /** Whether somebody has asked it to end. */
+  /** Whether a stop has been requested. */
   stopped(): boolean;
 }
 
 type Order = Extract<SearchCall, { type: "search" }>;
 
-/** It searches so long before it lets others have their turn, in wall ms. */
+/** How long the search runs before it yields to the event loop, in wall ms. */
 const SLICE = 40;
-/** Progress is sent so often at most, in wall ms. */
+/** The minimum time between progress messages, in wall ms. */
 const OFTEN = 200;
 
-/** What may usually happen in the lesson that a script opens. */
+/** Returns the default fault budget for a script's lesson, or a `refused` reply if the script is invalid. */
 export async function usual(text: string, library: Library): Promise<SearchReply> {
   try {
     const { scenario, script } = await read(text, library);
@@ -42,7 +42,7 @@ export async function usual(text: string, library: Library): Promise<SearchReply
   }
 }
 
-/** Says why a run breaks a promise. */
+/** Explains why a script violates a monitor's invariant. Errors become a `refused` reply. */
 export async function explain(
   text: string,
   monitor: string,
@@ -56,7 +56,7 @@ export async function explain(
   }
 }
 
-/** Searches, and sends its progress and its end. Never throws: what cannot be searched is refused in a sentence. */
+/** Runs a search and sends its progress and result. Never throws: errors are sent as a `refused` reply. */
 export async function carryOut(
   order: Order,
   library: Library,
@@ -93,7 +93,7 @@ export async function carryOut(
         });
       }
       await runner.breathe();
-      // What is being made shorter is a bad run already.
+      // A partly shrunk run is already a valid counterexample.
       if (runner.stopped()) return send(endOf(scenario, best, explored));
     }
   } catch (error) {
@@ -121,7 +121,7 @@ async function read(text: string, library: Library) {
 }
 
 function refusal(error: unknown): SearchReply {
-  // The page writes the script, so its lines say nothing to a reader.
+  // The page generates the script, so a line number would mean nothing to the user.
   if (error instanceof ScriptError) return { type: "refused", why: error.what };
   if (error instanceof SearchError) return { type: "refused", why: error.message };
   const why = error instanceof Error ? error.message : String(error);

@@ -4,19 +4,18 @@ import { formatSeconds } from "../sim/time.ts";
 import { vectorClocks } from "./messages/happened-before.ts";
 import { Rows } from "./rows.ts";
 
-/** What was done to a message, before its name. */
+/** The verb that precedes a message's label, by event type. */
 const DONE: Readonly<Record<string, string>> = { send: "sends ", deliver: "gets " };
 
 /**
- * The trace up to the playhead as ShiViz reads it by its own default expression,
- * `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`: for every event on a node a line that tells it, and a line with the node
- * and its vector clock as JSON (Beschastnikh et al. 2016). What happens on links, by hands and in judges' eyes has no
- * clock and is left out.
+ * Formats the trace up to the playhead for ShiViz's default parser, `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`
+ * (Beschastnikh et al. 2016). Each node event gets a description line, then a line with the node and its vector clock
+ * as JSON. Link events, interventions, and verdicts have no clock and are omitted.
  */
 export function shivizLog(run: Run<LessonScenario>): string {
   const rows = new Rows(run.scenario);
   const told = run.events(1, run.world.lastEvent).map((event) => rows.row(event));
-  // ShiViz takes the first two lines of a file for its expression and its delimiter; empty ones mean the defaults.
+  // ShiViz reads its parser expression and delimiter from the first two lines. Empty lines select the defaults.
   const lines = ["", ""];
   for (const { row, node, clock } of vectorClocks(told)) {
     const label = `${DONE[row.type] ?? ""}${row.label}`.replaceAll(/\s+/g, " ");

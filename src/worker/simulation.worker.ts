@@ -1,14 +1,14 @@
-/** The simulation's worker: requests in, replies out, one at a time and in order. */
+/** The simulation worker. It handles requests one at a time, in order. */
 import type { Numbered, Progress, Reply, Request, Stop } from "./messages/index.ts";
 import { Host } from "./host.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 
-/** A long advance hands over a frame after so many wall ms; the page then asks on. */
+/** A long advance returns a frame after this many wall ms, and the page then requests the rest. */
 const SLICE = 24;
-/** A long seek tells how far it has come so often, in wall ms. */
+/** How often a long seek reports progress, in wall ms. */
 const REPORT = 250;
 
-/** The request that is being answered, and the last one that the page wants stopped. */
+/** The numbers of the current request and of the latest request that the page has canceled. */
 let current = 0;
 let stopped = 0;
 let reported = 0;
@@ -21,7 +21,7 @@ function slice(): () => boolean {
 async function goesOn(progress: Progress): Promise<boolean> {
   if (performance.now() - reported < REPORT) return true;
   self.postMessage(progress);
-  // Lets a `stop` in.
+  // Yield to the event loop so that a `stop` message can arrive.
   await new Promise((resolve) => setTimeout(resolve));
   reported = performance.now();
   return current > stopped;

@@ -42,7 +42,7 @@ function inconsistent(managers: readonly number[]): string | null {
     : null;
 }
 
-/** Where each part of TwoPhase's state stands in the number: two bits for each resource manager, then sets as bit masks. */
+/** The bit layout of a TwoPhase state: two bits per resource manager, then the transaction manager and set bit masks. */
 const TM = 12;
 const TM_PREPARED = 14;
 const SENT_PREPARED = 20;

@@ -1,6 +1,6 @@
 /**
- * A lesson for the search's own tests, without a protocol: a sender counts aloud, three receivers write down what they hear.
- * Each rule switched off plants one bug, and it is known how many interventions that one takes.
+ * A minimal lesson for testing the search. A sender broadcasts increasing numbers, and three receivers record them.
+ * Turning off each rule plants one bug that takes a known number of interventions to trigger.
  */
 import type { Behavior, Boot, Effect, NodeId, NodeEvent } from "../../sim/behavior.ts";
 import { HOLDS, type CheckResult, type Monitor } from "../../sim/monitor.ts";
@@ -67,7 +67,7 @@ const receiver: Behavior<Receiving> = {
     const { number } = event as Add;
     const { taken, rules } = state;
     if (rules["no-repeats"] && taken.includes(number)) return { state, effects: [] };
-    // What comes late is left out, and so is what a repeat brings in the wrong order.
+    // Ignore a number that arrives after a higher one, including a late duplicate.
     if (rules["no-laggards"] && taken.some((other) => other > number))
       return { state, effects: [] };
     const next = [...taken, number];
@@ -97,7 +97,7 @@ const renderer: NodeRenderer = {
   narrate: () => null,
 };
 
-/** A promise about what one receiver has taken, before and after a step. */
+/** Builds an invariant that compares one receiver's numbers before and after a step. */
 function invariant(
   id: string,
   broken: (taken: readonly number[], before: readonly number[]) => boolean,
@@ -133,7 +133,7 @@ function invariant(
 
 const rule = (id: string) => ({ id, label: id, eli5: "", expert: "", source: "" });
 
-/** One direction's latency is fixed, so that without a hand nothing overtakes. */
+/** Link latency is fixed, so messages are reordered only by an intervention. */
 export const planted: LessonScenario = bareLesson({
   id: "planted",
   nodes: [
@@ -149,11 +149,11 @@ export const planted: LessonScenario = bareLesson({
   renderers: { sender: renderer, receiver: renderer },
   rules: [rule("on-disk"), rule("no-repeats"), rule("no-laggards")],
   monitors: [
-    // A crash and a restart after something was taken.
+    // Takes a crash and a restart after a number was received.
     invariant("nothing-forgotten", (taken, before) => taken.length < before.length),
-    // One doubled message.
+    // Takes one duplicated message.
     invariant("nothing-twice", (taken) => new Set(taken).size < taken.length),
-    // One message that another overtakes.
+    // Takes one reordered message.
     invariant("in-order", (taken) => taken.some((number, i) => i > 0 && number < taken[i - 1]!)),
   ],
   faults: {

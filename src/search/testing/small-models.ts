@@ -5,7 +5,7 @@ interface Ring {
   readonly initiator: readonly boolean[];
   readonly started: readonly boolean[];
   readonly state: readonly ("cand" | "lost" | "won")[];
-  /** What each node has been sent and has not received, in order. */
+  /** The messages that were sent to each node but not yet received, sorted by ID. */
   readonly inbox: readonly (readonly number[])[];
 }
 
@@ -105,7 +105,7 @@ export function racingIncrement(threads: number, symmetric = false): TransitionS
   };
 }
 
-/** The same counter with the property that it breaks: it has been incremented by all who are done. */
+/** The same counter with the invariant that it violates: the count equals the number of finished threads. */
 export function lostUpdate(threads: number, symmetric = false): TransitionSystem<Counter> {
   return {
     ...racingIncrement(threads, symmetric),
@@ -114,7 +114,7 @@ export function lostUpdate(threads: number, symmetric = false): TransitionSystem
   };
 }
 
-/** Lamport's Die Hard: jugs of three and five gallons; wanted are four. */
+/** Lamport's Die Hard puzzle: measure `wanted` gallons with a three-gallon jug and a five-gallon jug. */
 export function dieHard(wanted: number | null): TransitionSystem<readonly [number, number]> {
   return {
     initial: () => [[0, 0]],

@@ -1,4 +1,6 @@
-/** Measures a stretch of a run from its trace rows: what happened to requests, messages, and log events. Times are simulated µs. */
+/**
+ * Measures requests, messages, and log events over a time range of a run, from its trace rows. Times are simulated µs.
+ */
 import type { LabGuide } from "../../sdk/teaching/lab-guide.ts";
 import type { Micros } from "../../sim/time.ts";
 import type {
@@ -27,7 +29,7 @@ export interface RunSnapshot {
   };
 }
 
-/** A stretch of simulated time. It includes both ends. */
+/** A range of simulated time, including both ends. */
 export interface Period {
   readonly from: Micros;
   readonly to: Micros;

@@ -1,4 +1,4 @@
-/** The sentences that the page and the judge's worker exchange. */
+/** The messages that the page and the checker's worker exchange. */
 import type { LatticeNode } from "../../checker/offline/lattice.ts";
 import type { Excerpt, Quote } from "../../checker/excerpt.ts";
 import type { ParseOptions } from "../../checker/parse-options.ts";
@@ -10,19 +10,19 @@ export type { Excerpt, Quote, ParseOptions };
 export type { MicroOperation, Fault, HistoryOperation } from "../../checker/operation.ts";
 export type { Answer, Consistency, Verdict } from "../../checker/verdict.ts";
 
-/** What the page asks of the judge. One thing after another; to stop it, end the worker. */
+/** A request to the checker's worker. Requests run one at a time. To cancel one, terminate the worker. */
 export type CheckerRequest =
-  /** All that can be asked of a run's client operations, under a model where one is named. Answers `standing`. */
+  /** Runs every applicable check on a run's client operations, using `model` if given. The reply is `standing`. */
   | {
       readonly type: "lattice";
       readonly operations: readonly ClientOperation[];
       readonly model?: string;
     }
-  /** What a text is. Answers `read`, or `refused`. */
+  /** Parses a history and detects its format and model. The reply is `read` or `refused`. */
   | { readonly type: "read"; readonly text: string; readonly reading: ParseOptions }
   /**
-   * Judges a text: `progress` now and then, then `verdict`, then `lattice` with everything else that can be asked of it; or
-   * `refused`. Null: as the text itself suggests.
+   * Checks a history. The replies are any number of `progress`, then `verdict`, then `lattice` with the results of the
+   * other applicable checks, or else `refused`. A null `consistency` selects the model's default check.
    */
   | {
       readonly type: "check";
@@ -48,47 +48,47 @@ export interface Result {
   readonly excerpt: Excerpt;
   readonly quotes: readonly Quote[];
   readonly suggestion: Suggestion | null;
-  /** The verdict as one HTML file. */
+  /** The verdict as a standalone HTML report. */
   readonly report: string;
-  /** How long it took, in wall ms. */
+  /** The duration of the check, in wall ms. */
   readonly took: number;
 }
 
 export interface Rejection {
-  /** The line that it is about; 0 when it is about none. */
+  /** The line number of the error, or 0 if it doesn't apply to one line. */
   readonly line: number;
   readonly sentence: string;
-  /** The choice with which the text would be accepted. */
+  /** Parse options that would make the text valid. */
   readonly remedy?: ParseOptions;
 }
 
-/** What holds of a run's history so far. */
+/** The check results for a run's history so far. */
 export interface HistoryStatus {
-  /** Everything that can be asked, the strongest first; empty where no model knows what clients ask for. */
+  /** One result per applicable check, strongest first. Empty if no model supports the clients' operations. */
   readonly lattice: readonly LatticeResult[];
   readonly excerpt: Excerpt;
   /** How many operations have returned. */
   readonly completed: number;
 }
 
-/** A consistency, and whether the history has it. */
+/** A consistency model and whether the history satisfies it. */
 export interface LatticeResult extends LatticeNode {
   readonly answer: Answer;
-  /** Null where the answer follows from another's. */
+  /** Null if the answer was inferred from another model's result. */
   readonly verdict: Verdict | null;
 }
 
-/** What a text was taken for. */
+/** What the parser detected about a history. */
 export interface Understood {
   readonly format: string;
   readonly operations: number;
   readonly processes: number;
   readonly model: string;
-  /** Says how the model was guessed, and what else to know about how it was read. */
+  /** Explains how the model was detected, plus any other notes from the parser. */
   readonly note: string;
-  /** The models that know all of its functions. */
+  /** The models that support every function in the history. */
   readonly models: readonly ModelInfo[];
-  /** What can be asked of it under this model; the usual question first. */
+  /** The checks that apply under this model, with the default first. */
   readonly questions: readonly Consistency[];
 }
 

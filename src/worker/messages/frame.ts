@@ -27,65 +27,65 @@ export type {
 export type { AttemptStatus } from "../../sdk/teaching/attempt.ts";
 
 /**
- * The run at the playhead, as the difference to the frame before. Parts that are null have not changed. Everything
- * is plain data; times are simulated µs.
+ * The run at the playhead, as a delta from the previous frame. Null fields are unchanged, except for `caption` and
+ * `breakReason`. Frames are plain data, and times are simulated µs.
  */
 export interface Frame {
-  /** Counts up with every frame. */
+  /** The frame's sequence number. */
   readonly number: number;
   readonly time: Micros;
-  /** Queue entries and interventions processed up to here: the playhead's exact place. */
+  /** The number of queue entries and interventions processed so far, which is the playhead's exact position. */
   readonly step: number;
-  /** The last trace event at the playhead. Rows beyond it belong to the future already played. */
+  /** The last trace event at the playhead. Later rows exist if the user has rewound. */
   readonly event: EventId;
-  /** How far this lane has been played. */
+  /** How far this branch has been played. */
   readonly end: Micros;
-  /** The run's fingerprint at the playhead. */
+  /** The run's hash at the playhead. */
   readonly hash: string;
-  /** `nodes` and `packets` are complete and nothing drawn before may be kept (first frame, seek, fork). */
+  /** If true, `nodes` and `packets` are complete and replace what the page holds (first frame, seek, or fork). */
   readonly whole: boolean;
   /** The nodes that changed. */
   readonly nodes: readonly NodeFrame[];
-  /** Messages that set out or changed course. */
+  /** Messages that were sent or changed since the previous frame. */
   readonly packets: readonly PacketFrame[];
-  /** Messages that are no longer on their way. */
+  /** Messages that are no longer in flight. */
   readonly landed: readonly Landing[];
   readonly network: NetworkFrame | null;
   readonly settings: Settings | null;
   readonly metricValues: readonly MetricValue[] | null;
-  /** By the meter's id. */
+  /** Figures by metric ID. */
   readonly figures: Readonly<Record<string, Figure | null>> | null;
   readonly verdicts: readonly VerdictFrame[] | null;
-  /** The last thing worth a sentence at or before the playhead. */
+  /** The latest notable event at or before the playhead. */
   readonly caption: Caption | null;
-  /** New rows of the trace; the page first drops every row with an id of `rows.from` or more. */
+  /** New trace rows. Before adding them, the page drops every row whose ID is `rows.from` or higher. */
   readonly rows: { readonly from: EventId; readonly added: readonly TraceRow[] } | null;
   readonly branches: readonly BranchFrame[] | null;
-  /** What undo and redo would do now; null where they would do nothing. */
+  /** Labels for what undo and redo would do. Each is null if that command is unavailable. */
   readonly undo: { readonly undo: string | null; readonly redo: string | null };
-  /** Why the run has stopped by itself, in the step that this frame shows. */
+  /** The violation or error that stopped the run in this frame, if any. */
   readonly breakReason: BreakReasonFrame | null;
   readonly counters: Readonly<Record<string, number>>;
-  /** How what the page follows stands; left out while it follows nothing and while nothing has changed. */
+  /** The status of the tracked attempt. Omitted if no attempt is tracked or its status is unchanged. */
   readonly followed?: AttemptStatus;
 }
 
 export interface NodeFrame {
   readonly id: NodeId;
   readonly status: "up" | "paused" | "crashed";
-  /** The statechart's state, a path; empty while it is down. */
+  /** The path of the current statechart state. Empty while the node is down. */
   readonly stateName: string;
   readonly view: NodeView;
   readonly timers: readonly TimerFrame[];
-  /** What an onlooker has remarked of its last operation, in a word: `stale`. */
+  /** A one-word annotation of the node's last operation, such as `stale`. */
   readonly annotation: string | null;
   /** When each of its unanswered requests began, in simulated µs. Omitted if there are none. */
   readonly waitingSince?: readonly Micros[];
-  /** How long it takes for each thing that it handles, in simulated µs; 0 when it is well. */
+  /** The node's processing time per event, in simulated µs. It's 0 unless the node has been slowed down. */
   readonly slow: Micros;
-  /** How it betrays; null while it is honest. */
+  /** The ID of the node's Byzantine behavior, or null if it's honest. */
   readonly traitor: string | null;
-  /** What a hand has given it to say; left out where there is nothing. */
+  /** The lies that the user told this node to send. Omitted if there are none. */
   readonly lies?: readonly Lie[];
   /** The local clock shows `local` at simulated time `since` and runs at `rate` parts per million. */
   readonly clock: { readonly local: Micros; readonly since: Micros; readonly rate: number };
@@ -95,7 +95,7 @@ export interface TimerFrame {
   readonly label: string;
   readonly set: Micros;
   readonly due: Micros;
-  /** It is due and waits: for a hand, or for its turn at a slow node. */
+  /** Whether the timer has expired but is waiting for the user to fire it or for a slow node to process it. */
   readonly waits: boolean;
 }
 
@@ -103,21 +103,24 @@ export interface PacketFrame {
   readonly id: MessageId;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The message's kind, as its protocol names it. */
+  /** The protocol's message type. */
   readonly type: string;
   readonly view: MessageView;
   readonly sent: Micros;
-  /** It moves evenly from `progress` at `since` to 1 at `arrives`. */
+  /** The packet moves at constant speed from `progress` at time `since` to 1 at time `arrives`. */
   readonly since: Micros;
   readonly progress: number;
   readonly arrives: Micros;
-  /** At the end of its link, for a hand or for its receiver; at its sender, for a retransmission. */
+  /**
+   * What the packet is waiting for: manual delivery (`hand`) or its recipient (`node`) at the end of the link, or a
+   * retransmission at its sender.
+   */
   readonly waits: "hand" | "node" | "retransmission" | null;
-  /** Its `send` event; the last that a stall has added to it, if any. */
+  /** The packet's `send` event or, if it was stalled, the latest event of that stall. */
   readonly cause: EventId;
 }
 
-/** Whether a hand can take a message: not at its receiver's door, and not while it waits at its sender. */
+/** Whether the user can act on a message. One that is queued at its recipient or sender is out of reach. */
 export function isInReach({ waits }: Pick<PacketFrame, "waits">): boolean {
   return waits === null || waits === "hand";
 }
@@ -125,29 +128,32 @@ export function isInReach({ waits }: Pick<PacketFrame, "waits">): boolean {
 export interface Landing {
   readonly id: MessageId;
   readonly time: Micros;
-  /** Null: delivered. Else how and where on its link (0 to 1) it was lost. */
+  /** Why the message was lost and where on its link (0 to 1), or null if it was delivered. */
   readonly lost: { readonly reason: DropReason; readonly at: number } | null;
 }
 
 export interface NetworkFrame {
-  /** Directions that deliver nothing now, by single cuts or the partition. */
+  /** The directed links that currently deliver nothing, because of a cut or the partition. */
   readonly cut: readonly { readonly from: NodeId; readonly to: NodeId }[];
   readonly held: readonly { readonly from: NodeId; readonly to: NodeId }[];
   readonly holdAll: boolean;
-  /** Timers that are due wait for a hand. */
+  /** Whether expired timers wait for the user to fire them. */
   readonly holdTimers: boolean;
   readonly partition: readonly (readonly NodeId[])[] | null;
   readonly conditions: readonly ConditionsFrame[];
-  /** Left out while nothing is stalled and no connection is stuck. */
+  /** Omitted if no link is stalled and no connection is stuck. */
   readonly stalls?: StallsFrame;
 }
 
 export interface StallsFrame {
-  /** Those of the cut directions that keep their messages. */
+  /** The cut directions that buffer their messages instead of dropping them. */
   readonly directions: readonly { readonly from: NodeId; readonly to: NodeId }[];
-  /** The partition keeps them. */
+  /** Whether the partition buffers messages instead of dropping them. */
   readonly partition: boolean;
-  /** Where messages wait: the interval from `set` to `due` ends with a retransmission, or the connection gives up then. */
+  /**
+   * Connections with buffered messages. Each timer runs from `set` to `due`, when the connection retransmits or gives
+   * up.
+   */
   readonly stuck: readonly {
     readonly from: NodeId;
     readonly to: NodeId;
@@ -160,23 +166,23 @@ export interface StallsFrame {
 export interface ConditionsFrame extends Conditions {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** As the lesson has it, where hands have changed it; else null. */
+  /** The link's default conditions if the user has changed them, otherwise null. */
   readonly usual: Conditions | null;
 }
 
-/** How long messages take, in simulated µs. */
+/** A link's latency distribution, in simulated µs. */
 export interface Delay {
-  /** The middle of a range; the least of one with a tail. */
+  /** The midpoint of a uniform range, or the minimum of a distribution with a tail. */
   readonly middle: number;
-  /** How far a range goes to either side; the mean of a tail. */
+  /** Half the width of a uniform range, or the mean of the tail. */
   readonly jitter: number;
-  /** It has a tail: most messages are quick, few are very slow. */
+  /** Whether the distribution has an exponential tail, so most messages are fast and a few are very slow. */
   readonly tail: boolean;
 }
 
-/** What can be wrong with a direction, short of being cut. */
+/** The latency, loss, duplication, and ordering of one direction of a link. */
 export interface Conditions {
-  /** As scripts write it: `40ms..60ms`. */
+  /** The latency in script syntax: `40ms..60ms`. */
   readonly latency: string;
   readonly delay: Delay;
   readonly loss: number;
@@ -187,7 +193,7 @@ export interface Conditions {
 export interface VerdictFrame {
   readonly id: string;
   readonly result: CheckResult;
-  /** Whether the system promises it under the present settings. */
+  /** Whether the system guarantees this invariant under the current settings. */
   readonly guaranteed: boolean;
 }
 
@@ -200,21 +206,21 @@ export interface Caption {
   readonly source?: string;
 }
 
-/** One line of the event log, and all that the space-time diagram needs of the event. */
+/** One line of the event log, with everything that the space-time diagram needs to draw the event. */
 export interface TraceRow {
   readonly id: EventId;
   readonly time: Micros;
-  /** `initial`: what the run began with, which nobody did. */
+  /** `initial` marks an initial condition of the run, as opposed to a user's intervention. */
   readonly type: TraceEventType | "initial";
   readonly node: NodeId | null;
   readonly peer: NodeId | null;
   readonly message: MessageId;
   readonly cause: EventId;
-  /** A few words: `RequestVote, term 3`. */
+  /** A short label, such as `RequestVote, term 3`. */
   readonly label: string;
-  /** Stands at the event in a space–time diagram: its timestamp, the value that was written. */
+  /** Text shown next to the event in the space-time diagram, such as its timestamp or the value written. */
   readonly mark?: string;
-  /** There the diagram's cut passes through it; of a message: it is drawn dashed. */
+  /** Whether the cut in the space-time diagram passes through this event. (`control` draws a message dashed.) */
   readonly cut?: true;
   readonly control?: true;
   readonly eli5: string;
@@ -228,7 +234,7 @@ export interface TraceRow {
   readonly at?: number;
   /** For duplicates: the message that was copied. */
   readonly of?: MessageId;
-  /** For changes of state: the paths of the states left and entered; `from` is empty at a start. */
+  /** For state changes: the paths of the old and new states. `from` is empty when the node boots. */
   readonly stateName?: { readonly from: string; readonly to: string };
   /** For returns. */
   readonly outcome?: Outcome;
@@ -236,22 +242,22 @@ export interface TraceRow {
   readonly began?: Micros;
   /** For returns: why the request didn't succeed, if its client knows. */
   readonly reason?: string;
-  /** For notes, remarks, and verdicts: the note's name, the remark's word, or the monitor's ID. */
+  /** For log events, annotations, and verdicts: the event's name, the annotation's word, or the monitor's ID. */
   readonly name?: string;
   /** For verdicts. */
   readonly verdict?: CheckResult["verdict"];
-  /** For interventions: the word with which the line begins. */
+  /** For interventions: the script verb, such as `crash`. */
   readonly intervention?: string;
 }
 
 export interface BranchFrame {
   readonly id: number;
-  /** Its own name, or what started it: `from the beginning`, `before you crash n1`. */
+  /** The branch's name, or a description of where it forked: `from the beginning`, `before you crash n1`. */
   readonly label: string;
   /** The name that the learner gave it. */
   readonly name: string | null;
   readonly parent: number | null;
-  /** Where it left its parent. */
+  /** The time at which it forked from its parent. */
   readonly from: Micros;
   readonly end: Micros;
   readonly current: boolean;

@@ -13,7 +13,7 @@ import {
 
 const NODES = ["n1", "n2", "n3"];
 
-/** Runs of three nodes: what each step does is drawn, and made to fit what has been sent by then. */
+/** Random three-node traces. A step that needs a message picks one that is in flight, or is skipped. */
 const traces: fc.Arbitrary<CausalRow[]> = fc
   .array(
     fc.record({
@@ -55,7 +55,7 @@ const traces: fc.Arbitrary<CausalRow[]> = fc
     return rows;
   });
 
-/** The same order from its definition, by Warshall's closure. */
+/** A reference implementation of happened-before that uses Warshall's transitive closure. */
 function closure(rows: readonly CausalRow[]): boolean[][] {
   const before = rows.map(() => rows.map(() => false));
   rows.forEach((b, j) => {
@@ -89,7 +89,7 @@ function sideOf(before: boolean[][], event: number, other: number): number {
 }
 
 describe("happened-before", () => {
-  test("is the closure of each node's order and of messages, for every event", () => {
+  test("is the transitive closure of program order and message order", () => {
     fc.assert(
       fc.property(traces, (rows) => {
         const before = closure(rows);
@@ -108,7 +108,7 @@ describe("happened-before", () => {
     );
   });
 
-  test("grows with the trace, and a fork leaves no trace of the future left behind", () => {
+  test("grows with the trace and forgets truncated rows after a fork", () => {
     fc.assert(
       fc.property(traces, fc.nat(), fc.nat(), (rows, cut, place) => {
         fc.pre(rows.length > 0);
@@ -131,7 +131,7 @@ describe("happened-before", () => {
     );
   });
 
-  test("knows rows by their ids, also where the oldest are gone", () => {
+  test("finds rows by ID, even if the oldest rows are gone", () => {
     const order = orderOf([7, 9, 10].map((id) => ({ ...NOTE, id })));
     expect([6, 7, 8, 9, 10, 11].map((id) => order.placeOf(id))).toEqual([-1, 0, -1, 1, 2, -1]);
   });
@@ -161,7 +161,7 @@ describe("vector clocks", () => {
     );
   });
 
-  test("count each node's own events one by one", () => {
+  test("increment a node's own entry once per event", () => {
     fc.assert(
       fc.property(traces, (rows) => {
         const seen = new Map<string, number>();

@@ -1,38 +1,38 @@
 /**
- * Lamport's happened-before over the rows of a trace: the order of events on each node, and every message's sending before
- * its delivery. What it does not order is concurrent (Lamport 1978, “Time, Clocks, and the Ordering of Events in a
- * Distributed System”). Pure; page and worker both use it.
+ * Computes Lamport's happened-before relation over trace rows. Events on one node are ordered, and a message is sent
+ * before it's delivered. Events that the relation doesn't order are concurrent (Lamport 1978, “Time, Clocks, and the
+ * Ordering of Events in a Distributed System”). Both the page and the worker use this module.
  */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { TraceRow } from "./frame.ts";
 
-/** What the order needs to know of a row. Rows come with rising ids, causes before effects. */
+/** The fields of a row that the relation needs. Rows must have increasing IDs, with causes before effects. */
 export type CausalRow = Pick<TraceRow, "id" | "type" | "node" | "message" | "cause" | "of">;
 
-/** What happens to a message between its ends is no event of its sender, though its row names the sender. */
+/** Events that happen to a message in flight. Their rows name the sender, but they aren't events on that node. */
 const FATES = ["drop", "held", "stalled", "resent"] as const;
 const ON_THE_WAY: ReadonlySet<TraceRow["type"]> = new Set(["duplicate", "retransmit", ...FATES]);
 const ENDS: ReadonlySet<TraceRow["type"]> = new Set(["deliver", ...FATES]);
 
-/** The node on which a row's event happened; null for what happened on a link, by a hand or in a judge's eyes. */
+/** Returns the node on which a row's event happened, or null for link events, interventions, and verdicts. */
 export function processOf(row: CausalRow): NodeId | null {
   return ON_THE_WAY.has(row.type) ? null : row.node;
 }
 
-/** How an event stands to the one that a cone belongs to. */
+/** How an event relates to the event at the center of a cone. */
 export const CONCURRENT = 0;
 export const PAST = 1;
 export const FUTURE = 2;
 export const ITSELF = 3;
 
-/** Everything before and after one event. It grows with the trace ({@link HappenedBefore.widen}). */
+/** The causal past and future of one event. {@link HappenedBefore.widen} extends it as the trace grows. */
 export interface Cone {
-  /** The event's place in the rows. */
+  /** The event's row index. */
   readonly at: number;
   /** {@link CONCURRENT}, {@link PAST}, {@link FUTURE} or {@link ITSELF} for every row up to `length`. */
   sides: Uint8Array;
   length: number;
-  /** How many events on nodes led to it, follow from it, and neither. */
+  /** The number of node events that happened before it, happened after it, and are concurrent with it. */
   past: number;
   future: number;
   concurrent: number;
@@ -41,16 +41,16 @@ export interface Cone {
 const NONE = -1;
 
 /**
- * The order over a list of rows that grows at its end. Rows are named by their place in the list. Each keeps at most three
- * predecessors, so that a cone is one walk over the list and nothing is stored for pairs.
+ * The happened-before relation over a growing list of rows, which are identified by index. Each row stores at most
+ * three direct predecessors, so computing a cone takes one pass and needs no storage per pair.
  */
 export class HappenedBefore {
   readonly #rows: CausalRow[] = [];
-  /** The event before it on its node. */
+  /** For each row, the index of the previous event on the same node. */
   readonly #before: number[] = [];
-  /** The sending of its message. */
+  /** For each row, the index of the event that sent its message. */
   readonly #origin: number[] = [];
-  /** A cause outside the nodes, or the cause of what is itself outside them. */
+  /** For each row, the index of its cause, if either the row or the cause doesn't belong to a node. */
   readonly #outside: number[] = [];
   readonly #last = new Map<NodeId, number>();
   readonly #sent = new Map<number, number>();
@@ -70,7 +70,7 @@ export class HappenedBefore {
     if (row.type === "send" || row.type === "duplicate") this.#sent.set(row.message, at);
   }
 
-  /** Forgets every row from a place on: a fork has left them behind. */
+  /** Removes the rows from index `length` on, as needed after a fork. */
   truncate(length: number): void {
     for (let at = this.#rows.length - 1; at >= length; at--) {
       const row = this.#rows[at]!;
@@ -86,7 +86,7 @@ export class HappenedBefore {
       list.length = Math.min(list.length, length);
   }
 
-  /** The place of the row with this id; -1 when there is none. */
+  /** Returns the index of the row with this ID, or -1 if there is none. */
   placeOf(id: number): number {
     let low = 0;
     let high = this.#rows.length;
@@ -98,7 +98,7 @@ export class HappenedBefore {
     return this.#rows[low]?.id === id ? low : NONE;
   }
 
-  /** Everything before and after the event at a place. */
+  /** Returns the causal past and future of the event at this index. */
   cone(at: number): Cone {
     const cone: Cone = {
       at,
@@ -126,7 +126,7 @@ export class HappenedBefore {
     return cone;
   }
 
-  /** Takes rows that have come since into a cone. */
+  /** Extends a cone to cover the rows that were added since it was computed. */
   widen(cone: Cone): void {
     const { length } = this.#rows;
     if (cone.sides.length < length) {
@@ -157,7 +157,7 @@ export class HappenedBefore {
     return row.type === "duplicate" ? (this.#sent.get(row.of ?? 0) ?? NONE) : NONE;
   }
 
-  /** Hands and judges are no nodes: what they bring about, and what they see, hangs by its cause alone. */
+  /** Interventions and verdicts don't belong to a node, so only the `cause` field links them to other events. */
   #outsideOf(row: CausalRow): number {
     if (row.cause <= 0) return NONE;
     const cause = this.placeOf(row.cause);
@@ -170,14 +170,14 @@ export class HappenedBefore {
 export interface Stamped<R extends CausalRow> {
   readonly row: R;
   readonly node: NodeId;
-  /** How many events of each node the event knows of, its own among them; a node that is absent counts as 0. */
+  /** The number of events on each node in this event's causal past, including itself. A missing node counts as 0. */
   readonly clock: Readonly<Record<NodeId, number>>;
 }
 
 /**
- * The vector clock of every event on a node, in the order of the rows (Fidge 1988, Mattern 1989): one event happened before
- * another exactly if its clock is less. Rows of links, hands and judges have none and are passed over. A row whose
- * message was sent before the first row knows nothing of its sender.
+ * Yields the vector clock of every node event, in row order (Fidge 1988, Mattern 1989). One event happened before
+ * another if and only if its clock is less. Link events, interventions, and verdicts are skipped. If a message was sent
+ * before the first row, its delivery doesn't merge the sender's clock.
  */
 export function* vectorClocks<R extends CausalRow>(rows: Iterable<R>): Generator<Stamped<R>> {
   const now = new Map<NodeId, Readonly<Record<NodeId, number>>>();

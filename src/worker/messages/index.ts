@@ -8,12 +8,12 @@ import type { Manifest } from "./manifest.ts";
 export type { ClientOperation } from "../../checker/formats/client-operations.ts";
 export type { Follow } from "../../sdk/teaching/attempt.ts";
 
-/** What the page asks of the worker. Every request is answered by exactly one {@link Reply} with its number. */
+/** A request from the page to the worker. Each gets exactly one {@link Reply} with the same request number. */
 export type Request =
   /**
-   * Opens a script from its text (a whole script, as links carry it), with these changes, and goes to its end where it
-   * has one; `from: "start"` leaves the end out. `withTraffic` then starts traffic for the lab, and if the run stays silent even
-   * so, opens the lesson's default run instead. Answers `opened`.
+   * Opens a full script, applies `changes`, and seeks to the script's end, if it has one. `from: "start"` ignores the
+   * end. `withTraffic` then starts traffic for the lab, and opens the lesson's default run instead if this run stays
+   * silent. The reply is `opened`.
    */
   | {
       readonly type: "open";
@@ -22,66 +22,72 @@ export type Request =
       readonly changes?: ScriptChanges;
       readonly withTraffic?: true;
     }
-  /** Plays on to a time, or less far when that would take too long; stops at an alarm. Answers `frame`. */
+  /**
+   * Plays forward to a time, stopping early at a violation, an error, or the end of the time slice. The reply is
+   * `frame`.
+   */
   | { readonly type: "advance"; readonly to: Micros }
-  /** Goes to a time, past or future. Answers `frame`. */
+  /** Seeks to a past or future time. The reply is `frame`. */
   | { readonly type: "seek"; readonly to: Micros }
-  /** One queue entry or intervention on or back. Answers `frame`. */
+  /** Steps forward or back by one queue entry or intervention. The reply is `frame`. */
   | { readonly type: "step"; readonly by: 1 | -1 }
-  /** Goes to just after a trace event. Answers `frame`. */
+  /** Seeks to just after a trace event. The reply is `frame`. */
   | { readonly type: "visit"; readonly event: number }
-  /** Actions in script form; those without a time happen at the playhead. Answers `frame`, or `restart`. */
+  /** Applies script lines. Lines without a time apply at the playhead. The reply is `frame` or `restart`. */
   | { readonly type: "act"; readonly text: string }
   | { readonly type: "preset"; readonly id: string }
-  /** Goes over to another lane, at the same time where it reaches so far. Answers `frame`. */
+  /** Switches to another branch, keeping the current time if that branch extends that far. The reply is `frame`. */
   | { readonly type: "branch"; readonly id: number }
-  /** Gives a lane a name, or takes it away. Answers `frame`. */
+  /** Sets or clears a branch's name. The reply is `frame`. */
   | { readonly type: "name-lane"; readonly id: number; readonly name: string | null }
-  /** Lets a lane go that is not on the stage. Answers `frame`. */
+  /** Deletes a branch other than the current one. The reply is `frame`. */
   | { readonly type: "drop-lane"; readonly id: number }
-  /** The script of a whole lane. Answers `recording`. */
+  /** Requests a branch's full script. The reply is `recording`. */
   | { readonly type: "lane-script"; readonly id: number }
-  /** What the hand did last, undone or done again. Answers `frame`. */
+  /** Undoes or redoes the user's last intervention. The reply is `frame`. */
   | { readonly type: "undo" | "redo" }
-  /** Random trouble from now on, from 0 (none) to 3 (wild). Answers `frame`. */
+  /** Sets the chaos level, from 0 (off) to 3 (high). The reply is `frame`. */
   | { readonly type: "chaos"; readonly level: ChaosLevel }
-  /** All nodes as they were one step before the playhead. Answers `before`. */
+  /** Requests all nodes as they were one step before the playhead. The reply is `before`. */
   | { readonly type: "before" }
-  /** The trace up to the playhead, written for elsewhere. Answers `export`. */
+  /** Exports the trace up to the playhead. The reply is `export`. */
   | { readonly type: "export"; readonly as: TraceFormat }
-  /** An attempt whose standing frames carry from now on; null: none. Answers `frame`. */
+  /** Starts tracking an attempt, whose status frames then include. Null stops tracking. The reply is `frame`. */
   | { readonly type: "follow"; readonly what: Follow | null }
-  /** The recording up to the playhead; with `ahead`, also the interventions still to come. Answers `recording`. */
+  /** Requests the script up to the playhead. `ahead` includes future interventions. The reply is `recording`. */
   | { readonly type: "record"; readonly ahead?: boolean }
-  /** Client operations up to the playhead. Answers `history`. */
+  /** Requests the client operations up to the playhead. The reply is `history`. */
   | { readonly type: "history" }
-  /** What the meters have measured up to the playhead, as curves. Answers `plots`. */
+  /** Requests the metrics' plots up to the playhead. The reply is `plots`. */
   | { readonly type: "plots" };
 
-/** How much random trouble there is: none, calm, rough, wild. */
+/** How often chaos mode injects random faults: off, low, medium, or high. */
 export type ChaosLevel = 0 | 1 | 2 | 3;
 
-/** `trace`: JSON lines, all of it; `shiviz`: a log with vector clocks. */
+/** `trace` is the full trace as JSON Lines, and `shiviz` is a log with vector clocks. */
 export type TraceFormat = "trace" | "shiviz";
 
-/** What is to be different in a script: the lesson, the seed, settings from the beginning to the end. */
+/** Overrides for a script's lesson, seed, or settings. An overridden setting applies to the whole run. */
 export interface ScriptChanges {
-  /** In the place of a recording, the simulation that stands beside it. */
+  /** Opens a recording's simulated counterpart instead of the recording. */
   readonly twin?: true;
   readonly scenario?: string;
   readonly seed?: number;
-  /** Knobs by their id. */
+  /** Parameter values by ID. */
   readonly parameters?: Readonly<Record<string, string>>;
-  /** Rules by their id: on or off. */
+  /** Whether each rule is on, by ID. */
   readonly rules?: Readonly<Record<string, boolean>>;
 }
 
-/** Cuts short the long seeks among the requests up to its number: each answers from where it has got to. It has no reply of its own. */
+/**
+ * Cancels long seeks in all requests up to this message's request number. Each of them replies from the time it has
+ * reached. The stop message itself gets no reply.
+ */
 export interface Stop {
   readonly type: "stop";
 }
 
-/** Told now and then before the reply to an `open` or a `seek` that takes long. */
+/** Sent periodically while a long `open` or `seek` request is running. */
 export interface Progress {
   readonly type: "progress";
   readonly at: Micros;
@@ -99,18 +105,18 @@ export type Reply =
       /** The script without its interventions and its end. */
       readonly start: string;
       readonly seed: number;
-      /** Where the script ends, which is where the run stands; null where it has no end. */
+      /** The script's end time, where the run opens, or null if the script has none. */
       readonly until: Micros | null;
       readonly notice: string | null;
     }
-  /** `notice`: a part of what was asked could not be done, and why. */
+  /** `notice` explains why part of the request was rejected. */
   | { readonly type: "frame"; readonly frame: Frame; readonly notice: string | null }
-  /** Nothing was done: the lines set knobs that are chosen before a run starts, so they take a new run. */
+  /** The lines set start-only parameters, so nothing was applied and the page needs to start a new run. */
   | { readonly type: "restart"; readonly parameters: Readonly<Record<string, string>> }
   | { readonly type: "recording"; readonly text: string }
   | { readonly type: "before"; readonly nodes: readonly NodeFrame[] }
   | { readonly type: "export"; readonly text: string }
   | { readonly type: "plots"; readonly plots: readonly Plot[] }
   | { readonly type: "history"; readonly operations: readonly ClientOperation[] }
-  /** Nothing was done; one sentence says why. `line` is the script's line that is wrong; 0 when it is not about one. */
+  /** The request was rejected. `line` is the script line with the error, or 0 if the error has no line. */
   | { readonly type: "refused"; readonly why: string; readonly line: number };

@@ -17,29 +17,29 @@ export type { RecordingFacts } from "../../sdk/recorded.ts";
 
 export { isLargeCluster } from "../../sim/large-cluster.ts";
 
-/** What does not change while a run is open: sent once, when it opens. */
+/** The facts that don't change while a run is open. The worker sends them once, when the run opens. */
 export interface Manifest {
   readonly scenario: string;
   readonly version: number;
   readonly nodes: readonly NodeInfo[];
-  /** Every direction that exists; in a crowd everyone is linked with everyone, and none is listed. */
+  /** Every directed link, or `"all"` for a large cluster, which is fully connected. */
   readonly links: readonly { readonly from: NodeId; readonly to: NodeId }[] | "all";
   readonly parameters: readonly Parameter[];
   readonly rules: readonly Rule[];
   readonly operations: readonly OperationSpec[];
   readonly keys: readonly string[];
-  /** The words that lines of a script may begin with: `crash`, `at`. */
+  /** The keywords that can start a script line, such as `crash` and `at`. */
   readonly verbs: readonly string[];
   readonly timers: readonly string[];
-  /** Whom a timer may be told to concern, by its label: `fire p nextLetter to q`. */
+  /** The recipients that can be named when firing a timer, by timer label: `fire p nextLetter to q`. */
   readonly receivers?: Readonly<Record<string, readonly string[]>>;
-  /** Its real systems speak TCP: hands are offered stalls beside cuts. */
+  /** Set if real implementations use TCP, in which case the user can stall links as well as cut them. */
   readonly stalls?: true;
-  /** What a traitor may do; nothing where the protocol knows no traitors. */
+  /** The available Byzantine behaviors. Empty if the protocol doesn't model Byzantine faults. */
   readonly byzantineBehaviors: readonly ByzantineBehaviorInfo[];
-  /** What a hand may have a traitor lie about; left out where there is nothing. */
+  /** The topics that the user can make a Byzantine node lie about. Omitted if there are none. */
   readonly topics?: readonly TopicInfo[];
-  /** What chance brings about at nodes of a kind, by the timer that stands for it: a miner may `find a block`. */
+  /** Timers that model random events, by node kind. For example, a miner's timer has the action `find a block`. */
   readonly chances: readonly {
     readonly kind: string;
     readonly timer: string;
@@ -50,21 +50,21 @@ export interface Manifest {
   /** The lab's first screen and explanations. Recordings have none. */
   readonly lab?: LabGuide;
   readonly invariants: readonly InvariantInfo[];
-  /** The statechart of each kind of node, read from the machine that runs. */
+  /** The statechart for each node kind, extracted from the machine that actually runs. */
   readonly charts: Readonly<Record<string, StyledChart>>;
-  /** Whether something is measured as curves. */
+  /** Whether any metric provides plots. */
   readonly plots: boolean;
-  /** The figures that the laboratory shows, by their meters' ids. */
+  /** The IDs of the metrics whose figures appear in the lab's dashboard. */
   readonly dashboard?: readonly string[];
-  /** Simulated seconds a wall second, to begin with. */
+  /** The initial playback speed, in simulated seconds per wall second. */
   readonly pace: number;
-  /** The shortest runs that the search has found in which a promise breaks without a rule. */
+  /** The shortest known counterexamples, each of which violates an invariant with one rule turned off. */
   readonly records: readonly SearchRecord[];
-  /** Where this is no simulation, but a recording of a real system. */
+  /** Set if the run is a recording of a real system instead of a simulation. */
   readonly recording?: RecordingFacts;
 }
 
-/** Whether a direction exists. */
+/** Returns whether there is a directed link from `from` to `to`. */
 export function linked({ links }: Pick<Manifest, "links">, from: NodeId, to: NodeId): boolean {
   return (
     from !== to && (links === "all" || links.some((link) => link.from === from && link.to === to))
@@ -72,11 +72,11 @@ export function linked({ links }: Pick<Manifest, "links">, from: NodeId, to: Nod
 }
 
 export interface ByzantineBehaviorInfo {
-  /** As scripts write it: `traitor n1 lies`. */
+  /** The name used in scripts, such as `lies` in `traitor n1 lies`. */
   readonly id: string;
   readonly label: string;
   readonly help: string;
-  /** The kinds of node that may. */
+  /** The node kinds that support this behavior. */
   readonly kinds: readonly string[];
 }
 
@@ -91,11 +91,11 @@ export interface PresetInfo {
   readonly label: string;
   readonly help: string;
   readonly key?: string;
-  /** The lines of a script that takes the run's place; a preset without acts on the run. */
+  /** Script lines for a new run that replaces the current one. Without them, the preset acts on the current run. */
   readonly opens?: readonly string[];
 }
 
-/** A monitor, as the page speaks of it. */
+/** The text that the page shows for a monitor. */
 export interface InvariantInfo {
   readonly id: string;
   readonly title: string;

@@ -1,2 +1,2 @@
-/** Curves, as meters give them. */
+/** The plot types that metrics return, re-exported for the page. */
 export type { Axis, Plot, Series } from "../../sdk/view/plot.ts";

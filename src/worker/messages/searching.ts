@@ -1,4 +1,4 @@
-/** The sentences that the page and the search's workers exchange. */
+/** The messages that the page and the search workers exchange. */
 import type { Micros } from "../../sim/time.ts";
 import type { EventId } from "../../sim/trace.ts";
 import type { FaultBudget } from "../../search/fault-budget.ts";
@@ -7,26 +7,26 @@ import type { Explored, Found, Method } from "../../search/request.ts";
 export type { FaultBudget } from "../../search/fault-budget.ts";
 export type { Explored, Found, Method } from "../../search/request.ts";
 
-/** What the page asks of one of the search's workers. */
+/** A request from the page to a search worker. */
 export type SearchCall =
-  /** What may usually happen in the lesson that a script opens. Answers `usual`. */
+  /** Requests the default fault budget for a script's lesson. The reply is `usual`. */
   | { readonly type: "usual"; readonly script: string }
-  /** Answers `progress` now and then, and in the end `found`, `nothing` or `refused`. */
+  /** Starts a search. The worker sends `progress` periodically and ends with `found`, `nothing`, or `refused`. */
   | {
       readonly type: "search";
-      /** A whole script: the lesson, its settings, and for a search from a moment on what was done before. */
+      /** A full script: the lesson, its settings, and any interventions before `from`. */
       readonly script: string;
-      /** Everything up to here stays as the script has it; 0: from the start. */
+      /** The search keeps the script unchanged up to this time. Use 0 to search from the start. */
       readonly from: Micros;
       readonly allowance: FaultBudget;
       readonly method: Method;
       readonly seed: number;
-      /** How much of it is this worker's: the `index`th of `of` shares. */
+      /** This worker's index and the total number of workers. */
       readonly share: { readonly index: number; readonly of: number };
     }
-  /** Why a run breaks a promise. The script ends with the break. Answers `explained`. */
+  /** Explains the violation at the end of a script. The reply is `explained`. */
   | { readonly type: "explain"; readonly script: string; readonly monitor: string }
-  /** Ends a search: it answers `found` or `nothing`, with what was explored. */
+  /** Stops the search, which then replies `found` or `nothing` with its statistics. */
   | { readonly type: "stop" };
 
 export type SearchReply =
@@ -35,58 +35,58 @@ export type SearchReply =
   | { readonly type: "progress"; readonly progress: Progress }
   | { readonly type: "found"; readonly found: Told; readonly explored: Explored }
   | { readonly type: "nothing"; readonly explored: Explored }
-  /** Nothing was searched; one sentence says why. */
+  /** The request was rejected, and `why` gives the reason. */
   | { readonly type: "refused"; readonly why: string };
 
-/** How a search stands. */
+/** A search's progress. */
 export interface Progress {
   readonly phase: "walks" | "exhaustive" | "shrinking";
   readonly explored: Explored;
-  /** How many interventions the bad run has that is being made shorter; null while none was found. */
+  /** The number of interventions in the counterexample being shrunk, or null if none has been found. */
   readonly best: number | null;
 }
 
-/** A bad run with its story, and why it is one. */
+/** A counterexample with its step-by-step description and its explanation. */
 export interface Told extends Found {
   readonly story: Story;
   readonly why: Explanation;
 }
 
-/** Why a promise broke. */
+/** Why an invariant was violated. */
 export interface Explanation {
-  /** What it would have taken to keep it, the plainest first; none where the run breaks it in any case. */
+  /** The causes, simplest first. Removing any one prevents the violation. Empty if no single change does. */
   readonly causes: readonly TellableCause[];
-  /** The two things that together break it, as they happened. */
+  /** The two events that together show the violation, in time order. */
   readonly facts: readonly StoryStep[];
 }
 
 export interface TellableCause {
   readonly type: "rule" | "parameter" | "intervention";
-  /** Of a rule: its id. */
+  /** The rule's ID, if the cause is a rule. */
   readonly rule?: string;
-  /** `the rule “durable vote” is off`, `n4 crashes`. */
+  /** A sentence such as `The rule “durable vote” is off.` */
   readonly eli5: string;
   readonly expert: string;
-  /** The same run without it: it holds. */
+  /** The same script without this cause. The invariant holds in that run. */
   readonly script: string;
 }
 
-/** A run that breaks something, as a story. */
+/** A step-by-step description of a counterexample. */
 export interface Story {
-  /** Under which settings it starts, where they differ from the lesson's own: `Reads: lease`, `without pre-vote`. */
+  /** The initial settings that differ from the lesson's defaults: `Reads: lease`, `without pre-vote`. */
   readonly settings: readonly string[];
-  /** In the order of time; the last one is the break. */
+  /** The steps in time order. The last one is the violation. */
   readonly steps: readonly StoryStep[];
 }
 
 export interface StoryStep {
-  /** Something done to the run; something that happened because of it; what proves the break; the break itself. */
+  /** An intervention, a key event (`turn`), evidence of the violation (`proof`), or the violation itself (`break`). */
   readonly type: "intervention" | "turn" | "proof" | "break";
   readonly event: EventId;
   readonly at: Micros;
   readonly eli5: string;
   readonly expert: string;
   readonly source?: string;
-  /** For interventions: as scripts write it. */
+  /** For interventions: the script line. */
   readonly line?: string;
 }

@@ -33,7 +33,7 @@ export interface Situation {
 type Lesson = Pick<Manifest, "nodes" | "rules" | "invariants">;
 type Effect = Pick<Situation, "outcome" | "facts"> & { readonly headline?: string };
 
-/** The stretch of the run that the text describes, and the words that introduce it. */
+/** The time range that the text describes, and the words that introduce it. */
 interface Scope extends Period {
   readonly intro: string;
   /** Whether it starts at the user's last change. Otherwise it's the metrics' window. */
