@@ -135,7 +135,7 @@ test("invalid numbers are rejected with a message, and the form keeps its values
   await expect(bad.panel.getByRole("alert")).toContainText("Crashes: “many” isn’t a whole number");
   await bad.set("Allowed faults", "Crashes", "-2");
   await bad.go.click();
-  await expect(bad.panel.getByRole("alert")).toContainText("“-2” is no number of faults");
+  await expect(bad.panel.getByRole("alert")).toContainText("“-2” is not a valid limit");
   await bad.set("Allowed faults", "Crashes", "2");
   await bad.set("Strategy", "Time limit", "0");
   await bad.go.click();
@@ -203,7 +203,7 @@ test("window.netsplit runs the same search and returns plain data", async ({ pag
     const other = { duplicates: 0, delays: 0, drifts: 0, fires: -1, requests: 0, betrayals: 0 };
     return await window.netsplit.search({ allowance: { ...usual, ...other } }).catch(String);
   });
-  expect(why).toContain("“-1” is no number of faults");
+  expect(why).toContain("“-1” is not a valid limit");
 });
 
 test("the keyboard alone can go from the palette to the counterexample's last step", async ({

@@ -7,7 +7,7 @@ export function isCut(what: Intervention): boolean {
   return what.type === "cut" || what.type === "partition" || what.type === "stall";
 }
 
-/** Each fault from when it was done until it was undone. Faults that begin within a moment of each other are one. */
+/** Returns each fault with its start and end times. Faults that begin almost together and end together are merged. */
 export function disturbancesIn({ entries }: Recording): Disturbance[] {
   const steps = entries.filter((entry) => entry.kind === "intervention");
   const found: Disturbance[] = [];
@@ -23,7 +23,7 @@ export function disturbancesIn({ entries }: Recording): Disturbance[] {
   return found;
 }
 
-/** In µs. */
+/** Faults that begin less than this far apart can be merged, in µs. */
 const MOMENT = 100_000;
 
 function undoes(later: Intervention, what: Intervention): boolean {

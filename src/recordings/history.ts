@@ -1,4 +1,4 @@
-/** A recording's operations, for the judge. */
+/** Converts a recording's operations to a history for the checker. */
 import { readHistory, type ReadHistory } from "../checker/formats/read-history.ts";
 import { HistoryError } from "../checker/history-error.ts";
 import type { Fault } from "../checker/operation.ts";
@@ -9,7 +9,7 @@ import { isRecordingFile } from "./kinds.ts";
 import { readRecording } from "./read.ts";
 import { RecordingError, type Recording } from "./recording.ts";
 
-/** Reads a recording as a history, and any other text as `readHistory` does. @throws HistoryError */
+/** Parses a recording as a history, and passes any other text to `readHistory`. @throws HistoryError */
 export function readHistoryOrRecording(text: string, reading: ParseOptions = {}): ReadHistory {
   if (!isRecordingFile(text)) return readHistory(text, reading);
   try {
@@ -25,9 +25,9 @@ function historyOf(recording: Recording, reading: ParseOptions): ReadHistory {
   if (operations.length === 0 || header.model === "none")
     throw new HistoryError(
       0,
-      "no client asks about shared data in this recording, so there is nothing to judge",
+      "this recording has no client operations on shared data, so there is nothing to check",
     );
-  // Netsplit's JSON with each operation on its own line, so that a proof quotes the recording's lines.
+  // Keep each operation on its original line, so that the checker's evidence cites the recording's line numbers.
   const lines = Array.from({ length: Math.max(...operations.map(({ line }) => line)) }, () => "");
   lines[0] = initialOf(recording)
     .map((item) => JSON.stringify({ client: null, ...item, called: 0, returned: 0, outcome: "ok" }))

@@ -1,7 +1,7 @@
 import type { SharedObject } from "../sim/scenario.ts";
 import type { Recording } from "./recording.ts";
 
-/** What a recording's registers held at first, as the writes that would have made it so. */
+/** Returns the initial values of a recording's registers, expressed as write operations. */
 export function initialOf({ header, entries }: Recording): NonNullable<SharedObject["initially"]> {
   if (header.initial === undefined) return [];
   const keys = new Set(

@@ -1,16 +1,16 @@
-/** What a text is, by how it begins. It is small and imports nothing, so that the rest is fetched only for a recording. */
+/** Detects a file's format from its first characters. This module has no imports, so the parsers can load lazily. */
 
-/** Whether it is a recording's file. */
+/** Returns whether the text is a recording file. */
 export function isRecordingFile(text: string): boolean {
   return /^\s*\{[^\n]*"netsplit"\s*:\s*"recording"/.test(text.slice(0, 50_000));
 }
 
-/** Whether a script plays a recording: it is a recording's file, or it names one of a lesson. */
+/** Returns whether a script plays a recording, either by being a recording file or by naming a lesson's recording. */
 export function playsRecording(script: string): boolean {
   return isRecordingFile(script) || /^recording /m.test(script.slice(0, 500));
 }
 
-/** Whether it holds OpenTelemetry's spans, as its protocol (OTLP) writes them in JSON. */
+/** Returns whether the text contains OpenTelemetry spans in OTLP JSON. */
 export function isOtlp(text: string): boolean {
   return /^\s*\{\s*"resourceSpans"/.test(text.slice(0, 500));
 }

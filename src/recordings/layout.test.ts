@@ -12,13 +12,13 @@ function laidOut(servers: number, asked: readonly (number | null)[]) {
   return layoutOf(readRecording(recordingText([], { nodes, clients })).header);
 }
 
-test("two clients of one server stand on either side of its height", () => {
+test("two clients of one server are placed symmetrically above and below it", () => {
   const { n0, c0, c1 } = laidOut(2, [0, 0, 1]);
   expect(c0!.y).toBeLessThan(n0!.y);
   expect(c0!.y + c1!.y).toBeCloseTo(2 * n0!.y);
 });
 
-test("all nodes stand on the stage, and no two in one place", () => {
+test("all nodes are on the canvas, and no two overlap", () => {
   const asked = fc.array(fc.option(fc.nat(9)), { maxLength: 12 });
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 9 }), asked, (servers, asked) => {

@@ -2,13 +2,14 @@ import type { NodeId } from "../sim/behavior.ts";
 import type { Position } from "../sdk/view/scenario-view.ts";
 import type { Header } from "./recording.ts";
 
-/** Between two clients of one side, as a share of the stage's height: room for a caption. */
+/** The gap between two clients on the same side, as a fraction of the canvas height. It leaves room for a caption. */
 const GAP = 0.24;
 
-/** Servers on a ring, the first at the left; each client outside it, near the server that it asks. */
+/** Places the servers on a ring, starting at the left, and each client outside the ring near its server. */
 export function layoutOf({ nodes, clients }: Header): Record<NodeId, Position> {
   const turnOf = (node: NodeId) => nodes.indexOf(node) / nodes.length;
-  // An odd ring is stretched to the same width on both sides. In a narrow triangle a partition's line would cross a healthy link.
+  // Stretch a ring with an odd number of servers to full width. In a narrow triangle, the partition line would cross a
+  // healthy link.
   const rightmost = Math.max(...nodes.map((node) => reachAt(turnOf(node))));
   const width = clients.size === 0 ? 0.76 : 0.5;
   const placeAt = (turn: number): Position => ({
@@ -17,7 +18,7 @@ export function layoutOf({ nodes, clients }: Header): Record<NodeId, Position> {
   });
   const wishes = [...clients].map(([client, asked]) => ({
     client,
-    // One that asks several stands between two servers.
+    // A client with several servers is placed between two of them.
     ...placeAt(asked.length === 1 ? turnOf(asked[0]!) : 1 - 0.5 / nodes.length),
   }));
   const side = (x: number, own: typeof wishes) => {
@@ -32,10 +33,10 @@ export function layoutOf({ nodes, clients }: Header): Record<NodeId, Position> {
   ]) as Record<NodeId, Position>;
 }
 
-/** How far to the right a place on a ring is, from 0 to 1. */
+/** Returns the horizontal position (0 to 1) of the point that is `turn` of the way around the ring. */
 const reachAt = (turn: number) => (1 - Math.cos(2 * Math.PI * turn)) / 2;
 
-/** Moves ascending heights apart, around where they were, and keeps them between 0.1 and 0.9. */
+/** Spreads sorted y positions apart around their original center, keeping them between 0.1 and 0.9. */
 function spread(heights: readonly number[]): number[] {
   const gap = Math.min(GAP, 0.8 / heights.length);
   let last = -Infinity;

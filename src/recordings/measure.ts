@@ -1,11 +1,13 @@
 /**
- * Numbers read off a run's events, as `netsplit run --events` prints them. A twin's table (`twin.ts`) is checked by them.
+ * Measures a run from its events, as `netsplit run --events` prints them. The measures verify the comparison table in a
+ * recording's simulated counterpart (`simulated-counterpart.ts`).
  *
- *     time from A to B       from the first A to the first B after it: `1.6 s`, or `never`
- *     count A                how many there are; `count A after B before C` counts between two events
- *     lost                   how many acknowledged adds the last read lacks
+ * - `time from A to B`: the time from the first A to the next B, such as `1.6 s` or `never`.
+ * - `count A`: the number of A events. `count A after B before C` counts between two events.
+ * - `lost`: the number of acknowledged adds that are missing from the last read.
  *
- * An event is named by words of its line, as in claims. `A or B`: either. `last A`: the last one. `A then B`: the first B after the first A.
+ * As in claims, an event is matched by words in its line. `A or B` matches either, `last A` matches the last A, and `A
+ * then B` matches the first B after the first A.
  */
 import { operationsIn } from "../checker/run-operations.ts";
 import { elementsOf } from "../checker/models/set.ts";
@@ -22,7 +24,8 @@ import type { Playable } from "./scenario.ts";
 import { readTwin, type Cell } from "./simulated-counterpart.ts";
 
 /**
- * Checks a twin's claims, and each cell of its table against its own run. The simulation is played for as long as the recording lasts.
+ * Checks a simulated counterpart's claims, and checks each table cell against the real or simulated run. The simulation
+ * plays for as long as the recording lasts.
  * @throws ScriptError
  */
 export function checkTwin(
@@ -84,10 +87,10 @@ class Measured {
       return numeral(between.filter(({ text }) => names(what, text)).length);
     }
     if (measure === "lost") return numeral(this.lost());
-    throw new ScriptError(line, "a measure is “time from A to B”, “count A” or “lost”");
+    throw new ScriptError(line, "a measure must be “time from A to B”, “count A”, or “lost”");
   }
 
-  /** The place of an event after another place; -1 where there is none. */
+  /** Returns the index of the matching event after index `after`, or -1 if there is none. */
   private find(event: string, after: number): number {
     let at = after;
     for (const part of event.split(" then ")) {

@@ -1,11 +1,14 @@
 /**
- * The script of a recording: what links, files and the terminal carry. A lesson's recording is named,
+ * Opens a recording from its script, which is the text that links, files, and the CLI use. A lesson's recording is
+ * referenced by name:
  *
- *     scenario raft-election
- *     recording etcd-leader-cut
- *     until 3s
+ * ```
+ * scenario raft-election
+ * recording etcd-leader-cut
+ * until 3s
+ * ```
  *
- * and any other is its own file, which may end with such an `until`.
+ * For any other recording, the script is the recording file itself, optionally followed by an `until` line.
  */
 import { ScriptError } from "../sim/script.ts";
 import { parseDuration, formatDuration, type Micros } from "../sim/time.ts";
@@ -16,19 +19,19 @@ import { RecordingError } from "./recording.ts";
 import { playable, type Playable } from "./scenario.ts";
 import { differencesIn, readTwin } from "./simulated-counterpart.ts";
 
-/** The lessons' recordings and twins, each fetched when it is wanted, by its path: `/src/lessons/cap/recordings/galera.jsonl`. */
+/** Lazy loaders for recordings and their simulated counterparts, by path: `/src/lessons/cap/recordings/galera.jsonl`. */
 export type RecordingLoaders = Readonly<Record<string, () => Promise<string>>>;
 
 export interface OpenRecording extends Playable {
-  /** The script of the simulation beside it; null where there is none. */
+  /** The script of the simulated counterpart, or null if there is none. */
   readonly twin: string | null;
-  /** Its script as text, standing at a time. */
+  /** Returns the recording's script text, set to open at `until`. */
   print(this: void, until: Micros | undefined): string;
 }
 
 const NAMED = /^\s*scenario ([\w-]+)\s+recording ([\w-]+)$/;
 
-/** @throws ScriptError */
+/** Opens a recording file or a lesson's named recording. @throws ScriptError */
 export async function openRecording(text: string, shelf: RecordingLoaders): Promise<OpenRecording> {
   const { source, until } = parted(text);
   try {
@@ -58,7 +61,7 @@ async function fromShelf(source: string, shelf: RecordingLoaders) {
   if (lesson === undefined || name === undefined)
     throw new ScriptError(
       0,
-      "a recording cannot be changed: its script has the lines “scenario”, “recording” and “until”, and no others",
+      "a recording cannot be changed: its script can contain only “scenario”, “recording”, and “until” lines",
     );
   const folder = `/src/lessons/${lesson}/recordings/`;
   const load = shelf[`${folder}${name}.jsonl`];

@@ -22,8 +22,8 @@ function eventsOf(run: Run<LessonScenario>) {
   return run.events(1, run.world.lastEvent);
 }
 
-describe("a recording plays", () => {
-  it("with its own times, through a cut, and no further than its end", () => {
+describe("playing a recording", () => {
+  it("uses the recorded times, applies the cut, and stops at the end", () => {
     const run = runOf();
     const lines = eventsOf(run).map((event) => `${event.time} ${formatEvent(event, run.scenario)}`);
     expect(lines).toEqual(
@@ -39,7 +39,7 @@ describe("a recording plays", () => {
     expect(run.time).toBe(15_183_549);
   });
 
-  it("with the causes that it names, and no others", () => {
+  it("links only the causes that the recording names", () => {
     const run = runOf();
     const events = eventsOf(run);
     const chain: string[] = [];
@@ -53,7 +53,7 @@ describe("a recording plays", () => {
     expect(events.find(({ time }) => time === 2_083_549)?.cause).toBe(0);
   });
 
-  it("with fast messages on the stage for a while, and late ones waiting at their sender", () => {
+  it("keeps fast messages visible and shows late ones waiting at their sender", () => {
     const run = runOf();
     const onStage = (time: number) => {
       run.seek(time);
@@ -67,7 +67,7 @@ describe("a recording plays", () => {
     expect(onStage(15_133_549)).toEqual(["n2 → n3  “Heartbeat, term 2”, 50 %"]);
   });
 
-  it("alike by whichever way a moment is reached", () => {
+  it("reaches the same state regardless of earlier seeks", () => {
     const many = Array.from({ length: 3_000 }, (_, i) => [
       i * 5_000,
       "n1",
@@ -82,7 +82,7 @@ describe("a recording plays", () => {
     expect(eventsOf(wandering)).toEqual(eventsOf(straight));
   });
 
-  it("and cannot be changed", async () => {
+  it("rejects interventions", async () => {
     expect(() => runOf().intervene({ at: 0, what: { type: "crash", node: "n1" } })).toThrow(
       "cannot be changed",
     );
@@ -91,7 +91,7 @@ describe("a recording plays", () => {
   });
 });
 
-describe("the judge", () => {
+describe("checking a recording", () => {
   const read = {
     time: 5 * SECOND,
     kind: "operation",
@@ -102,7 +102,7 @@ describe("the judge", () => {
     outcome: "ok",
   };
 
-  it("finds a stale read, names its line, and has the cut behind the bars", () => {
+  it("finds a stale read, cites its line, and includes the cut as a fault", () => {
     const text = recordingText([...SMALL, { ...read, value: 0 }], {
       initial: 0,
       model: "register",
@@ -113,7 +113,7 @@ describe("the judge", () => {
     expect(history.faults).toMatchObject([{ time: { from: 2 * SECOND, to: 12 * SECOND } }]);
   });
 
-  it("is told what a register held at first", () => {
+  it("uses the register's initial value", () => {
     const lines = [{ ...read, value: 7 }];
     expect(check(readHistoryOrRecording(recordingText(lines, { initial: 7 })).history).answer).toBe(
       "yes",

@@ -1,6 +1,6 @@
 /**
- * Plays a recording in the engine's place: it writes the trace that a simulation of the same happenings would have written, and
- * keeps a world for frames and checkpoints. No program runs and nothing is drawn by chance.
+ * Plays a recording in place of the simulation engine. It emits the trace that a simulation of the same events would,
+ * and maintains a world for frames and checkpoints. It runs no protocol code and uses no randomness.
  */
 import type { NodeId } from "../sim/behavior.ts";
 import { fingerprint } from "../sim/random.ts";
@@ -18,16 +18,16 @@ import { askedOf, messageOf, UNKNOWN, type Shown } from "./styles.ts";
 import type { RecordedMessage, RecordedMode, RecordedOperation } from "./recording.ts";
 import { firstAfter, isKept, type Cue, type Schedule } from "./schedule.ts";
 
-/** The trace events of a recording's lines. They are the same in every playing, so all players of a recording share them. */
+/** Maps a recording's line numbers to trace event IDs. These never vary, so all players of a recording share them. */
 export interface Events {
-  /** By line: its `send`, `call`, `mode` or `note`. */
+  /** The `send`, `call`, `stateName`, or `log` event of each line. */
   readonly began: Map<number, EventId>;
-  /** By line: its `deliver`. */
+  /** The `deliver` event of each message line. */
   readonly arrived: Map<number, EventId>;
 }
 
 export class Player implements Driver {
-  /** Its `sequence` counts the cues that have been played. */
+  /** `world.sequence` is the number of cues played so far. */
   world: World;
   breakReason = null;
   private readonly journal: Journal;
@@ -59,7 +59,7 @@ export class Player implements Driver {
     return true;
   }
 
-  /** Time ends with the recording. On the way, messages set out after a wait, and leave the stage. */
+  /** Advances time, but not past the recording's end. Starts delayed messages moving and removes finished ones. */
   idle(time: Micros): void {
     const { world } = this;
     const { moves, duration } = this.schedule;
@@ -74,7 +74,7 @@ export class Player implements Driver {
     world.time = to;
   }
 
-  /** A fault shows on the stage. What it did to messages, their own lines say. */
+  /** Applies a fault for display only. Each message's own line determines whether it arrives. */
   apply(time: Micros, what: Intervention): void {
     while (this.next(time)) continue;
     this.idle(time);
@@ -200,12 +200,15 @@ export class Player implements Driver {
     });
   }
 
-  /** @param told whether it is news, to be told in a sentence. */
+  /**
+   * Applies a state change.
+   * @param announce Whether to also emit a log event, which initial states don't get.
+   */
   private enter(entry: RecordedMode, cause: EventId, told: boolean): void {
     const { node: id, mode, term, detail, line } = entry;
     const { emit } = this.journal;
     const node = this.world.node(id);
-    // Asking a node that is down only finds that it is down.
+    // Ignore states that were reported for a crashed node.
     if (node.status === "crashed") return;
     const shown: Shown = { mode, term, detail };
     if (mode !== node.stateName)

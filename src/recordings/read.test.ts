@@ -18,7 +18,7 @@ const note = { time: 5, kind: "note", node: "n1", text: "hello" };
 const fault = (what: string) => ({ time: 5, kind: "intervention", what });
 
 describe("a recording", () => {
-  it("is read in the order of time, and lasts until the last message has arrived", () => {
+  it("is sorted by time and lasts until the last message arrives", () => {
     const { header, entries, duration } = readRecording(recordingText(SMALL.toReversed()));
     expect(header.clients.get("c1")).toEqual(["n1"]);
     expect(entries.map(({ time }) => time)).toEqual(
@@ -27,7 +27,7 @@ describe("a recording", () => {
     expect(duration).toBe(15_183_549);
   });
 
-  it("has faults in the words of scripts, answers apart from arguments, and causes by their lines", () => {
+  it("parses faults as interventions, separates results from arguments, and links causes by line", () => {
     const { entries } = readRecording(recordingText(SMALL));
     expect(entries[4]).toMatchObject({
       what: { type: "partition", groups: [["n2"], ["n1", "n3"]] },
@@ -120,7 +120,7 @@ describe("the file format", () => {
   });
 });
 
-describe("a damaged or hostile recording is refused with its line", () => {
+describe("a damaged or malicious recording is rejected with the line number", () => {
   it.each<[readonly unknown[], string]>([
     [[7], "line 2: expected an object, or a message like [time, from, to, took, type]"],
     [[[1, "n1", "n9", 1, "A"]], "line 2: there is no node “n9”; did you mean “n1”?"],
@@ -170,7 +170,7 @@ describe("a damaged or hostile recording is refused with its line", () => {
     expect(refusal(recordingText([], header))).toContain(sentence);
   });
 
-  it("too large, too long, too deep, cut short", () => {
+  it("a file that is too large, too long, too deeply nested, or truncated", () => {
     const small = recordingText(SMALL);
     const deep = `{"time":1,"kind":"operation","client":"c1","f":"add","outcome":"unknown","value":${"[".repeat(1e5)}${"]".repeat(1e5)}}`;
     expect(refusal(" ".repeat(LARGEST + 1))).toMatch(/the limit is 5000000$/);
@@ -183,7 +183,7 @@ describe("a damaged or hostile recording is refused with its line", () => {
     );
   });
 
-  it("whatever stands in the place of any one value", () => {
+  it("replacing any one value with arbitrary JSON never crashes the parser", () => {
     const small = recordingText(SMALL);
     const values = [...small.matchAll(/(?<=[:,[])("[^"]*"|\d+|null)(?=[,\]}])/g)];
     fc.assert(

@@ -1,27 +1,27 @@
-/** What a real system did, as `docs/recordings.md` describes it. Times are µs since the recording began. */
+/** The types for a recording of a real system (see `docs/recordings.md`). Times are µs since the recording began. */
 import type { NodeId, Operation, Outcome } from "../sim/behavior.ts";
 import type { Intervention } from "../sim/intervention.ts";
 import type { RecordingInfo } from "../sdk/recorded.ts";
 import type { Micros } from "../sim/time.ts";
 
-/** How a mode is drawn. */
+/** The styles in which a node's state can be drawn. */
 export const ROLES = ["leader", "follower", "candidate", "plain"] as const;
 export type Role = (typeof ROLES)[number];
 
 export interface Header extends RecordingInfo {
   readonly nodes: readonly NodeId[];
-  /** Each client with the nodes that it asks. */
+  /** The nodes that each client sends requests to. */
   readonly clients: ReadonlyMap<NodeId, readonly NodeId[]>;
   readonly roles: ReadonlyMap<string, Role>;
-  /** What a register held at first; undefined where nothing is said. */
+  /** The initial value of each register, or undefined if the recording doesn't specify one. */
   readonly initial: unknown;
 }
 
 interface Line {
   readonly time: Micros;
-  /** Its line in the file, from 1. */
+  /** The 1-based line number in the file. */
   readonly line: number;
-  /** The line of what caused it; 0 where that is not known. */
+  /** The line number of the cause, or 0 if it's unknown. */
   readonly cause: number;
 }
 
@@ -29,9 +29,9 @@ export interface RecordedMessage extends Line {
   readonly kind: "message";
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Null: it never arrived. */
+  /** The message's latency, or null if it never arrived. */
   readonly took: Micros | null;
-  /** Its name, or its size in bytes where only that is known. */
+  /** The message type, or its size in bytes if only that is known. */
   readonly type: string | number;
   readonly term: number | null;
 }
@@ -54,7 +54,7 @@ export interface RecordedOperation extends Line {
   readonly kind: "operation";
   readonly client: NodeId;
   readonly operation: Operation;
-  /** Null: it was never answered. */
+  /** The operation's duration, or null if it never got a response. */
   readonly took: Micros | null;
   readonly outcome: Outcome;
   readonly answer: unknown;
@@ -75,13 +75,13 @@ export type Entry =
 
 export interface Recording {
   readonly header: Header;
-  /** In the order of time, then of their lines. */
+  /** Sorted by time, then by line number. */
   readonly entries: readonly Entry[];
-  /** When it ends: not before the last thing in it. */
+  /** The recording's length, which covers at least all of its entries. */
   readonly duration: Micros;
 }
 
-/** What is wrong with a file, in one sentence. `line` is 1-based; 0 when it is not about one. */
+/** An error in a recording file. `line` is 1-based, or 0 if the error doesn't apply to one line. */
 export class RecordingError extends Error {
   override readonly name = "RecordingError";
   constructor(

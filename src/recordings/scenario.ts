@@ -1,4 +1,4 @@
-/** A recording as a scenario, so that runs, frames, diagrams and judges take it like any other. */
+/** Wraps a recording as a scenario, so that runs, frames, diagrams, and checkers can treat it like a simulation. */
 import type { Behavior } from "../sim/behavior.ts";
 import type { Script } from "../sim/intervention.ts";
 import type { Differences, Recorded } from "../sdk/recorded.ts";
@@ -12,16 +12,16 @@ import { Player } from "./player.ts";
 import type { Recording } from "./recording.ts";
 import { scheduleOf } from "./schedule.ts";
 
-/** The scenario's id of a recording that belongs to no lesson. */
+/** The scenario ID for a recording that doesn't belong to a lesson. */
 const OF_NO_LESSON = "recording";
 
-/** A recording's scenario with its only script. */
+/** A recording's scenario and the only script that it can play. */
 export interface Playable {
   readonly scenario: LessonScenario & { readonly recorded: Recorded };
   readonly script: Script;
 }
 
-/** What a lesson adds to its recording. */
+/** The extra information that a lesson provides for its recording. */
 interface InLesson {
   readonly lesson: string;
   readonly differences: Differences | null;
@@ -43,7 +43,7 @@ export function playable(recording: Recording, inLesson?: InLesson): Playable {
     ...messages.map(({ from, to }) => `${from} ${to}`),
     ...[...clients].flatMap(([client, asked]) => asked.map((node) => `${client} ${node}`)),
   ]);
-  // A cluster's servers can all reach each other; the services of a trace are shown with the ways that were used.
+  // A cluster's servers are fully connected. For an imported trace, show only the links that carried messages.
   const meshed = steps.length > 0 || messages.length === 0;
   const behavior = behaviorOf(recording);
   const nodes = [...servers, ...clients.keys()].map((id): NodeSpec => ({
@@ -105,7 +105,7 @@ const NOTHING_TO_DO = {
   },
 } as const satisfies Partial<LessonScenario>;
 
-/** A recorded node has no program. Its chart only lists its modes, by which diagrams colour its line. */
+/** Returns a behavior that does nothing. Its chart only lists the recorded states, which diagrams use for colors. */
 function behaviorOf({ entries }: Recording): Behavior<Shown> {
   const modes = new Set(entries.flatMap((entry) => (entry.kind === "mode" ? entry.mode : [])));
   return {

@@ -1,4 +1,4 @@
-/** A recording in the order of playing. The trace keeps the recorded times; only the stage shows fast messages for longer. */
+/** Builds a recording's playback schedule. The trace keeps the recorded times, while the canvas slows fast messages. */
 import { MILLISECOND, SECOND, type Micros } from "../sim/time.ts";
 import { isCut } from "./faults.ts";
 import type {
@@ -9,16 +9,16 @@ import type {
   Recording,
 } from "./recording.ts";
 
-/** One step: a line begins, or its message or operation ends. */
+/** One playback step: the start of an entry, or the end of its message or operation. */
 export interface Cue {
   readonly time: Micros;
   readonly entry: Exclude<Entry, RecordedIntervention>;
   readonly ends: boolean;
-  /** A message's number; 0 for anything else. */
+  /** The message ID, or 0 for other entries. */
   readonly number: number;
 }
 
-/** What happens to a message on the stage alone. */
+/** A change to a message on the canvas that has no trace event. */
 interface Move {
   readonly time: Micros;
   readonly message: number;
@@ -26,22 +26,22 @@ interface Move {
 }
 
 export interface Schedule {
-  /** The modes in which it begins. */
+  /** The nodes' initial states. */
   readonly initially: readonly RecordedMode[];
   readonly cues: readonly Cue[];
   readonly moves: readonly Move[];
   readonly duration: Micros;
-  /** Recorded seconds a wall second, to begin with. */
+  /** The initial playback speed, in recorded seconds per wall second. */
   readonly pace: number;
-  /** The stage shows every message for at least so long. */
+  /** The minimum time that the canvas shows each message, in recorded µs. */
   readonly stretch: Micros;
-  /** When the network was first cut; infinite if never. */
+  /** The time of the first network fault, or Infinity if there is none. */
   readonly cut: Micros;
 }
 
-/** At its pace a recording plays for about so long, in wall seconds. */
+/** The target playback length at the default speed, in wall seconds. */
 const PLAYS_FOR = 40;
-/** And a message is seen for so long, in wall µs. */
+/** How long each message should stay visible at the default speed, in wall µs. */
 const SEEN_FOR = 200 * MILLISECOND;
 
 export function scheduleOf({ header, entries, duration }: Recording): Schedule {
@@ -67,7 +67,7 @@ export function scheduleOf({ header, entries, duration }: Recording): Schedule {
     const endsAt = (end: Micros) => cues.push({ time: end, entry, ends: true, number });
     if ("took" in entry && entry.took !== null) endsAt(time + entry.took);
     if (entry.kind !== "message") continue;
-    // Nobody saw where it was lost: it is shown to die half-way.
+    // The recording doesn't say where a message was lost, so drop it halfway along the link.
     if (entry.took === null) endsAt(Math.min(duration, time + Math.round(stretch / 2)));
     else {
       const leaves = time + Math.max(entry.took, stretch);
@@ -81,7 +81,7 @@ export function scheduleOf({ header, entries, duration }: Recording): Schedule {
   return { initially, cues, moves, duration, pace, stretch, cut };
 }
 
-/** Whether a message was so late, once the network had been cut, that it must have waited at its sender. */
+/** Returns whether a message arrived so late, after a network fault, that it must have been buffered at its sender. */
 export function isKept(
   { time, took }: RecordedMessage,
   { stretch, cut }: Pick<Schedule, "stretch" | "cut">,
@@ -89,7 +89,7 @@ export function isKept(
   return took !== null && took > Math.max(stretch, SECOND / 2) && time + took > cut;
 }
 
-/** The place of the first item that is later than a time, in a list in the order of time. */
+/** Returns the index of the first item after `time` in a list sorted by time. */
 export function firstAfter(items: readonly { readonly time: Micros }[], time: Micros): number {
   let [low, high] = [0, items.length];
   while (low < high) {

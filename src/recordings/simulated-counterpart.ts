@@ -1,12 +1,17 @@
 /**
- * A recording's twin: the script of the simulation that stands beside it. Its comments say how the two differ.
+ * Parses a recording's simulated counterpart, which is a script that simulates the same experiment. Special comments
+ * describe how the two differ. `#row` starts a table row, `#real` and `#simulated` are its cells, and `#text` is a
+ * paragraph below the table:
  *
- *     #row A new leader, after the cut                 a row of the table, and its two cells:
- *     #real 1.6 s <= time from SCRIPT partition to n3 BECOMES leader
- *     #simulated 1.9 s <= time from SCRIPT stall to n3 BECOMES leader
- *     #text Both wait for an election timeout.         a paragraph under the table
+ * ```
+ * #row A new leader, after the cut
+ * #real 1.6 s <= time from SCRIPT partition to n3 BECOMES leader
+ * #simulated 1.9 s <= time from SCRIPT stall to n3 BECOMES leader
+ * #text Both wait for an election timeout.
+ * ```
  *
- * What stands behind `<=` is a measure (`measure.ts`): the cell must begin with its result. All other comments are those of any prepared run.
+ * The text after `<=` is a measure (see `measure.ts`), and the cell must begin with its result. Other comments work as
+ * they do in any lesson script.
  */
 import type { Differences } from "../sdk/recorded.ts";
 import { ScriptError } from "../sim/script.ts";
@@ -19,7 +24,7 @@ export interface Cell {
 }
 
 export interface Twin {
-  /** With empty lines in the place of rows and paragraphs. */
+  /** The script with its table and paragraph lines blanked, which preserves line numbers. */
   readonly script: string;
   readonly rows: readonly {
     readonly what: string;
@@ -29,7 +34,7 @@ export interface Twin {
   readonly paragraphs: readonly string[];
 }
 
-/** @throws ScriptError */
+/** Splits a simulated counterpart into its script, table rows, and paragraphs. @throws ScriptError */
 export function readTwin(text: string): Twin {
   const lines = text.split("\n");
   const cell = (word: string, at: number): Cell => {
@@ -37,7 +42,7 @@ export function readTwin(text: string): Twin {
     if (shown === undefined || measure === undefined)
       throw new ScriptError(
         at + 1,
-        `a row goes on with a line like “#${word} 3 <= count n1 BECOMES leader”`,
+        `a row must continue with a line like “#${word} 3 <= count n1 BECOMES leader”`,
       );
     return { text: shown, measure, line: at + 1 };
   };
@@ -56,7 +61,7 @@ export function readTwin(text: string): Twin {
   };
 }
 
-/** What the page shows of it. */
+/** Returns the table and paragraphs that the page shows, without the measures. */
 export function differencesIn({ rows, paragraphs }: Twin): Differences {
   return {
     rows: rows.map(({ what, real, simulated }) => ({

@@ -1,4 +1,4 @@
-/** How a recording shows. It knows no protocol: modes and messages are drawn by their names. */
+/** Renders a recording without knowing its protocol. States and messages are styled by name. */
 import type { Message } from "../sim/behavior.ts";
 import { describeOperation, formatValue } from "../sim/operation.ts";
 import { formatDuration, type Micros } from "../sim/time.ts";
@@ -6,12 +6,12 @@ import type { Glyph, LegendEntry, NodeView, NodeRenderer, Tone } from "../sdk/vi
 import { plural } from "../sim/text/plural.ts";
 import type { Header, RecordedMessage, RecordedOperation, Recording, Role } from "./recording.ts";
 
-/** All that is known of a node at a moment. */
+/** The state of a recorded node. */
 export interface Shown {
   readonly mode: string;
   readonly term: number | null;
   readonly detail: string;
-  /** Its last operation: `write x 1 …`, `read x = 1`. */
+  /** The node's last operation: `write x 1 …`, `read x = 1`. */
   readonly asked?: string;
 }
 
@@ -23,7 +23,7 @@ interface Captured extends Message {
   readonly took: Micros | null;
 }
 
-/** The type of a message of which only the size is known. */
+/** The type given to a message when only its size is known. */
 const BYTES = "bytes";
 
 export function messageOf({ type, term, took }: RecordedMessage): Captured {
@@ -32,7 +32,7 @@ export function messageOf({ type, term, took }: RecordedMessage): Captured {
     : { type, bytes: null, term, took };
 }
 
-/** An operation in a few words, while it is open or once it has ended. */
+/** Returns a short label for a pending or completed operation. */
 export function askedOf({ operation, outcome, answer }: RecordedOperation, ended: boolean): string {
   const asked = describeOperation(operation).slice(0, 40);
   if (!ended) return `${asked} …`;
@@ -72,7 +72,7 @@ function styleOf(header: Header, mode: string, isClient: boolean): NodeStyle {
 
 type MessageStyle = { readonly glyph: Glyph; readonly tone: Tone };
 
-/** For the most frequent types, in that order. */
+/** The styles for the most frequent message types, in order of frequency. */
 const MESSAGE_STYLES: readonly MessageStyle[] = [
   { glyph: "triangle", tone: "leader" },
   { glyph: "circle", tone: "follower" },
@@ -84,10 +84,10 @@ const MESSAGE_STYLES: readonly MessageStyle[] = [
 const OTHER: MessageStyle = { glyph: "ring", tone: "plain" };
 const MAX_MODES = 6;
 
-/** A type without what varies from message to message: `App` of `App 1`. */
+/** Strips the numeric suffix from a message type, so `App 1` becomes `App`. */
 const familyOf = (type: string): string => type.replace(/ \d.*/, "");
 
-/** The presenters of servers and clients, and the legend that goes with them. */
+/** Returns the renderers for a recording's servers and clients, and the matching legend. */
 export function stylesOf({ header, entries }: Recording): {
   readonly renderers: Readonly<Record<"server" | "client", NodeRenderer>>;
   readonly legend: readonly LegendEntry[];
@@ -102,7 +102,7 @@ export function stylesOf({ header, entries }: Recording): {
   for (const entry of entries) {
     if (entry.kind !== "mode") continue;
     const style = styleOf(header, entry.mode, header.clients.has(entry.node));
-    // Modes that look alike are told apart by the words under their nodes.
+    // States with the same style share a legend entry. The text under each node distinguishes them.
     const key = `${style.tone} ${style.shape}`;
     if (!modes.has(key) && roleOf(header, entry.mode) !== "plain")
       modes.set(key, { label: entry.mode, ...style });
@@ -138,7 +138,7 @@ function rendererOf(
     tone: (mode) => styleOf(header, mode, isClient).tone,
     view(state) {
       const { mode, term, detail, asked = "" } = state as Shown;
-      // A client's shape has no room for its mode.
+      // A client's shape has no room for its state, so show it in the caption.
       const caption = detail || (isClient && mode) || asked;
       return {
         role: mode === "" && isClient ? "client" : mode,

@@ -6,7 +6,7 @@ import { recordingOfTrace } from "./traces.ts";
 
 const read = (trace: string) => readRecording(recordingOfTrace(trace)!.replace(/until .*/, ""));
 
-/** Its messages and notes in the order of time. */
+/** Returns a trace's messages and log events in time order. */
 function story(trace: string): string[] {
   return read(trace).entries.flatMap((entry) => {
     if (entry.kind === "message") return `${entry.from}>${entry.to} ${entry.type}`;
@@ -15,7 +15,8 @@ function story(trace: string): string[] {
 }
 
 describe("a ShiViz log", () => {
-  // c learns of a through b: no message leads from a to c. The hosts' logs stand one after another, as in ShiViz's examples.
+  // c learns about a only through b, so no message goes from a to c. Events are grouped by host, as in ShiViz's
+  // examples.
   const EVENTS = [
     ["c", '{"a":1, "b":2, "c" : 1}', "gets it"],
     ["a", '{"a":1, "c":0}', "asks"],
@@ -37,11 +38,11 @@ describe("a ShiViz log", () => {
   it.each([
     ["the event, then host and clock", usual],
     [
-      "GoVector's order, under its expression",
+      "GoVector's order, after its regular expression",
       `(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n${log((host, clock, text) => `${host} ${clock}\n${text}`)}`,
     ],
     [
-      "one line an event, as Akka logs",
+      "one line per event, as in Akka logs",
       log((host, clock, text) => `[INFO] [12:00] [akka://x/user/${host}] ${clock} ${text}`),
     ],
     ["several executions", `=== one ===\n${usual}\n=== two ===\n${usual}`],
@@ -53,7 +54,7 @@ describe("a ShiViz log", () => {
     expect(story(text)).toEqual(STORY);
   });
 
-  it("opens at its end and says that it has no times", async () => {
+  it("opens at its end and is marked as untimed", async () => {
     const { scenario, script } = await openRecording(recordingOfTrace(usual)!, {});
     expect(scenario.recorded.facts).toMatchObject({ timed: false, duration: script.until });
   });
@@ -66,17 +67,17 @@ describe("a ShiViz log", () => {
       Array.from({ length: 41 }, (_, i) => `h${i} {"h${i}":1}`).join("\n"),
       "the file has 41 hosts; the limit is 40",
     ],
-  ])("is refused %#", (text, sentence) => {
+  ])("rejects invalid log %#", (text, sentence) => {
     expect(() => recordingOfTrace(text)).toThrow(sentence);
   });
 
-  it("is no other text", () => {
+  it("returns null for text that isn't a log", () => {
     expect(recordingOfTrace('Dear all,\nthe limits are {"cpu": 2}.')).toBeNull();
   });
 });
 
-describe("OpenTelemetry's spans", () => {
-  /** What @opentelemetry/exporter-trace-otlp-http 0.223.3 sent for three services, a request a line. */
+describe("OpenTelemetry spans", () => {
+  /** The output of `@opentelemetry/exporter-trace-otlp-http` 0.223.3 for three services, with one request per line. */
   const SDK = readFileSync("src/recordings/testing/otlp-spans.jsonl", "utf8");
   const span = (spanId: string, parentSpanId: string, start: number, end: number, kind = 2) => ({
     ...{ traceId: "t", spanId, parentSpanId, name: spanId, kind },
@@ -94,7 +95,7 @@ describe("OpenTelemetry's spans", () => {
       2,
     );
 
-  it("as the SDK writes them become requests, responses and operations", () => {
+  it("SDK output becomes requests, responses, and operations", () => {
     expect(story(SDK)).toEqual([
       "frontend>cart GET /cart",
       "cart>frontend response",
@@ -105,7 +106,7 @@ describe("OpenTelemetry's spans", () => {
     expect(read(SDK).entries.filter(({ kind }) => kind === "operation")).toHaveLength(6);
   });
 
-  it("a child that begins before its parent is moved, and that is said", () => {
+  it("a child that starts before its parent is shifted, and the header says so", () => {
     const { header, entries } = read(
       otlp([span("a", "", 500, 900, 3)], [span("b", "a", 400, 600)]),
     );
@@ -143,7 +144,7 @@ describe("OpenTelemetry's spans", () => {
     [otlp([span("a", "b", 1, 2), span("b", "a", 1, 2)]), "line 1: the parents of “a” form a cycle"],
     [otlp([span("a", "", 2, 1)]), "line 1: the span “a” ends before it starts"],
     [otlp([span("a", "", 1, 1e12)]), "“took” must be an integer number of µs, from 0 to one day"],
-  ])("are refused %#", (text, sentence) => {
+  ])("rejects invalid file %#", (text, sentence) => {
     expect(() => recordingOfTrace(text)).toThrow(sentence);
   });
 });

@@ -1,4 +1,4 @@
-/** Other programs' traces, each turned into the text of a recording. */
+/** Converts other programs' traces to recordings. */
 import { formatDuration } from "../sim/time.ts";
 import { isOtlp } from "./kinds.ts";
 import { checkSize, MAX_LINES, readRecording } from "./read.ts";
@@ -9,8 +9,8 @@ import { fromShiviz } from "./traces/shiviz.ts";
 export { RecordingError };
 
 /**
- * A ShiViz log or OpenTelemetry spans as a recording that stands at its end. Null where the text is neither.
- * @throws RecordingError with a line of the trace, where it is about one.
+ * Converts a ShiViz log or OpenTelemetry spans to a recording that opens at its end. Returns null for any other text.
+ * @throws RecordingError with the trace's line number, if the error has one.
  */
 export function recordingOfTrace(text: string): string | null {
   checkSize(text);
@@ -25,7 +25,7 @@ export function recordingOfTrace(text: string): string | null {
   try {
     return `${recording}\nuntil ${formatDuration(readRecording(recording).duration)}\n`;
   } catch (error) {
-    // Its lines are not those of the reader's file.
+    // Drop the line number, which refers to the generated recording and not to the user's file.
     throw error instanceof RecordingError ? new RecordingError(0, error.what) : error;
   }
 }

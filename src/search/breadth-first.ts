@@ -123,7 +123,7 @@ function retrace<S, L>(
 ): { readonly initial: S; readonly path: readonly Successor<S, L>[] } {
   const lost = (): never => {
     throw new Error(
-      "the system is not deterministic: a path that was found cannot be walked again",
+      "the system is not deterministic: replaying a discovered path gave different states",
     );
   };
   const first = [...system.initial()].findIndex(

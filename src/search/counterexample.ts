@@ -31,8 +31,8 @@ export function foundRun(scenario: Scenario, run: Shrunk, kept: number): Found |
     events: verdictIn(replayed, monitor) ?? run.events,
   };
   if (failure.type === "error") {
-    const sentence = `${failure.node ?? "A node"}’s program failed: ${failure.data.error}`;
-    const title = "A program failed";
+    const sentence = `${failure.node ?? "A node"}’s protocol code threw an error: ${failure.data.error}`;
+    const title = "Protocol error";
     return { ...counts, monitor, guaranteed: true, title, eli5: sentence, expert: sentence };
   }
   const { result, guaranteed } = failure.data;

@@ -74,9 +74,9 @@ export function refusal(allowance: FaultBudget, scenario: Scenario): string | nu
   for (const kind of FAULT_BUDGETS) {
     const count: unknown = allowance[kind];
     if (!Number.isInteger(count) || (count as number) < 0 || (count as number) > MAX_ALLOWED)
-      return `${kind}: “${String(count)}” is no number of faults; write a whole number from 0 to ${MAX_ALLOWED}`;
+      return `${kind}: “${String(count)}” is not a valid limit; use a whole number from 0 to ${MAX_ALLOWED}`;
     if ((count as number) > 0 && !possible(kind, scenario))
-      return `${kind}: ${count as number} are allowed, but the fault model of ${scenario.id} has none; write 0`;
+      return `${kind}: the limit is ${count as number}, but the fault model of ${scenario.id} has none; use 0`;
   }
   return null;
 }

@@ -222,12 +222,12 @@ describe("the fault budget", () => {
   });
 
   test.each([
-    [{ crashes: -1 }, /crashes: “-1” is no number of faults/],
-    [{ cuts: 1.5 }, /cuts: “1.5” is no number/],
+    [{ crashes: -1 }, /crashes: “-1” is not a valid limit/],
+    [{ cuts: 1.5 }, /cuts: “1.5” is not a valid limit/],
     [{ partitions: 1_000 }, /from 0 to 99/],
-    [{ drifts: 1 }, /drifts: 1 are allowed, but the fault model of planted has none/],
-    [{ requests: 2 }, /requests: 2 are allowed, but/],
-    [{ betrayals: 1 }, /betrayals: 1 are allowed, but/],
+    [{ drifts: 1 }, /drifts: the limit is 1, but the fault model of planted has none/],
+    [{ requests: 2 }, /requests: the limit is 2, but/],
+    [{ betrayals: 1 }, /betrayals: the limit is 1, but/],
   ])("rejects an invalid budget with a message: %j", (some, sentence) => {
     const of = request(off(), { allowance: { ...NOTHING, ...some } });
     expect(() => search(planted, of).next()).toThrow(sentence);
@@ -237,7 +237,7 @@ describe("the fault budget", () => {
     const refused = (change: Partial<SearchRequest>) => () =>
       search(planted, request(off(), change)).next();
     expect(refused({ target: "in-ordre" })).toThrow(
-      /no promise “in-ordre”; did you mean “in-order”/,
+      /no invariant “in-ordre”; did you mean “in-order”/,
     );
     expect(refused({ runs: -3 })).toThrow(/runs: “-3”/);
     expect(refused({ from: -1 })).toThrow(/from/);
@@ -324,7 +324,7 @@ describe("shrinking", () => {
           limit: failure.time,
         };
         const first = replay(trial, steps);
-        if (first.failure === null) throw new Error("what was found is not found again");
+        if (first.failure === null) throw new Error("the counterexample didn’t reproduce");
         let fewest = first.steps.length;
         const shrinking = shrink(trial, first, {}, (better) => {
           expect(better.failure).toMatchObject({ type: "verdict", data: { monitor } });

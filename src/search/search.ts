@@ -184,7 +184,7 @@ class Searching {
     const first = replay(trial, steps.slice(kept));
     this.played += first.played;
     if (first.failure === null)
-      throw new Error("a run that was found is not found again: the lesson is not deterministic");
+      throw new Error("the counterexample didn’t reproduce, so the lesson is not deterministic");
     let latest = { ...first, start };
     const shrinking = shrink(
       { ...trial, limit: MAX_TIME },
@@ -228,17 +228,17 @@ function check(request: SearchRequest, allowance: FaultBudget, scenario: LessonS
   if (why !== null) throw new SearchError(why);
   const monitors = scenario.monitors.map(({ id }) => id);
   if (request.target !== null && request.target !== FAULT && !monitors.includes(request.target))
-    throw new SearchError(unknownWord("promise", request.target, monitors));
+    throw new SearchError(unknownWord("invariant", request.target, monitors));
   for (const [name, count] of [
     ["runs", request.runs],
     ["states", request.states],
   ] as const) {
     if (count !== null && (!Number.isSafeInteger(count) || count < 0))
-      throw new SearchError(`${name}: “${count}” is no number; write a whole number from 0`);
+      throw new SearchError(`${name}: “${count}” is not a valid limit; use a whole number, 0 or more`);
   }
   const { index, of } = request.worker;
   if (!Number.isInteger(index) || !Number.isInteger(of) || index < 0 || index >= of)
     throw new SearchError(`there is no worker ${index} of ${of}`);
   if (!Number.isSafeInteger(request.from) || request.from < 0 || request.from > MAX_TIME)
-    throw new SearchError(`from: “${request.from}” is no moment of a run`);
+    throw new SearchError(`from: “${request.from}” is not a valid time; use whole µs from 0 to ${MAX_TIME}`);
 }

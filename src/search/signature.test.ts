@@ -75,23 +75,23 @@ const leader = (term: number, log: string): Shown => ({ isLeader: true, term, lo
 
 describe("risk level", () => {
   test.each<[RiskLevel, string, readonly Shown[]]>([
-    ["calm", "one leader and its copies", [leader(1, "1! 1"), follower(1, "1! 1")]],
-    ["calm", "one change on its way", [leader(1, "1! 1C"), follower(1, "1!")]],
+    ["calm", "one leader and an up-to-date follower", [leader(1, "1! 1"), follower(1, "1! 1")]],
+    ["calm", "one pending change", [leader(1, "1! 1C"), follower(1, "1!")]],
     ["rivals", "two leaders", [leader(2, "1! 2"), leader(1, "1! 1")]],
-    ["calm", "an ordinary entry has gone astray", [leader(2, "1! 2"), follower(1, "1! 1")]],
-    ["precarious", "two changes wait for one leader", [leader(1, "1! 1C 1C"), follower(1, "1!")]],
+    ["calm", "an ordinary entry conflicts", [leader(2, "1! 2"), follower(1, "1! 1")]],
+    ["precarious", "one leader has two pending changes", [leader(1, "1! 1C 1C"), follower(1, "1!")]],
     [
       "precarious",
-      "a new leader has something else in a change's place, and nobody knows",
+      "a new leader has an unreplicated entry at a pending change's index",
       [leader(2, "1! 2"), follower(1, "1! 1C"), follower(2, "1!")],
     ],
     [
       "calm",
-      "the same, once others know",
+      "the same entry after it is replicated",
       [leader(2, "1! 2"), follower(1, "1! 1C"), follower(2, "1! 2")],
     ],
-    ["tense", "an older entry stands where one is settled", [leader(2, "2!"), follower(1, "1")]],
-    ["alarming", "a newer one does", [leader(1, "1!"), follower(2, "2")]],
+    ["tense", "an older entry conflicts with a settled one", [leader(2, "2!"), follower(1, "1")]],
+    ["alarming", "a newer entry conflicts with a settled one", [leader(1, "1!"), follower(2, "2")]],
   ])("%s: %s", (riskLevel, _, shown) => {
     expect(riskLevelOf(...shown)).toBe(riskLevel);
   });

@@ -12,7 +12,7 @@ function replies(request: CheckerRequest, now = () => 0): readonly CheckerReply[
 function reply<K extends CheckerReply["type"]>(told: readonly CheckerReply[], is: K) {
   const found = told.find((candidate) => candidate.type === is);
   if (!found)
-    throw new Error(`${is} was not told, but ${told.map((other) => other.type).join(", ")}`);
+    throw new Error(`${is} was not sent; got ${told.map((other) => other.type).join(", ")}`);
   return found as Extract<CheckerReply, { type: K }>;
 }
 
@@ -96,7 +96,7 @@ describe("checking a run", () => {
     expect(excerpt.operations.length).toBeLessThan(400);
     const shown = new Set(excerpt.operations.map((op) => op.id));
     for (const id of lattice.flatMap((result) => result.verdict?.evidence ?? []))
-      expect(shown.has(id), `culprit ${id}`).toBe(true);
+      expect(shown.has(id), `evidence ${id}`).toBe(true);
   });
 });
 

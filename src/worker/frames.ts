@@ -180,7 +180,7 @@ export class Frames {
 
   private viewOf(node: NodeState): NodeView {
     const renderer = this.run.scenario.renderers[node.spec.kind];
-    if (!renderer) throw new Error(`kind ${node.spec.kind} has no presenter`);
+    if (!renderer) throw new Error(`kind ${node.spec.kind} has no renderer`);
     if (node.status !== "crashed") return renderer.view(node.state, { id: node.spec.id });
     return {
       role: "down",

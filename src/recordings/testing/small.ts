@@ -1,4 +1,4 @@
-/** A recording's text: a header with these fields added, then the lines. */
+/** Builds a recording's text from its lines and a default header, which `header` extends. */
 export function recordingText(lines: readonly unknown[], header: object = {}): string {
   const head = {
     netsplit: "recording",

@@ -1,10 +1,10 @@
 import { isName, MAX_NODES } from "../header.ts";
 import { RecordingError } from "../recording.ts";
 
-/** Names longer than this lose what all of them begin and end with. */
+/** Names longer than this are shortened by removing the words that all names share. */
 const SHORT = 16;
 
-/** A name that a recording allows for each host or service, no two alike. @throws RecordingError where there are too many. */
+/** Maps each host or service name to a unique, valid node name. @throws RecordingError if there are too many. */
 export function namesFor(originals: readonly string[], what: string): ReadonlyMap<string, string> {
   if (originals.length > MAX_NODES)
     throw new RecordingError(

@@ -1,6 +1,7 @@
 /**
- * OpenTelemetry's spans in the JSON of its protocol (OTLP): one document, or one a line as the Collector's file exporter writes
- * them. A service becomes a node, a span an operation, and a span whose parent is in another service a request and its response.
+ * Imports OpenTelemetry spans in OTLP JSON, as one document or as one per line (the Collector's file exporter format).
+ * Each service becomes a node and each span an operation. A span whose parent is in another service also gets a request
+ * and a response.
  */
 import * as v from "valibot";
 import { plural } from "../../sim/text/plural.ts";
@@ -18,7 +19,7 @@ import { MAX_LINES } from "../read.ts";
 import { RecordingError } from "../recording.ts";
 import { namesFor } from "./names.ts";
 
-/** Times in µs since 1970. */
+/** A parsed span. Times are µs since the Unix epoch. */
 interface Span {
   readonly id: string;
   readonly parent: string;
@@ -27,7 +28,7 @@ interface Span {
   readonly kind: number;
   readonly start: number;
   readonly end: number;
-  /** Null where its status is no error. */
+  /** The error message, or null if the span's status isn't an error. */
   readonly error: string | null;
   readonly events: readonly { readonly time: number; readonly name: string }[];
   readonly line: number;
@@ -37,7 +38,7 @@ interface Span {
 const [CLIENT, PRODUCER, CONSUMER] = [3, 4, 5];
 const ERROR = 2;
 
-/** The lines of a recording. @throws RecordingError */
+/** Converts OTLP JSON to the lines of a recording. @throws RecordingError */
 export function fromOtlp(text: string): unknown[] {
   const spans = documentsIn(text).flatMap(spansIn);
   if (spans.length === 0) throw new RecordingError(0, "the file has no spans");
@@ -53,7 +54,7 @@ export function fromOtlp(text: string): unknown[] {
   const placed = new Map<string, Span>();
   for (const recorded of parentsFirst(spans)) {
     const parent = placed.get(recorded.parent);
-    // Clocks of two hosts differ, but a span cannot have begun before its parent.
+    // Correct for clock skew between hosts, because a span can't start before its parent.
     const shift = Math.max(0, (parent ? parent.start + zero : 0) - recorded.start);
     if (shift > 0) moved++;
     const span = shifted(recorded, shift - zero);
@@ -105,7 +106,7 @@ function linesOf(
     ...span.events.map(({ time, name: text }) => ({ time, kind: "note", node, text, cause: id })),
   ];
   if (!parent || caller === undefined) return own;
-  // Only a client's or producer's span begins with the sending; of any other parent it is not known when it sent.
+  // Only client and producer spans start when the request is sent. For other parents, the send time is unknown.
   const sent = parent.kind === CLIENT || parent.kind === PRODUCER ? parent.start : start;
   const request = [sent, caller, node, start - sent, name, null, `>${id}`, parent.id];
   if (parent.kind === PRODUCER || span.kind === CONSUMER) return [request, ...own];
@@ -114,7 +115,7 @@ function linesOf(
   return [request, ...own, response];
 }
 
-/** A span whose parent is not in the file is a root. */
+/** Sorts spans so that parents precede their children. A span whose parent isn't in the file is a root. */
 function parentsFirst(spans: readonly Span[]): Span[] {
   const children = new Map<string, Span[]>();
   for (const { id, line } of spans) {

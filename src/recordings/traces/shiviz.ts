@@ -1,7 +1,7 @@
 /**
- * A log with vector clocks, as ShiViz reads it (Beschastnikh et al. 2016). ShiViz is told a regular expression for each log; a
- * stranger's expression is never run here. An event is a line with a host's name and then its clock as JSON. Its text stands
- * behind the clock, or else on the line before or after.
+ * Imports a ShiViz log (Beschastnikh et al. 2016). ShiViz parses each log with a user-supplied regular expression, but
+ * this parser never runs untrusted expressions. An event is a line with a host name followed by its vector clock as
+ * JSON. Its text follows the clock, or is on the previous or next line.
  */
 import { MILLISECOND } from "../../sim/time.ts";
 import { MAX_TEXT_LENGTH } from "../fields.ts";
@@ -18,12 +18,12 @@ interface Event {
   readonly line: number;
 }
 
-/** The log has no times; each event comes so long after the last one that it knows of. */
+/** The log has no timestamps, so each event is placed this long after its latest predecessor. */
 const STEP = 200 * MILLISECOND;
 /** Longer lines are not searched for a clock. */
 const MAX_LINE_LENGTH = 10_000;
 
-/** The lines of a recording; null where the text has no vector clock. @throws RecordingError */
+/** Converts a ShiViz log to the lines of a recording. Returns null if it has no vector clocks. @throws RecordingError */
 export function fromShiviz(text: string): unknown[] | null {
   const { events, more } = firstExecution(eventsIn(text));
   if (events.length === 0) return null;
@@ -32,7 +32,7 @@ export function fromShiviz(text: string): unknown[] | null {
   const times = new Map<Event, number>();
   const latest = new Map<string, Event>();
   const lines: unknown[] = [];
-  // An event's clock is greater than that of each event before it, so the sums are an order in which they can have happened.
+  // An event's clock is greater than those of its predecessors, so sorting by sum gives a valid causal order.
   const sums = new Map(
     events.map((event) => [event, [...event.clock.values()].reduce((a, b) => a + b)]),
   );
@@ -72,7 +72,7 @@ export function fromShiviz(text: string): unknown[] | null {
     time: "order",
     nodes: [...names.values()],
     capture:
-      "A message is drawn wherever a host’s vector clock has learned of another host’s event. A message that told nothing new leaves no trace in the clocks.",
+      "A message is drawn wherever a host’s vector clock advances for another host. Messages that carried no new information don’t show up in the clocks.",
     thinned: more ? "The log has several executions. This is the first." : "",
   };
   return [header, ...lines];
@@ -81,7 +81,7 @@ export function fromShiviz(text: string): unknown[] | null {
 const own = ({ host, clock }: Event): number => clock.get(host)!;
 const idOf = (host: string, count: number): string => `${count} ${host}`;
 
-/** Whether an event's clock says that the other one happened before it. */
+/** Returns whether `other` happened before `event` according to their clocks. */
 function knows(event: Event, other: Event): boolean {
   return (
     own(event) > (other.clock.get(event.host) ?? 0) &&
@@ -89,7 +89,7 @@ function knows(event: Event, other: Event): boolean {
   );
 }
 
-/** The events of other hosts that it has newly learned of, without those that it learned of through another one. */
+/** Returns the events on other hosts that this event just learned about directly, excluding transitive ones. */
 function sendersOf(
   event: Event,
   before: Event | undefined,
@@ -109,7 +109,7 @@ function sendersOf(
   );
 }
 
-/** Where a host counts from 1 again, another execution begins. */
+/** Returns the events of the first execution. A new execution begins when a host's count restarts at 1. */
 function firstExecution(all: readonly Event[]): { events: readonly Event[]; more: boolean } {
   const seen = new Map<string, Event>();
   for (const event of all) {
@@ -140,13 +140,13 @@ function eventsIn(text: string): Event[] {
   });
 }
 
-/** Host and clock of a line, and what stands behind them; null where it has none. */
+/** Parses a line's host, its clock, and the text after them. Returns null if the line has no clock. */
 function stampOf(line: string): (Pick<Event, "host" | "clock"> & { rest: string }) | null {
   if (line.length > MAX_LINE_LENGTH) return null;
   const found = /\{\s*"[^{}]*\}/.exec(line);
   const clock = found && clockOf(found[0]);
   if (!clock) return null;
-  // The host is the name of the clock that stands nearest before it.
+  // The host is whichever of the clock's keys appears closest before the clock.
   const before = line.slice(0, found.index);
   const [host] = [...clock.keys()]
     .filter((name) => name !== "" && before.includes(name))
@@ -156,7 +156,7 @@ function stampOf(line: string): (Pick<Event, "host" | "clock"> & { rest: string 
   return host ? { host: host.name, clock, rest } : null;
 }
 
-/** Without the hosts that it counts as 0. */
+/** Parses a vector clock, omitting zero entries. Returns null if it's invalid. */
 function clockOf(json: string): Map<string, number> | null {
   try {
     const counts = Object.entries(JSON.parse(json) as Record<string, unknown>);

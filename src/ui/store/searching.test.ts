@@ -323,10 +323,10 @@ describe("the search on the page", () => {
     prepare();
     search.choose({ allowance: { ...FAULT_BUDGET, crashes: -1 } });
     await search.start();
-    benches[0]!.send({ type: "refused", why: "crashes: “-1” is no number of faults" });
+    benches[0]!.send({ type: "refused", why: "crashes: “-1” is not a valid limit" });
     expect(search.state.getState()).toMatchObject({
       phase: "ready",
-      refusal: "Crashes: “-1” is no number of faults",
+      refusal: "Crashes: “-1” is not a valid limit",
       choices: { allowance: { crashes: -1 } },
     });
   });
