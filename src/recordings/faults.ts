@@ -8,7 +8,7 @@ export function isCut(what: Intervention): boolean {
 }
 
 /** Returns each fault with its start and end times. Faults that begin almost together and end together are merged. */
-export function disturbancesIn({ entries }: Recording): Disturbance[] {
+export function listFaults({ entries }: Recording): Disturbance[] {
   const steps = entries.filter((entry) => entry.kind === "intervention");
   const found: Disturbance[] = [];
   steps.forEach(({ time: from, what }, i) => {
@@ -16,7 +16,7 @@ export function disturbancesIn({ entries }: Recording): Disturbance[] {
     const to = steps.slice(i + 1).find((later) => undoes(later.what, what))?.time ?? null;
     const label = formatIntervention(what);
     const last = found.at(-1);
-    if (last?.to === to && from - last.from < MOMENT)
+    if (last?.to === to && from - last.from < MERGE_WINDOW)
       found[found.length - 1] = { ...last, label: `${last.label}; ${label}` };
     else found.push({ label, from, to });
   });
@@ -24,7 +24,7 @@ export function disturbancesIn({ entries }: Recording): Disturbance[] {
 }
 
 /** Faults that begin less than this far apart can be merged, in µs. */
-const MOMENT = 100_000;
+const MERGE_WINDOW = 100_000;
 
 function undoes(later: Intervention, what: Intervention): boolean {
   if ("node" in what)

@@ -3,23 +3,23 @@ import { readHistory, type ReadHistory } from "../checker/formats/read-history.t
 import { HistoryError } from "../checker/history-error.ts";
 import type { Fault } from "../checker/operation.ts";
 import type { ParseOptions } from "../checker/parse-options.ts";
-import { disturbancesIn } from "./faults.ts";
+import { listFaults } from "./faults.ts";
 import { initialOf } from "./initial.ts";
 import { isRecordingFile } from "./kinds.ts";
 import { readRecording } from "./read.ts";
 import { RecordingError, type Recording } from "./recording.ts";
 
 /** Parses a recording as a history, and passes any other text to `readHistory`. @throws HistoryError */
-export function readHistoryOrRecording(text: string, reading: ParseOptions = {}): ReadHistory {
-  if (!isRecordingFile(text)) return readHistory(text, reading);
+export function readHistoryOrRecording(text: string, options: ParseOptions = {}): ReadHistory {
+  if (!isRecordingFile(text)) return readHistory(text, options);
   try {
-    return historyOf(readRecording(text), reading);
+    return historyOf(readRecording(text), options);
   } catch (error) {
     throw error instanceof RecordingError ? new HistoryError(error.line, error.what) : error;
   }
 }
 
-function historyOf(recording: Recording, reading: ParseOptions): ReadHistory {
+function historyOf(recording: Recording, options: ParseOptions): ReadHistory {
   const { header, entries } = recording;
   const operations = entries.filter((entry) => entry.kind === "operation");
   if (operations.length === 0 || header.model === "none")
@@ -44,8 +44,8 @@ function historyOf(recording: Recording, reading: ParseOptions): ReadHistory {
     });
   }
   const model = header.model === "" ? {} : { model: header.model };
-  const read = readHistory(lines.join("\n"), { ...model, ...reading });
-  const faults = disturbancesIn(recording).map(({ label, ...time }): Fault => ({
+  const read = readHistory(lines.join("\n"), { ...model, ...options });
+  const faults = listFaults(recording).map(({ label, ...time }): Fault => ({
     label,
     from: 0,
     to: null,

@@ -4,10 +4,10 @@ import { layoutOf } from "./layout.ts";
 import { readRecording } from "./read.ts";
 import { recordingText } from "./testing/small.ts";
 
-function laidOut(servers: number, asked: readonly (number | null)[]) {
+function laidOut(servers: number, targets: readonly (number | null)[]) {
   const nodes = Array.from({ length: servers }, (_, i) => `n${i}`);
   const clients = Object.fromEntries(
-    asked.map((whom, i) => [`c${i}`, whom === null ? null : `n${whom % servers}`]),
+    targets.map((whom, i) => [`c${i}`, whom === null ? null : `n${whom % servers}`]),
   );
   return layoutOf(readRecording(recordingText([], { nodes, clients })).header);
 }
@@ -19,13 +19,13 @@ test("two clients of one server are placed symmetrically above and below it", ()
 });
 
 test("all nodes are on the canvas, and no two overlap", () => {
-  const asked = fc.array(fc.option(fc.nat(9)), { maxLength: 12 });
+  const targets = fc.array(fc.option(fc.nat(9)), { maxLength: 12 });
   fc.assert(
-    fc.property(fc.integer({ min: 1, max: 9 }), asked, (servers, asked) => {
-      const places = Object.values(laidOut(servers, asked));
-      for (const [i, { x, y }] of places.entries()) {
+    fc.property(fc.integer({ min: 1, max: 9 }), targets, (servers, targets) => {
+      const positions = Object.values(laidOut(servers, targets));
+      for (const [i, { x, y }] of positions.entries()) {
         expect(Math.max(Math.abs(x - 0.5), Math.abs(y - 0.5))).toBeLessThan(0.5);
-        for (const other of places.slice(0, i))
+        for (const other of positions.slice(0, i))
           expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThan(0.05);
       }
     }),

@@ -12,22 +12,25 @@ export function layoutOf({ nodes, clients }: Header): Record<NodeId, Position> {
   // healthy link.
   const rightmost = Math.max(...nodes.map((node) => reachAt(turnOf(node))));
   const width = clients.size === 0 ? 0.76 : 0.5;
-  const placeAt = (turn: number): Position => ({
+  const positionAt = (turn: number): Position => ({
     x: nodes.length === 1 ? 0.5 : 0.5 + width * (reachAt(turn) / rightmost - 0.5),
     y: 0.5 - 0.36 * Math.sin(2 * Math.PI * turn),
   });
-  const wishes = [...clients].map(([client, asked]) => ({
+  const preferred = [...clients].map(([client, servers]) => ({
     client,
     // A client with several servers is placed between two of them.
-    ...placeAt(asked.length === 1 ? turnOf(asked[0]!) : 1 - 0.5 / nodes.length),
+    ...positionAt(servers.length === 1 ? turnOf(servers[0]!) : 1 - 0.5 / nodes.length),
   }));
-  const side = (x: number, own: typeof wishes) => {
+  const side = (x: number, own: typeof preferred) => {
     const sorted = own.toSorted((a, b) => a.y - b.y);
     return spread(sorted.map(({ y }) => y)).map((y, i) => [sorted[i]!.client, { x, y }]);
   };
-  const [left, right] = [wishes.filter(({ x }) => x <= 0.51), wishes.filter(({ x }) => x > 0.51)];
+  const [left, right] = [
+    preferred.filter(({ x }) => x <= 0.51),
+    preferred.filter(({ x }) => x > 0.51),
+  ];
   return Object.fromEntries([
-    ...nodes.map((node) => [node, placeAt(turnOf(node))]),
+    ...nodes.map((node) => [node, positionAt(turnOf(node))]),
     ...side(0.04, left),
     ...side(0.96, right),
   ]) as Record<NodeId, Position>;

@@ -24,7 +24,7 @@ export type RecordingLoaders = Readonly<Record<string, () => Promise<string>>>;
 
 export interface OpenRecording extends Playable {
   /** The script of the simulated counterpart, or null if there is none. */
-  readonly twin: string | null;
+  readonly counterpart: string | null;
   /** Returns the recording's script text, set to open at `until`. */
   print(this: void, until: Micros | undefined): string;
 }
@@ -32,16 +32,19 @@ export interface OpenRecording extends Playable {
 const NAMED = /^\s*scenario ([\w-]+)\s+recording ([\w-]+)$/;
 
 /** Opens a recording file or a lesson's named recording. @throws ScriptError */
-export async function openRecording(text: string, shelf: RecordingLoaders): Promise<OpenRecording> {
-  const { source, until } = parted(text);
+export async function openRecording(
+  text: string,
+  loaders: RecordingLoaders,
+): Promise<OpenRecording> {
+  const { source, until } = splitUntil(text);
   try {
-    const { twin, ...opened } = isRecordingFile(source)
-      ? { ...playable(readRecording(source)), twin: null }
-      : await fromShelf(source, shelf);
+    const { counterpart, ...opened } = isRecordingFile(source)
+      ? { ...playable(readRecording(source)), counterpart: null }
+      : await loadNamedRecording(source, loaders);
     return {
       ...opened,
       script: { ...opened.script, ...(until !== null && { until }) },
-      twin,
+      counterpart,
       print: (time) => `${source}\n${time === undefined ? "" : `until ${formatDuration(time)}\n`}`,
     };
   } catch (error) {
@@ -49,14 +52,14 @@ export async function openRecording(text: string, shelf: RecordingLoaders): Prom
   }
 }
 
-function parted(text: string): { readonly source: string; readonly until: Micros | null } {
+function splitUntil(text: string): { readonly source: string; readonly until: Micros | null } {
   const whole = text.trimEnd();
   const last = whole.lastIndexOf("\n") + 1;
   const until = whole.startsWith("until ", last) ? parseDuration(whole.slice(last + 6)) : null;
   return { source: until === null ? whole : whole.slice(0, last).trimEnd(), until };
 }
 
-async function fromShelf(source: string, shelf: RecordingLoaders) {
+async function loadNamedRecording(source: string, loaders: RecordingLoaders) {
   const [, lesson, name] = NAMED.exec(source.slice(0, 500)) ?? [];
   if (lesson === undefined || name === undefined)
     throw new ScriptError(
@@ -64,19 +67,23 @@ async function fromShelf(source: string, shelf: RecordingLoaders) {
       "a recording cannot be changed: its script can contain only “scenario”, “recording”, and “until” lines",
     );
   const folder = `/src/lessons/${lesson}/recordings/`;
-  const load = shelf[`${folder}${name}.jsonl`];
+  const load = loaders[`${folder}${name}.jsonl`];
   if (!load) {
-    const known = Object.keys(shelf)
+    const known = Object.keys(loaders)
       .filter((path) => path.startsWith(folder) && path.endsWith(".jsonl"))
       .map((path) => path.slice(folder.length, -".jsonl".length));
     throw new ScriptError(0, unknownWord("recording", name, known));
   }
-  const [file, twinFile] = await Promise.all([load(), shelf[`${folder}${name}.txt`]?.()]).catch(
-    () => {
-      throw new ScriptError(0, "this recording could not be loaded");
-    },
-  );
-  const twin = twinFile === undefined ? null : readTwin(twinFile);
-  const differences = twin && differencesIn(twin);
-  return { ...playable(readRecording(file), { lesson, differences }), twin: twin?.script ?? null };
+  const [file, counterpartFile] = await Promise.all([
+    load(),
+    loaders[`${folder}${name}.txt`]?.(),
+  ]).catch(() => {
+    throw new ScriptError(0, "this recording could not be loaded");
+  });
+  const counterpart = counterpartFile === undefined ? null : readTwin(counterpartFile);
+  const differences = counterpart && differencesIn(counterpart);
+  return {
+    ...playable(readRecording(file), { lesson, differences }),
+    counterpart: counterpart?.script ?? null,
+  };
 }

@@ -55,16 +55,16 @@ describe("playing a recording", () => {
 
   it("keeps fast messages visible and shows late ones waiting at their sender", () => {
     const run = runOf();
-    const onStage = (time: number) => {
+    const visibleAt = (time: number) => {
       run.seek(time);
       return standingIn(run.world, run.scenario).messages.map((text) =>
         text.replace(/ \(.*\)/, ""),
       );
     };
-    expect(onStage(51_892)).toEqual(["n1 → n2  “Prop”, 50 %", "n2 → n3  “App, term 2”, 50 %"]);
-    expect(onStage(SECOND)).toEqual([]);
-    expect(onStage(13 * SECOND)).toEqual(["n2 → n3  “Heartbeat, term 2”, stalled"]);
-    expect(onStage(15_133_549)).toEqual(["n2 → n3  “Heartbeat, term 2”, 50 %"]);
+    expect(visibleAt(51_892)).toEqual(["n1 → n2  “Prop”, 50 %", "n2 → n3  “App, term 2”, 50 %"]);
+    expect(visibleAt(SECOND)).toEqual([]);
+    expect(visibleAt(13 * SECOND)).toEqual(["n2 → n3  “Heartbeat, term 2”, stalled"]);
+    expect(visibleAt(15_133_549)).toEqual(["n2 → n3  “Heartbeat, term 2”, 50 %"]);
   });
 
   it("reaches the same state regardless of earlier seeks", () => {

@@ -14,9 +14,9 @@ import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { Micros } from "../sim/time.ts";
 import type { DropReason, EventId } from "../sim/trace.ts";
 import { freshNode, World, type InFlightMessage } from "../sim/world.ts";
-import { askedOf, messageOf, UNKNOWN, type Shown } from "./styles.ts";
+import { operationLabel, messageOf, UNKNOWN, type RecordedNodeState } from "./styles.ts";
 import type { RecordedMessage, RecordedMode, RecordedOperation } from "./recording.ts";
-import { firstAfter, isKept, type Cue, type Schedule } from "./schedule.ts";
+import { firstAfter, wasBuffered, type Cue, type Schedule } from "./schedule.ts";
 
 /** Maps a recording's line numbers to trace event IDs. These never vary, so all players of a recording share them. */
 export interface Events {
@@ -110,31 +110,34 @@ export class Player implements Driver {
         return ends ? this.arrive(entry, number, cause) : this.send(entry, number, cause);
       case "operation": {
         const node = this.world.node(entry.client);
-        node.state = { ...(node.state as Shown), asked: askedOf(entry, ends) };
+        node.state = {
+          ...(node.state as RecordedNodeState),
+          lastOperation: operationLabel(entry, ends),
+        };
         return ends ? this.answer(entry, cause) : this.call(entry, cause);
       }
       case "mode":
         return this.enter(entry, cause, true);
       case "note": {
-        const note = { name: "log", data: { text: entry.text } };
-        began.set(entry.line, this.journal.emit("log", entry.node, null, 0, cause, note));
+        const logEvent = { name: "log", data: { text: entry.text } };
+        began.set(entry.line, this.journal.emit("log", entry.node, null, 0, cause, logEvent));
       }
     }
   }
 
   private send(entry: RecordedMessage, id: number, cause: EventId): void {
     const { world } = this;
-    const { stretch } = this.schedule;
+    const { minVisibleTime } = this.schedule;
     const { time, from, to, took } = entry;
     const message = messageOf(entry);
-    const data = { message, arrives: time + (took ?? stretch) };
+    const data = { message, arrives: time + (took ?? minVisibleTime) };
     hashMessage(world, fingerprint(message.type), this.indexOf(to));
     const event = this.journal.emit("send", from, to, id, cause, data);
     this.events.began.set(entry.line, event);
     world.counters.sent++;
     world.lastMessage = id;
-    const arrives = time + Math.max(took ?? 0, stretch);
-    const kept = isKept(entry, this.schedule);
+    const arrives = time + Math.max(took ?? 0, minVisibleTime);
+    const kept = wasBuffered(entry, this.schedule);
     const packet: InFlightMessage = {
       type: "packet",
       time: arrives,
@@ -147,7 +150,7 @@ export class Player implements Driver {
       sent: time,
       arrives,
       fate: took === null ? "lost" : "arrives",
-      since: kept ? arrives - stretch : time,
+      since: kept ? arrives - minVisibleTime : time,
       progress: 0,
       waits: kept ? "retransmission" : null,
     };
@@ -204,19 +207,19 @@ export class Player implements Driver {
    * Applies a state change.
    * @param announce Whether to also emit a log event, which initial states don't get.
    */
-  private enter(entry: RecordedMode, cause: EventId, told: boolean): void {
+  private enter(entry: RecordedMode, cause: EventId, announce: boolean): void {
     const { node: id, mode, term, detail, line } = entry;
     const { emit } = this.journal;
     const node = this.world.node(id);
     // Ignore states that were reported for a crashed node.
     if (node.status === "crashed") return;
-    const shown: Shown = { mode, term, detail };
+    const shown: RecordedNodeState = { mode, term, detail };
     if (mode !== node.stateName)
       this.events.began.set(
         line,
         emit("stateName", id, null, 0, cause, { from: node.stateName, to: mode }),
       );
-    if (told)
+    if (announce)
       this.events.began.set(
         line,
         emit("log", id, null, 0, cause, { name: "is", data: { ...shown } }),

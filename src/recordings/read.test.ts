@@ -4,7 +4,7 @@ import { LARGEST, MAX_LINES, readRecording } from "./read.ts";
 import { RecordingError } from "./recording.ts";
 import { recordingText, SMALL } from "./testing/small.ts";
 
-function refusal(text: string): string {
+function errorMessage(text: string): string {
   try {
     readRecording(text);
   } catch (error) {
@@ -152,8 +152,8 @@ describe("a damaged or malicious recording is rejected with the line number", ()
       [{ time: 1, kind: "operation", client: "c1", f: "read", outcome: "ok" }],
       "line 2: an operation with outcome “ok” needs “took”",
     ],
-  ])("line %#", (lines, sentence) => {
-    expect(refusal(recordingText(lines))).toBe(sentence);
+  ])("line %#", (lines, message) => {
+    expect(errorMessage(recordingText(lines))).toBe(message);
   });
 
   it.each<[object, string]>([
@@ -166,19 +166,21 @@ describe("a damaged or malicious recording is rejected with the line number", ()
     [{ nodes: Array.from({ length: 99 }, (_, i) => `n${i}`) }, "the limit is 40"],
     [{ clients: { c1: "n4" } }, "there is no node “n4”"],
     [{ roles: { boss: "king" } }, "there is no role “king”"],
-  ])("header %#", (header, sentence) => {
-    expect(refusal(recordingText([], header))).toContain(sentence);
+  ])("header %#", (header, message) => {
+    expect(errorMessage(recordingText([], header))).toContain(message);
   });
 
   it("a file that is too large, too long, too deeply nested, or truncated", () => {
     const small = recordingText(SMALL);
     const deep = `{"time":1,"kind":"operation","client":"c1","f":"add","outcome":"unknown","value":${"[".repeat(1e5)}${"]".repeat(1e5)}}`;
-    expect(refusal(" ".repeat(LARGEST + 1))).toMatch(/the limit is 5000000$/);
-    expect(refusal(`${small}${"\n".repeat(MAX_LINES)}.`)).toBe(
+    expect(errorMessage(" ".repeat(LARGEST + 1))).toMatch(/the limit is 5000000$/);
+    expect(errorMessage(`${small}${"\n".repeat(MAX_LINES)}.`)).toBe(
       "line 20001: too many lines; the limit is 20000",
     );
-    expect(refusal(`${small}\n${deep}`)).toBe("line 13: “value” is nested more than 8 levels deep");
-    expect(refusal(small.slice(0, -9))).toBe(
+    expect(errorMessage(`${small}\n${deep}`)).toBe(
+      "line 13: “value” is nested more than 8 levels deep",
+    );
+    expect(errorMessage(small.slice(0, -9))).toBe(
       "line 12: invalid JSON; the file may be damaged or truncated",
     );
   });
@@ -189,7 +191,7 @@ describe("a damaged or malicious recording is rejected with the line number", ()
     fc.assert(
       fc.property(fc.constantFrom(...values), fc.json(), ({ index, 0: old }, json) => {
         const text = small.slice(0, index) + json + small.slice(index + old.length);
-        expect(refusal(text)).toMatch(/^(accepted|line \d+: )/);
+        expect(errorMessage(text)).toMatch(/^(accepted|line \d+: )/);
       }),
       { seed: 1, numRuns: 500 },
     );

@@ -4,10 +4,10 @@ import type { Script } from "../sim/intervention.ts";
 import type { Differences, Recorded } from "../sdk/recorded.ts";
 import type { NodeSpec } from "../sim/scenario.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { disturbancesIn } from "./faults.ts";
+import { listFaults } from "./faults.ts";
 import { initialOf } from "./initial.ts";
 import { layoutOf } from "./layout.ts";
-import { stylesOf, UNKNOWN, type Shown } from "./styles.ts";
+import { stylesOf, UNKNOWN, type RecordedNodeState } from "./styles.ts";
 import { Player } from "./player.ts";
 import type { Recording } from "./recording.ts";
 import { scheduleOf } from "./schedule.ts";
@@ -29,19 +29,19 @@ interface InLesson {
 
 export function playable(recording: Recording, inLesson?: InLesson): Playable {
   const { header, entries, duration } = recording;
-  const { nodes: servers, clients, roles: _, initial: __, ...card } = header;
+  const { nodes: servers, clients, roles: _, initial: __, ...info } = header;
   const schedule = scheduleOf(recording);
   const messages = entries.filter((entry) => entry.kind === "message");
   const times = messages
     .flatMap(({ took }) => took ?? [])
-    .filter((took) => took < schedule.stretch)
+    .filter((took) => took < schedule.minVisibleTime)
     .sort((a, b) => a - b);
   const steps = entries.flatMap((entry) =>
     entry.kind === "intervention" ? { at: entry.time, what: entry.what } : [],
   );
-  const ways = new Set([
+  const usedLinks = new Set([
     ...messages.map(({ from, to }) => `${from} ${to}`),
-    ...[...clients].flatMap(([client, asked]) => asked.map((node) => `${client} ${node}`)),
+    ...[...clients].flatMap(([client, targets]) => targets.map((node) => `${client} ${node}`)),
   ]);
   // A cluster's servers are fully connected. For an imported trace, show only the links that carried messages.
   const meshed = steps.length > 0 || messages.length === 0;
@@ -58,8 +58,8 @@ export function playable(recording: Recording, inLesson?: InLesson): Playable {
     nodes,
     links: (a, b) =>
       (meshed && a.kind === "server" && b.kind === "server") ||
-      ways.has(`${a.id} ${b.id}`) ||
-      ways.has(`${b.id} ${a.id}`)
+      usedLinks.has(`${a.id} ${b.id}`) ||
+      usedLinks.has(`${b.id} ${a.id}`)
         ? {}
         : null,
     ...NOTHING_TO_DO,
@@ -69,11 +69,11 @@ export function playable(recording: Recording, inLesson?: InLesson): Playable {
     pace: schedule.pace,
     recorded: {
       facts: {
-        ...card,
+        ...info,
         duration,
-        stretch: schedule.stretch,
+        stretch: schedule.minVisibleTime,
         usual: times[times.length >> 1] ?? null,
-        disturbances: disturbancesIn(recording),
+        disturbances: listFaults(recording),
         differences: inLesson?.differences ?? null,
       },
       steps,
@@ -106,7 +106,7 @@ const NOTHING_TO_DO = {
 } as const satisfies Partial<LessonScenario>;
 
 /** Returns a behavior that does nothing. Its chart only lists the recorded states, which diagrams use for colors. */
-function behaviorOf({ entries }: Recording): Behavior<Shown> {
+function behaviorOf({ entries }: Recording): Behavior<RecordedNodeState> {
   const modes = new Set(entries.flatMap((entry) => (entry.kind === "mode" ? entry.mode : [])));
   return {
     boot: () => ({ state: UNKNOWN, effects: [] }),

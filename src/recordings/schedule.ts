@@ -34,7 +34,7 @@ export interface Schedule {
   /** The initial playback speed, in recorded seconds per wall second. */
   readonly pace: number;
   /** The minimum time that the canvas shows each message, in recorded µs. */
-  readonly stretch: Micros;
+  readonly minVisibleTime: Micros;
   /** The time of the first network fault, or Infinity if there is none. */
   readonly cut: Micros;
 }
@@ -48,7 +48,7 @@ export function scheduleOf({ header, entries, duration }: Recording): Schedule {
   const fitting =
     2 ** Math.min(3, Math.max(-4, Math.round(Math.log2(duration / SECOND / PLAYS_FOR))));
   const pace = header.timed ? fitting : 1 / 2;
-  const stretch = Math.max(2, Math.min(pace * SEEN_FOR, Math.round(duration / 20)));
+  const minVisibleTime = Math.max(2, Math.min(pace * SEEN_FOR, Math.round(duration / 20)));
   const cut =
     entries.find((entry) => entry.kind === "intervention" && isCut(entry.what))?.time ?? Infinity;
   const initially: RecordedMode[] = [];
@@ -68,25 +68,25 @@ export function scheduleOf({ header, entries, duration }: Recording): Schedule {
     if ("took" in entry && entry.took !== null) endsAt(time + entry.took);
     if (entry.kind !== "message") continue;
     // The recording doesn't say where a message was lost, so drop it halfway along the link.
-    if (entry.took === null) endsAt(Math.min(duration, time + Math.round(stretch / 2)));
+    if (entry.took === null) endsAt(Math.min(duration, time + Math.round(minVisibleTime / 2)));
     else {
-      const leaves = time + Math.max(entry.took, stretch);
+      const leaves = time + Math.max(entry.took, minVisibleTime);
       moves.push({ time: leaves, message: number, type: "leaves" });
-      if (isKept(entry, { stretch, cut }))
-        moves.push({ time: leaves - stretch, message: number, type: "sets out" });
+      if (wasBuffered(entry, { minVisibleTime, cut }))
+        moves.push({ time: leaves - minVisibleTime, message: number, type: "sets out" });
     }
   }
   cues.sort((a, b) => a.time - b.time || a.entry.line - b.entry.line);
   moves.sort((a, b) => a.time - b.time);
-  return { initially, cues, moves, duration, pace, stretch, cut };
+  return { initially, cues, moves, duration, pace, minVisibleTime, cut };
 }
 
 /** Returns whether a message arrived so late, after a network fault, that it must have been buffered at its sender. */
-export function isKept(
+export function wasBuffered(
   { time, took }: RecordedMessage,
-  { stretch, cut }: Pick<Schedule, "stretch" | "cut">,
+  { minVisibleTime, cut }: Pick<Schedule, "minVisibleTime" | "cut">,
 ): boolean {
-  return took !== null && took > Math.max(stretch, SECOND / 2) && time + took > cut;
+  return took !== null && took > Math.max(minVisibleTime, SECOND / 2) && time + took > cut;
 }
 
 /** Returns the index of the first item after `time` in a list sorted by time. */

@@ -23,7 +23,7 @@ export interface Cell {
   readonly line: number;
 }
 
-export interface Twin {
+export interface SimulatedCounterpart {
   /** The script with its table and paragraph lines blanked, which preserves line numbers. */
   readonly script: string;
   readonly rows: readonly {
@@ -35,7 +35,7 @@ export interface Twin {
 }
 
 /** Splits a simulated counterpart into its script, table rows, and paragraphs. @throws ScriptError */
-export function readTwin(text: string): Twin {
+export function readTwin(text: string): SimulatedCounterpart {
   const lines = text.split("\n");
   const cell = (word: string, at: number): Cell => {
     const [, shown, measure] = new RegExp(`^#${word} (.+?) <= (.+)$`).exec(lines[at] ?? "") ?? [];
@@ -62,7 +62,7 @@ export function readTwin(text: string): Twin {
 }
 
 /** Returns the table and paragraphs that the page shows, without the measures. */
-export function differencesIn({ rows, paragraphs }: Twin): Differences {
+export function differencesIn({ rows, paragraphs }: SimulatedCounterpart): Differences {
   return {
     rows: rows.map(({ what, real, simulated }) => ({
       what,

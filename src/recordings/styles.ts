@@ -7,15 +7,15 @@ import { plural } from "../sim/text/plural.ts";
 import type { Header, RecordedMessage, RecordedOperation, Recording, Role } from "./recording.ts";
 
 /** The state of a recorded node. */
-export interface Shown {
+export interface RecordedNodeState {
   readonly mode: string;
   readonly term: number | null;
   readonly detail: string;
   /** The node's last operation: `write x 1 …`, `read x = 1`. */
-  readonly asked?: string;
+  readonly lastOperation?: string;
 }
 
-export const UNKNOWN: Shown = { mode: "", term: null, detail: "" };
+export const UNKNOWN: RecordedNodeState = { mode: "", term: null, detail: "" };
 
 interface Captured extends Message {
   readonly bytes: number | null;
@@ -33,13 +33,16 @@ export function messageOf({ type, term, took }: RecordedMessage): Captured {
 }
 
 /** Returns a short label for a pending or completed operation. */
-export function askedOf({ operation, outcome, answer }: RecordedOperation, ended: boolean): string {
-  const asked = describeOperation(operation).slice(0, 40);
-  if (!ended) return `${asked} …`;
-  if (outcome !== "ok") return `${asked} ${outcome === "fail" ? "failed" : "?"}`;
+export function operationLabel(
+  { operation, outcome, answer }: RecordedOperation,
+  ended: boolean,
+): string {
+  const label = describeOperation(operation).slice(0, 40);
+  if (!ended) return `${label} …`;
+  if (outcome !== "ok") return `${label} ${outcome === "fail" ? "failed" : "?"}`;
   if (Array.isArray(answer))
-    return `${asked}: ${plural(answer.length, "{n} element", "{n} elements")}`;
-  return answer === undefined ? `${asked} done` : `${asked} = ${formatValue(answer).slice(0, 20)}`;
+    return `${label}: ${plural(answer.length, "{n} element", "{n} elements")}`;
+  return answer === undefined ? `${label} done` : `${label} = ${formatValue(answer).slice(0, 20)}`;
 }
 
 const USUAL_ROLES: readonly (readonly [RegExp, Role])[] = [
@@ -137,9 +140,9 @@ function rendererOf(
   return {
     tone: (mode) => styleOf(header, mode, isClient).tone,
     view(state) {
-      const { mode, term, detail, asked = "" } = state as Shown;
+      const { mode, term, detail, lastOperation = "" } = state as RecordedNodeState;
       // A client's shape has no room for its state, so show it in the caption.
-      const caption = detail || (isClient && mode) || asked;
+      const caption = detail || (isClient && mode) || lastOperation;
       return {
         role: mode === "" && isClient ? "client" : mode,
         ...styleOf(header, mode, isClient),
@@ -161,13 +164,13 @@ function rendererOf(
         fields: header.timed ? [{ name: "took", value: traveled }] : [],
       };
     },
-    narrate(note, about, node) {
-      if (note === "log") {
-        const text = String(about["text"]);
+    narrate(name, data, node) {
+      if (name === "log") {
+        const text = String(data["text"]);
         const sentence = `${node}: ${text}`;
         return { label: text.slice(0, 60), eli5: sentence, expert: sentence, weight: "turn" };
       }
-      const { mode, term, detail } = about as Partial<Shown>;
+      const { mode, term, detail } = data as Partial<RecordedNodeState>;
       const label = `${mode}${term === null ? "" : `, term ${term}`}${detail ? ` (${detail})` : ""}`;
       const sentence = `${node} now reports: ${label}.`;
       return { label, eli5: sentence, expert: sentence, weight: "event" };

@@ -67,8 +67,8 @@ describe("a ShiViz log", () => {
       Array.from({ length: 41 }, (_, i) => `h${i} {"h${i}":1}`).join("\n"),
       "the file has 41 hosts; the limit is 40",
     ],
-  ])("rejects invalid log %#", (text, sentence) => {
-    expect(() => recordingOfTrace(text)).toThrow(sentence);
+  ])("rejects invalid log %#", (text, message) => {
+    expect(() => recordingOfTrace(text)).toThrow(message);
   });
 
   it("returns null for text that isn't a log", () => {
@@ -144,7 +144,7 @@ describe("OpenTelemetry spans", () => {
     [otlp([span("a", "b", 1, 2), span("b", "a", 1, 2)]), "line 1: the parents of “a” form a cycle"],
     [otlp([span("a", "", 2, 1)]), "line 1: the span “a” ends before it starts"],
     [otlp([span("a", "", 1, 1e12)]), "“took” must be an integer number of µs, from 0 to one day"],
-  ])("rejects invalid file %#", (text, sentence) => {
-    expect(() => recordingOfTrace(text)).toThrow(sentence);
+  ])("rejects invalid file %#", (text, message) => {
+    expect(() => recordingOfTrace(text)).toThrow(message);
   });
 });

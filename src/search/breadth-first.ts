@@ -43,7 +43,7 @@ export const NO_LIMITS: Limits = { states: null, depth: null };
 /** The number of states to expand between progress reports. */
 const STRIDE = 64;
 
-interface Waiting<S> {
+interface QueuedState<S> {
   readonly number: number;
   readonly state: S;
 }
@@ -57,18 +57,18 @@ export function* breadthFirst<S, L>(
   limits: Limits = NO_LIMITS,
 ): Generator<Progress, Exploration<S, L>> {
   const seen = new Seen();
-  let level: Waiting<S>[] = [];
-  let next: Waiting<S>[] = [];
+  let level: QueuedState<S>[] = [];
+  let next: QueuedState<S>[] = [];
   let depth = -1;
-  let place = 0;
+  let index = 0;
   let generated = 0;
   const progress = (): Progress => ({
     states: seen.size,
     generated,
     depth: Math.max(0, depth),
-    frontier: level.length - place + next.length,
+    frontier: level.length - index + next.length,
   });
-  const over = (number: number, state: S): Exploration<S, L> | null => {
+  const checkViolation = (number: number, state: S): Exploration<S, L> | null => {
     const what = system.violation?.(state) ?? null;
     if (what === null) return null;
     const path = retrace(system, seen.pathTo(number));
@@ -79,32 +79,32 @@ export function* breadthFirst<S, L>(
     const number = seen.add(fingerprintOf(system, state), -1);
     if (number < 0) continue;
     next.push({ number, state });
-    const end = over(number, state);
+    const end = checkViolation(number, state);
     if (end) return end;
   }
   while (next.length > 0) {
     level = next;
     next = [];
-    place = 0;
+    index = 0;
     if (limits.depth !== null && depth + 1 >= limits.depth) {
       depth++;
       break;
     }
-    while (place < level.length) {
-      const { number: parent, state } = level[place]!;
+    while (index < level.length) {
+      const { number: parent, state } = level[index]!;
       // Release the state so that it can be garbage collected.
-      level[place++] = undefined as never;
+      level[index++] = undefined as never;
       for (const successor of system.successors(state)) {
         generated++;
         const number = seen.add(fingerprintOf(system, successor.state), parent);
         if (number < 0) continue;
         next.push({ number, state: successor.state });
-        const end = over(number, successor.state);
+        const end = checkViolation(number, successor.state);
         if (end) return end;
       }
       if (limits.states !== null && seen.size >= limits.states)
         return { ...progress(), complete: progress().frontier === 0, violation: null };
-      if (place % STRIDE === 0) yield progress();
+      if (index % STRIDE === 0) yield progress();
     }
     depth++;
     yield progress();

@@ -35,11 +35,11 @@ export function costOf(what: Intervention): keyof FaultBudget | null {
 }
 
 /** Returns the fault budget that remains after these interventions. */
-export function leftOf(
-  allowance: FaultBudget,
+export function remainingBudget(
+  faultBudget: FaultBudget,
   steps: readonly { readonly what: Intervention }[],
 ): FaultBudget {
-  const left: { -readonly [K in keyof FaultBudget]: FaultBudget[K] } = { ...allowance };
+  const left: { -readonly [K in keyof FaultBudget]: FaultBudget[K] } = { ...faultBudget };
   for (const { what } of steps) {
     const kind = costOf(what);
     if (kind !== null) left[kind]--;
@@ -49,9 +49,9 @@ export function leftOf(
 
 /** Returns whether these interventions fit within the fault budget. */
 export function within(
-  allowance: FaultBudget,
+  faultBudget: FaultBudget,
   steps: readonly { readonly what: Intervention }[],
 ): boolean {
-  const left = leftOf(allowance, steps);
+  const left = remainingBudget(faultBudget, steps);
   return FAULT_BUDGETS.every((kind) => left[kind] >= 0);
 }

@@ -38,10 +38,10 @@ export function* causesOf(
 function* suspectsIn(script: Script): Generator<{ suspect: Suspect; without: Script }> {
   // The original hash, version, and end time don't apply to a modified script.
   const { hash: _, version: __, until: ___, ...whole } = script;
-  const turns = whole.steps.map(({ what }) => what);
+  const interventions = whole.steps.map(({ what }) => what);
   const off = [
     ...Object.keys(whole.rules).filter((rule) => whole.rules[rule] === false),
-    ...turns.flatMap((what) => (what.type === "rule" && !what.on ? [what.rule] : [])),
+    ...interventions.flatMap((what) => (what.type === "rule" && !what.on ? [what.rule] : [])),
   ];
   for (const rule of new Set(off)) {
     const rules = Object.fromEntries(Object.entries(whole.rules).filter(([id]) => id !== rule));
@@ -50,7 +50,7 @@ function* suspectsIn(script: Script): Generator<{ suspect: Suspect; without: Scr
   }
   const set = new Map([
     ...Object.entries(whole.parameters),
-    ...turns.flatMap((what) =>
+    ...interventions.flatMap((what) =>
       what.type === "set" ? [[what.parameter, what.value] as const] : [],
     ),
   ]);

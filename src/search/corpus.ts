@@ -30,14 +30,14 @@ interface Kind {
 }
 
 /** Returns whether an invariant looks likely to be violated soon in this world. */
-export function isTense({ riskLevel, missed }: Pick<CorpusEntry, "riskLevel" | "missed">): boolean {
+export function isRisky({ riskLevel, missed }: Pick<CorpusEntry, "riskLevel" | "missed">): boolean {
   return riskLevel !== "calm" || missed === "now";
 }
 
 /** The maximum number of entries of each kind. */
 const MAX_ENTRIES = 120;
 /** An entry with fewer picks than this is rarely evicted. */
-const CHANCES = 4;
+const MIN_PICKS = 4;
 /** The weight for picking each kind of entry is the product of its values in these two tables. */
 const BY_RISK_LEVEL: Readonly<Record<RiskLevel, number>> = {
   calm: 1,
@@ -83,10 +83,10 @@ export class Corpus {
       list.push(corpusEntry());
       return true;
     }
-    const place = rng.best(MAX_ENTRIES, 9, (i) => this.worn(list[i]!));
-    if (list[place]!.picks < CHANCES && !rng.chance(0.1)) return false;
-    kind.picks -= list[place]!.picks;
-    list[place] = corpusEntry();
+    const index = rng.best(MAX_ENTRIES, 9, (i) => this.usage(list[i]!));
+    if (list[index]!.picks < MIN_PICKS && !rng.chance(0.1)) return false;
+    kind.picks -= list[index]!.picks;
+    list[index] = corpusEntry();
     return true;
   }
 
@@ -98,7 +98,7 @@ export class Corpus {
     // A kind can be common under some settings and rare under others, so give each setting an equal chance.
     const setting = rng.pick([...new Set(all.map((entry) => entry.setting))]);
     const list = all.filter((entry) => entry.setting === setting);
-    const best = list[rng.best(list.length, 4, (i) => -this.worn(list[i]!))]!;
+    const best = list[rng.best(list.length, 4, (i) => -this.usage(list[i]!))]!;
     best.picks++;
     kind.picks++;
     return best;
@@ -116,7 +116,7 @@ export class Corpus {
     return some && rng.pick(some.list);
   }
 
-  private worn({ picks, signature }: CorpusEntry): number {
+  private usage({ picks, signature }: CorpusEntry): number {
     return picks * 4 + Math.min(40, this.met.get(signature) ?? 0);
   }
 }
@@ -124,5 +124,7 @@ export class Corpus {
 /** Returns the weight for picking a kind. It decreases as the kind's entries are picked repeatedly. */
 function weightOf({ list, picks }: Kind): number {
   const { riskLevel, missed } = list[0]!;
-  return (BY_RISK_LEVEL[riskLevel] * BY_MISSED[missed]) / (1 + picks / list.length / (4 * CHANCES));
+  return (
+    (BY_RISK_LEVEL[riskLevel] * BY_MISSED[missed]) / (1 + picks / list.length / (4 * MIN_PICKS))
+  );
 }

@@ -31,9 +31,9 @@ export function foundRun(scenario: Scenario, run: Shrunk, kept: number): Found |
     events: verdictIn(replayed, monitor) ?? run.events,
   };
   if (failure.type === "error") {
-    const sentence = `${failure.node ?? "A node"}’s protocol code threw an error: ${failure.data.error}`;
+    const message = `${failure.node ?? "A node"}’s protocol code threw an error: ${failure.data.error}`;
     const title = "Protocol error";
-    return { ...counts, monitor, guaranteed: true, title, eli5: sentence, expert: sentence };
+    return { ...counts, monitor, guaranteed: true, title, eli5: message, expert: message };
   }
   const { result, guaranteed } = failure.data;
   const { title, eli5 } = scenarioAt(scenario, run.start.parameters, run.start.seed).monitors.find(
@@ -69,6 +69,6 @@ export function reproduceAgain(scenario: Scenario, text: string, monitor: string
     const thrown = run.events(1, run.world.lastEvent).some(({ type }) => type === "error");
     return thrown ? run : null;
   }
-  const place = run.scenario.monitors.findIndex(({ id }) => id === monitor);
-  return run.world.results[place]?.verdict === "violated" ? run : null;
+  const index = run.scenario.monitors.findIndex(({ id }) => id === monitor);
+  return run.world.results[index]?.verdict === "violated" ? run : null;
 }

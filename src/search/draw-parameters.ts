@@ -16,7 +16,7 @@ export function drawParameters(
   rng: Rng,
 ): Script["parameters"] {
   const parameters: Record<string, string> = { ...given };
-  const crowdGiven = isLargeCluster(scenarioAt(scenario, given).nodes);
+  const startsLarge = isLargeCluster(scenarioAt(scenario, given).nodes);
   for (const { id, values, excludeFromSearch } of scenario.parameters) {
     if (excludeFromSearch) continue;
     const changed = rng.chance(0.75);
@@ -26,8 +26,9 @@ export function drawParameters(
       rules,
       parameters: { ...parameters, [id]: value },
     });
-    const crowd = isLargeCluster(scenarioAt(scenario, settings.parameters).nodes) && !crowdGiven;
-    if (!crowd && canWork(scenario, settings)) parameters[id] = value;
+    const becomesLarge =
+      isLargeCluster(scenarioAt(scenario, settings.parameters).nodes) && !startsLarge;
+    if (!becomesLarge && canWork(scenario, settings)) parameters[id] = value;
   }
   return parameters;
 }

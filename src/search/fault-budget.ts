@@ -70,9 +70,9 @@ export function neutralFaultBudget(scenario: Scenario): FaultBudget {
 }
 
 /** Returns an error message if the fault budget is invalid for this lesson, otherwise null. */
-export function refusal(allowance: FaultBudget, scenario: Scenario): string | null {
+export function validateFaultBudget(faultBudget: FaultBudget, scenario: Scenario): string | null {
   for (const kind of FAULT_BUDGETS) {
-    const count: unknown = allowance[kind];
+    const count: unknown = faultBudget[kind];
     if (!Number.isInteger(count) || (count as number) < 0 || (count as number) > MAX_ALLOWED)
       return `${kind}: “${String(count)}” is not a valid limit; use a whole number from 0 to ${MAX_ALLOWED}`;
     if ((count as number) > 0 && !possible(kind, scenario))

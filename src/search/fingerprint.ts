@@ -8,7 +8,7 @@ import { fingerprint, mix } from "../sim/random.ts";
 export interface Fingerprint {
   readonly a: number;
   readonly b: number;
-  readonly moments: readonly number[];
+  readonly timestamps: readonly number[];
 }
 
 /** Maps node names to their canonical names. Names that aren't in the map stay the same. */
@@ -21,9 +21,9 @@ export const SAME_NAMES: Renaming = new Map();
  * @param from Numbers with at least this magnitude are treated as timestamps.
  */
 export function fingerprintOf(value: unknown, names: Renaming, from: number): Fingerprint {
-  const printer = new Printer(names, from);
-  printer.walk(value);
-  return { a: printer.a, b: printer.b, moments: printer.moments };
+  const hasher = new Hasher(names, from);
+  hasher.walk(value);
+  return { a: hasher.a, b: hasher.b, timestamps: hasher.timestamps };
 }
 
 const texts = new Map<string, number>();
@@ -38,10 +38,10 @@ function textFingerprint(text: string): number {
   return hash;
 }
 
-class Printer {
+class Hasher {
   a = 0x811c9dc5 | 0;
   b = 0x1b873593 | 0;
-  readonly moments: number[] = [];
+  readonly timestamps: number[] = [];
 
   constructor(
     private readonly names: Renaming,
@@ -56,7 +56,7 @@ class Printer {
       case "number":
         if (Math.abs(value) >= this.from) {
           this.take(0x7f);
-          this.moments.push(value);
+          this.timestamps.push(value);
         } else if (Number.isInteger(value)) this.take(mix(value + 0x5bd1));
         else this.take(textFingerprint(String(value)));
         return;

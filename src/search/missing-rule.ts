@@ -8,12 +8,12 @@ import type { Play } from "./play.ts";
 /** When a disabled rule would have changed a node's behavior: never, in an earlier step, or in the last step. */
 export type Missed = "never" | "earlier" | "now";
 
-const wholes = new WeakMap<Settings, Settings | null>();
+const allRulesCache = new WeakMap<Settings, Settings | null>();
 
 /** Returns the same settings with every rule on, or null if they're all on already. */
 export function withAllRules(settings: Settings): Settings | null {
-  if (!wholes.has(settings)) wholes.set(settings, switchedOn(settings));
-  return wholes.get(settings)!;
+  if (!allRulesCache.has(settings)) allRulesCache.set(settings, switchedOn(settings));
+  return allRulesCache.get(settings)!;
 }
 
 function switchedOn({ parameters, rules }: Settings): Settings | null {
@@ -54,28 +54,29 @@ function kindOf({ type, params }: Effect): string {
 }
 
 /** The first this many checks for an occasion always run. Each missed rule earns about this many more. */
-const ASKS = 60;
+const FREE_CHECKS = 60;
 
 /**
  * Samples steps for missed rules. A check costs two extra steps, so it's rarely run for occasions that have never
  * revealed one.
  */
 export class MissingRules {
-  private readonly answers = new Map<string, { asked: number; missed: number }>();
+  private readonly answers = new Map<string, { checks: number; missed: number }>();
 
   /**
    * Returns whether a rule was missed in the walk's last step, or false if the step isn't sampled.
    * @param occasion A one-word label for what just happened.
    */
   isMissed({ reaction, world }: Play, occasion: string, rng: Rng): boolean {
-    const whole = reaction && withAllRules(world.settings);
-    if (!whole) return false;
+    const allRulesOn = reaction && withAllRules(world.settings);
+    if (!allRulesOn) return false;
     const key = `${occasion} ${reaction.event.type}`;
     let known = this.answers.get(key);
-    if (!known) this.answers.set(key, (known = { asked: 0, missed: 0 }));
-    if (!rng.chance(Math.max(1 / 8, (ASKS * (known.missed + 1)) / (known.asked + 1)))) return false;
-    known.asked++;
-    const missed = differsUnder(reaction, whole);
+    if (!known) this.answers.set(key, (known = { checks: 0, missed: 0 }));
+    if (!rng.chance(Math.max(1 / 8, (FREE_CHECKS * (known.missed + 1)) / (known.checks + 1))))
+      return false;
+    known.checks++;
+    const missed = differsUnder(reaction, allRulesOn);
     if (missed) known.missed++;
     return missed;
   }

@@ -47,7 +47,7 @@ export type Move = (typeof MOVES)[number];
 export interface Action {
   readonly what: Intervention;
   /** More interventions to apply at the same time. */
-  readonly too?: readonly Intervention[];
+  readonly simultaneous?: readonly Intervention[];
   readonly after?: { readonly delay: Micros; readonly what: Intervention };
 }
 
@@ -77,7 +77,7 @@ export class Moves {
     private readonly world: World,
     private readonly left: FaultBudget,
     private readonly rng: Rng,
-    private readonly aims: MoveHints,
+    private readonly hints: MoveHints,
   ) {
     this.servers = world.nodes.filter((node) => node.spec.kind !== "client");
     this.others = world.nodes.filter((node) => node.spec.kind === "client");
@@ -121,9 +121,9 @@ export class Moves {
       case "fire":
         return left.fires > 0 ? this.fire() : null;
       case "fire twins":
-        return left.fires > 1 ? this.fireTwins() : null;
+        return left.fires > 1 ? this.fireOnTwoNodes() : null;
       case "turn":
-        return this.turn();
+        return this.changeParameter();
       case "request":
         return left.requests > 0 ? this.request() : null;
       case "restart":
@@ -143,9 +143,9 @@ export class Moves {
 
   private victim(): NodeState | null {
     const up = this.servers.filter((node) => node.status === "up");
-    const unwell = this.servers.length - up.length;
-    if (up.length === 0 || unwell >= this.scenario.faults.down) return null;
-    return this.chosen(up);
+    const unavailable = this.servers.length - up.length;
+    if (up.length === 0 || unavailable >= this.scenario.faults.down) return null;
+    return this.pickNode(up);
   }
 
   private crash(): Action | null {
@@ -153,7 +153,10 @@ export class Moves {
     if (node === undefined) return null;
     const what: Intervention = { type: "crash", node };
     if (this.rng.chance(0.3)) return { what };
-    return { what, after: { delay: this.while(), what: { type: "restart", node, wiped: false } } };
+    return {
+      what,
+      after: { delay: this.randomDuration(), what: { type: "restart", node, wiped: false } },
+    };
   }
 
   private reboot(): Action | null {
@@ -172,7 +175,7 @@ export class Moves {
       ? null
       : {
           what: { type: "pause", node },
-          after: { delay: this.while(), what: { type: "resume", node } },
+          after: { delay: this.randomDuration(), what: { type: "resume", node } },
         };
   }
 
@@ -185,36 +188,36 @@ export class Moves {
     );
     if (this.world.nodes.length - honest.length >= (faults.traitors ?? 0) || able.length === 0)
       return null;
-    const { spec } = this.chosen(able);
+    const { spec } = this.pickNode(able);
     const { id: as } = this.rng.pick(
       byzantineBehaviors.filter(({ kinds }) => kinds.includes(spec.kind)),
     );
     const what: Intervention = { type: "traitor", node: spec.id, as };
     if (this.rng.chance(0.7)) return { what };
-    const repents: Intervention = { type: "traitor", node: spec.id, as: null };
-    return { what, after: { delay: this.while(), what: repents } };
+    const makeHonest: Intervention = { type: "traitor", node: spec.id, as: null };
+    return { what, after: { delay: this.randomDuration(), what: makeHonest } };
   }
 
   /** Makes one clock drift within the fault model's bound, and often makes another drift the opposite way. */
   private drift(): Action | null {
     const most = this.scenario.faults.drift * this.rng.pick([1, 1, 1, 0.5]);
     const share = this.rng.chance(0.5) ? most : -most;
-    const one = this.chosen(this.servers);
+    const one = this.pickNode(this.servers);
     const what = drifting(one, share);
     const others = this.servers.filter((node) => node !== one);
     if (this.left.drifts < 2 || others.length === 0 || this.rng.chance(0.4)) return { what };
-    return { what, too: [drifting(this.rng.pick(others), -share)] };
+    return { what, simultaneous: [drifting(this.rng.pick(others), -share)] };
   }
 
   /** Makes one clock drift as far as the fault model allows, and all other clocks drift the opposite way. */
   private skew(): Action | null {
     const most = this.scenario.faults.drift;
     const share = this.rng.chance(0.5) ? most : -most;
-    const one = this.chosen(this.servers);
+    const one = this.pickNode(this.servers);
     const others = this.servers.filter((node) => node !== one);
     const action = {
       what: drifting(one, share),
-      too: others.map((node) => drifting(node, -share)),
+      simultaneous: others.map((node) => drifting(node, -share)),
     };
     // A node relies on its clock when it can't reach its peers, so often isolate the skewed node soon afterward.
     if (this.left.partitions === 0 || others.length === 0 || this.rng.chance(0.4)) return action;
@@ -230,10 +233,10 @@ export class Moves {
 
   /** Picks an intervention that is outside every fault model but that the user can still make in the lab. */
   private tamper(): Action {
-    const node = this.chosen(this.servers).spec.id;
+    const node = this.pickNode(this.servers).spec.id;
     const link = this.rng.pick([null, "timers"] as const);
     const offset = this.rng.pick([-60, -5, 5, 60]) * SECOND;
-    const delay = this.while();
+    const delay = this.randomDuration();
     const victim = this.left.crashes > 0 ? this.victim()?.spec.id : undefined;
     return this.rng.pick<Action>([
       { what: { type: "clock", node, offset } },
@@ -270,7 +273,9 @@ export class Moves {
     const { network, nodes, packets } = this.world;
     const open = [...network.directions()].filter(([a, b]) => !network.link(a, b)!.cut);
     if (open.length === 0) return null;
-    const near = open.filter(([a, b]) => [a, b].some((i) => nodes[i]!.spec.id === this.aims.focus));
+    const near = open.filter(([a, b]) =>
+      [a, b].some((i) => nodes[i]!.spec.id === this.hints.focus),
+    );
     const used = near.filter(([a, b]) =>
       [...packets.values()].some((packet) => packet.from === a && packet.to === b),
     );
@@ -280,18 +285,18 @@ export class Moves {
     const what: Intervention = { type: "cut", link };
     return this.rng.chance(0.5)
       ? { what }
-      : { what, after: { delay: this.while(), what: { type: "heal", link } } };
+      : { what, after: { delay: this.randomDuration(), what: { type: "heal", link } } };
   }
 
   private isolate(): Action | null {
-    const alone = this.chosen(this.servers).spec.id;
+    const alone = this.pickNode(this.servers).spec.id;
     const others = this.servers.map((node) => node.spec.id).filter((id) => id !== alone);
     if (others.length === 0) return null;
     return this.partition([[alone], others]);
   }
 
   private isolateWithCompany(): Action | null {
-    const first = this.chosen(this.servers).spec.id;
+    const first = this.pickNode(this.servers).spec.id;
     const rest = this.servers.map((node) => node.spec.id).filter((id) => id !== first);
     if (rest.length < 2) return null;
     const second = this.rng.pick(rest);
@@ -302,7 +307,7 @@ export class Moves {
    * Splits the servers into two groups. If a partition already exists, often moves just one or two nodes across it.
    * @param requestProbability See `partition`.
    */
-  private split(asking: number): Action | null {
+  private split(requestProbability: number): Action | null {
     const ids = this.servers.map(({ spec }) => spec.id);
     if (ids.length < 2) return null;
     const { partition } = this.world.network;
@@ -311,7 +316,9 @@ export class Moves {
         ? this.shifted(ids, partition[0] ?? [])
         : this.some(ids);
     const other = ids.filter((id) => !one.includes(id));
-    return one.length === 0 || other.length === 0 ? null : this.partition([one, other], asking);
+    return one.length === 0 || other.length === 0
+      ? null
+      : this.partition([one, other], requestProbability);
   }
 
   /**
@@ -319,8 +326,8 @@ export class Moves {
    * split if all servers hold the same data.
    */
   private splitByData(): Action | null {
-    const { rng, aims } = this;
-    const holders = someHolders(aims.holdings(), aims.focus, rng);
+    const { rng, hints } = this;
+    const holders = someHolders(hints.holdings(), hints.focus, rng);
     if (holders === null) return this.split(0.75);
     const ids = this.servers.map(({ spec }) => spec.id);
     const rest = ids.filter((id) => !holders.nodes.includes(id));
@@ -344,7 +351,7 @@ export class Moves {
 
   /** Returns one side of a partition after one or two nodes switch sides. The focus node never switches. */
   private shifted(ids: readonly NodeId[], side: readonly NodeId[]): NodeId[] {
-    const others = ids.filter((id) => id !== this.aims.focus);
+    const others = ids.filter((id) => id !== this.hints.focus);
     const movers = this.rng.chance(0.7)
       ? [this.rng.pick(others)]
       : [this.rng.pick(others), this.rng.pick(others)];
@@ -356,7 +363,7 @@ export class Moves {
    * @param requestProbability The probability that clients send requests immediately, before the isolated nodes notice
    *   the partition.
    */
-  private partition(groups: readonly (readonly NodeId[])[], asking = 0.75): Action {
+  private partition(groups: readonly (readonly NodeId[])[], requestProbability = 0.75): Action {
     const sides = groups.map((group) => [...group]);
     for (const { spec } of this.others) {
       const side = this.rng.between(0, sides.length);
@@ -364,10 +371,10 @@ export class Moves {
     }
     const action = {
       what: { type: "partition", groups: sides } satisfies Intervention,
-      too: this.rng.chance(asking) ? this.requests() : [],
+      simultaneous: this.rng.chance(requestProbability) ? this.requests() : [],
     };
     if (this.rng.chance(0.6)) return action;
-    const delay = this.rng.chance(0.5) ? this.while() : this.rng.between(1, 8) * SECOND;
+    const delay = this.rng.chance(0.5) ? this.randomDuration() : this.rng.between(1, 8) * SECOND;
     return { ...action, after: { delay, what: { type: "heal", link: null } } };
   }
 
@@ -386,7 +393,7 @@ export class Moves {
     if (waiting.length === 0) return null;
     const { nodes } = this.world;
     const near = waiting.filter((packet) =>
-      [packet.from, packet.to].some((i) => nodes[i]!.spec.id === this.aims.focus),
+      [packet.from, packet.to].some((i) => nodes[i]!.spec.id === this.hints.focus),
     );
     return this.rng.pick(near.length > 0 && this.rng.chance(0.8) ? near : waiting);
   }
@@ -398,7 +405,7 @@ export class Moves {
 
   private delay(): Action | null {
     const packet = this.packet();
-    return packet && { what: { type: "delay", message: packet.id, by: this.while() } };
+    return packet && { what: { type: "delay", message: packet.id, by: this.randomDuration() } };
   }
 
   private fire(): Action | null {
@@ -408,13 +415,13 @@ export class Moves {
     if (running.length === 0) return null;
     const servers = running.filter((node) => node.spec.kind !== "client");
     const some = servers.length > 0 && this.rng.chance(0.7) ? servers : running;
-    const node = this.rng.chance(0.3) ? this.chosen(some) : this.rng.pick(some);
+    const node = this.rng.chance(0.3) ? this.pickNode(some) : this.rng.pick(some);
     const timer = this.rng.pick(node.timers).label;
     return { what: { type: "fire", node: node.spec.id, timer } };
   }
 
   /** Fires the same timer on two servers simultaneously to make them race. */
-  private fireTwins(): Action | null {
+  private fireOnTwoNodes(): Action | null {
     const up = this.servers.filter((node) => node.status === "up" && node.timers.length > 0);
     if (up.length < 2) return null;
     const one = this.rng.pick(up);
@@ -426,7 +433,7 @@ export class Moves {
     const other = this.rng.pick(others);
     return {
       what: { type: "fire", node: one.spec.id, timer: label },
-      too: [{ type: "fire", node: other.spec.id, timer: label }],
+      simultaneous: [{ type: "fire", node: other.spec.id, timer: label }],
     };
   }
 
@@ -434,19 +441,19 @@ export class Moves {
    * Changes a parameter that can be set during a run. Unless `fixed` is null, the change must not affect what is
    * guaranteed.
    */
-  private turn(): Action | null {
-    const { fixed } = this.aims;
+  private changeParameter(): Action | null {
+    const { fixed } = this.hints;
     const { nodes, settings } = this.world;
     // Unlike a message, a setting change reaches a paused node immediately, which could cause a spurious violation.
     if (nodes.some((node) => node.status === "paused")) return null;
-    const turns = this.scenario.parameters.flatMap(({ id, atStart, excludeFromSearch, values }) =>
+    const changes = this.scenario.parameters.flatMap(({ id, atStart, excludeFromSearch, values }) =>
       atStart || excludeFromSearch || (fixed !== null && Object.hasOwn(fixed, id))
         ? []
         : values
             .filter(({ value }) => value !== settings.parameters[id])
             .map(({ value }) => ({ type: "set" as const, parameter: id, value })),
     );
-    const possible = turns.filter((turn) => {
+    const possible = changes.filter((turn) => {
       const after = applySetting(settings, turn);
       if (!canWork(this.scenario, after)) return false;
       return (
@@ -467,10 +474,12 @@ export class Moves {
     const clients = this.others.filter((node) => node.status === "up");
     if (clients.length === 0 || this.scenario.operations.length === 0) return null;
     if (this.rng.chance(0.5)) {
-      const [what, ...too] = this.requests();
-      if (what) return { what, too };
+      const [what, ...simultaneous] = this.requests();
+      if (what) return { what, simultaneous };
     }
-    return { what: this.asked(this.chosen(clients), this.operation(), this.values(1)[0]!) };
+    return {
+      what: this.clientRequest(this.pickNode(clients), this.operation(), this.values(1)[0]!),
+    };
   }
 
   /**
@@ -483,7 +492,9 @@ export class Moves {
     const kind = this.operation();
     const alike = this.rng.chance(0.7);
     const values = this.values(some.length);
-    return some.map((client, i) => this.asked(client, alike ? kind : this.operation(), values[i]!));
+    return some.map((client, i) =>
+      this.clientRequest(client, alike ? kind : this.operation(), values[i]!),
+    );
   }
 
   /**
@@ -492,13 +503,13 @@ export class Moves {
    */
   private operation(): OperationSpec {
     const { operations } = this.scenario;
-    const wanted = operations.filter(({ f }) => this.aims.operations.includes(f));
+    const wanted = operations.filter(({ f }) => this.hints.operations.includes(f));
     if (wanted.length > 0 && this.rng.chance(0.8)) return this.rng.pick(wanted);
     const keyless = operations.filter((spec) => !spec.arguments.includes("key"));
     return this.rng.pick(keyless.length > 0 && this.rng.chance(0.75) ? keyless : operations);
   }
 
-  private asked(client: NodeState, spec: OperationSpec, about: string): Intervention {
+  private clientRequest(client: NodeState, spec: OperationSpec, about: string): Intervention {
     const operation: { -readonly [K in keyof Operation]: Operation[K] } = { f: spec.f };
     const keyed = spec.arguments.includes("key");
     if (keyed) operation.key = this.key ?? this.rng.pick(this.scenario.keys);
@@ -512,7 +523,7 @@ export class Moves {
     const left = this.servers.map(({ spec }) => spec.id);
     return Array.from({ length: count }, () => {
       if (left.length === 0 || this.rng.chance(0.15)) return this.setOfServers();
-      const one = this.rng.chance(0.3) ? this.chosen(this.servers).spec.id : this.rng.pick(left);
+      const one = this.rng.chance(0.3) ? this.pickNode(this.servers).spec.id : this.rng.pick(left);
       if (left.includes(one)) left.splice(left.indexOf(one), 1);
       return one;
     });
@@ -524,8 +535,8 @@ export class Moves {
   }
 
   /** Picks a node, preferring the focus node and then any node that is the only one of its kind in its state. */
-  private chosen(nodes: readonly NodeState[]): NodeState {
-    const focus = nodes.find((node) => node.spec.id === this.aims.focus);
+  private pickNode(nodes: readonly NodeState[]): NodeState {
+    const focus = nodes.find((node) => node.spec.id === this.hints.focus);
     if (focus && this.rng.chance(0.75)) return focus;
     const singular = nodes.filter(
       (node) => node.status === "up" && !this.world.nodes.some((other) => alike(node, other)),
@@ -534,7 +545,7 @@ export class Moves {
   }
 
   /** Picks a duration on one of four scales: very brief, about one network hop, about one timeout, or longer. */
-  private while(): Micros {
+  private randomDuration(): Micros {
     return this.rng.pick([
       this.rng.between(1, 50) * MILLISECOND,
       this.rng.between(50, 500) * MILLISECOND,

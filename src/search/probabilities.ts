@@ -17,19 +17,19 @@ export const PROBABILITIES = {
   /** The probability that a walk from a risky world opens with a targeted move. Tuned on Raft membership changes. */
   triesFirst: 0.75,
   /** The probability that a client request follows the targeted move. Many bugs show up only in a response. */
-  asksAfterwards: 0.4,
+  requestsAfterward: 0.4,
   /** The probability that a hinted walk takes its targeted move from the hint. */
   triesHintFirst: 0.6,
   /** The probability that a walk from a corpus entry moves immediately. Tuned together with `startsMidway`. */
-  actsAtOnce: 0.6,
+  movesImmediately: 0.6,
   /** The probability that a walk from a corpus entry skips its initial quiet period. */
-  skipsCalm: 0.5,
+  skipsQuietPeriod: 0.5,
   /** The probability that a new run reuses settings that led to an alarming state or a missed rule. */
   promisingSettings: 0.5,
   /** The probability that a move targets the same node as the previous one. Introduced for clock faults. */
-  strikesAgain: 0.5,
+  reusesTarget: 0.5,
   /** The probability of changing a parameter after the final repair. Some invariants apply only once requests stop. */
-  turnsAtTheEnd: 0.5,
+  changesParameterAtEnd: 0.5,
   /** The probability that a fuzzing walk changes a parameter and, independently, that it exceeds the fault model. */
-  hunts: 0.3,
+  fuzzMove: 0.3,
 } as const;

@@ -123,8 +123,11 @@ describe("Byzantine faults", () => {
   };
 
   test.each(["walks", "exhaustive"] as const)("%s: makes a node Byzantine", (method) => {
-    const allowance = { ...NOTHING, betrayals: 1 };
-    const { found } = searched(request(off("no-repeats"), { method, allowance }), byzantine);
+    const faultBudget = { ...NOTHING, betrayals: 1 };
+    const { found } = searched(
+      request(off("no-repeats"), { method, allowance: faultBudget }),
+      byzantine,
+    );
     expect(found).toMatchObject({ monitor: "nothing-twice", interventions: 1 });
     expect(found!.script).toContain("traitor s repeats");
     expect(reproduceAgain(byzantine, found!.script, "nothing-twice")).not.toBe(null);
@@ -139,9 +142,9 @@ describe("Byzantine faults", () => {
 describe("the fault budget", () => {
   test("doesn't find a bug that needs a fault outside the budget", () => {
     for (const method of ["walks", "exhaustive"] as const) {
-      const allowance = { ...NOTHING, cuts: 1, delays: 1 };
+      const faultBudget = { ...NOTHING, cuts: 1, delays: 1 };
       const { found } = searched(
-        request(off("on-disk"), { method, allowance, runs: 200, states: 20_000 }),
+        request(off("on-disk"), { method, allowance: faultBudget, runs: 200, states: 20_000 }),
       );
       expect(found).toBe(null);
     }
@@ -162,19 +165,19 @@ describe("the fault budget", () => {
         }),
         fc.nat(1_000),
         (some, seed) => {
-          const allowance = { ...NOTHING, ...some };
-          const of = request(off(), { allowance, seed });
+          const faultBudget = { ...NOTHING, ...some };
+          const of = request(off(), { allowance: faultBudget, seed });
           const walks = new Walks(
             planted,
             of,
-            allowance,
+            faultBudget,
             new SearchTarget(planted, off(), null),
             null,
           );
           for (let i = 0; i < 6; i++) walks.walk();
           for (let i = 0; i < 20; i++) {
             const kept = walks.corpus.pick(new Rng(i));
-            if (kept) expect(within(allowance, kept.steps)).toBe(true);
+            if (kept) expect(within(faultBudget, kept.steps)).toBe(true);
           }
         },
       ),
@@ -228,9 +231,9 @@ describe("the fault budget", () => {
     [{ drifts: 1 }, /drifts: the limit is 1, but the fault model of planted has none/],
     [{ requests: 2 }, /requests: the limit is 2, but/],
     [{ betrayals: 1 }, /betrayals: the limit is 1, but/],
-  ])("rejects an invalid budget with a message: %j", (some, sentence) => {
+  ])("rejects an invalid budget with a message: %j", (some, message) => {
     const of = request(off(), { allowance: { ...NOTHING, ...some } });
-    expect(() => search(planted, of).next()).toThrow(sentence);
+    expect(() => search(planted, of).next()).toThrow(message);
   });
 
   test("rejects other invalid request fields", () => {
@@ -305,17 +308,17 @@ describe("stopping early", () => {
 
 describe("shrinking", () => {
   test("preserves the verdict, stays within the budget, and never adds an intervention", () => {
-    const allowance = neutralFaultBudget(planted);
+    const faultBudget = neutralFaultBudget(planted);
     fc.assert(
       fc.property(fc.constantFrom(...BUGS), fc.nat(10_000), ([rule, monitor], seed) => {
         const script = off(rule);
         const target = new SearchTarget(planted, script, null);
-        const walks = new Walks(planted, request(script, { seed }), allowance, target, null);
-        let caught = null;
-        for (let i = 0; i < 40 && caught === null; i++) caught = walks.walk();
-        fc.pre(caught !== null && caught.failure.type === "verdict");
-        const { start, steps, failure } = caught;
-        const trial = {
+        const walks = new Walks(planted, request(script, { seed }), faultBudget, target, null);
+        let failing = null;
+        for (let i = 0; i < 40 && failing === null; i++) failing = walks.walk();
+        fc.pre(failing !== null && failing.failure.type === "verdict");
+        const { start, steps, failure } = failing;
+        const config = {
           scenario: planted,
           start,
           target: target.of(monitor),
@@ -323,18 +326,18 @@ describe("shrinking", () => {
           base: null,
           limit: failure.time,
         };
-        const first = replay(trial, steps);
+        const first = replay(config, steps);
         if (first.failure === null) throw new Error("the counterexample didn’t reproduce");
         let fewest = first.steps.length;
-        const shrinking = shrink(trial, first, {}, (better) => {
+        const shrinking = shrink(config, first, {}, (better) => {
           expect(better.failure).toMatchObject({ type: "verdict", data: { monitor } });
           expect(better.steps.length).toBeLessThanOrEqual(fewest);
-          expect(within(allowance, better.steps)).toBe(true);
+          expect(within(faultBudget, better.steps)).toBe(true);
           fewest = better.steps.length;
         });
         let step = shrinking.next();
         while (!step.done) step = shrinking.next();
-        const again = replay(trial, step.value.steps);
+        const again = replay(config, step.value.steps);
         expect(again.failure).toMatchObject({ data: { monitor } });
         expect(again).toMatchObject({ at: step.value.at, events: step.value.events });
         expect(step.value.steps.length).toBeLessThanOrEqual(6);

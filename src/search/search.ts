@@ -3,7 +3,12 @@ import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { MAX_TIME, SECOND } from "../sim/time.ts";
 import { scenarioAt } from "../sim/variant.ts";
 import { unknownWord } from "../sim/suggest.ts";
-import { neutralFaultBudget, refusal, SearchError, type FaultBudget } from "./fault-budget.ts";
+import {
+  neutralFaultBudget,
+  validateFaultBudget,
+  SearchError,
+  type FaultBudget,
+} from "./fault-budget.ts";
 import { breadthFirst, type Exploration, type Progress } from "./breadth-first.ts";
 import { SearchTarget } from "./target.ts";
 import { foundRun } from "./counterexample.ts";
@@ -18,7 +23,7 @@ import {
   type SearchRequest,
 } from "./request.ts";
 import { shrink } from "./shrink.ts";
-import { Walks, type Catch } from "./walks.ts";
+import { Walks, type FailingRun } from "./walks.ts";
 import { WorldSystem, type Situation } from "./world-system.ts";
 
 /**
@@ -31,8 +36,8 @@ export function* search(
   scenario: LessonScenario,
   request: SearchRequest,
 ): Generator<Report, Outcome> {
-  const searching = new Searching(scenario, request);
-  return yield* searching.carryOut();
+  const runner = new SearchRunner(scenario, request);
+  return yield* runner.run();
 }
 
 /** The `both` method explores exhaustively only if the lesson has at most this many servers. */
@@ -46,11 +51,11 @@ const MAX_STATES = 400_000;
 /** Verifying a script costs a replay, so shrinking verifies only once per this many replays' worth of work. */
 const VERIFIES_EVERY = 32;
 
-class Searching {
+class SearchRunner {
   private readonly request: SearchRequest;
   private readonly allowance: FaultBudget;
   /** The parameters that the user set. */
-  private readonly own: SearchRequest["script"]["parameters"];
+  private readonly userParameters: SearchRequest["script"]["parameters"];
   private readonly target: SearchTarget;
   private readonly base: Checkpoint | null;
   private readonly walks: Walks;
@@ -68,8 +73,8 @@ class Searching {
     check(request, this.allowance, here);
     const steps = request.script.steps.filter((step) => step.at <= request.from);
     this.request = { ...request, script: { ...request.script, steps } };
-    this.own = request.hunting ? {} : request.script.parameters;
-    const own = { ...this.request.script, parameters: this.own };
+    this.userParameters = request.hunting ? {} : request.script.parameters;
+    const own = { ...this.request.script, parameters: this.userParameters };
     this.target = new SearchTarget(scenario, own, request.target, request.except);
     this.base = this.reach();
     this.walks = new Walks(scenario, this.request, this.allowance, this.target, this.base);
@@ -86,24 +91,24 @@ class Searching {
     return { world: play.world, steps: play.steps };
   }
 
-  *carryOut(): Generator<Report, Outcome> {
+  *run(): Generator<Report, Outcome> {
     const { method } = this.request;
-    const caught =
+    const failing =
       method === "walks"
         ? yield* this.walk(null)
         : method === "exhaustive"
           ? yield* this.exhaust()
           : yield* this.both();
-    if (caught) yield* this.makeShort(caught);
+    if (failing) yield* this.shrinkFailure(failing);
     return { found: this.best, explored: this.explored() };
   }
 
   /** Runs walks. If the lesson is small enough, pauses them once for an equal amount of exhaustive exploration. */
-  private *both(): Generator<Report, Catch | null> {
+  private *both(): Generator<Report, FailingRun | null> {
     const servers = this.scenario.nodes.filter(({ kind }) => kind !== "client").length;
     const small = servers <= SMALL && this.request.worker.index === 0;
-    const caught = yield* this.walk(small ? SHARE : null);
-    if (caught || !small) return caught;
+    const failing = yield* this.walk(small ? SHARE : null);
+    if (failing || !small) return failing;
     return (yield* this.exhaust(SHARE)) ?? (yield* this.walk(null));
   }
 
@@ -111,7 +116,7 @@ class Searching {
    * Explores all runs with one intervention, then with two, and so on.
    * @param work The step limit, or null to use only the request's limits.
    */
-  private *exhaust(work: number | null = null): Generator<Report, Catch | null> {
+  private *exhaust(work: number | null = null): Generator<Report, FailingRun | null> {
     const { script, states, worker } = this.request;
     // When searching from the start, each worker explores a different seed.
     const seed = this.base ? script.seed : script.seed + worker.index;
@@ -148,21 +153,21 @@ class Searching {
    * Runs random walks until one finds a violation.
    * @param work The step limit, or null to use only the request's limits.
    */
-  private *walk(work: number | null): Generator<Report, Catch | null> {
+  private *walk(work: number | null): Generator<Report, FailingRun | null> {
     const { runs, target, except = [] } = this.request;
     const faultsCount = target === null && !except.includes(FAULT);
     if (work !== null) work += this.walks.played;
-    let fault: Catch | null = null;
+    let fault: FailingRun | null = null;
     while (
       (runs === null || this.walks.runs < runs) &&
       (work === null || this.walks.played < work)
     ) {
-      const caught = this.walks.walk();
-      if (caught?.failure.type === "verdict") return caught;
+      const failing = this.walks.walk();
+      if (failing?.failure.type === "verdict") return failing;
       // An error in protocol code is also a counterexample, but keep looking because a violation takes priority.
-      if (caught && faultsCount && fault === null) {
-        fault = caught;
-        yield* this.makeShort(caught);
+      if (failing && faultsCount && fault === null) {
+        fault = failing;
+        yield* this.shrinkFailure(failing);
       }
       yield this.report("walks");
     }
@@ -170,10 +175,10 @@ class Searching {
   }
 
   /** Shrinks a failing run. `best` is updated only with runs whose script text reproduces the failure. */
-  private *makeShort({ start, steps, failure }: Catch): Generator<Report, void> {
+  private *shrinkFailure({ start, steps, failure }: FailingRun): Generator<Report, void> {
     const kept = this.base?.steps.length ?? 0;
     const fault = failure.type === "error";
-    const trial = {
+    const config = {
       scenario: this.scenario,
       start,
       target: fault ? this.target : this.target.of(failure.data.monitor),
@@ -181,24 +186,24 @@ class Searching {
       base: this.base,
       limit: failure.time,
     };
-    const first = replay(trial, steps.slice(kept));
+    const first = replay(config, steps.slice(kept));
     this.played += first.played;
     if (first.failure === null)
       throw new Error("the counterexample didn’t reproduce, so the lesson is not deterministic");
     let latest = { ...first, start };
     const shrinking = shrink(
-      { ...trial, limit: MAX_TIME },
+      { ...config, limit: MAX_TIME },
       first,
-      this.own,
+      this.userParameters,
       (better) => (latest = better),
     );
-    let told: unknown = null;
+    let verified: unknown = null;
     let due = 0;
     for (;;) {
       const step = shrinking.next();
-      if (told !== latest && (step.done || this.played >= due)) {
+      if (verified !== latest && (step.done || this.played >= due)) {
         this.best = foundRun(this.scenario, latest, kept) ?? this.best;
-        told = latest;
+        verified = latest;
         due = this.played + VERIFIES_EVERY * first.played;
       }
       if (step.done) return;
@@ -223,8 +228,8 @@ class Searching {
   }
 }
 
-function check(request: SearchRequest, allowance: FaultBudget, scenario: LessonScenario): void {
-  const why = refusal(allowance, scenario);
+function check(request: SearchRequest, faultBudget: FaultBudget, scenario: LessonScenario): void {
+  const why = validateFaultBudget(faultBudget, scenario);
   if (why !== null) throw new SearchError(why);
   const monitors = scenario.monitors.map(({ id }) => id);
   if (request.target !== null && request.target !== FAULT && !monitors.includes(request.target))
@@ -234,11 +239,15 @@ function check(request: SearchRequest, allowance: FaultBudget, scenario: LessonS
     ["states", request.states],
   ] as const) {
     if (count !== null && (!Number.isSafeInteger(count) || count < 0))
-      throw new SearchError(`${name}: “${count}” is not a valid limit; use a whole number, 0 or more`);
+      throw new SearchError(
+        `${name}: “${count}” is not a valid limit; use a whole number, 0 or more`,
+      );
   }
   const { index, of } = request.worker;
   if (!Number.isInteger(index) || !Number.isInteger(of) || index < 0 || index >= of)
     throw new SearchError(`there is no worker ${index} of ${of}`);
   if (!Number.isSafeInteger(request.from) || request.from < 0 || request.from > MAX_TIME)
-    throw new SearchError(`from: “${request.from}” is not a valid time; use whole µs from 0 to ${MAX_TIME}`);
+    throw new SearchError(
+      `from: “${request.from}” is not a valid time; use whole µs from 0 to ${MAX_TIME}`,
+    );
 }

@@ -37,12 +37,12 @@ const GRAINS: readonly Micros[] = [
  * @param better Called whenever the best run changes.
  */
 export function* shrink(
-  trial: ReplayConfig,
+  config: ReplayConfig,
   first: Replayed,
   own: Readonly<Record<string, string>>,
   better: (run: Shrunk) => void,
 ): Generator<number, Shrunk> {
-  const shrinker = new Shrinker(trial, first, own, better);
+  const shrinker = new Shrinker(config, first, own, better);
   yield* shrinker.shrink();
   return shrinker.best;
 }
@@ -53,13 +53,13 @@ class Shrinker {
   private readonly tried = new Set<string>();
 
   constructor(
-    private readonly trial: ReplayConfig,
+    private readonly config: ReplayConfig,
     first: Replayed,
     private readonly own: Readonly<Record<string, string>>,
     private readonly better: (run: Shrunk) => void,
   ) {
-    this.kept = trial.base?.steps.length ?? 0;
-    this.best = { ...first, start: trial.start };
+    this.kept = config.base?.steps.length ?? 0;
+    this.best = { ...first, start: config.start };
   }
 
   /** The interventions that may change. */
@@ -92,10 +92,10 @@ class Shrinker {
     const key = JSON.stringify([start.parameters, steps.map(({ at, what }) => [at, what])]);
     if (this.tried.has(key)) return false;
     this.tried.add(key);
-    const limit = Math.min(this.trial.limit, this.best.at + SLACK);
+    const limit = Math.min(this.config.limit, this.best.at + SLACK);
     const shared = start === this.best.start ? this.lastShared(steps) : -1;
-    const base = this.best.checkpoints[shared] ?? this.trial.base;
-    const run = replay({ ...this.trial, start, base, limit }, steps.slice(Math.max(0, shared)));
+    const base = this.best.checkpoints[shared] ?? this.config.base;
+    const run = replay({ ...this.config, start, base, limit }, steps.slice(Math.max(0, shared)));
     yield run.played;
     if (run.failure === null) return false;
     if (run.steps.length > this.best.steps.length) return false;
@@ -120,7 +120,7 @@ class Shrinker {
       if (Object.hasOwn(this.own, parameter)) continue;
       const { [parameter]: _, ...parameters } = this.best.start.parameters;
       const start = { ...this.best.start, parameters };
-      const { scenario } = this.trial;
+      const { scenario } = this.config;
       if (canWork(scenario, startingSettings(scenario, start)))
         yield* this.attempt(this.steps, start);
     }
@@ -172,7 +172,7 @@ class Shrinker {
   private *earlier(): Generator<number, void> {
     for (let i = 0; i < this.steps.length; i++) {
       for (const by of [8, 4, 2, 1].map((seconds) => seconds * SECOND)) {
-        const floor = Math.max(this.steps[i - 1]?.at ?? 0, this.trial.base?.world.time ?? 0);
+        const floor = Math.max(this.steps[i - 1]?.at ?? 0, this.config.base?.world.time ?? 0);
         const step = this.steps[i];
         if (!step || step.at - by < floor) continue;
         const before = this.best;
@@ -192,7 +192,7 @@ class Shrinker {
   /** Tries rounding intervention times and message delays. */
   private *rounder(): Generator<number, void> {
     for (let i = 0; i < this.steps.length; i++) {
-      const low = Math.max(this.steps[i - 1]?.at ?? 0, this.trial.base?.world.time ?? 0);
+      const low = Math.max(this.steps[i - 1]?.at ?? 0, this.config.base?.world.time ?? 0);
       for (const grain of GRAINS) {
         const at = this.steps[i]?.at;
         if (at === undefined || at % grain === 0) break;

@@ -79,7 +79,11 @@ describe("risk level", () => {
     ["calm", "one pending change", [leader(1, "1! 1C"), follower(1, "1!")]],
     ["rivals", "two leaders", [leader(2, "1! 2"), leader(1, "1! 1")]],
     ["calm", "an ordinary entry conflicts", [leader(2, "1! 2"), follower(1, "1! 1")]],
-    ["precarious", "one leader has two pending changes", [leader(1, "1! 1C 1C"), follower(1, "1!")]],
+    [
+      "precarious",
+      "one leader has two pending changes",
+      [leader(1, "1! 1C 1C"), follower(1, "1!")],
+    ],
     [
       "precarious",
       "a new leader has an unreplicated entry at a pending change's index",

@@ -10,7 +10,7 @@ import type { Cell } from "../sdk/view/view.ts";
 import type { NodeState, World } from "../sim/world.ts";
 import type { Holdings } from "./holders.ts";
 
-interface Look {
+interface NodeSummary {
   /** Whether the node is a leader or a candidate. */
   readonly claims: boolean;
   readonly isLeader: boolean;
@@ -41,24 +41,26 @@ export interface StateSummary {
 export type RiskLevel = "calm" | "tense" | "rivals" | "precarious" | "alarming";
 
 export class Signatures {
-  private readonly looks = new WeakMap<object, Look>();
+  private readonly summaries = new WeakMap<object, NodeSummary>();
 
   constructor(private readonly scenario: LessonScenario) {}
 
   of(world: World): StateSummary {
     const nodes = world.nodes
       .filter(({ spec }) => spec.kind !== "client")
-      .map((node) => ({ node, look: this.look(node) }));
-    const servers = nodes.filter(({ look }) => look.cells.length > 0 || look.epoch !== null);
+      .map((node) => ({ node, summary: this.summarize(node) }));
+    const servers = nodes.filter(
+      ({ summary }) => summary.cells.length > 0 || summary.epoch !== null,
+    );
     const epochs = new Set<number>();
-    for (const { look } of servers) {
-      if (look.epoch !== null) epochs.add(look.epoch);
-      for (const cell of look.cells) if (cell.epoch !== undefined) epochs.add(cell.epoch);
+    for (const { summary } of servers) {
+      if (summary.epoch !== null) epochs.add(summary.epoch);
+      for (const cell of summary.cells) if (cell.epoch !== undefined) epochs.add(cell.epoch);
     }
     const ranks = new Map([...epochs].sort((a, b) => b - a).map((epoch, rank) => [epoch, rank]));
     const rankOf = (epoch: number): number => Math.min(MAX_RANKS, ranks.get(epoch) ?? 0);
     const texts = new Map<string, number>();
-    const rows = servers.map(({ node, look: { epoch, cells } }) => {
+    const rows = servers.map(({ node, summary: { epoch, cells } }) => {
       const cell = cells.at(-1);
       const text = `${cell?.column}${cell?.text}`;
       if (cell && cell.epoch === undefined && !texts.has(text)) texts.set(text, texts.size);
@@ -72,20 +74,20 @@ export class Signatures {
     const parameters = Object.values(world.settings.parameters).join();
     return {
       signature: fingerprint(`${parameters}${parted}${rows.join(";")}`),
-      riskLevel: riskLevelOf(servers.map(({ look }) => look)),
+      riskLevel: riskLevelOf(servers.map(({ summary }) => summary)),
     };
   }
 
   /** Returns the data cells of each server. */
   holdings(world: World): Holdings {
     const servers = world.nodes.filter(({ spec }) => spec.kind !== "client");
-    return new Map(servers.map((node) => [node.spec.id, this.look(node).cells]));
+    return new Map(servers.map((node) => [node.spec.id, this.summarize(node).cells]));
   }
 
-  private look(node: NodeState): Look {
+  private summarize(node: NodeState): NodeSummary {
     const renderer = this.scenario.renderers[node.spec.kind];
     const key = node.status === "crashed" ? node.disk : (node.state as object);
-    const known = this.looks.get(key);
+    const known = this.summaries.get(key);
     if (known) return known;
     const view =
       node.status === "crashed"
@@ -98,27 +100,27 @@ export class Signatures {
     const pending = cells.filter(
       ({ text, epoch: of, settled }) => !settled && of !== undefined && text !== String(of),
     );
-    const look = { claims, isLeader, epoch: view?.badge?.epoch ?? null, cells, pending };
-    this.looks.set(key, look);
-    return look;
+    const summary = { claims, isLeader, epoch: view?.badge?.epoch ?? null, cells, pending };
+    this.summaries.set(key, summary);
+    return summary;
   }
 }
 
-function riskLevelOf(looks: readonly Look[]): RiskLevel {
+function riskLevelOf(summaries: readonly NodeSummary[]): RiskLevel {
   const settled = new Map<string, Cell>();
-  for (const { cells } of looks)
+  for (const { cells } of summaries)
     for (const cell of cells)
       if (cell.settled && cell.column !== undefined) settled.set(cell.column, cell);
-  const crowns = looks.filter(({ isLeader }) => isLeader).length;
-  const claimed = looks.filter(({ claims }) => claims).map(({ epoch }) => epoch);
-  let riskLevel: RiskLevel = precarious(looks)
+  const leaders = summaries.filter(({ isLeader }) => isLeader).length;
+  const claimed = summaries.filter(({ claims }) => claims).map(({ epoch }) => epoch);
+  let riskLevel: RiskLevel = precarious(summaries)
     ? "precarious"
-    : crowns > 1
+    : leaders > 1
       ? "rivals"
       : new Set(claimed).size < claimed.length
         ? "tense"
         : "calm";
-  for (const { cells } of looks) {
+  for (const { cells } of summaries) {
     for (const cell of cells) {
       const other = cell.column === undefined ? undefined : settled.get(cell.column);
       if (other === undefined || (cell.epoch === other.epoch && cell.text === other.text)) continue;
@@ -133,15 +135,15 @@ function riskLevelOf(looks: readonly Look[]): RiskLevel {
  * Returns whether a leader has two pending special entries, or holds an unreplicated entry at the position of another
  * node's pending one.
  */
-function precarious(looks: readonly Look[]): boolean {
-  return looks.some(
+function precarious(summaries: readonly NodeSummary[]): boolean {
+  return summaries.some(
     ({ isLeader, cells, pending }) =>
       isLeader &&
       (pending.length > 1 ||
-        looks.some((other) =>
+        summaries.some((other) =>
           other.pending.some((cell) => {
             const own = cells.find(({ column }) => column === cell.column);
-            return own !== undefined && !same(own, cell) && holders(own, looks) === 1;
+            return own !== undefined && !same(own, cell) && holders(own, summaries) === 1;
           }),
         )),
   );
@@ -151,6 +153,6 @@ function same(one: Cell, other: Cell): boolean {
   return one.column === other.column && one.epoch === other.epoch && one.text === other.text;
 }
 
-function holders(cell: Cell, looks: readonly Look[]): number {
-  return looks.filter(({ cells }) => cells.some((other) => same(cell, other))).length;
+function holders(cell: Cell, summaries: readonly NodeSummary[]): number {
+  return summaries.filter(({ cells }) => cells.some((other) => same(cell, other))).length;
 }

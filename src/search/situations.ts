@@ -1,7 +1,7 @@
 /** Tracks the abstract states that walks reach, and saves new ones to the corpus as starting points. */
 import { fingerprint, mix } from "../sim/random.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { Corpus, isTense } from "./corpus.ts";
+import { Corpus, isRisky } from "./corpus.ts";
 import type { Rng } from "./rng.ts";
 import type { Missed } from "./missing-rule.ts";
 import type { Play } from "./play.ts";
@@ -17,7 +17,7 @@ export class Situations {
   private readonly signatures = new Map<LessonScenario, Signatures>();
 
   /** For each occasion: how often it was sampled, and how often that added a risky state to the corpus. */
-  private readonly yields = new Map<string, { looks: number; kept: number }>();
+  private readonly yields = new Map<string, { samples: number; kept: number }>();
 
   /**
    * @param given The number of interventions made before the search began.
@@ -33,15 +33,15 @@ export class Situations {
    * occasions that rarely reveal anything new are usually skipped.
    * @param occasion A one-word label for what just happened.
    */
-  meet(play: Play, rng: Rng, occasion: string, missed: Missed): void {
+  visit(play: Play, rng: Rng, occasion: string, missed: Missed): void {
     if (play.reproduced !== null || play.broken !== null) return;
     if (play.steps.length - this.given > this.most) return;
     const key = missed === "now" ? `${occasion}, rule missed` : occasion;
     let known = this.yields.get(key);
-    if (!known) this.yields.set(key, (known = { looks: 0, kept: 0 }));
+    if (!known) this.yields.set(key, (known = { samples: 0, kept: 0 }));
     const worth = missed === "now" ? 5 * WORTH : WORTH;
-    if (!rng.chance((worth * (known.kept + 1)) / (known.looks + 1))) return;
-    known.looks++;
+    if (!rng.chance((worth * (known.kept + 1)) / (known.samples + 1))) return;
+    known.samples++;
     if (this.keep(play, rng, missed)) known.kept++;
   }
 
@@ -53,16 +53,16 @@ export class Situations {
   }
 
   private keep(play: Play, rng: Rng, missed: Missed): boolean {
-    const glance = this.signaturesOf(play.scenario).of(play.world);
-    const signature = mix(glance.signature ^ fingerprint(`${glance.riskLevel} ${missed}`));
-    const { riskLevel } = glance;
-    const tense = isTense({ riskLevel, missed });
+    const summary = this.signaturesOf(play.scenario).of(play.world);
+    const signature = mix(summary.signature ^ fingerprint(`${summary.riskLevel} ${missed}`));
+    const { riskLevel } = summary;
+    const risky = isRisky({ riskLevel, missed });
     // Timing matters in risky states, so save several worlds for each of their signatures.
-    if (this.corpus.meet(signature) > (missed === "now" ? 12 : tense ? 3 : 0)) return false;
+    if (this.corpus.meet(signature) > (missed === "now" ? 12 : risky ? 3 : 0)) return false;
     const focus = play.events.findLast((event) => event.node !== null)?.node ?? null;
     const { start, steps, world } = play;
     const setting = Object.values(world.settings.parameters).join();
     const found = { start, steps: steps.slice(), signature, setting, riskLevel, missed, focus };
-    return this.corpus.keep(found, () => world.copy(), rng) && tense;
+    return this.corpus.keep(found, () => world.copy(), rng) && risky;
   }
 }

@@ -103,8 +103,8 @@ describe("fingerprints of data", () => {
     const one = fingerprint({ heard: 5_000, term: 3 });
     const other = fingerprint({ heard: 7_000, term: 3 });
     expect([one.a, one.b]).toEqual([other.a, other.b]);
-    expect(one.moments).toEqual([5_000]);
-    expect(other.moments).toEqual([7_000]);
+    expect(one.timestamps).toEqual([5_000]);
+    expect(other.timestamps).toEqual([7_000]);
   });
 
   test("renaming applies to keys and values, regardless of key order", () => {

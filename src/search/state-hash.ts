@@ -23,9 +23,9 @@ import { fingerprintOf, SAME_NAMES, type Fingerprint, type Renaming } from "./fi
 import { joined53 } from "./transition-system.ts";
 
 /** In node state, numbers at least this large are treated as timestamps in local µs. */
-const LOCAL_MOMENT = 100_000;
+const MIN_LOCAL_TIMESTAMP = 100_000;
 /** In monitor state, numbers at least this large are treated as timestamps or event IDs. */
-const STAMP = 64;
+const MIN_MONITOR_STAMP = 64;
 /** If there are more permutations of indistinguishable nodes than this, symmetry reduction is skipped. */
 const MAX_ORDERS = 24;
 
@@ -69,11 +69,14 @@ export class StateHasher {
     let orders: (readonly number[])[] = [identity];
     for (const group of this.groups) {
       // Sort nodes by a hash that ignores names, and permute only the ties.
-      const looks = group.map((i) => ({ i, look: this.look(world, world.nodes[i]!) }));
-      looks.sort((x, y) => x.look - y.look);
+      const hashes = group.map((i) => ({
+        i,
+        anonymousHash: this.anonymousHash(world, world.nodes[i]!),
+      }));
+      hashes.sort((x, y) => x.anonymousHash - y.anonymousHash);
       const ties: number[][] = [];
-      for (const [at, { i, look }] of looks.entries()) {
-        if (at > 0 && looks[at - 1]!.look === look) ties.at(-1)!.push(i);
+      for (const [at, { i, anonymousHash }] of hashes.entries()) {
+        if (at > 0 && hashes[at - 1]!.anonymousHash === anonymousHash) ties.at(-1)!.push(i);
         else ties.push([i]);
       }
       const choices = ties.reduce<number[][]>(
@@ -84,7 +87,7 @@ export class StateHasher {
       orders = orders.flatMap((order) =>
         choices.map((choice) => {
           const next = [...order];
-          for (const [at, place] of group.entries()) next[place] = choice[at]!;
+          for (const [at, position] of group.entries()) next[position] = choice[at]!;
           return next;
         }),
       );
@@ -94,7 +97,7 @@ export class StateHasher {
   }
 
   /** Hashes a node with the names of all interchangeable nodes masked. */
-  private look(world: World, node: NodeState): number {
+  private anonymousHash(world: World, node: NodeState): number {
     const anonymous = this.renaming("anonymous", () => {
       const nobody: [string, string][] = this.groups
         .flat()
@@ -117,10 +120,10 @@ export class StateHasher {
         ? SAME_NAMES
         : this.renaming(
             order.join(),
-            () => new Map(order.map((node, place) => [nodes[node]!.id, nodes[place]!.id])),
+            () => new Map(order.map((node, position) => [nodes[node]!.id, nodes[position]!.id])),
           );
-    const placeOf: number[] = [];
-    for (const [place, node] of order.entries()) placeOf[node] = place;
+    const positions: number[] = [];
+    for (const [position, node] of order.entries()) positions[node] = position;
     let a = 1;
     let b = 2;
     const take = (bits: number): void => {
@@ -132,7 +135,7 @@ export class StateHasher {
     for (const packet of world.packets.values()) {
       if (packet.waits === "retransmission") continue;
       const fingerprint = this.cached(packet.message, packet.message, names, Infinity);
-      const way = placeOf[packet.from]! * nodes.length + placeOf[packet.to]!;
+      const way = positions[packet.from]! * nodes.length + positions[packet.to]!;
       const when = mix(packet.time - world.time) ^ mix(packet.arrives - world.time + 7);
       const fate = packet.fate.length * 4 + (packet.waits?.length ?? 0);
       traveling += mix(mix(fingerprint.a ^ mix(way + 1)) ^ mix(fingerprint.b ^ when) ^ mix(fate));
@@ -140,35 +143,36 @@ export class StateHasher {
     take(traveling | 0);
     let broken = 0;
     for (const [from, to] of this.cutsOf(world.network))
-      broken += mix(placeOf[from]! * nodes.length + placeOf[to]! + 1);
+      broken += mix(positions[from]! * nodes.length + positions[to]! + 1);
     take(broken | 0);
     if (world.network.stalls || world.connections.size > 0)
-      take(this.stallsFingerprint(world, placeOf, names));
+      take(this.stallsFingerprint(world, positions, names));
     take(world.holdTimers ? 1 : 0);
     take(this.cached(world.settings, world.settings, SAME_NAMES, Infinity).a);
-    for (const memory of world.memories) {
-      if (typeof memory !== "object" || memory === null) continue;
-      const fingerprint = this.cached(memory, memory, names, STAMP);
+    for (const state of world.memories) {
+      if (typeof state !== "object" || state === null) continue;
+      const fingerprint = this.cached(state, state, names, MIN_MONITOR_STAMP);
       take(fingerprint.a);
       take(fingerprint.b);
-      for (const rank of ranks(fingerprint.moments)) take(rank);
+      for (const rank of ranks(fingerprint.timestamps)) take(rank);
     }
     for (let i = 0; i < more.length; i++) take(more.charCodeAt(i));
     return joined53(a, b);
   }
 
   /** Hashes the stalled directions, their connections' retransmission and timeout times, and their queued messages. */
-  private stallsFingerprint(world: World, placeOf: readonly number[], names: Renaming): number {
+  private stallsFingerprint(world: World, positions: readonly number[], names: Renaming): number {
     const { network, time } = world;
-    const way = (from: number, to: number) => mix(placeOf[from]! * network.size + placeOf[to]! + 1);
+    const way = (from: number, to: number) =>
+      mix(positions[from]! * network.size + positions[to]! + 1);
     let sum = 0;
     for (const [from, to] of this.cutsOf(network))
       sum += mix(way(from, to) ^ (network.link(from, to)!.stall ?? 0));
     for (const connection of world.connections.values()) {
       const { from, to, state, interval } = connection;
-      const moments = [connection.time, connection.givesUp, Math.max(time, connection.clear)];
+      const timestamps = [connection.time, connection.givesUp, Math.max(time, connection.clear)];
       let fingerprint = mix(way(from, to) ^ state.length) ^ interval;
-      for (const moment of moments) fingerprint = mix(fingerprint ^ mix(moment - time));
+      for (const timestamp of timestamps) fingerprint = mix(fingerprint ^ mix(timestamp - time));
       for (const { message, ...packet } of world.packets.values())
         if (packet.waits === "retransmission" && packet.from === from && packet.to === to)
           fingerprint = mix(fingerprint ^ this.cached(message, message, names, Infinity).a);
@@ -187,12 +191,12 @@ export class StateHasher {
         node.state as object,
         () => node.spec.behavior.data(node.state),
         names,
-        LOCAL_MOMENT,
+        MIN_LOCAL_TIMESTAMP,
       );
       a = mix(a ^ state.a) ^ state.b;
-      for (const moment of state.moments) a = mix(a ^ mix(moment - now));
+      for (const timestamp of state.timestamps) a = mix(a ^ mix(timestamp - now));
     }
-    const disk = this.cached(node.disk, node.disk, names, LOCAL_MOMENT);
+    const disk = this.cached(node.disk, node.disk, names, MIN_LOCAL_TIMESTAMP);
     a = mix(a ^ disk.a) ^ disk.b;
     a = mix(a ^ mix(node.clock.rate) ^ mix(now - world.time));
     a = mix(a ^ mix(node.clock.set));
@@ -243,11 +247,11 @@ export class StateHasher {
 }
 
 /** Replaces each number with its rank in sorted order. */
-function ranks(moments: readonly Micros[]): readonly number[] {
-  if (moments.length === 0) return moments;
-  const sorted = [...new Set(moments)].sort((a, b) => a - b);
-  const rank = new Map(sorted.map((moment, i) => [moment, i]));
-  return moments.map((moment) => rank.get(moment)!);
+function ranks(timestamps: readonly Micros[]): readonly number[] {
+  if (timestamps.length === 0) return timestamps;
+  const sorted = [...new Set(timestamps)].sort((a, b) => a - b);
+  const rank = new Map(sorted.map((timestamp, i) => [timestamp, i]));
+  return timestamps.map((timestamp) => rank.get(timestamp)!);
 }
 
 function permutations(items: readonly number[]): readonly (readonly number[])[] {

@@ -16,7 +16,7 @@ export interface SwarmWeights {
   /** The preferred operation types. Empty means no preference. */
   readonly operations: readonly string[];
   /** The probability that an event of each type triggers a move. A step triggers at most one. */
-  readonly alert: Partial<Record<TraceEvent["type"], number>>;
+  readonly triggers: Partial<Record<TraceEvent["type"], number>>;
   /** The probability of making a move right after a disabled rule would have changed a node's behavior. */
   readonly onMissingRule: number;
   /** The minimum and maximum delay between a triggering event and its move. */
@@ -24,9 +24,9 @@ export interface SwarmWeights {
   /** The mean time between spontaneous moves, or null for no spontaneous moves. */
   readonly pace: Micros | null;
   /** The quiet period before the first move. */
-  readonly calm: Micros;
+  readonly quietPeriod: Micros;
   /** Whether the first move happens immediately, regardless of `pace`. */
-  readonly atOnce: boolean;
+  readonly immediate: boolean;
   /** The maximum number of moves. */
   readonly moves: number;
   /** The probability that another move follows at the same time. */
@@ -58,7 +58,7 @@ const FAMILIES: readonly { readonly often: number; readonly moves: readonly Move
 const REPAIRS: readonly Move[] = ["restart", "heal", "resume"];
 
 /** If a fault model allows at least this much drift, clocks are central to the lesson and get more weight. */
-const WILD_DRIFT = 0.2;
+const LARGE_DRIFT = 0.2;
 
 /**
  * Draws the weights for one walk. `midway` means that it starts from a corpus entry, and `tries` means that it opens
@@ -91,13 +91,13 @@ function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
         return operations.some((spec) => !spec.arguments.includes("key")) ? 2.5 * usual : usual;
       }
       if (moves.includes("betray")) return (faults.traitors ?? 0) > 0 ? usual : 0;
-      return moves.includes("skew") && faults.drift >= WILD_DRIFT ? 3 * usual : usual;
+      return moves.includes("skew") && faults.drift >= LARGE_DRIFT ? 3 * usual : usual;
     });
     for (const move of family?.moves ?? []) often[move] = rng.pick([0, 1, 1, 3]);
   }
-  const zeal = rng.pick([0, 0.2, 0.6]);
-  for (const move of REPAIRS) often[move] = zeal;
-  const alert: SwarmWeights["alert"] = {
+  const repairWeight = rng.pick([0, 0.2, 0.6]);
+  for (const move of REPAIRS) often[move] = repairWeight;
+  const triggers: SwarmWeights["triggers"] = {
     stateName: rng.pick([0, 0.3, 0.7]),
     log: rng.pick([0, 0.1, 0.3, 0.6]),
     persist: rng.pick([0, 0, 0.1, 0.3]),
@@ -110,7 +110,7 @@ function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
   return {
     often,
     operations: [],
-    alert,
+    triggers,
     onMissingRule: rng.pick([0, 0.3, 0.8]),
     reaction: rng.pick([
       [0, 0],
@@ -125,8 +125,8 @@ function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
       1_000 * MILLISECOND,
       2_500 * MILLISECOND,
     ]),
-    calm: rng.pick([0, 0, 1, 3, 6]) * SECOND + rng.between(0, 1_000) * MILLISECOND,
-    atOnce: false,
+    quietPeriod: rng.pick([0, 0, 1, 3, 6]) * SECOND + rng.between(0, 1_000) * MILLISECOND,
+    immediate: false,
     moves: rng.pick([2, 4, 6, 10, 16]),
     burst: rng.pick([0, 0.2, 0.5]),
     afterRepair: rng.chance(0.3) ? recovery : null,
@@ -148,7 +148,7 @@ function forHint(weights: SwarmWeights, { steps, operations, wait }: Hint, rng: 
     often,
     operations,
     afterRepair: weights.afterRepair && timeout,
-    calm: Math.round(weights.calm / 2),
+    quietPeriod: Math.round(weights.quietPeriod / 2),
     moves: steps.length * rng.pick([1, 2, 3]) + (keeps ? 2 : 0),
     timeout,
   };
@@ -164,23 +164,23 @@ function forOutline(weights: SwarmWeights, { steps }: Hint, rng: Rng): SwarmWeig
   return {
     ...weights,
     outline,
-    alert: {},
+    triggers: {},
     onMissingRule: 0,
     pace: null,
     burst: 0,
-    calm: 0,
+    quietPeriod: 0,
     moves: steps.length,
   };
 }
 
 /** Adapts weights for one targeted move from a risky world. The walk does little else and skips the final repair. */
 function forOneTry(weights: SwarmWeights, rng: Rng): SwarmWeights {
-  const asks = rng.chance(PROBABILITIES.asksAfterwards);
+  const sendsRequest = rng.chance(PROBABILITIES.requestsAfterward);
   return {
     ...weights,
-    atOnce: true,
-    outline: asks ? [{ after: rng.between(50, 500) * MILLISECOND, move: "request" }] : null,
-    moves: rng.pick([1, 1, 2, 3]) + Number(asks),
+    immediate: true,
+    outline: sendsRequest ? [{ after: rng.between(50, 500) * MILLISECOND, move: "request" }] : null,
+    moves: rng.pick([1, 1, 2, 3]) + Number(sendsRequest),
     pace: weights.pace && Math.min(weights.pace, weights.timeout),
     afterRepair: null,
   };
@@ -190,7 +190,9 @@ function forOneTry(weights: SwarmWeights, rng: Rng): SwarmWeights {
 function forMidway(weights: SwarmWeights, rng: Rng): SwarmWeights {
   return {
     ...weights,
-    calm: rng.chance(PROBABILITIES.skipsCalm) ? 0 : Math.round(weights.calm / 8),
-    atOnce: rng.chance(PROBABILITIES.actsAtOnce),
+    quietPeriod: rng.chance(PROBABILITIES.skipsQuietPeriod)
+      ? 0
+      : Math.round(weights.quietPeriod / 8),
+    immediate: rng.chance(PROBABILITIES.movesImmediately),
   };
 }

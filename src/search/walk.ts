@@ -5,7 +5,7 @@ import { SECOND, type Micros } from "../sim/time.ts";
 import type { TraceEvent } from "../sim/trace.ts";
 import type { World } from "../sim/world.ts";
 import type { FaultBudget } from "./fault-budget.ts";
-import { leftOf } from "./budget.ts";
+import { remainingBudget } from "./budget.ts";
 import type { Rng } from "./rng.ts";
 import type { Missed, MissingRules } from "./missing-rule.ts";
 import { MOVES, Moves, type Action, type Move } from "./moves.ts";
@@ -61,48 +61,50 @@ export class Walk {
     const { play, weights, rng, search } = this;
     const begun = play.time;
     const limit = search.from + MAX_WALK_DURATION;
-    const calm = begun + weights.calm;
+    const quietUntil = begun + weights.quietPeriod;
     const agenda: Due[] = [];
     let moves = 0;
-    let mended = false;
-    let last = calm + (weights.outline?.at(-1)?.after ?? 0);
+    let repaired = false;
+    let last = quietUntil + (weights.outline?.at(-1)?.after ?? 0);
     const plan = (due: Due): void => {
-      const place = agenda.findIndex((other) => other.at > due.at);
-      agenda.splice(place < 0 ? agenda.length : place, 0, due);
+      const index = agenda.findIndex((other) => other.at > due.at);
+      agenda.splice(index < 0 ? agenda.length : index, 0, due);
     };
     const planNext = (after: Micros): void => {
       if (weights.pace !== null)
         plan({ at: after + rng.between(1, 2 * weights.pace), what: null, focus: null });
     };
-    if (weights.atOnce) plan({ at: begun, what: null, focus, ...(first ? { kind: first } : {}) });
-    else planNext(calm);
+    if (weights.immediate)
+      plan({ at: begun, what: null, focus, ...(first ? { kind: first } : {}) });
+    else planNext(quietUntil);
     // Clock drift is harmless by itself, so schedule it early enough for other faults to follow.
     const clocks = rng.weighted(["drift", "skew"] as const, (move) => weights.often[move]);
     for (const { after, move } of weights.outline ?? [])
       plan({ at: begun + after, what: null, focus: null, kind: move });
     if (clocks && weights.outline === null)
-      plan({ at: calm + rng.between(0, 3) * SECOND, what: null, focus: null, kind: clocks });
+      plan({ at: quietUntil + rng.between(0, 3) * SECOND, what: null, focus: null, kind: clocks });
 
     for (const kind of search.hunting ? (["turn", "tamper"] as const) : []) {
-      if (rng.chance(PROBABILITIES.hunts))
-        plan({ at: calm + rng.between(0, weights.timeout), what: null, focus: null, kind });
+      if (rng.chance(PROBABILITIES.fuzzMove))
+        plan({ at: quietUntil + rng.between(0, weights.timeout), what: null, focus: null, kind });
     }
 
     // Remember the last target, because moves often hit the same node again.
-    let lastStruck: NodeId | null = null;
-    const carryOut = (at: Micros, action: Action): void => {
+    let lastTarget: NodeId | null = null;
+    const applyAction = (at: Micros, action: Action): void => {
       play.act(at, action.what);
-      lastStruck = "node" in action.what ? action.what.node : lastStruck;
+      lastTarget = "node" in action.what ? action.what.node : lastTarget;
       last = Math.max(last, at);
-      for (const too of action.too ?? []) if (play.reproduced === null) play.act(at, too);
-      search.situations.meet(play, rng, action.what.type, this.missed);
+      for (const intervention of action.simultaneous ?? [])
+        if (play.reproduced === null) play.act(at, intervention);
+      search.situations.visit(play, rng, action.what.type, this.missed);
       if (action.after) plan({ at: at + action.after.delay, what: action.after.what, focus: null });
     };
-    const strike = (at: Micros, focus: NodeId | null, wanted?: Move): void => {
-      const left = leftOf(search.allowance, play.steps.slice(search.given));
-      const struck = focus ?? (rng.chance(PROBABILITIES.strikesAgain) ? lastStruck : null);
+    const makeMove = (at: Micros, focus: NodeId | null, wanted?: Move): void => {
+      const left = remainingBudget(search.allowance, play.steps.slice(search.given));
+      const target = focus ?? (rng.chance(PROBABILITIES.reusesTarget) ? lastTarget : null);
       const options = new Moves(play.scenario, play.world, left, rng, {
-        focus: struck,
+        focus: target,
         fixed: search.fixed,
         operations: weights.operations,
         holdings: () => search.situations.signaturesOf(play.scenario).holdings(play.world),
@@ -111,29 +113,33 @@ export class Walk {
       const action = kind && options.make(kind);
       if (action) {
         moves++;
-        carryOut(at, action);
+        applyAction(at, action);
       }
     };
 
     while (play.reproduced === null) {
-      const watch = mended ? weights.afterRepair! : weights.timeout;
+      const watch = repaired ? weights.afterRepair! : weights.timeout;
       const end = Math.min(limit, last + watch);
       const due = agenda[0];
       if (play.next(due === undefined ? end : Math.min(due.at, end))) {
-        const told = this.telling();
-        if (told && play.time >= calm && moves < weights.moves)
-          plan({ at: play.time + rng.between(...weights.reaction), what: null, focus: told.node });
+        const trigger = this.findTrigger();
+        if (trigger && play.time >= quietUntil && moves < weights.moves)
+          plan({
+            at: play.time + rng.between(...weights.reaction),
+            what: null,
+            focus: trigger.node,
+          });
         continue;
       }
       if (due === undefined || due.at > end) {
-        if (weights.afterRepair === null || mended || end >= limit) break;
-        mended = true;
+        if (weights.afterRepair === null || repaired || end >= limit) break;
+        repaired = true;
         for (const what of repairs(play.world)) {
-          if (play.reproduced === null) carryOut(end, { what });
+          if (play.reproduced === null) applyAction(end, { what });
         }
         // Some invariants apply only once requests stop, which takes a parameter change.
-        if (play.reproduced === null && rng.chance(PROBABILITIES.turnsAtTheEnd))
-          strike(end, null, "turn");
+        if (play.reproduced === null && rng.chance(PROBABILITIES.changesParameterAtEnd))
+          makeMove(end, null, "turn");
         // Discard the remaining moves so that the system can recover undisturbed.
         agenda.length = 0;
         moves = weights.moves;
@@ -142,32 +148,33 @@ export class Walk {
       agenda.shift();
       if (due.what !== null) {
         if (rejectionReason(play.world, due.what, play.scenario) === null)
-          carryOut(due.at, { what: due.what });
+          applyAction(due.at, { what: due.what });
         continue;
       }
       if (moves >= weights.moves) continue;
-      if (due.focus === null && !due.kind) planNext(Math.max(calm, due.at));
-      strike(due.at, due.focus, due.kind);
+      if (due.focus === null && !due.kind) planNext(Math.max(quietUntil, due.at));
+      makeMove(due.at, due.focus, due.kind);
       while (play.reproduced === null && moves < weights.moves && rng.chance(weights.burst))
-        strike(due.at, due.focus);
+        makeMove(due.at, due.focus);
     }
   }
 
   /** Returns the event in the last step that triggers a move, if any. Also offers the current world to the corpus. */
-  private telling(): TraceEvent | null {
+  private findTrigger(): TraceEvent | null {
     const { play, weights, rng } = this;
-    let told: TraceEvent | null = null;
+    let trigger: TraceEvent | null = null;
     let occasion: string | null = null;
     for (const event of play.events) {
       occasion = occasionOf(event) ?? occasion;
-      const alert = weights.alert[event.type];
-      if (alert !== undefined && alert > 0 && told === null && rng.chance(alert)) told = event;
+      const alert = weights.triggers[event.type];
+      if (alert !== undefined && alert > 0 && trigger === null && rng.chance(alert))
+        trigger = event;
     }
-    if (occasion === null) return told;
+    if (occasion === null) return trigger;
     const misses = this.search.missingRules.isMissed(play, occasion, rng);
     if (misses) this.missed = "earlier";
-    this.search.situations.meet(play, rng, occasion, misses ? "now" : this.missed);
-    return misses && rng.chance(weights.onMissingRule) ? play.events[0]! : told;
+    this.search.situations.visit(play, rng, occasion, misses ? "now" : this.missed);
+    return misses && rng.chance(weights.onMissingRule) ? play.events[0]! : trigger;
   }
 }
 

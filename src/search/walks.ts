@@ -3,7 +3,7 @@ import { streamOf } from "../sim/random.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { FaultBudget } from "./fault-budget.ts";
 import type { SearchTarget } from "./target.ts";
-import { isTense, type Corpus, type CorpusEntry } from "./corpus.ts";
+import { isRisky, type Corpus, type CorpusEntry } from "./corpus.ts";
 import { Rng } from "./rng.ts";
 import { drawParameters } from "./draw-parameters.ts";
 import { hintsFor, type Hint } from "./hints.ts";
@@ -19,14 +19,14 @@ import { weightsFor } from "./swarm-weights.ts";
 import { Walk, type Search } from "./walk.ts";
 
 /** A failing run as it was found, before shrinking. */
-export interface Catch {
+export interface FailingRun {
   readonly start: Start;
   readonly steps: readonly Step[];
   readonly failure: FailureEvent;
 }
 
 /** After this many steps without a result, hinted walks get only half of the work. */
-const TRUSTS_HINTS = 500_000;
+const HINT_TRIAL_STEPS = 500_000;
 
 /** The opening moves for a walk that starts from a risky world. */
 const FIRST = ["split", "split and ask", "split and ask", "split by data", "request"] as const;
@@ -54,7 +54,7 @@ export class Walks {
   constructor(
     private readonly scenario: LessonScenario,
     private readonly request: SearchRequest,
-    allowance: FaultBudget,
+    faultBudget: FaultBudget,
     private readonly target: SearchTarget,
     private readonly base: Checkpoint | null,
   ) {
@@ -65,7 +65,7 @@ export class Walks {
       from: base?.world.time ?? 0,
       given,
       hunting,
-      allowance,
+      allowance: faultBudget,
       fixed: hunting ? null : fixed,
       situations: new Situations(given),
       missingRules: new MissingRules(),
@@ -89,12 +89,12 @@ export class Walks {
   }
 
   /** Plays the next walk. Returns its failing run, or null if nothing failed. */
-  walk(): Catch | null {
+  walk(): FailingRun | null {
     const { seed, worker } = this.request;
     const number = worker.index + this.runs * worker.of;
     this.runs++;
     const rng = new Rng(streamOf(seed, `walk ${number}`) >>> 0);
-    const share = this.played < TRUSTS_HINTS ? PROBABILITIES.followsHint : 1 / 2;
+    const share = this.played < HINT_TRIAL_STEPS ? PROBABILITIES.followsHint : 1 / 2;
     const follows = this.hinted.length > 0 && this.playedByHints <= share * this.played;
     const { hint, search } = follows ? rng.pick(this.hinted) : { hint: null, search: this.search };
     const from = rng.chance(hint ? PROBABILITIES.hintedStartsMidway : PROBABILITIES.startsMidway)
@@ -107,7 +107,7 @@ export class Walks {
     else play.begin();
     // If a violation looks close, try one targeted move immediately.
     const first =
-      from && isTense(from) && rng.chance(PROBABILITIES.triesFirst)
+      from && isRisky(from) && rng.chance(PROBABILITIES.triesFirst)
         ? rng.pick(firstMoves(from, hint, rng))
         : null;
     const weights = weightsFor(

@@ -18,14 +18,14 @@ import { formatStep } from "../sim/script-text.ts";
 import { MILLISECOND, formatDuration, type Micros } from "../sim/time.ts";
 import type { World } from "../sim/world.ts";
 import { FAULT_BUDGETS, type FaultBudget } from "./fault-budget.ts";
-import { leftOf } from "./budget.ts";
+import { remainingBudget } from "./budget.ts";
 import { Play, type FailureEvent } from "./play.ts";
 import type { Step } from "../sim/message-ref.ts";
 import type { Successor, TransitionSystem } from "./transition-system.ts";
 import { StateHasher } from "./state-hash.ts";
 
 /** The delay added to a delayed message, in simulated µs. */
-const HELD_BACK = 500 * MILLISECOND;
+const MESSAGE_DELAY = 500 * MILLISECOND;
 
 /** A state in the exploration: a world and the interventions that led to it. */
 export interface Situation {
@@ -78,7 +78,7 @@ export class WorldSystem implements TransitionSystem<Situation> {
   }
 
   fingerprint({ world, steps, last, mark, failure }: Situation): number {
-    const left = leftOf(this.allowance, steps.slice(this.kept));
+    const left = remainingBudget(this.allowance, steps.slice(this.kept));
     const budget = FAULT_BUDGETS.map((kind) => left[kind]).join();
     const fresh = world.lastMessage - mark;
     return this.fingerprints.of(
@@ -130,7 +130,7 @@ export class WorldSystem implements TransitionSystem<Situation> {
 
   private *interventions({ world, steps, last, mark }: Situation): Generator<Intervention> {
     const own = steps.slice(this.kept);
-    const left = leftOf(this.allowance, own);
+    const left = remainingBudget(this.allowance, own);
     if (left.drifts > 0 && last < 0 && own.every(({ what }) => what.type === "drift"))
       yield* this.drifts(world, own);
     yield* this.messages(world, left, mark);
@@ -156,7 +156,7 @@ export class WorldSystem implements TransitionSystem<Situation> {
       if (packet.fate !== "arrives" || packet.waits !== null) continue;
       if (left.delays > 0) yield { type: "deliver", message: packet.id };
       if (packet.id <= mark) continue;
-      if (left.delays > 0) yield { type: "delay", message: packet.id, by: HELD_BACK };
+      if (left.delays > 0) yield { type: "delay", message: packet.id, by: MESSAGE_DELAY };
       if (left.drops > 0) yield { type: "drop", message: packet.id };
       if (left.duplicates > 0) yield { type: "duplicate", message: packet.id };
     }
@@ -171,14 +171,18 @@ export class WorldSystem implements TransitionSystem<Situation> {
 
   private *nodes(world: World, left: FaultBudget, last: number): Generator<Intervention> {
     const { faults } = this.play.scenario;
-    const unwell = world.nodes.filter(
+    const unavailable = world.nodes.filter(
       ({ spec, status }) => spec.kind !== "client" && status !== "up",
     ).length;
     for (const { spec, index, status } of world.nodes) {
       const node = spec.id;
       if (status === "crashed") yield { type: "restart", node, wiped: false };
       else if (status === "paused") yield { type: "resume", node };
-      else if (spec.kind !== "client" && unwell < faults.down && (index === last || last < 0)) {
+      else if (
+        spec.kind !== "client" &&
+        unavailable < faults.down &&
+        (index === last || last < 0)
+      ) {
         if (left.crashes > 0) yield { type: "crash", node };
         if (left.pauses > 0) yield { type: "pause", node };
       }

@@ -3,19 +3,19 @@ import type { CheckerRequest } from "./messages/checking.ts";
 import { answer } from "./checking.ts";
 
 /** The minimum time between progress messages, in wall ms. */
-const OFTEN = 120;
+const PROGRESS_INTERVAL = 120;
 
 self.addEventListener("message", ({ data }: MessageEvent<CheckerRequest>) => {
-  checker(data);
+  handleRequest(data);
 });
 
-function checker(data: CheckerRequest): void {
+function handleRequest(data: CheckerRequest): void {
   let sentAt = performance.now();
   answer(
     data,
     (reply) => {
       if (reply.type === "progress") {
-        if (performance.now() - sentAt < OFTEN) return;
+        if (performance.now() - sentAt < PROGRESS_INTERVAL) return;
         sentAt = performance.now();
       }
       self.postMessage(reply);

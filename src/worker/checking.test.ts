@@ -4,15 +4,15 @@ import type { ClientOperation } from "./messages/index.ts";
 import { answer } from "./checking.ts";
 
 function replies(request: CheckerRequest, now = () => 0): readonly CheckerReply[] {
-  const told: CheckerReply[] = [];
-  answer(request, (reply) => told.push(reply), now);
-  return told;
+  const sent: CheckerReply[] = [];
+  answer(request, (reply) => sent.push(reply), now);
+  return sent;
 }
 
-function reply<K extends CheckerReply["type"]>(told: readonly CheckerReply[], is: K) {
-  const found = told.find((candidate) => candidate.type === is);
+function reply<K extends CheckerReply["type"]>(sent: readonly CheckerReply[], type: K) {
+  const found = sent.find((candidate) => candidate.type === type);
   if (!found)
-    throw new Error(`${is} was not sent; got ${told.map((other) => other.type).join(", ")}`);
+    throw new Error(`${type} was not sent; got ${sent.map((other) => other.type).join(", ")}`);
   return found as Extract<CheckerReply, { type: K }>;
 }
 
@@ -60,9 +60,9 @@ describe("checking a run", () => {
     expect(answers.get("causal")).toBe("yes");
     expect(completed).toBe(3);
     expect(excerpt.operations).toHaveLength(3);
-    const told = lattice.find((result) => result.consistency === "linearizable")!.verdict!;
-    expect(told.evidence).toContain(2);
-    expect(told.eli5).toContain("c2 read 1");
+    const sent = lattice.find((result) => result.consistency === "linearizable")!.verdict!;
+    expect(sent.evidence).toContain(2);
+    expect(sent.eli5).toContain("c2 read 1");
   });
 
   test("a pending operation doesn't count as completed and may have taken effect", () => {
@@ -75,9 +75,9 @@ describe("checking a run", () => {
   });
 
   test("checks nothing if no model supports the clients' operations", () => {
-    const asked = { ...operation("c1", "read", 1, 0, 1), operation: { f: "book" } };
+    const unsupported = { ...operation("c1", "read", 1, 0, 1), operation: { f: "book" } };
     const { lattice, completed } = reply(
-      replies({ type: "lattice", operations: [asked] }),
+      replies({ type: "lattice", operations: [unsupported] }),
       "standing",
     );
     expect(lattice).toEqual([]);
@@ -112,32 +112,32 @@ describe("checking a history given as text", () => {
   });
 
   test("runs the default check and then all the others", () => {
-    const told = replies({ type: "check", text: LOG, reading: {}, consistency: null });
-    const { verdict, excerpt } = reply(told, "verdict");
+    const sent = replies({ type: "check", text: LOG, reading: {}, consistency: null });
+    const { verdict, excerpt } = reply(sent, "verdict");
     expect(verdict).toMatchObject({ consistency: "linearizable", answer: "no" });
     expect(excerpt.operations.map((op) => op.line)).toEqual([1, 3, 5]);
-    const { lattice } = reply(told, "lattice");
+    const { lattice } = reply(sent, "lattice");
     expect(lattice.length).toBeGreaterThan(3);
     expect(lattice.find((result) => result.consistency === "linearizable")?.verdict).toBe(verdict);
   });
 
   test("checks the requested consistency model", () => {
-    const told = replies({
+    const sent = replies({
       type: "check",
       text: LOG,
       reading: { model: "register" },
       consistency: "sequential",
     });
-    expect(reply(told, "verdict").verdict).toMatchObject({
+    expect(reply(sent, "verdict").verdict).toMatchObject({
       consistency: "sequential",
       answer: "yes",
     });
   });
 
   test("rejects text that isn't a history", () => {
-    const told = replies({ type: "read", text: "dear diary", reading: {} });
-    expect(told).toHaveLength(1);
-    expect(reply(told, "refused").sentence).toContain("supported formats are");
+    const sent = replies({ type: "read", text: "dear diary", reading: {} });
+    expect(sent).toHaveLength(1);
+    expect(reply(sent, "refused").sentence).toContain("supported formats are");
   });
 
   test("rejects a malformed history with the line number", () => {
@@ -146,25 +146,25 @@ describe("checking a history given as text", () => {
   });
 
   test("rejects a model that doesn't support the history's functions", () => {
-    const told = replies({
+    const sent = replies({
       type: "check",
       text: LOG,
       reading: { model: "queue" },
       consistency: null,
     });
-    expect(reply(told, "refused").sentence).toContain("queue");
+    expect(reply(sent, "refused").sentence).toContain("queue");
   });
 });
 
 test("applies a deadline to every check except the requested one", () => {
   const text = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil";
   let minutes = 0;
-  const told = replies(
+  const sent = replies(
     { type: "check", text, reading: {}, consistency: "linearizable" },
     () => 60_000 * minutes++,
   );
-  expect(reply(told, "verdict").verdict.answer).toBe("no");
+  expect(reply(sent, "verdict").verdict.answer).toBe("no");
   expect(
-    reply(told, "lattice").lattice.find(({ consistency }) => consistency === "causal")?.answer,
+    reply(sent, "lattice").lattice.find(({ consistency }) => consistency === "causal")?.answer,
   ).toBe("unknown");
 });

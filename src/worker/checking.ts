@@ -23,11 +23,11 @@ import type {
 } from "./messages/checking.ts";
 
 /** The state budget for each check of a live run. It's small because the run is rechecked as it plays. */
-const LIVE: Budget = { states: 200_000 };
+const LIVE_BUDGET: Budget = { states: 200_000 };
 /** The state budget for each secondary check, meaning every check except the requested one. */
-const BESIDE: Budget = { states: 2_000_000 };
+const SECONDARY_BUDGET: Budget = { states: 2_000_000 };
 /** The time limit for each secondary check, in wall ms. The cost of a state grows with the number of processes. */
-const BESIDE_MS = 2_000;
+const SECONDARY_TIME_LIMIT = 2_000;
 
 const NODES = [...OBJECT_LATTICE, ...TRANSACTION_LATTICE];
 
@@ -46,34 +46,39 @@ export function answer(
       case "lattice":
         return send({
           type: "standing",
-          ...standingOf(historyOf(request.operations), request.model),
+          ...historyStatus(historyOf(request.operations), request.model),
         });
       case "read":
-        return send({ type: "read", ...understand(request.text, request.reading) });
+        return send({ type: "read", ...inspectHistory(request.text, request.reading) });
       case "check":
         return check(request, send, now);
       default:
         request satisfies never;
     }
   } catch (error) {
-    send(refusal(error));
+    send(errorReply(error));
   }
 }
 
-function standingOf(history: History, named = ""): HistoryStatus {
+function historyStatus(history: History, named = ""): HistoryStatus {
   const model = named === "none" ? null : modelThatFits({ ...history, model: named });
   const lattice = model
-    ? checked(history, model, LIVE, familyOf(usualQuestion(model), askable(history, model)))
+    ? runCheckers(
+        history,
+        model,
+        LIVE_BUDGET,
+        inSameLattice(usualQuestion(model), applicableCheckers(history, model)),
+      )
     : [];
   const completed = history.operations.filter((op) => op.returned !== null).length;
   return { lattice, excerpt: excerptOf(history, verdictsOf(lattice)), completed };
 }
 
-function understand(text: string, reading: ParseOptions): Understood {
-  const { history, format, model, note, remark } = readAs(text, reading);
+function inspectHistory(text: string, options: ParseOptions): Understood {
+  const { history, format, model, note, remark } = parseHistory(text, options);
   const functions = new Set(history.operations.map((op) => op.f));
   const usual = usualQuestion(model);
-  const questions = askable(history, model).map(({ consistency }) => consistency);
+  const questions = applicableCheckers(history, model).map(({ consistency }) => consistency);
   return {
     format,
     operations: history.operations.length,
@@ -95,13 +100,13 @@ function check(
   send: (reply: CheckerReply) => void,
   now: () => number,
 ): void {
-  const read = readAs(text, reading);
+  const read = parseHistory(text, reading);
   const { history, model } = read;
   const began = now();
-  const questions = askable(history, model);
-  const asked = consistency ?? usualQuestion(model);
-  const checker = questions.find((question) => question.consistency === asked);
-  if (!checker) throw new HistoryError(0, pointless(asked, history, model));
+  const questions = applicableCheckers(history, model);
+  const requested = consistency ?? usualQuestion(model);
+  const checker = questions.find((question) => question.consistency === requested);
+  if (!checker) throw new HistoryError(0, whyNotApplicable(requested, history, model));
   const budget: Budget = {
     ...DEFAULT_BUDGET,
     progress: (placed, of) => send({ type: "progress", placed, of }),
@@ -113,16 +118,16 @@ function check(
     verdict,
     excerpt: excerptOf(history, [verdict]),
     quotes: quotesOf(history, verdict, text),
-    suggestion: suggestionFor(history, model, verdict, BESIDE),
+    suggestion: suggestionFor(history, model, verdict, SECONDARY_BUDGET),
     report: reportOf(read, reading, verdict, text),
     took,
   });
   const known: Checker = { ...checker, check: () => verdict };
-  const lattice = checked(
+  const lattice = runCheckers(
     history,
     model,
-    BESIDE,
-    familyOf(asked, questions).map((other) =>
+    SECONDARY_BUDGET,
+    inSameLattice(requested, questions).map((other) =>
       other === checker ? known : withDeadline(other, now),
     ),
   ).map((result) => (result.consistency === verdict.consistency ? { ...result, verdict } : result));
@@ -137,13 +142,13 @@ function withDeadline(checker: Checker, now: () => number): Checker {
   return {
     ...checker,
     check(history, model, budget) {
-      const end = now() + BESIDE_MS;
+      const end = now() + SECONDARY_TIME_LIMIT;
       return checker.check(history, model, { ...budget, stop: () => now() > end });
     },
   };
 }
 
-function checked(
+function runCheckers(
   history: History,
   model: AnyModel,
   budget: Budget,
@@ -160,8 +165,8 @@ function checked(
  * Returns the checkers in the same lattice as `requested`. A bank history can be checked both as an object and as
  * transactions, but the diagram shows only one of the two lattices.
  */
-function familyOf(asked: Consistency, checkers: readonly Checker[]): readonly Checker[] {
-  return checkers.filter(({ consistency }) => isIsolation(consistency) === isIsolation(asked));
+function inSameLattice(requested: Consistency, checkers: readonly Checker[]): readonly Checker[] {
+  return checkers.filter(({ consistency }) => isIsolation(consistency) === isIsolation(requested));
 }
 
 function isIsolation(consistency: Consistency): boolean {
@@ -173,13 +178,13 @@ function verdictsOf(lattice: readonly LatticeResult[]) {
 }
 
 /** @throws HistoryError */
-function readAs(text: string, reading: ParseOptions) {
-  const read = readHistoryOrRecording(text, reading);
+function parseHistory(text: string, options: ParseOptions) {
+  const read = readHistoryOrRecording(text, options);
   fitModel(read.history, read.model);
   return read;
 }
 
-function askable(history: History, model: AnyModel): readonly Checker[] {
+function applicableCheckers(history: History, model: AnyModel): readonly Checker[] {
   // Transaction histories use isolation levels instead of the consistency models for objects.
   return CHECKERS.filter(
     (checker) =>
@@ -188,12 +193,12 @@ function askable(history: History, model: AnyModel): readonly Checker[] {
   );
 }
 
-function pointless(asked: Consistency, history: History, model: AnyModel): string {
-  const known = CHECKERS.find((checker) => checker.consistency === asked);
-  return known?.applies(history, model) ?? `this history can’t be checked for “${asked}”`;
+function whyNotApplicable(requested: Consistency, history: History, model: AnyModel): string {
+  const known = CHECKERS.find((checker) => checker.consistency === requested);
+  return known?.applies(history, model) ?? `this history can’t be checked for “${requested}”`;
 }
 
-function refusal(error: unknown): CheckerReply {
+function errorReply(error: unknown): CheckerReply {
   if (error instanceof HistoryError)
     return {
       type: "refused",

@@ -34,24 +34,27 @@ export function describeCounterexample(
   const { scenario } = run;
   const rows = new Rows(scenario);
   const events = run.events(1, run.trace.last);
-  const verdict = events.findLast((event) => breaks(event, monitor));
+  const verdict = events.findLast((event) => isFailure(event, monitor));
   if (!verdict) return null;
-  const told = events.map((event) => rows.row(event));
-  const proof = proofOf(told, verdict.type === "verdict" ? (verdict.data.result.events ?? []) : []);
-  const past = causesOf(told, [verdict.id, ...proof]);
+  const traceRows = events.map((event) => rows.row(event));
+  const evidence = findEvidence(
+    traceRows,
+    verdict.type === "verdict" ? (verdict.data.result.events ?? []) : [],
+  );
+  const past = causesOf(traceRows, [verdict.id, ...evidence]);
   const kept = shortened(
-    told.filter(
+    traceRows.filter(
       (row) =>
         row.id < verdict.id &&
         row.type !== "verdict" &&
         !isIntervention(row.type) &&
-        (proof.has(row.id) || (isTurning(row) && past(row.id))),
+        (evidence.has(row.id) || (isKeyEvent(row) && past(row.id))),
     ),
-    proof,
+    evidence,
   );
   const names = namesOf(events, rows);
   const steps = events.flatMap((event, i): StoryStep[] => {
-    const row = told[i]!;
+    const row = traceRows[i]!;
     if (event.type === "intervention" && row.type !== "initial" && event.id < verdict.id) {
       return [
         {
@@ -63,11 +66,11 @@ export function describeCounterexample(
         },
       ];
     }
-    return kept.has(row) ? [step(proof.has(row.id) ? "proof" : "turn", row)] : [];
+    return kept.has(row) ? [step(evidence.has(row.id) ? "proof" : "turn", row)] : [];
   });
   return {
     settings: settingsOf(scenario, script),
-    steps: [...steps, step("break", told[events.indexOf(verdict)]!)],
+    steps: [...steps, step("break", traceRows[events.indexOf(verdict)]!)],
   };
 }
 
@@ -81,7 +84,7 @@ function settingsOf({ parameters, rules }: LessonScenario, script: Script): read
   ];
 }
 
-function breaks(event: TraceEvent, monitor: string): boolean {
+function isFailure(event: TraceEvent, monitor: string): boolean {
   if (monitor === FAULT) return event.type === "error";
   return (
     event.type === "verdict" &&
@@ -91,7 +94,7 @@ function breaks(event: TraceEvent, monitor: string): boolean {
 }
 
 /** Whether a row is worth a step. Client responses and annotations are included only when they are evidence. */
-function isTurning({ weight, type }: TraceRow): boolean {
+function isKeyEvent({ weight, type }: TraceRow): boolean {
   return weight !== "detail" && type !== "return" && type !== "remark";
 }
 
@@ -116,12 +119,12 @@ function step(kind: StoryStep["type"], row: TraceRow): StoryStep {
  * Returns the events that are evidence of the violation. If an event is a detail, such as a state change, and its node
  * logs something notable at the same time, the log event replaces it because it's easier to understand.
  */
-function proofOf(rows: readonly TraceRow[], events: readonly EventId[]): ReadonlySet<EventId> {
+function findEvidence(rows: readonly TraceRow[], events: readonly EventId[]): ReadonlySet<EventId> {
   return new Set(
     events.map((id) => {
       const row = rows.find((candidate) => candidate.id === id);
       if (row?.weight !== "detail") return id;
-      const note = rows.find(
+      const logRow = rows.find(
         (candidate) =>
           candidate.id > id &&
           candidate.type === "log" &&
@@ -129,16 +132,20 @@ function proofOf(rows: readonly TraceRow[], events: readonly EventId[]): Readonl
           candidate.node === row.node &&
           candidate.time === row.time,
       );
-      return note?.id ?? id;
+      return logRow?.id ?? id;
     }),
   );
 }
 
 /** Keeps the `MAX_STEPS` most important rows. Evidence is always kept, even beyond that limit. */
-function shortened(rows: readonly TraceRow[], proof: ReadonlySet<EventId>): ReadonlySet<TraceRow> {
-  const worth = (row: TraceRow): number => (proof.has(row.id) ? 2 : row.weight === "turn" ? 1 : 0);
-  const best = rows.toSorted((a, b) => worth(b) - worth(a) || b.id - a.id);
-  return new Set(best.filter((row, i) => i < MAX_STEPS || proof.has(row.id)));
+function shortened(
+  rows: readonly TraceRow[],
+  evidence: ReadonlySet<EventId>,
+): ReadonlySet<TraceRow> {
+  const priority = (row: TraceRow): number =>
+    evidence.has(row.id) ? 2 : row.weight === "turn" ? 1 : 0;
+  const best = rows.toSorted((a, b) => priority(b) - priority(a) || b.id - a.id);
+  return new Set(best.filter((row, i) => i < MAX_STEPS || evidence.has(row.id)));
 }
 
 /** Returns a function that tests whether an event is one of `events` or happened before one of them. */

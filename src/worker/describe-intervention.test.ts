@@ -8,13 +8,17 @@ test("every intervention is described by a sentence in both wordings", () => {
   const scenario = chatterLesson();
   fc.assert(
     fc.property(intervention, (what) => {
-      const told = describeIntervention(what, scenario, (message) => `n1's ping ${message} to n2`);
-      for (const sentence of [told.eli5, told.expert]) {
+      const description = describeIntervention(
+        what,
+        scenario,
+        (message) => `n1's ping ${message} to n2`,
+      );
+      for (const sentence of [description.eli5, description.expert]) {
         expect(sentence).toMatch(/^\S.*[.?!]$/s);
         expect(sentence).not.toMatch(/undefined|null|NaN|\[object/);
       }
-      if ("node" in what) expect(told.eli5).toContain(what.node);
-      if ("message" in what) expect(told.eli5).toContain(`ping ${what.message}`);
+      if ("node" in what) expect(description.eli5).toContain(what.node);
+      if ("message" in what) expect(description.eli5).toContain(`ping ${what.message}`);
     }),
   );
 });
@@ -22,8 +26,8 @@ test("every intervention is described by a sentence in both wordings", () => {
 test("a partition of a large cluster names only a few nodes on each side", () => {
   const side = (from: number) => Array.from({ length: 500 }, (_, i) => `n${from + i}`);
   const groups = [side(1), side(501)];
-  const told = describeIntervention({ type: "partition", groups }, chatterLesson(), String);
-  expect(told.expert).toBe(
+  const description = describeIntervention({ type: "partition", groups }, chatterLesson(), String);
+  expect(description.expert).toBe(
     "A partition separates n1, n2, n3, and 497 others from n501, n502, n503, and 497 others.",
   );
 });
@@ -33,6 +37,6 @@ test("a partition names its sides", () => {
     ["n1", "n2"],
     ["n3", "n4", "n5"],
   ];
-  const told = describeIntervention({ type: "partition", groups }, chatterLesson(), String);
-  expect(told.expert).toBe("A partition separates n1 and n2 from n3, n4, and n5.");
+  const description = describeIntervention({ type: "partition", groups }, chatterLesson(), String);
+  expect(description.expert).toBe("A partition separates n1 and n2 from n3, n4, and n5.");
 });

@@ -11,7 +11,7 @@ import { timerName } from "../sim/text/timer-name.ts";
 const MANY = 12;
 const FEW = 3;
 
-export interface Told {
+export interface Description {
   readonly eli5: string;
   readonly expert: string;
 }
@@ -24,7 +24,7 @@ export function describeIntervention(
   what: Intervention,
   scenario: LessonScenario,
   nameOf: (message: MessageId) => string,
-): Told {
+): Description {
   switch (what.type) {
     case "crash":
       return atLevels(
@@ -53,7 +53,7 @@ export function describeIntervention(
       );
     case "cut":
       return what.link.both
-        ? same(`The link between ${what.link.from} and ${what.link.to} is cut.`)
+        ? inBothWordings(`The link between ${what.link.from} and ${what.link.to} is cut.`)
         : atLevels(
             `${what.link.to} can no longer hear ${what.link.from}.`,
             `The link from ${what.link.from} to ${what.link.to} is cut in that direction.`,
@@ -61,7 +61,7 @@ export function describeIntervention(
     case "stall":
       return describeStall(what);
     case "heal":
-      return same(
+      return inBothWordings(
         what.link === null
           ? "All links work again."
           : what.link.both
@@ -77,7 +77,7 @@ export function describeIntervention(
     case "release":
       return describeHolding(what);
     case "slow":
-      return same(
+      return inBothWordings(
         what.by === 0
           ? `${what.node} is back to full speed.`
           : `${what.node} slows down and takes ${formatSpan(what.by)} to handle each event.`,
@@ -91,12 +91,12 @@ export function describeIntervention(
             `${what.node} stops playing fair: ${kind.label}.`,
             `${what.node} turns Byzantine: ${kind.label}.`,
           )
-        : same(`${what.node} is honest again.`);
+        : inBothWordings(`${what.node} is honest again.`);
     }
     case "lie": {
       const topic = topicInfos(scenario).find(({ id }) => id === what.topic);
       const claim = topic?.claims.find(({ id }) => id === what.claim)?.label ?? what.claim;
-      return same(
+      return inBothWordings(
         `${what.node} now tells ${what.to} “${claim}” about ${topic?.label ?? what.topic}.`,
       );
     }
@@ -106,48 +106,48 @@ export function describeIntervention(
         `The latency ${on(what.link)} changes.`,
       );
     case "loss":
-      return same(
+      return inBothWordings(
         what.share === 0
           ? `Messages ${on(what.link)} are no longer lost at random.`
           : `From now on, ${percent(what.share)} of messages ${on(what.link)} are lost.`,
       );
     case "duplication":
-      return same(
+      return inBothWordings(
         what.share === 0
           ? `Messages ${on(what.link)} are no longer duplicated.`
           : `From now on, ${percent(what.share)} of messages ${on(what.link)} arrive twice.`,
       );
     case "order":
-      return same(
+      return inBothWordings(
         what.order === "fifo"
           ? `Messages ${on(what.link)} now arrive in the order they were sent.`
           : `Messages ${on(what.link)} can now arrive out of order.`,
       );
     case "drop":
-      return same(`${nameOf(what.message)} is dropped.`);
+      return inBothWordings(`${nameOf(what.message)} is dropped.`);
     case "duplicate":
-      return same(`${nameOf(what.message)} is duplicated.`);
+      return inBothWordings(`${nameOf(what.message)} is duplicated.`);
     case "deliver":
-      return same(`${nameOf(what.message)} is delivered immediately.`);
+      return inBothWordings(`${nameOf(what.message)} is delivered immediately.`);
     case "delay":
-      return same(
+      return inBothWordings(
         what.by < 0
           ? `${nameOf(what.message)} will arrive ${formatSpan(-what.by)} sooner.`
           : `${nameOf(what.message)} is delayed by ${formatSpan(what.by)}.`,
       );
     case "move":
-      return same(
+      return inBothWordings(
         `${nameOf(what.message)} is moved to ${percent(what.to)} of the way along its link.`,
       );
     case "clock":
-      return same(
+      return inBothWordings(
         what.offset < 0
           ? `${what.node}’s clock is now ${formatSpan(-what.offset)} behind.`
           : `${what.node}’s clock is now ${formatSpan(what.offset)} ahead.`,
       );
     case "drift":
       return what.rate === 1_000_000
-        ? same(`${what.node}’s clock runs at the normal rate again.`)
+        ? inBothWordings(`${what.node}’s clock runs at the normal rate again.`)
         : atLevels(
             what.rate > 1_000_000
               ? `${what.node}’s clock now runs too fast.`
@@ -167,25 +167,25 @@ export function describeIntervention(
       const value = parameter?.values.find((candidate) => candidate.value === what.value);
       const name = parameter ? parameter.label : what.parameter;
       const chosen = value ? value.label : what.value;
-      return same(`The setting “${name}” is now ${chosen}.`);
+      return inBothWordings(`The setting “${name}” is now ${chosen}.`);
     }
     case "rule": {
       const rule = scenario.rules.find((candidate) => candidate.id === what.rule);
       const label = rule ? rule.label : what.rule;
-      return same(
+      return inBothWordings(
         what.on ? `The rule “${label}” is turned on.` : `The rule “${label}” is turned off.`,
       );
     }
     case "client":
-      return same(
+      return inBothWordings(
         `${what.client} is told to send a request: ${describeOperation(what.operation)}.`,
       );
     default:
-      return same(`${formatIntervention(what satisfies never)}.`);
+      return inBothWordings(`${formatIntervention(what satisfies never)}.`);
   }
 }
 
-function describeStall(what: Extract<Intervention, { type: "stall" }>): Told {
+function describeStall(what: Extract<Intervention, { type: "stall" }>): Description {
   const where =
     "groups" in what
       ? `A partition separates ${sides(what.groups, " from ")}`
@@ -200,24 +200,24 @@ function describeStall(what: Extract<Intervention, { type: "stall" }>): Told {
 function describeHolding({
   type: verb,
   link,
-}: Extract<Intervention, { type: "hold" | "release" }>): Told {
+}: Extract<Intervention, { type: "hold" | "release" }>): Description {
   const holds = verb === "hold";
   if (link === "timers")
-    return same(
+    return inBothWordings(
       holds ? "Timers now wait for you to fire them." : "Timers fire automatically again.",
     );
-  return same(
+  return inBothWordings(
     holds
       ? `Messages ${on(link)} now wait for you to deliver them.`
       : `Messages ${on(link)} are delivered automatically again.`,
   );
 }
 
-function atLevels(eli5: string, expert: string): Told {
+function atLevels(eli5: string, expert: string): Description {
   return { eli5, expert };
 }
 
-function same(sentence: string): Told {
+function inBothWordings(sentence: string): Description {
   return { eli5: sentence, expert: sentence };
 }
 

@@ -5,7 +5,7 @@ import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { scriptSchemaOf } from "../sim/script-schema.ts";
 import { causesOf, type Suspect } from "../search/causes.ts";
 import type { Explanation } from "./messages/searching.ts";
-import { describeIntervention, type Told } from "./describe-intervention.ts";
+import { describeIntervention, type Description } from "./describe-intervention.ts";
 import { describeCounterexample } from "./describe-counterexample.ts";
 
 /** The maximum number of causes to list. A longer list no longer works as an explanation. */
@@ -21,7 +21,7 @@ export function explanationOf(
   const causes = [...causesOf(scenario, { ...script, until: script.until ?? 0 }, monitor)];
   const steps = describeCounterexample(scenario, text, monitor)?.steps ?? [];
   const proofs = steps.filter(({ type }) => type === "proof");
-  const turns = steps.filter(({ type }) => type === "turn" || type === "proof");
+  const keyEvents = steps.filter(({ type }) => type === "turn" || type === "proof");
   return {
     causes: causes.slice(0, MAX_CAUSES).map(({ suspect, script: without }) => ({
       type: suspect.type,
@@ -29,7 +29,7 @@ export function explanationOf(
       ...describe(suspect, scenario, script),
       script: without,
     })),
-    facts: (proofs.length >= FACTS ? proofs : turns).slice(-FACTS),
+    facts: (proofs.length >= FACTS ? proofs : keyEvents).slice(-FACTS),
   };
 }
 
@@ -37,12 +37,14 @@ function describe(
   suspect: Suspect,
   scenario: LessonScenario,
   { steps }: Pick<Script, "steps">,
-): Told {
+): Description {
   switch (suspect.type) {
     case "rule": {
       const { label } = scenario.rules.find(({ id }) => id === suspect.rule)!;
-      const turn = steps.findLast(({ what }) => what.type === "rule" && what.rule === suspect.rule);
-      const again = turn?.what.type === "rule" && turn.what.on;
+      const lastToggle = steps.findLast(
+        ({ what }) => what.type === "rule" && what.rule === suspect.rule,
+      );
+      const again = lastToggle?.what.type === "rule" && lastToggle.what.on;
       const sentence = `The rule “${label}” ${again ? "was off for a while" : "is off"}.`;
       return { eli5: sentence, expert: sentence };
     }

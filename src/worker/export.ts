@@ -13,23 +13,23 @@ const TRACE_VERSION = 1;
 export function exportTrace(
   run: Run<LessonScenario>,
   as: TraceFormat,
-  print = formatScript,
+  format = formatScript,
 ): string {
-  return as === "trace" ? traceLines(run, print) : shivizLog(run);
+  return as === "trace" ? traceLines(run, format) : shivizLog(run);
 }
 
 /**
  * Formats the trace as JSON Lines: a header with the lesson ID and the full script, then one line per trace event in
  * the format that `trace-format.ts` defines.
  */
-function traceLines(run: Run<LessonScenario>, print: typeof formatScript): string {
+function traceLines(run: Run<LessonScenario>, format: typeof formatScript): string {
   const recording = run.record();
   const header = {
     netsplit: "trace",
     version: TRACE_VERSION,
     scenario: recording.scenario,
     events: run.world.lastEvent,
-    script: print(recording),
+    script: format(recording),
   };
   const events = run.events(1, run.world.lastEvent).map(toExportedEvent);
   return `${[header, ...events].map((line) => JSON.stringify(line)).join("\n")}\n`;

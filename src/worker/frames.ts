@@ -37,7 +37,7 @@ const STORY_TIME = 2_000_000;
  * How often metric values are refreshed when no metric's state has changed, in simulated µs. Values still change as old
  * samples leave their windows.
  */
-const READING_INTERVAL = 200_000;
+const METRICS_INTERVAL = 200_000;
 /** If a network has more directed links than this, frames include conditions only for links that the user changed. */
 const MAX_DIRECTIONS = 400;
 
@@ -258,9 +258,9 @@ export class Frames {
       link: network.link(a, b)!,
     }));
     const conditions = directions.map(({ from, to, link }) => {
-      const is = conditionsOf(link.conditions);
+      const current = conditionsOf(link.conditions);
       const usual = conditionsOf(link.usual);
-      return { from, to, ...is, usual: sameConditions(is, usual) ? null : usual };
+      return { from, to, ...current, usual: sameConditions(current, usual) ? null : usual };
     });
     const stalls: StallsFrame = {
       directions: directions
@@ -288,8 +288,8 @@ export class Frames {
   }
 
   private measured(world: World, whole: boolean): Pick<Frame, "metricValues" | "figures"> {
-    const changed = whole || this.metrics.some((memory, i) => memory !== world.metrics[i]);
-    if (!changed && world.time - this.readAt < READING_INTERVAL)
+    const changed = whole || this.metrics.some((state, i) => state !== world.metrics[i]);
+    if (!changed && world.time - this.readAt < METRICS_INTERVAL)
       return { metricValues: null, figures: null };
     this.readAt = world.time;
     const { metrics } = this.run.scenario;
@@ -365,16 +365,16 @@ export class Frames {
       this.answer = null;
       this.lookBack(world.lastEvent, Math.max(1, world.lastEvent - CAPTION_REACH));
     } else if (added.length > 0) {
-      for (const row of added) if (row.id <= world.lastEvent) this.noteForCaption(row);
+      for (const row of added) if (row.id <= world.lastEvent) this.considerForCaption(row);
     } else {
       this.lookBack(world.lastEvent, this.lastEvent + 1);
     }
     const { story, answer } = this;
-    const told = answer && (!story || answer.time - story.time > STORY_TIME) ? answer : story;
-    return told && captionOf(told);
+    const chosen = answer && (!story || answer.time - story.time > STORY_TIME) ? answer : story;
+    return chosen && captionOf(chosen);
   }
 
-  private noteForCaption(row: TraceRow): void {
+  private considerForCaption(row: TraceRow): void {
     if (row.weight === "detail") return;
     if (row.type === "return" && row.weight === "event" && row.tone === "client") this.answer = row;
     else this.story = row;
@@ -390,7 +390,7 @@ export class Frames {
       found.push(row);
       if (row.type !== "return") break;
     }
-    for (const row of found.reverse()) this.noteForCaption(row);
+    for (const row of found.reverse()) this.considerForCaption(row);
   }
 
   // ── Branches ────────────────────────────────────────────────────────────────────────────────────────────────

@@ -43,21 +43,21 @@ class Mirror {
   }
 }
 
-async function asking(script: string = OPEN.script) {
-  const asked = host();
+async function openSession(script: string = OPEN.script) {
+  const simulator = host();
   const mirror = new Mirror();
-  const ask = async (request: Request): Promise<Reply> => {
-    const reply = await asked.answer(request);
+  const send = async (request: Request): Promise<Reply> => {
+    const reply = await simulator.answer(request);
     if (reply.type === "frame" || reply.type === "opened") mirror.take(reply.frame);
     return reply;
   };
   const frame = async (request: Request): Promise<Frame> => {
-    const reply = await ask(request);
+    const reply = await send(request);
     if (reply.type !== "frame") throw new Error(JSON.stringify(reply));
     return reply.frame;
   };
-  await ask({ type: "open", script, from: "start" });
-  return { ask, frame, mirror };
+  await send({ type: "open", script, from: "start" });
+  return { send, frame, mirror };
 }
 
 test("a lesson opens with everything that the page needs", async () => {
@@ -88,7 +88,7 @@ test("a lesson opens with everything that the page needs", async () => {
 });
 
 test("accumulated deltas equal a full frame across interventions, seeks, steps, and branches", async () => {
-  const { frame, mirror } = await asking();
+  const { frame, mirror } = await openSession();
   const steps = randomFaults(scenario, 5, 12 * SECOND).map(formatStep);
   const compare = async () => {
     const kept = { nodes: mirror.nodes, packets: mirror.packets, rows: mirror.rows };
@@ -122,14 +122,14 @@ test("accumulated deltas equal a full frame across interventions, seeks, steps, 
 test("the split-vote preset splits the vote, with or without pre-vote", async () => {
   for (const rule of ["on", "off"]) {
     for (let seed = 1; seed <= 60; seed++) {
-      const { ask, frame, mirror } = await asking(
+      const { send, frame, mirror } = await openSession(
         `scenario raft-election\nseed ${seed}\nrule pre-vote ${rule}\n`,
       );
       await frame({ type: "seek", to: 12 * SECOND });
       const before = [...mirror.nodes.values()].find((node) => node.stateName === "leader");
       if (!before) continue;
       const term = before.view.badge!.epoch!;
-      const reply = await ask({ type: "preset", id: "split-vote" });
+      const reply = await send({ type: "preset", id: "split-vote" });
       expect(reply.type, JSON.stringify(reply)).toBe("frame");
       await frame({ type: "seek", to: 14.2 * SECOND });
       const lost = mirror.rows.filter(
@@ -147,7 +147,7 @@ test("a restart after voting elects two leaders in one term unless the vote is d
   for (const remembered of [true, false]) {
     let violations = 0;
     for (let seed = 1; seed <= 30; seed++) {
-      const { frame } = await asking(
+      const { frame } = await openSession(
         `scenario raft-election\nseed ${seed}\nset workload off\nrule durable-vote ${remembered ? "on" : "off"}\n`,
       );
       await frame({ type: "seek", to: 12 * SECOND });
@@ -161,21 +161,23 @@ test("a restart after voting elects two leaders in one term unless the vote is d
 
 describe("an invalid request is rejected with a message and leaves the run intact", () => {
   test("a malformed script or an unknown lesson", async () => {
-    const asked = host();
-    await asked.answer(OPEN);
-    expect(await asked.answer({ type: "open", script: "seed 7", from: "start" })).toMatchObject({
-      type: "refused",
-      line: 0,
-    });
+    const simulator = host();
+    await simulator.answer(OPEN);
+    expect(await simulator.answer({ type: "open", script: "seed 7", from: "start" })).toMatchObject(
+      {
+        type: "refused",
+        line: 0,
+      },
+    );
     expect(
-      await asked.answer({ type: "open", script: "scenario raft-electoin", from: "start" }),
+      await simulator.answer({ type: "open", script: "scenario raft-electoin", from: "start" }),
     ).toEqual({
       type: "refused",
       why: "there is no scenario “raft-electoin”; did you mean “raft-election”?",
       line: 0,
     });
     expect(
-      await asked.answer({
+      await simulator.answer({
         type: "open",
         script: "scenario raft-election\nat 2s crash n7",
         from: "start",
@@ -185,7 +187,7 @@ describe("an invalid request is rejected with a message and leaves the run intac
       why: "there is no node “n7”; did you mean “n1”?",
       line: 2,
     });
-    expect((await asked.answer({ type: "seek", to: SECOND })).type).toBe("frame");
+    expect((await simulator.answer({ type: "seek", to: SECOND })).type).toBe("frame");
   });
 
   test("a request before any lesson is open", async () => {
@@ -196,17 +198,17 @@ describe("an invalid request is rejected with a message and leaves the run intac
   });
 
   test("an intervention that has no effect, alone or next to a valid one", async () => {
-    const { ask, mirror } = await asking();
-    expect(await ask({ type: "act", text: "restart n1" })).toMatchObject({
+    const { send, mirror } = await openSession();
+    expect(await send({ type: "act", text: "restart n1" })).toMatchObject({
       type: "refused",
       why: "n1 is running; crash it before you restart it",
     });
-    expect(await ask({ type: "act", text: "crash n1; resume n2" })).toMatchObject({
+    expect(await send({ type: "act", text: "crash n1; resume n2" })).toMatchObject({
       type: "frame",
       notice: "n2 is not paused",
     });
     expect(mirror.nodes.get("n1")!.status).toBe("crashed");
-    expect(await ask({ type: "preset", id: "split-vot" })).toMatchObject({
+    expect(await send({ type: "preset", id: "split-vot" })).toMatchObject({
       type: "refused",
       why: "there is no preset “split-vot”; did you mean “split-vote”?",
     });
@@ -214,7 +216,7 @@ describe("an invalid request is rejected with a message and leaves the run intac
 });
 
 test("initial conditions count as the baseline, not as user interventions", async () => {
-  const { frame, mirror } = await asking(
+  const { frame, mirror } = await openSession(
     "scenario raft-election\nlatency all 100ms\ncrash n3\nat 1s latency n1-n2 20ms\n",
   );
   const unusual = () => mirror.frame.network!.conditions.filter(({ usual }) => usual !== null);
@@ -225,19 +227,19 @@ test("initial conditions count as the baseline, not as user interventions", asyn
     ["n1", "n2", "100ms"],
     ["n2", "n1", "100ms"],
   ]);
-  const hands = mirror.rows.filter(({ type }) => type === "intervention");
-  expect(hands.map(({ intervention }) => intervention)).toEqual(["latency"]);
+  const interventions = mirror.rows.filter(({ type }) => type === "intervention");
+  expect(interventions.map(({ intervention }) => intervention)).toEqual(["latency"]);
   expect(mirror.frame.branches![0]!.interventions).toMatchObject([
-    { text: "latency n1-n2 20ms", event: hands[0]!.id },
+    { text: "latency n1-n2 20ms", event: interventions[0]!.id },
   ]);
 });
 
 test("a saved script reopens at its end with the same hash, and warns on a mismatch", async () => {
-  const { ask, frame, mirror } = await asking();
+  const { send, frame, mirror } = await openSession();
   await frame({ type: "seek", to: 5 * SECOND });
   await frame({ type: "act", text: "crash n1\nat 6s restart n1" });
   await frame({ type: "seek", to: 8 * SECOND });
-  const recording = await ask({ type: "record" });
+  const recording = await send({ type: "record" });
   if (recording.type !== "recording") throw new Error(JSON.stringify(recording));
   const again = await host().answer({ type: "open", script: recording.text });
   if (again.type !== "opened") throw new Error(JSON.stringify(again));
@@ -272,7 +274,7 @@ test("a violation stops the run and names both leaders, and stepping back undoes
     rules: { "one-vote-per-term": false },
     steps: randomFaults(scenario, 3, 30 * SECOND),
   });
-  const { frame, mirror } = await asking(script);
+  const { frame, mirror } = await openSession(script);
   const stopped = await frame({ type: "advance", to: 30 * SECOND });
   expect(stopped.breakReason).toMatchObject({ type: "violation" });
   expect(stopped.breakReason!.expert).toMatch(
@@ -296,13 +298,13 @@ test("an error in protocol code stops the run and shows its cause, and stepping 
     };
     return { ...node, behavior: { ...node.behavior, react } };
   });
-  const asked = new Host(
+  const simulator = new Host(
     { ids: ["raft-election"], load: () => Promise.resolve({ ...scenario, nodes }) },
     () => () => false,
   );
   const mirror = new Mirror();
   for (const request of [OPEN, { type: "advance", to: 20 * SECOND }] as const) {
-    const reply = await asked.answer(request);
+    const reply = await simulator.answer(request);
     if (reply.type !== "frame" && reply.type !== "opened") throw new Error(JSON.stringify(reply));
     mirror.take(reply.frame);
   }
@@ -316,16 +318,16 @@ test("an error in protocol code stops the run and shows its cause, and stepping 
     type: "deliver",
     node: "n4",
   });
-  const back = await asked.answer({ type: "step", by: -1 });
+  const back = await simulator.answer({ type: "step", by: -1 });
   if (back.type !== "frame") throw new Error(JSON.stringify(back));
   mirror.take(back.frame);
   expect(mirror.nodes.get("n4")!.status).toBe("up");
 });
 
 test("the history lists client operations up to the playhead, including pending ones", async () => {
-  const { ask, frame } = await asking();
+  const { send, frame } = await openSession();
   await frame({ type: "seek", to: 20 * SECOND });
-  const reply = await ask({ type: "history" });
+  const reply = await send({ type: "history" });
   if (reply.type !== "history") throw new Error(JSON.stringify(reply));
   expect(reply.operations.length).toBeGreaterThan(4);
   for (const operation of reply.operations)
@@ -334,7 +336,7 @@ test("the history lists client operations up to the playhead, including pending 
 
 describe("undo, branches, chaos mode, and export", () => {
   test("undo and redo are labeled and restore the same hash", async () => {
-    const { frame, ask } = await asking();
+    const { frame, send } = await openSession();
     const before = await frame({ type: "seek", to: 3 * SECOND });
     expect(before.undo).toEqual({ undo: null, redo: null });
     const after = await frame({ type: "act", text: "crash n1; cut n2>n3" });
@@ -344,14 +346,14 @@ describe("undo, branches, chaos mode, and export", () => {
     expect(undone.undo).toEqual({ undo: null, redo: "crash n1; cut n2>n3" });
     const redone = await frame({ type: "redo" });
     expect([redone.hash, redone.time]).toEqual([after.hash, after.time]);
-    expect(await ask({ type: "redo" })).toMatchObject({
+    expect(await send({ type: "redo" })).toMatchObject({
       type: "refused",
       why: "there is nothing to redo",
     });
   });
 
   test("branches can be renamed, saved as scripts, and deleted", async () => {
-    const { frame, ask } = await asking();
+    const { frame, send } = await openSession();
     await frame({ type: "seek", to: 6 * SECOND });
     await frame({ type: "seek", to: 3 * SECOND });
     const { branches } = await frame({ type: "act", text: "crash n1" });
@@ -361,21 +363,21 @@ describe("undo, branches, chaos mode, and export", () => {
     ]);
     const named = await frame({ type: "name-lane", id: 1, name: "  all   is well " });
     expect(named.branches?.[0]).toMatchObject({ label: "all is well", name: "all is well" });
-    const script = await ask({ type: "lane-script", id: 2 });
+    const script = await send({ type: "lane-script", id: 2 });
     expect(script).toMatchObject({ type: "recording" });
     expect(script.type === "recording" && script.text).toContain("at 3s crash n1");
     expect((await frame({ type: "drop-lane", id: 1 })).branches).toHaveLength(1);
-    expect(await ask({ type: "drop-lane", id: 2 })).toMatchObject({ type: "refused" });
-    expect(await ask({ type: "branch", id: 9 })).toMatchObject({ type: "refused" });
+    expect(await send({ type: "drop-lane", id: 2 })).toMatchObject({ type: "refused" });
+    expect(await send({ type: "branch", id: 9 })).toMatchObject({ type: "refused" });
   });
 
   test("chaos mode injects faults only in unplayed time and records them in the script", async () => {
-    const { frame, ask } = await asking();
+    const { frame, send } = await openSession();
     await frame({ type: "advance", to: 2 * SECOND });
     await frame({ type: "chaos", level: 3 });
     const faulty = await frame({ type: "advance", to: 12 * SECOND });
     expect(faulty.undo.undo).not.toBeNull();
-    const script = await ask({ type: "lane-script", id: 1 });
+    const script = await send({ type: "lane-script", id: 1 });
     const lines = script.type === "recording" ? script.text.match(/^at .*$/gm)! : [];
     expect(lines.length).toBeGreaterThan(8);
     await frame({ type: "seek", to: SECOND });
@@ -387,17 +389,17 @@ describe("undo, branches, chaos mode, and export", () => {
   });
 
   test("previewing the previous step returns the same nodes as stepping back", async () => {
-    const { frame, ask } = await asking();
+    const { frame, send } = await openSession();
     await frame({ type: "seek", to: 2 * SECOND });
-    const before = await ask({ type: "before" });
+    const before = await send({ type: "before" });
     const back = await frame({ type: "step", by: -1 });
     expect(before).toEqual({ type: "before", nodes: back.nodes });
   });
 
   test("an exported trace has a header with the script, then one line per event", async () => {
-    const { frame, ask } = await asking();
+    const { frame, send } = await openSession();
     const { event, hash } = await frame({ type: "seek", to: 4 * SECOND });
-    const reply = await ask({ type: "export", as: "trace" });
+    const reply = await send({ type: "export", as: "trace" });
     const lines = (reply.type === "export" ? reply.text : "").trimEnd().split("\n");
     const [header, ...events] = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
     expect(header).toMatchObject({
@@ -407,24 +409,24 @@ describe("undo, branches, chaos mode, and export", () => {
       events: event,
     });
     expect(events.map(({ id }) => id)).toEqual(Array.from({ length: event }, (_, i) => i + 1));
-    const again = await asking(header!["script"] as string);
+    const again = await openSession(header!["script"] as string);
     expect((await again.frame({ type: "seek", to: 4 * SECOND })).hash).toBe(hash);
   });
 
   test("a ShiViz log has a description and a valid vector clock for each event", async () => {
-    const { frame, ask } = await asking();
+    const { frame, send } = await openSession();
     await frame({ type: "seek", to: 4 * SECOND });
     await frame({ type: "act", text: "crash n2" });
     await frame({ type: "advance", to: 8 * SECOND });
-    const reply = await ask({ type: "export", as: "shiviz" });
+    const reply = await send({ type: "export", as: "shiviz" });
     const text = reply.type === "export" ? reply.text : "";
     // ShiViz's own default expression.
     const found = [...text.matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})\n/g)];
     expect(`\n\n${found.map(([all]) => all).join("")}`).toBe(text);
     const seen: Record<string, number> = {};
     for (const { groups } of found) {
-      const { host, clock: told } = groups as { host: string; clock: string };
-      const clock = JSON.parse(told) as Record<string, number>;
+      const { host, clock: clockJson } = groups as { host: string; clock: string };
+      const clock = JSON.parse(clockJson) as Record<string, number>;
       // Each host numbers its own events without gaps, and its clock covers only past events of other hosts.
       seen[host] = (seen[host] ?? 0) + 1;
       expect(clock[host]).toBe(seen[host]);
@@ -437,23 +439,23 @@ describe("undo, branches, chaos mode, and export", () => {
 
 describe("parameters that are fixed at the start of a run", () => {
   const chosen = chosenLesson();
-  const setUps: LessonScenario = {
+  const withPreset: LessonScenario = {
     ...chosen,
     presets: [{ id: "full", label: "Full disks", help: "", opens: ["set disk notes"] }],
   };
   const open = async (...lines: string[]) => {
-    const asked = new Host(
-      { ids: ["chosen"], load: () => Promise.resolve(setUps) },
+    const simulator = new Host(
+      { ids: ["chosen"], load: () => Promise.resolve(withPreset) },
       () => () => false,
     );
     const script = ["scenario chosen", ...lines].join("\n");
-    const reply = await asked.answer({ type: "open", script, from: "start" });
-    return { asked, reply };
+    const reply = await simulator.answer({ type: "open", script, from: "start" });
+    return { simulator, reply };
   };
 
   test("the manifest has the variant's nodes, positions, and links", async () => {
     for (const talkers of ["2", "3", "5"]) {
-      const { asked, reply } = await open(`set talkers ${talkers}`);
+      const { simulator, reply } = await open(`set talkers ${talkers}`);
       if (reply.type !== "opened") throw new Error(JSON.stringify(reply));
       const { manifest, frame } = reply;
       const count = Number(talkers);
@@ -465,42 +467,44 @@ describe("parameters that are fixed at the start of a run", () => {
       expect(manifest.presets).toEqual([
         { id: "full", label: "Full disks", help: "", opens: ["set disk notes"] },
       ]);
-      const act = await asked.answer({ type: "act", text: `crash n${count}` });
+      const act = await simulator.answer({ type: "act", text: `crash n${count}` });
       expect(act.type).toBe("frame");
-      const past = await asked.answer({ type: "act", text: `crash n${count + 1}` });
+      const past = await simulator.answer({ type: "act", text: `crash n${count + 1}` });
       expect(past).toMatchObject({ type: "refused" });
-      const record = await asked.answer({ type: "record" });
+      const record = await simulator.answer({ type: "record" });
       expect(record).toMatchObject({ text: expect.stringContaining(`\nset talkers ${talkers}\n`) });
     }
   });
 
   test("setting only these parameters restarts the run, and mixing or scheduling them is rejected", async () => {
-    const { asked } = await open();
-    await asked.answer({ type: "advance", to: SECOND });
-    expect(await asked.answer({ type: "act", text: " set talkers 5; set disk notes;" })).toEqual({
+    const { simulator } = await open();
+    await simulator.answer({ type: "advance", to: SECOND });
+    expect(
+      await simulator.answer({ type: "act", text: " set talkers 5; set disk notes;" }),
+    ).toEqual({
       type: "restart",
       parameters: { talkers: "5", disk: "notes" },
     });
     for (const text of ["set talkers 5; crash n1", "at 5s set talkers 5"])
-      expect(await asked.answer({ type: "act", text }), text).toMatchObject({
+      expect(await simulator.answer({ type: "act", text }), text).toMatchObject({
         type: "refused",
         why: expect.stringContaining("talkers is chosen before the run starts"),
       });
-    expect(await asked.answer({ type: "act", text: "set talkers 11" })).toMatchObject({
+    expect(await simulator.answer({ type: "act", text: "set talkers 11" })).toMatchObject({
       type: "refused",
       why: expect.stringContaining("there is no value of talkers “11”"),
     });
-    expect(await asked.answer({ type: "preset", id: "full" })).toMatchObject({
+    expect(await simulator.answer({ type: "preset", id: "full" })).toMatchObject({
       type: "refused",
       why: "“Full disks” starts a new run; open its script instead",
     });
   });
 
   test("chaos mode targets the variant's nodes", async () => {
-    const { asked } = await open("set talkers 5", "seed 4");
-    await asked.answer({ type: "chaos", level: 3 });
-    await asked.answer({ type: "advance", to: 60 * SECOND });
-    const record = await asked.answer({ type: "record" });
+    const { simulator } = await open("set talkers 5", "seed 4");
+    await simulator.answer({ type: "chaos", level: 3 });
+    await simulator.answer({ type: "advance", to: 60 * SECOND });
+    const record = await simulator.answer({ type: "record" });
     if (record.type !== "recording") throw new Error(record.type);
     expect(record.text).toMatch(/^at \S+ (crash|pause|cut|partition).*n5/m);
   });
@@ -524,14 +528,18 @@ test("metrics return their plots at the playhead, and the manifest says that plo
     plots: (_, world) => [sent(world.time / 1_000, world.counters.sent)],
   };
   const measured: LessonScenario = { ...chatterLesson(), metrics: [metric] };
-  const asked = new Host(
+  const simulator = new Host(
     { ids: ["chatter"], load: () => Promise.resolve(measured) },
     () => () => false,
   );
-  const opened = await asked.answer({ type: "open", script: "scenario chatter", from: "start" });
+  const opened = await simulator.answer({
+    type: "open",
+    script: "scenario chatter",
+    from: "start",
+  });
   expect(opened).toMatchObject({ manifest: { plots: true } });
-  await asked.answer({ type: "advance", to: SECOND });
-  const reply = await asked.answer({ type: "plots" });
+  await simulator.answer({ type: "advance", to: SECOND });
+  const reply = await simulator.answer({ type: "plots" });
   if (reply.type !== "plots") throw new Error(JSON.stringify(reply));
   const [[time, count]] = reply.plots[0]!.series[0]!.points as [[number, number]];
   expect(time).toBe(1_000);
@@ -539,17 +547,17 @@ test("metrics return their plots at the playhead, and the manifest says that plo
 });
 
 test("a large cluster's hash is up to date both during playback and after a seek", async () => {
-  const crowd = chatterLesson(160);
-  const asked = new Host(
-    { ids: ["chatter"], load: () => Promise.resolve(crowd) },
+  const largeCluster = chatterLesson(160);
+  const simulator = new Host(
+    { ids: ["chatter"], load: () => Promise.resolve(largeCluster) },
     () => () => false,
   );
   const hashOf = async (request: Request): Promise<string> => {
-    const reply = await asked.answer(request);
+    const reply = await simulator.answer(request);
     if (reply.type !== "frame") throw new Error(JSON.stringify(reply));
     return reply.frame.hash;
   };
-  await asked.answer({ type: "open", script: "scenario chatter", from: "start" });
+  await simulator.answer({ type: "open", script: "scenario chatter", from: "start" });
   const begun = await hashOf({ type: "seek", to: 10_000 });
   const playing = await hashOf({ type: "advance", to: 50_000 });
   const rested = await hashOf({ type: "seek", to: 50_000 });

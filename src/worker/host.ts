@@ -58,7 +58,7 @@ interface Session extends Pick<Read, "print"> {
   chaosLevel: ChaosLevel;
   /** The attempt that the page is tracking, and the status that was last sent for it. */
   following: Attempt | null;
-  lastStanding: AttemptStatus | null;
+  lastStatus: AttemptStatus | null;
 }
 
 export class Host {
@@ -70,8 +70,8 @@ export class Host {
    */
   constructor(
     private readonly library: Library,
-    private readonly enough: () => () => boolean,
-    private readonly goesOn = (_: Progress) => Promise.resolve(true),
+    private readonly startSlice: () => () => boolean,
+    private readonly shouldContinue = (_: Progress) => Promise.resolve(true),
   ) {}
 
   /** Handles one request. Never throws: a failed request gets a `refused` reply, and the current run stays open. */
@@ -80,21 +80,21 @@ export class Host {
       if (request.type === "open") return await this.open(request);
       if (!this.session) throw new ActionError("no lesson is open yet");
       if (request.type !== "seek") return this.answerOpen(this.session, request);
-      await this.seek(this.session.run, limited(request.to));
+      await this.seek(this.session.run, clampTime(request.to));
       return this.frame(true, null);
     } catch (error) {
       if (error instanceof ScriptError)
         return { type: "refused", why: error.what, line: error.line };
       const why = error instanceof Error ? error.message : String(error);
-      const sentence = error instanceof ActionError ? why : `the simulation failed: ${why}`;
-      return { type: "refused", why: sentence, line: 0 };
+      const message = error instanceof ActionError ? why : `the simulation failed: ${why}`;
+      return { type: "refused", why: message, line: 0 };
     }
   }
 
   /** Seeks in time slices. Returns false if the seek was canceled before it reached `to`. */
   private async seek(run: Run<LessonScenario>, to: number): Promise<boolean> {
-    while (!run.seek(to, this.enough()))
-      if (!(await this.goesOn({ type: "progress", at: run.time, to }))) return false;
+    while (!run.seek(to, this.startSlice()))
+      if (!(await this.shouldContinue({ type: "progress", at: run.time, to }))) return false;
     return true;
   }
 
@@ -118,10 +118,10 @@ export class Host {
     const recordings = await import("./recordings.ts").catch(() => {
       throw new ActionError("this recording could not be loaded");
     });
-    const { scenario, script, twin, print } = await recordings.open(text);
+    const { scenario, script, counterpart, print } = await recordings.open(text);
     if (!changes) return { scenario, script, print: ({ until }) => print(until) };
-    if (!changes.twin || twin === null) throw new ActionError(UNCHANGEABLE);
-    return this.read(twin, {});
+    if (!changes.twin || counterpart === null) throw new ActionError(UNCHANGEABLE);
+    return this.read(counterpart, {});
   }
 
   private async open({ script: given, from, changes, withTraffic }: Opened): Promise<Reply> {
@@ -136,7 +136,8 @@ export class Host {
     const schema = scriptSchemaOf(run.scenario);
     const arrived = script.until === undefined || (await this.seek(run, script.until));
     const stopped = `Stopped at ${formatSeconds(run.time)}, before the end of this run.`;
-    const notice = from === "start" ? null : arrived ? differs(script, scenario, run) : stopped;
+    const notice =
+      from === "start" ? null : arrived ? replayWarning(script, scenario, run) : stopped;
     if (withTraffic) {
       startTraffic(run);
       if (script.until !== undefined && !continues(scenario, run)) {
@@ -155,7 +156,7 @@ export class Host {
       print,
       chaosLevel: 0,
       following: null,
-      lastStanding: null,
+      lastStatus: null,
     };
     return {
       type: "opened",
@@ -174,7 +175,7 @@ export class Host {
     if (run.scenario.recorded && CHANGES.has(request.type)) throw new ActionError(UNCHANGEABLE);
     switch (request.type) {
       case "advance":
-        return this.advance(limited(request.to));
+        return this.advance(clampTime(request.to));
       case "step": {
         if (request.by === -1) {
           run.stepBack();
@@ -211,7 +212,7 @@ export class Host {
         return this.frame(false, null);
       case "follow":
         session.following = request.what && new Attempt(run, request.what);
-        session.lastStanding = null;
+        session.lastStatus = null;
         return this.frame(false, null);
       case "before": {
         const before = run.before();
@@ -222,7 +223,7 @@ export class Host {
       case "record":
         return {
           type: "recording",
-          text: print(request.ahead ? withWhatComes(run) : run.record()),
+          text: print(request.ahead ? scriptWithFuture(run) : run.record()),
         };
       case "history":
         if (!run.trace.hasHistory(run.world.lastEvent))
@@ -246,12 +247,12 @@ export class Host {
   ): Reply {
     const session = this.session!;
     const frame = session.frames.make(whole, breakReason);
-    const standing = session.following?.look() ?? null;
-    const sent = standing === session.lastStanding;
-    session.lastStanding = standing;
+    const status = session.following?.look() ?? null;
+    const sent = status === session.lastStatus;
+    session.lastStatus = status;
     return {
       type: "frame",
-      frame: standing && !sent ? { ...frame, followed: standing } : frame,
+      frame: status && !sent ? { ...frame, followed: status } : frame,
       notice,
     };
   }
@@ -259,25 +260,25 @@ export class Host {
   /** Plays forward. In chaos mode, injects random faults, but only in time that hasn't been played yet. */
   private advance(to: number): Reply {
     const { run, undoHistory, chaosLevel } = this.session!;
-    const enough = this.enough();
+    const enough = this.startSlice();
     for (;;) {
-      const strike =
+      const fault =
         chaosLevel === 0 || run.branch.end > run.time
           ? null
           : nextFault(run.scenario, run.script.seed, run.time, chaosLevel);
-      const breakReason = run.advance(strike === null ? to : Math.min(to, strike.at), enough);
-      if (breakReason || strike === null || strike.at > to || run.time < strike.at)
+      const breakReason = run.advance(fault === null ? to : Math.min(to, fault.at), enough);
+      if (breakReason || fault === null || fault.at > to || run.time < fault.at)
         return this.frame(false, breakReason);
-      for (const what of strike.what(run.world)) {
+      for (const what of fault.what(run.world)) {
         const text = formatIntervention(what);
-        const raised = undoHistory.doing(text, () => this.tryAct({ at: run.time, what }));
+        const raised = undoHistory.doing(text, () => this.tryIntervene({ at: run.time, what }));
         if (raised) return this.frame(false, raised);
       }
     }
   }
 
   /** Applies an intervention and returns its break reason, if any. An intervention that is rejected returns null. */
-  private tryAct(action: TimedIntervention): BreakReason | null {
+  private tryIntervene(action: TimedIntervention): BreakReason | null {
     try {
       return this.session!.run.intervene(action);
     } catch (error) {
@@ -293,13 +294,13 @@ export class Host {
     const actions = parseActions(text, schema, run.time);
     const before = run.time;
     const name = actions.map(({ what }) => formatIntervention(what)).join("; ");
-    const { breakReason, rejections } = undoHistory.doing(name, () => this.carryOut(actions));
+    const { breakReason, rejections } = undoHistory.doing(name, () => this.applyAll(actions));
     const notice = rejections.length > 0 ? rejections.join("; ") : null;
     return this.frame(run.time < before, breakReason, { notice });
   }
 
   /** Applies every valid intervention and collects the rejections. Throws `ActionError` if all are rejected. */
-  private carryOut(actions: readonly TimedIntervention[]): {
+  private applyAll(actions: readonly TimedIntervention[]): {
     readonly breakReason: BreakReason | null;
     readonly rejections: readonly string[];
   } {
@@ -339,7 +340,7 @@ export class Host {
 }
 
 /** Returns the current branch's script, including future interventions, set to open at the playhead. */
-function withWhatComes(run: Run<LessonScenario>): Script {
+function scriptWithFuture(run: Run<LessonScenario>): Script {
   return { ...withoutEnd(run.scriptOf(run.branch.id)), until: run.time };
 }
 
@@ -349,7 +350,7 @@ function branchName(name: string | null): string | null {
   return shortened === "" ? null : shortened;
 }
 
-function limited(time: number): number {
+function clampTime(time: number): number {
   return Math.min(MAX_TIME, Math.max(0, Math.round(time)));
 }
 
@@ -370,7 +371,7 @@ function choicesIn(text: string, schema: ScriptSchema, now: number): Script["par
 }
 
 /** Returns a warning if the script's lesson version or final hash doesn't match this replay, otherwise null. */
-function differs(
+function replayWarning(
   script: Script,
   scenario: LessonScenario,
   run: Run<LessonScenario>,

@@ -7,28 +7,28 @@ import { loadScenario, scenarioIds } from "./scenarios.ts";
 
 function newHost() {
   const host = new Host({ ids: scenarioIds, load: loadScenario }, () => () => false);
-  return async <K extends Reply["type"]>(request: Request, is: K) => {
+  return async <K extends Reply["type"]>(request: Request, type: K) => {
     const reply = await host.answer(request);
-    expect(reply).toMatchObject({ type: is });
+    expect(reply).toMatchObject({ type });
     return reply as Extract<Reply, { type: K }>;
   };
 }
 
 test("a recording's script reopens at the same state", async () => {
-  const ask = newHost();
-  const { frame, manifest } = await ask({ type: "open", script: recordingText(SMALL) }, "opened");
+  const send = newHost();
+  const { frame, manifest } = await send({ type: "open", script: recordingText(SMALL) }, "opened");
   expect([frame.time, frame.end]).toEqual([0, manifest.recording?.duration]);
   expect(frame.nodes[1]?.view).toMatchObject({ role: "leader", isLeader: true });
-  const there = await ask({ type: "seek", to: 3_000_000 }, "frame");
-  const { text } = await ask({ type: "record" }, "recording");
-  expect((await ask({ type: "open", script: text }, "opened")).frame.hash).toBe(there.frame.hash);
+  const there = await send({ type: "seek", to: 3_000_000 }, "frame");
+  const { text } = await send({ type: "record" }, "recording");
+  expect((await send({ type: "open", script: text }, "opened")).frame.hash).toBe(there.frame.hash);
 });
 
 test("every message shown in a recording is later removed from the canvas", async () => {
-  const ask = newHost();
-  await ask({ type: "open", script: recordingText(SMALL) }, "opened");
-  expect((await ask({ type: "advance", to: 50_000 }, "frame")).frame.packets).toHaveLength(2);
-  expect((await ask({ type: "advance", to: 500_000 }, "frame")).frame.landed).toHaveLength(2);
+  const send = newHost();
+  await send({ type: "open", script: recordingText(SMALL) }, "opened");
+  expect((await send({ type: "advance", to: 50_000 }, "frame")).frame.packets).toHaveLength(2);
+  expect((await send({ type: "advance", to: 500_000 }, "frame")).frame.landed).toHaveLength(2);
 });
 
 test.each<Request>([
@@ -36,23 +36,26 @@ test.each<Request>([
   { type: "chaos", level: 2 },
   { type: "open", script: recordingText(SMALL), changes: { seed: 2 } },
 ])("a recording rejects $type", async (request) => {
-  const ask = newHost();
-  await ask({ type: "open", script: recordingText(SMALL) }, "opened");
-  expect((await ask(request, "refused")).why).toMatch(
+  const send = newHost();
+  await send({ type: "open", script: recordingText(SMALL) }, "opened");
+  expect((await send(request, "refused")).why).toMatch(
     /recording of a real system.*cannot be changed/,
   );
 });
 
 test("exporting and reimporting a ShiViz log preserves the order of events", async () => {
-  const ask = newHost();
-  await ask({ type: "open", script: "scenario raft-election\nat 3s crash n1\nuntil 4s" }, "opened");
-  const { text } = await ask({ type: "export", as: "shiviz" }, "export");
-  await ask({ type: "open", script: recordingOfTrace(text)! }, "opened");
-  const again = await ask({ type: "export", as: "shiviz" }, "export");
+  const send = newHost();
+  await send(
+    { type: "open", script: "scenario raft-election\nat 3s crash n1\nuntil 4s" },
+    "opened",
+  );
+  const { text } = await send({ type: "export", as: "shiviz" }, "export");
+  await send({ type: "open", script: recordingOfTrace(text)! }, "opened");
+  const again = await send({ type: "export", as: "shiviz" }, "export");
   // The second log contains the first one's events as log events, mixed with its own sends and deliveries.
   const [first, second] = [
     eventsIn(text),
-    eventsIn(again.text).filter(({ text: told }) => /^\S+ s \S+ s /.test(told)),
+    eventsIn(again.text).filter(({ text: line }) => /^\S+ s \S+ s /.test(line)),
   ];
   expect(first.length).toBeGreaterThan(50);
   expect(orderOf(second)).toEqual(orderOf(first));

@@ -16,7 +16,7 @@ import { describeIntervention } from "./describe-intervention.ts";
 /** The maximum length of an intervention's script line or description in a row, in characters. */
 const MAX_LINE_LENGTH = 160;
 
-type Told = Pick<TraceRow, "label" | "eli5" | "expert" | "weight"> &
+type RowDescription = Pick<TraceRow, "label" | "eli5" | "expert" | "weight"> &
   Partial<
     Pick<
       TraceRow,
@@ -89,7 +89,7 @@ const STALLED: Readonly<Record<TraceEventOf<"stalled">["data"]["by"], Level>> = 
   },
 };
 
-type Level = Pick<Told, "eli5" | "expert">;
+type Level = Pick<RowDescription, "eli5" | "expert">;
 
 const VERDICTS: Readonly<Record<CheckResult["verdict"], string>> = {
   holds: "holds",
@@ -127,7 +127,7 @@ export class Rows {
     return { id, time, type: kind, node, peer, message, cause, ...this.describe(event) };
   }
 
-  private describe(event: TraceEvent): Told {
+  private describe(event: TraceEvent): RowDescription {
     const node = event.node ?? "";
     switch (event.type) {
       case "boot":
@@ -153,11 +153,11 @@ export class Rows {
       case "drop": {
         const { label, glyph, tone } = this.messageView(node, event.data.message);
         const why = LOST[event.data.reason];
-        const told = `${node}’s ${label} to ${event.peer ?? ""} was lost.`;
+        const description = `${node}’s ${label} to ${event.peer ?? ""} was lost.`;
         return {
           label: `${label} ${why.word}`,
-          eli5: `${told} ${why.eli5}`,
-          expert: `${told} ${why.expert}`,
+          eli5: `${description} ${why.eli5}`,
+          expert: `${description} ${why.expert}`,
           weight: "detail",
           glyph,
           tone,
@@ -173,11 +173,11 @@ export class Rows {
       }
       case "stateName": {
         const { from, to } = event.data;
-        const told =
+        const description =
           from === ""
             ? plain(to, `${node} starts as ${to}.`)
             : plain(`${from} → ${to}`, `${node} went from ${from} to ${to}.`);
-        return { ...told, stateName: event.data };
+        return { ...description, stateName: event.data };
       }
       case "persist":
         return plain(
@@ -216,10 +216,10 @@ export class Rows {
           weight: "event",
         };
       case "call": {
-        const asked = describeOperation(event.data.operation);
+        const operationText = describeOperation(event.data.operation);
         return {
-          ...plain(`requests ${asked}`, `${node} asked for “${asked}.”`),
-          expert: `${node} sent a request: ${asked}.`,
+          ...plain(`requests ${operationText}`, `${node} asked for “${operationText}.”`),
+          expert: `${node} sent a request: ${operationText}.`,
         };
       }
       case "return": {
@@ -233,8 +233,8 @@ export class Rows {
       }
       case "log": {
         const label = event.data.name.replaceAll("-", " ");
-        const told = this.narrate(event);
-        const described = told ?? plain(label, `${node}: ${label}.`);
+        const description = this.narrate(event);
+        const described = description ?? plain(label, `${node}: ${label}.`);
         return { ...described, label: described.label ?? label, name: event.data.name };
       }
       case "intervention": {
@@ -250,8 +250,8 @@ export class Rows {
       }
       case "verdict": {
         const { monitor, result, guaranteed } = event.data;
-        const known = this.scenario.monitors.find((candidate) => candidate.id === monitor);
-        const title = known ? known.title : monitor;
+        const definition = this.scenario.monitors.find((candidate) => candidate.id === monitor);
+        const title = definition ? definition.title : monitor;
         const lead = leadOf(title, result.verdict, guaranteed);
         return {
           label: `${title}: ${VERDICTS[result.verdict]}`,
@@ -291,7 +291,7 @@ export class Rows {
       | TraceEventOf<"duplicate">
       | TraceEventOf<"deliver">
       | TraceEventOf<"held">,
-  ): Told {
+  ): RowDescription {
     const sender = event.type === "deliver" ? event.peer! : event.node!;
     const receiver = event.type === "deliver" ? event.node! : event.peer!;
     const { label, mark, control, glyph, tone } = this.messageView(sender, event.data.message);
@@ -303,28 +303,36 @@ export class Rows {
     }[event.type];
     const copied = event.type === "duplicate" ? { of: event.data.of } : {};
     const marked = event.type === "send" && mark !== undefined ? { mark } : {};
-    const told = { eli5: sentence, expert: sentence, weight: "detail" } as const;
-    return { label, ...told, glyph, tone, ...copied, ...marked, ...(control && { control }) };
+    const description = { eli5: sentence, expert: sentence, weight: "detail" } as const;
+    return {
+      label,
+      ...description,
+      glyph,
+      tone,
+      ...copied,
+      ...marked,
+      ...(control && { control }),
+    };
   }
 
-  private describeWaiting(event: TraceEventOf<"stalled"> | TraceEventOf<"resent">): Told {
+  private describeWaiting(event: TraceEventOf<"stalled"> | TraceEventOf<"resent">): RowDescription {
     const { label, glyph, tone } = this.messageView(event.node!, event.data.message);
     const message = `${event.node!}’s ${label} to ${event.peer!}`;
     if (event.type === "resent") {
-      const told = `${message} was sent again after waiting ${formatSpan(event.data.waited)}.`;
+      const description = `${message} was sent again after waiting ${formatSpan(event.data.waited)}.`;
       const expert = `${message} was retransmitted successfully after ${formatSpan(event.data.waited)}.`;
-      return { ...plain(`${label} resent`, told), expert, glyph, tone };
+      return { ...plain(`${label} resent`, description), expert, glyph, tone };
     }
     const why = STALLED[event.data.by];
     const waits = plain(`${label} waits`, `${message} is waiting. ${why.eli5}`);
     return { ...waits, expert: `${message} is waiting. ${why.expert}`, glyph, tone };
   }
 
-  private describeReturn(event: TraceEventOf<"return">): Told {
+  private describeReturn(event: TraceEventOf<"return">): RowDescription {
     const { operation, outcome, value, began, data } = event.data;
-    const asked = describeOperation(operation);
+    const operationText = describeOperation(operation);
     // Where requests are all alike, the operation is just called “request”.
-    const request = `${event.node}’s request${asked === "request" ? "" : ` “${asked}”`}`;
+    const request = `${event.node}’s request${operationText === "request" ? "" : ` “${operationText}”`}`;
     const after = formatSpan(event.time - began);
     const reason = describeReason(data ?? {});
     const answered = data?.["answered"];
@@ -334,39 +342,40 @@ export class Rows {
     switch (outcome) {
       case "ok": {
         const shown = formatValue(value);
-        const told =
+        const description =
           operation.f === "read"
             ? {
-                label: `${asked} = ${shown}`,
+                label: `${operationText} = ${shown}`,
                 eli5: `${node} asked${operation.key === undefined ? "" : ` for ${operation.key}`} and got ${shown}.`,
                 expert: `${node} read ${operation.key === undefined ? "" : `${operation.key} = `}${shown} in ${after}.`,
               }
             : {
-                label: `${asked} done`,
-                eli5: `${node} asked for “${asked},” and it worked.`,
+                label: `${operationText} done`,
+                eli5: `${node} asked for “${operationText},” and it worked.`,
                 expert: `${request} succeeded in ${after}.`,
               };
-        return { ...told, weight: "event", tone: "client" };
+        return { ...description, weight: "event", tone: "client" };
       }
       case "fail":
         if (answered === false)
           return {
-            label: `${asked} unanswered`,
-            eli5: `${node} asked for “${asked}” but didn’t get an answer${reason}.`,
+            label: `${operationText} unanswered`,
+            eli5: `${node} asked for “${operationText}” but didn’t get an answer${reason}.`,
             expert: `${request} timed out after ${after}${reason}. It had no effect.`,
             weight: "event",
           };
         // Call it “refused” only if the client reports that it got a response.
         return {
-          label: `${asked} ${answered === true ? "refused" : "failed"}`,
-          eli5: `${node} asked for “${asked},” but it didn’t work${reason}.`,
+          label: `${operationText} ${answered === true ? "refused" : "failed"}`,
+          eli5: `${node} asked for “${operationText},” but it didn’t work${reason}.`,
           expert: `${request} failed after ${after}${reason}.${isSpan ? "" : " It had no effect."}`,
           weight: "event",
         };
       case "unknown":
         return {
-          label: answered === true ? `${asked} outcome unknown` : `${asked} unanswered`,
-          eli5: `${node} asked for “${asked}” but never found out if it worked${reason}.`,
+          label:
+            answered === true ? `${operationText} outcome unknown` : `${operationText} unanswered`,
+          eli5: `${node} asked for “${operationText}” but never found out if it worked${reason}.`,
           expert: `${request} got no definite response after ${after}${reason}. It may have taken effect, and if not, it still could.`,
           weight: "event",
         };
@@ -412,7 +421,7 @@ function describeReason({ reason, coordinator }: Readonly<Record<string, unknown
   return ` (${reason.replace("{0}", String(coordinator)).replace(/\.$/, "")})`;
 }
 
-function plain(label: string, sentence: string): Told {
+function plain(label: string, sentence: string): RowDescription {
   return { label, eli5: sentence, expert: sentence, weight: "detail" };
 }
 

@@ -1,7 +1,7 @@
 /** A search worker. It yields between time slices so that it can receive a stop request. */
 import type { SearchCall, SearchReply } from "./messages/searching.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
-import { carryOut, explain, usual } from "./searching.ts";
+import { runSearch, explain, defaultBudget } from "./searching.ts";
 
 const library = { ids: scenarioIds, load: loadScenario };
 const send = (reply: SearchReply): void => self.postMessage(reply);
@@ -17,7 +17,7 @@ let stopped = false;
 self.addEventListener("message", ({ data }: MessageEvent<SearchCall>) => {
   switch (data.type) {
     case "usual":
-      void usual(data.script, library).then(send);
+      void defaultBudget(data.script, library).then(send);
       return;
     case "explain":
       void explain(data.script, data.monitor, library).then(send);
@@ -27,12 +27,12 @@ self.addEventListener("message", ({ data }: MessageEvent<SearchCall>) => {
       return;
     case "search":
       stopped = false;
-      void carryOut(
+      void runSearch(
         data,
         library,
         {
           now: () => performance.now(),
-          breathe: () =>
+          yieldToEventLoop: () =>
             new Promise((resolve) => {
               next = resolve;
               port2.postMessage(null);

@@ -5,16 +5,16 @@ import { scenario as election } from "../lessons/raft-election/scenario.ts";
 import type { SearchCall, SearchReply } from "./messages/searching.ts";
 import type { Library } from "./host.ts";
 import { Host } from "./host.ts";
-import { carryOut, usual, type Runner } from "./searching.ts";
+import { runSearch, defaultBudget, type Runner } from "./searching.ts";
 
 const library: Library = {
   ids: ["raft-election"],
   load: (id) => Promise.resolve<LessonScenario | null>(id === "raft-election" ? election : null),
 };
 
-type Order = Extract<SearchCall, { type: "search" }>;
+type SearchMessage = Extract<SearchCall, { type: "search" }>;
 
-const order = (more: Partial<Order> = {}): Order => ({
+const searchMessage = (more: Partial<SearchMessage> = {}): SearchMessage => ({
   type: "search",
   script: "scenario raft-election\nseed 1\nrule one-vote-per-term off\n",
   from: 0,
@@ -31,7 +31,7 @@ function runner(slices = Number.POSITIVE_INFINITY): Runner {
   let left = slices;
   return {
     now: () => (now += 5),
-    breathe: () => {
+    yieldToEventLoop: () => {
       left -= 1;
       return Promise.resolve();
     },
@@ -39,15 +39,15 @@ function runner(slices = Number.POSITIVE_INFINITY): Runner {
   };
 }
 
-async function search(asked: Order, by: Runner = runner()): Promise<SearchReply[]> {
+async function search(request: SearchMessage, by: Runner = runner()): Promise<SearchReply[]> {
   const replies: SearchReply[] = [];
-  await carryOut(asked, library, by, (reply) => replies.push(reply));
+  await runSearch(request, library, by, (reply) => replies.push(reply));
   return replies;
 }
 
 describe("a search in a worker", () => {
   test("describes the counterexample, and its script reproduces the violation", async () => {
-    const last = (await search(order())).at(-1)!;
+    const last = (await search(searchMessage())).at(-1)!;
     if (last.type !== "found") throw new Error(JSON.stringify(last));
     const { script, story, monitor, at } = last.found;
     expect(monitor).toBe("election-safety");
@@ -62,15 +62,15 @@ describe("a search in a worker", () => {
   });
 
   test("finds the same result for a seed, regardless of time slicing", async () => {
-    const one = (await search(order({ seed: 3 }))).at(-1);
+    const one = (await search(searchMessage({ seed: 3 }))).at(-1);
     let now = 0;
-    const hasty: Runner = { ...runner(), now: () => (now += 1_000) };
-    expect((await search(order({ seed: 3 }), hasty)).at(-1)).toEqual(one);
+    const fastClock: Runner = { ...runner(), now: () => (now += 1_000) };
+    expect((await search(searchMessage({ seed: 3 }), fastClock)).at(-1)).toEqual(one);
   });
 
   test("reports what it explored when it's stopped early", async () => {
     const script = "scenario raft-election\nseed 1\n";
-    const replies = await search(order({ script }), runner(3));
+    const replies = await search(searchMessage({ script }), runner(3));
     const last = replies.at(-1)!;
     if (last.type !== "nothing") throw new Error(JSON.stringify(last));
     expect(last.explored.runs).toBeGreaterThan(0);
@@ -78,8 +78,8 @@ describe("a search in a worker", () => {
   });
 
   test("rejects an invalid request with a message", async () => {
-    const why = async (more: Partial<Order>): Promise<string> => {
-      const replies = await search(order(more));
+    const why = async (more: Partial<SearchMessage>): Promise<string> => {
+      const replies = await search(searchMessage(more));
       expect(replies).toHaveLength(1);
       return replies[0]!.type === "refused" ? replies[0]!.why : "";
     };
@@ -93,10 +93,10 @@ describe("a search in a worker", () => {
   });
 
   test("derives the default fault budget from the lesson’s fault model", async () => {
-    expect(await usual("scenario raft-election\n", library)).toEqual({
+    expect(await defaultBudget("scenario raft-election\n", library)).toEqual({
       type: "usual",
       allowance: neutralFaultBudget(election),
     });
-    expect((await usual("scenario nowhere\n", library)).type).toBe("refused");
+    expect((await defaultBudget("scenario nowhere\n", library)).type).toBe("refused");
   });
 });

@@ -17,20 +17,20 @@ export interface Runner {
   /** Returns the time in wall ms. */
   now(): number;
   /** Yields to the event loop and resolves after pending tasks have run. */
-  breathe(): Promise<void>;
+  yieldToEventLoop(): Promise<void>;
   /** Whether a stop has been requested. */
   stopped(): boolean;
 }
 
-type Order = Extract<SearchCall, { type: "search" }>;
+type SearchMessage = Extract<SearchCall, { type: "search" }>;
 
 /** How long the search runs before it yields to the event loop, in wall ms. */
 const SLICE = 40;
 /** The minimum time between progress messages, in wall ms. */
-const OFTEN = 200;
+const PROGRESS_INTERVAL = 200;
 
 /** Returns the default fault budget for a script's lesson, or a `refused` reply if the script is invalid. */
-export async function usual(text: string, library: Library): Promise<SearchReply> {
+export async function defaultBudget(text: string, library: Library): Promise<SearchReply> {
   try {
     const { scenario, script } = await read(text, library);
     return {
@@ -38,7 +38,7 @@ export async function usual(text: string, library: Library): Promise<SearchReply
       allowance: neutralFaultBudget(scenarioAt(scenario, script.parameters)),
     };
   } catch (error) {
-    return refusal(error);
+    return errorReply(error);
   }
 }
 
@@ -52,20 +52,20 @@ export async function explain(
     const { scenario } = await read(text, library);
     return { type: "explained", why: explanationOf(scenario, text, monitor) };
   } catch (error) {
-    return refusal(error);
+    return errorReply(error);
   }
 }
 
 /** Runs a search and sends its progress and result. Never throws: errors are sent as a `refused` reply. */
-export async function carryOut(
-  order: Order,
+export async function runSearch(
+  request: SearchMessage,
   library: Library,
   runner: Runner,
   send: (reply: SearchReply) => void,
 ): Promise<void> {
   try {
-    const { from, allowance, method, seed, share } = order;
-    const { scenario, script } = await read(order.script, library);
+    const { from, allowance, method, seed, share } = request;
+    const { scenario, script } = await read(request.script, library);
     const steps = search(scenario, {
       script,
       from,
@@ -83,25 +83,29 @@ export async function carryOut(
       let step: IteratorResult<Report, Outcome>;
       do step = steps.next();
       while (!step.done && runner.now() < slice);
-      if (step.done) return send(endOf(scenario, step.value.found, step.value.explored));
+      if (step.done) return send(finalReply(scenario, step.value.found, step.value.explored));
       const { phase, explored, best } = step.value;
-      if (runner.now() - sentAt >= OFTEN) {
+      if (runner.now() - sentAt >= PROGRESS_INTERVAL) {
         sentAt = runner.now();
         send({
           type: "progress",
           progress: { phase, explored, best: best?.interventions ?? null },
         });
       }
-      await runner.breathe();
+      await runner.yieldToEventLoop();
       // A partly shrunk run is already a valid counterexample.
-      if (runner.stopped()) return send(endOf(scenario, best, explored));
+      if (runner.stopped()) return send(finalReply(scenario, best, explored));
     }
   } catch (error) {
-    send(refusal(error));
+    send(errorReply(error));
   }
 }
 
-function endOf(scenario: LessonScenario, found: Found | null, explored: Explored): SearchReply {
+function finalReply(
+  scenario: LessonScenario,
+  found: Found | null,
+  explored: Explored,
+): SearchReply {
   const story = found && describeCounterexample(scenario, found.script, found.monitor);
   return found && story
     ? {
@@ -120,7 +124,7 @@ async function read(text: string, library: Library) {
   return { scenario, script: parseScript(text, scriptSchemaOf(scenario)) };
 }
 
-function refusal(error: unknown): SearchReply {
+function errorReply(error: unknown): SearchReply {
   // The page generates the script, so a line number would mean nothing to the user.
   if (error instanceof ScriptError) return { type: "refused", why: error.what };
   if (error instanceof SearchError) return { type: "refused", why: error.message };

@@ -5,7 +5,7 @@ import { vectorClocks } from "./messages/happened-before.ts";
 import { Rows } from "./rows.ts";
 
 /** The verb that precedes a message's label, by event type. */
-const DONE: Readonly<Record<string, string>> = { send: "sends ", deliver: "gets " };
+const VERBS: Readonly<Record<string, string>> = { send: "sends ", deliver: "gets " };
 
 /**
  * Formats the trace up to the playhead for ShiViz's default parser, `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`
@@ -14,11 +14,11 @@ const DONE: Readonly<Record<string, string>> = { send: "sends ", deliver: "gets 
  */
 export function shivizLog(run: Run<LessonScenario>): string {
   const rows = new Rows(run.scenario);
-  const told = run.events(1, run.world.lastEvent).map((event) => rows.row(event));
+  const traceRows = run.events(1, run.world.lastEvent).map((event) => rows.row(event));
   // ShiViz reads its parser expression and delimiter from the first two lines. Empty lines select the defaults.
   const lines = ["", ""];
-  for (const { row, node, clock } of vectorClocks(told)) {
-    const label = `${DONE[row.type] ?? ""}${row.label}`.replaceAll(/\s+/g, " ");
+  for (const { row, node, clock } of vectorClocks(traceRows)) {
+    const label = `${VERBS[row.type] ?? ""}${row.label}`.replaceAll(/\s+/g, " ");
     lines.push(`${formatSeconds(row.time)} ${label}`, `${node} ${JSON.stringify(clock)}`);
   }
   return `${lines.join("\n")}\n`;

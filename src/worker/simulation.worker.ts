@@ -18,7 +18,7 @@ function slice(): () => boolean {
   return () => performance.now() > until;
 }
 
-async function goesOn(progress: Progress): Promise<boolean> {
+async function shouldContinue(progress: Progress): Promise<boolean> {
   if (performance.now() - reported < REPORT) return true;
   self.postMessage(progress);
   // Yield to the event loop so that a `stop` message can arrive.
@@ -27,7 +27,7 @@ async function goesOn(progress: Progress): Promise<boolean> {
   return current > stopped;
 }
 
-const host = new Host({ ids: scenarioIds, load: loadScenario }, slice, goesOn);
+const host = new Host({ ids: scenarioIds, load: loadScenario }, slice, shouldContinue);
 
 let last: Promise<void> = Promise.resolve();
 

@@ -132,10 +132,15 @@ function eventsIn(text: string): Event[] {
   const isAbove = above !== "" && !above.includes("(?<") && !/^\^?=+/.test(above);
   return stamps.flatMap((stamp, i) => {
     if (!stamp) return [];
-    const beside = i + (isAbove ? -1 : 1);
-    const told = stamp.rest || (stamps[beside] ? "" : lines[beside]?.trim()) || "event";
+    const adjacent = i + (isAbove ? -1 : 1);
+    const description = stamp.rest || (stamps[adjacent] ? "" : lines[adjacent]?.trim()) || "event";
     return [
-      { host: stamp.host, clock: stamp.clock, text: told.slice(0, MAX_TEXT_LENGTH), line: i + 1 },
+      {
+        host: stamp.host,
+        clock: stamp.clock,
+        text: description.slice(0, MAX_TEXT_LENGTH),
+        line: i + 1,
+      },
     ];
   });
 }

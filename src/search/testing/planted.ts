@@ -111,11 +111,11 @@ function invariant(
     eli5: id,
     source: "",
     start: () => ({ taken: {}, result: HOLDS }),
-    observe(memory, { node, events }) {
-      if (node?.spec.kind !== "receiver" || node.state === undefined) return memory;
+    observe(state, { node, events }) {
+      if (node?.spec.kind !== "receiver" || node.state === undefined) return state;
       const { taken } = node.state as Receiving;
-      const before = memory.taken[node.spec.id] ?? [];
-      if (taken === before || memory.result.verdict === "violated") return memory;
+      const before = state.taken[node.spec.id] ?? [];
+      if (taken === before || state.result.verdict === "violated") return state;
       const result: CheckResult = broken(taken, before)
         ? {
             verdict: "violated",
@@ -125,9 +125,9 @@ function invariant(
             events: events.map((event) => event.id).slice(0, 1),
           }
         : HOLDS;
-      return { taken: { ...memory.taken, [node.spec.id]: taken }, result };
+      return { taken: { ...state.taken, [node.spec.id]: taken }, result };
     },
-    check: (memory) => memory.result,
+    check: (state) => state.result,
   };
 }
 

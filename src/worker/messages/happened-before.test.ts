@@ -28,15 +28,15 @@ const traces: fc.Arbitrary<CausalRow[]> = fc
   )
   .map((steps) => {
     const rows: CausalRow[] = [];
-    const flying: { id: number; by: number }[] = [];
+    const inFlight: { id: number; by: number }[] = [];
     let messages = 0;
     for (const { kind, node, pick } of steps) {
       const id = rows.length + 1;
       const on = NODES[node]!;
-      const one = flying.length > 0 ? flying[pick % flying.length]! : null;
+      const one = inFlight.length > 0 ? inFlight[pick % inFlight.length]! : null;
       const row = { id, type: kind, node: on, message: 0, cause: 0 };
       if (kind === "send") {
-        flying.push({ id: ++messages, by: id });
+        inFlight.push({ id: ++messages, by: id });
         rows.push({ ...row, message: messages });
       } else if (kind === "intervention" || kind === "verdict") {
         const cause = kind === "verdict" && id > 1 ? 1 + (pick % (id - 1)) : 0;
@@ -45,10 +45,10 @@ const traces: fc.Arbitrary<CausalRow[]> = fc
         const last = rows.at(-1);
         rows.push({ ...row, cause: last?.type === "intervention" ? last.id : 0 });
       } else if (one && kind === "duplicate") {
-        flying.push({ id: ++messages, by: id });
+        inFlight.push({ id: ++messages, by: id });
         rows.push({ ...row, message: messages, of: one.id, cause: one.by });
       } else if (one) {
-        if (kind !== "held") flying.splice(flying.indexOf(one), 1);
+        if (kind !== "held") inFlight.splice(inFlight.indexOf(one), 1);
         rows.push({ ...row, message: one.id, cause: one.by });
       }
     }
@@ -110,17 +110,17 @@ describe("happened-before", () => {
 
   test("grows with the trace and forgets truncated rows after a fork", () => {
     fc.assert(
-      fc.property(traces, fc.nat(), fc.nat(), (rows, cut, place) => {
+      fc.property(traces, fc.nat(), fc.nat(), (rows, cut, index) => {
         fc.pre(rows.length > 0);
         const kept = cut % rows.length;
         const order = orderOf(rows);
         order.truncate(kept);
         expect(order.length).toBe(kept);
-        const cone = kept > 0 ? order.cone(place % kept) : null;
+        const cone = kept > 0 ? order.cone(index % kept) : null;
         for (const row of rows.slice(kept)) order.push(row);
         if (!cone) return;
         order.widen(cone);
-        const whole = orderOf(rows).cone(place % kept);
+        const whole = orderOf(rows).cone(index % kept);
         expect([...cone.sides.subarray(0, cone.length)]).toEqual([...whole.sides]);
         expect(cone).toMatchObject({
           past: whole.past,

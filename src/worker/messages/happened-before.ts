@@ -11,12 +11,16 @@ export type CausalRow = Pick<TraceRow, "id" | "type" | "node" | "message" | "cau
 
 /** Events that happen to a message in flight. Their rows name the sender, but they aren't events on that node. */
 const FATES = ["drop", "held", "stalled", "resent"] as const;
-const ON_THE_WAY: ReadonlySet<TraceRow["type"]> = new Set(["duplicate", "retransmit", ...FATES]);
+const IN_FLIGHT_EVENTS: ReadonlySet<TraceRow["type"]> = new Set([
+  "duplicate",
+  "retransmit",
+  ...FATES,
+]);
 const ENDS: ReadonlySet<TraceRow["type"]> = new Set(["deliver", ...FATES]);
 
 /** Returns the node on which a row's event happened, or null for link events, interventions, and verdicts. */
 export function processOf(row: CausalRow): NodeId | null {
-  return ON_THE_WAY.has(row.type) ? null : row.node;
+  return IN_FLIGHT_EVENTS.has(row.type) ? null : row.node;
 }
 
 /** How an event relates to the event at the center of a cone. */
