@@ -8,7 +8,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { play } from "../testing/played.ts";
 import { steps as stepTable, tally, type Tally } from "../../protocols/agents/metrics.ts";
 import { scenario } from "./scenario.ts";
-import { oddsOf, qualityOf, takeStep } from "../../protocols/agents/steps.ts";
+import { qualityProbabilities, qualityOf, takeStep } from "../../protocols/agents/steps.ts";
 
 function worldAfter(name: string) {
   const text = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
@@ -26,7 +26,7 @@ test.each([
   { steps: 5, detection: 0, share: 0.773781, tolerance: 0.0075 },
 ])("$steps steps, detection $detection", ({ steps, detection, share, tolerance }) => {
   const work = { steps, detection, accuracy: 0.95 };
-  expect(oddsOf(work).right).toBeCloseTo(share, 5);
+  expect(qualityProbabilities(work).right).toBeCloseTo(share, 5);
   let right = 0;
   for (let job = 0; job < JOBS; job++) {
     const results = Array.from({ length: steps }, (_, i) => takeStep(work, drawAgain(job, i)));
@@ -42,7 +42,7 @@ test.each([
 ])("$run agrees with its caption and with the formula", ({ run, right, failed }) => {
   const count = worldAfter(run).metrics[scenario.metrics.indexOf(tally)] as Tally;
   expect(count).toMatchObject({ jobs: 500, right, failed });
-  const p = oddsOf(count).right;
+  const p = qualityProbabilities(count).right;
   expect(Math.abs(right / 500 - p)).toBeLessThan(3 * Math.sqrt((p * (1 - p)) / 500));
 });
 

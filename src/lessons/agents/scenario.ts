@@ -6,12 +6,12 @@ import { parameters, rules } from "../../protocols/agents/text.ts";
 import { presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import { MANAGER, managerNode, SKILL } from "../../protocols/agents/manager.ts";
-import type { Card } from "../../protocols/agents/messages.ts";
-import { bids, lifeCycle, organisations, steps, tally } from "../../protocols/agents/metrics.ts";
+import type { AgentCard } from "../../protocols/agents/messages.ts";
+import { bids, lifeCycle, organizations, steps, tally } from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
 import { legend, renderers } from "../../protocols/agents/view.ts";
 
-const CARDS: Record<string, Card> = {
+const CARDS: Record<string, AgentCard> = {
   a1: { organisation: "company A", skill: SKILL },
   a2: { organisation: "company A", skill: SKILL },
   b1: { organisation: "company B", skill: SKILL },
@@ -42,7 +42,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [doneOnce, oneFinalState],
-  metrics: [tally, organisations, bids, lifeCycle, steps],
+  metrics: [tally, organizations, bids, lifeCycle, steps],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,

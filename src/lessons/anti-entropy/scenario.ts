@@ -47,14 +47,14 @@ const client = defineClient<ClientConfig, object>({
   asks: ({ id }) => id.replace("c", "n"),
 });
 
-const PLACES = { n1: { x: 0.3, y: 0.2 }, n2: { x: 0.7, y: 0.2 }, n3: { x: 0.5, y: 0.74 } };
+const POSITIONS = { n1: { x: 0.3, y: 0.2 }, n2: { x: 0.7, y: 0.2 }, n3: { x: 0.5, y: 0.74 } };
 
 function cluster({ replicas = "3", table = "small", missed }: Choices, seed: number) {
-  const places = Object.entries(PLACES).slice(0, Number(replicas));
+  const positions = Object.entries(POSITIONS).slice(0, Number(replicas));
   const current =
     table === "small" ? SMALL : { ...SMALL, ...missedRows(missed === "together", seed) };
   const nodes: NodeSpec[] = [
-    ...places.map(([id]) => ({
+    ...positions.map(([id]) => ({
       id,
       kind: REPLICA,
       behavior: replicaNode,
@@ -62,7 +62,11 @@ function cluster({ replicas = "3", table = "small", missed }: Choices, seed: num
     })),
     ...group(["c1", "c2"], { kind: "client", behavior: client, config }),
   ];
-  const layout = { ...Object.fromEntries(places), c1: { x: 0.1, y: 0.6 }, c2: { x: 0.9, y: 0.6 } };
+  const layout = {
+    ...Object.fromEntries(positions),
+    c1: { x: 0.1, y: 0.6 },
+    c2: { x: 0.9, y: 0.6 },
+  };
   return { nodes, layout };
 }
 
@@ -85,7 +89,8 @@ export const scenario = lesson({
     initially: Object.entries(SMALL).map(([key, { value }]) => ({
       operation: { f: "write", key, value },
     })),
-    asModeled: (asked) => (asked.f === "delete" ? { ...asked, f: "write", value: null } : asked),
+    asModeled: (operation) =>
+      operation.f === "delete" ? { ...operation, f: "write", value: null } : operation,
   },
   keys: [...keys, "e", "n"],
   renderers,

@@ -24,10 +24,10 @@ function reading({ world }: Run, id: string): number {
 }
 
 /** The coins in the notes of this name. */
-function coins(run: Run, note: string): Set<unknown> {
+function coins(run: Run, eventName: string): Set<unknown> {
   const found = new Set<unknown>();
   for (const event of run.events(1, run.trace.last))
-    if (event.type === "log" && event.data.name === note) found.add(event.data.data!["coin"]);
+    if (event.type === "log" && event.data.name === eventName) found.add(event.data.data!["coin"]);
   return found;
 }
 
@@ -45,10 +45,10 @@ test("the attacker publishes only a branch that is longer than the shop’s, als
   let published = 0;
   for (const seed of [1, 2, 3]) {
     const run = played(`seed ${seed}\n${settings}`, 60);
-    const notes = [...run.events(1, run.trace.last)].filter(
+    const logs = [...run.events(1, run.trace.last)].filter(
       (event) => event.type === "log" && event.data.name === "published",
     );
-    for (const { time } of notes) {
+    for (const { time } of logs) {
       run.seek(time);
       const height = (id: string) => heightOf(chainIn(run.world.node(id).state)!);
       expect(height("mallory"), `seed ${seed}, ${time} µs`).toBeGreaterThan(height("shop"));

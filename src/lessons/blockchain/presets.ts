@@ -2,14 +2,14 @@
 import { later, type World } from "#sdk";
 
 /** Two honest miners that no third one joins, and so many hops apart that both blocks are found before either is heard of. */
-const TWINS = ["m1", "m3"] as const;
+const RIVAL_MINERS = ["m1", "m3"] as const;
 
 /** Two miners find a block in the same instant. */
-export function twins(world: World): readonly string[] {
-  return TWINS.every(
+export function simultaneousBlocks(world: World): readonly string[] {
+  return RIVAL_MINERS.every(
     (id) => world.node(id).stateName === "mining" && world.node(id).status === "up",
   )
-    ? TWINS.map((id) => `fire ${id} mining`)
+    ? RIVAL_MINERS.map((id) => `fire ${id} mining`)
     : [];
 }
 
@@ -25,6 +25,6 @@ export const SPLIT = "partition mallory m1 m5 | m2 m3 m4 shop";
 export const ECLIPSE = "partition m1 m2 m3 | m4 m5 shop mallory";
 
 /** For so long, then everybody hears everybody. */
-export function forAWhile(world: World, line: string, seconds: number): readonly string[] {
+export function healAfter(world: World, line: string, seconds: number): readonly string[] {
   return [line, `at ${later(world, seconds)} heal`];
 }

@@ -23,7 +23,7 @@ import { nakamotoLegend, nakamotoRenderers } from "../../protocols/nakamoto/view
 import { ATTACKER, MINER, SHOP } from "../../protocols/nakamoto/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { ECLIPSE, forAWhile, isCut, SPLIT, twins } from "./presets.ts";
+import { ECLIPSE, healAfter, isCut, SPLIT, simultaneousBlocks } from "./presets.ts";
 import { lab } from "./lab.ts";
 
 /** How many blocks behind the attacker gives up. */
@@ -78,9 +78,9 @@ const layout: Readonly<Record<NodeId, Position>> = {
 };
 
 const presets = presetsOf(presetTexts, {
-  twins: twins,
-  split: (world) => (isCut(world) ? ["heal"] : forAWhile(world, SPLIT, 4)),
-  eclipse: (world) => (isCut(world) ? ["heal"] : forAWhile(world, ECLIPSE, 8)),
+  twins: simultaneousBlocks,
+  split: (world) => (isCut(world) ? ["heal"] : healAfter(world, SPLIT, 4)),
+  eclipse: (world) => (isCut(world) ? ["heal"] : healAfter(world, ECLIPSE, 8)),
   "hasty-shop": ["seed 4", "set share 30%", "set confirmations 1"],
   majority: ["seed 4", "set share 51%", "set confirmations 6"],
 });

@@ -1,6 +1,6 @@
 /** Byzantine generals: a commander, two to six lieutenants, oral messages, and the traitors whom the learner chooses. */
 import { lesson, presetsOf, SECOND, type FaultPreset } from "#sdk";
-import { retold, told } from "../../protocols/byzantine-generals/figure.ts";
+import { relayedReports, reportedOrders } from "../../protocols/byzantine-generals/figure.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
 import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
 import { topics } from "../../protocols/byzantine-generals/topics.ts";
@@ -12,7 +12,7 @@ import { parameters, presetTexts, rules } from "./text.ts";
 import { lab } from "./lab.ts";
 
 /** Makes somebody a traitor, or honest again. */
-function turning(who: "first" | "last", as: string): FaultPreset["script"] {
+function toggleTraitor(who: "first" | "last", as: string): FaultPreset["script"] {
   return ({ nodes }) => {
     const { spec, traitor } = who === "first" ? nodes[0]! : nodes.at(-1)!;
     return [`traitor ${spec.id} ${traitor === null ? as : "honest"}`];
@@ -20,8 +20,8 @@ function turning(who: "first" | "last", as: string): FaultPreset["script"] {
 }
 
 const presets = presetsOf(presetTexts, {
-  commander: turning("first", "splits"),
-  lieutenant: turning("last", "inverts"),
+  commander: toggleTraitor("first", "splits"),
+  lieutenant: toggleTraitor("last", "inverts"),
   three: [
     "set generals 3",
     "rule enough-loyal off",
@@ -51,7 +51,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: interactiveConsistency,
-  metrics: [loyalty, messagesPerOrder, told, retold],
+  metrics: [loyalty, messagesPerOrder, reportedOrders, relayedReports],
   byzantineBehaviors,
   topics,
   renderers: generalsRenderers,

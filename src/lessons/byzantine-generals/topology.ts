@@ -9,7 +9,7 @@ import {
   type Position,
 } from "#sdk";
 import { commander } from "../../protocols/byzantine-generals/commander.ts";
-import { bearable } from "../../protocols/byzantine-generals/counts.ts";
+import { maxTraitors } from "../../protocols/byzantine-generals/counts.ts";
 import { lieutenant } from "../../protocols/byzantine-generals/lieutenant.ts";
 import type { Schedule } from "../../protocols/byzantine-generals/schedule.ts";
 import { COMMANDER, LIEUTENANT } from "../../protocols/byzantine-generals/selectors.ts";
@@ -64,7 +64,7 @@ export function variant(choices: Choices) {
       drift: 0,
       down: 0,
       // As many as so many generals bear; one where they bear none, for the lesson is about him.
-      traitors: Math.max(1, bearable(generals)),
+      traitors: Math.max(1, maxTraitors(generals)),
     },
   } satisfies LessonVariant;
 }

@@ -6,7 +6,7 @@ import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scenarioAt } from "../../sim/variant.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { bearable } from "../../protocols/byzantine-generals/counts.ts";
+import { maxTraitors } from "../../protocols/byzantine-generals/counts.ts";
 import { scenario } from "./scenario.ts";
 
 const played = (lines: readonly string[], seconds: number): Run => {
@@ -42,9 +42,9 @@ test.each(BYZANTINE_BEHAVIORS)(
 
 test("seven generals bear two", () => {
   for (const [i, as] of BYZANTINE_BEHAVIORS.entries()) {
-    const other = BYZANTINE_BEHAVIORS[(i + 1) % BYZANTINE_BEHAVIORS.length]!;
+    const nextBehavior = BYZANTINE_BEHAVIORS[(i + 1) % BYZANTINE_BEHAVIORS.length]!;
     const lines = ["set generals 7", "set m 2", `at 0s traitor g${i} ${as}`];
-    expect(verdicts(played([...lines, `at 0s traitor g6 ${other}`], 4))).toEqual([
+    expect(verdicts(played([...lines, `at 0s traitor g6 ${nextBehavior}`], 4))).toEqual([
       "holds",
       "holds",
     ]);
@@ -59,7 +59,7 @@ test("more traitors than are borne may split the loyal, and nothing was promised
 
 test("three generals with the rule on reckon with no traitor: OM(0), and one more is too many", () => {
   const run = played(["set generals 3", "set order attack", "at 0s traitor g0 splits"], 4);
-  expect(bearable(3)).toBe(0);
+  expect(maxTraitors(3)).toBe(0);
   expect(verdicts(run)[0]).toBe("unknown");
   expect(run.world.counters.sent).toBe(2);
 });

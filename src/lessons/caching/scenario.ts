@@ -34,11 +34,11 @@ const FIRST = { value: "soup", version: 1 };
 /** Web servers under each other, ten at most, and then in further columns. */
 function inRows(web: readonly NodeId[]): Record<NodeId, Position> {
   const rows = Math.min(10, web.length);
-  const place = (i: number): Position => ({
+  const position = (i: number): Position => ({
     x: web.length > rows ? 0.05 + 0.06 * Math.floor(i / rows) : 0.15,
     y: 0.08 + (0.8 * ((i % rows) + 0.5)) / rows,
   });
-  return Object.fromEntries(web.map((id, i) => [id, place(i)]));
+  return Object.fromEntries(web.map((id, i) => [id, position(i)]));
 }
 
 function variantOf({ servers, policy }: Choices) {

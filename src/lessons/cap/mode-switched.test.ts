@@ -54,6 +54,6 @@ test("what CP has stored at a majority alone is not held against AP", () => {
     at 2s heal`;
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(20 * SECOND);
-  const place = scenario.monitors.findIndex(({ id }) => id === "eventual");
-  expect(run.world.results[place]).toMatchObject({ verdict: "unknown", guaranteed: false });
+  const index = scenario.monitors.findIndex(({ id }) => id === "eventual");
+  expect(run.world.results[index]).toMatchObject({ verdict: "unknown", guaranteed: false });
 });

@@ -5,13 +5,13 @@ import { FAULT_DURATION, runWithFaults } from "../../sim/testing/faulty-run.ts";
 import { testSeeds } from "../testing/seeds.ts";
 import { scenario } from "./scenario.ts";
 
-const place = (monitor: string) => scenario.monitors.findIndex(({ id }) => id === monitor);
+const monitorIndex = (monitor: string) => scenario.monitors.findIndex(({ id }) => id === monitor);
 
 /** Every node that was asked has answered (Gilbert & Lynch’s availability: only silence is no answer), and the copies are the same. */
 function expectConverged(run: Run, seed: number): void {
-  const { inner } = run.world.memories[place("eventual")] as { inner: { checked: boolean } };
+  const { inner } = run.world.memories[monitorIndex("eventual")] as { inner: { checked: boolean } };
   expect(inner.checked, `seed ${seed}: convergence was judged`).toBe(true);
-  expect(run.world.results[place("eventual")], `seed ${seed}`).toEqual({ verdict: "holds" });
+  expect(run.world.results[monitorIndex("eventual")], `seed ${seed}`).toEqual({ verdict: "holds" });
   for (const event of run.events(1, run.trace.last))
     if (event.type === "return" && event.data.data?.["mode"] === "AP")
       expect(event.data.outcome, `seed ${seed}`).toBe("ok");
@@ -37,7 +37,7 @@ describe("what is not promised is broken in some seed", () => {
     const isBroken = (seed: number): boolean => {
       const run = runWithFaults(scenario, seed, { parameters });
       run.seek(FAULT_DURATION);
-      return run.world.results[place("linearizable")]!.verdict === "violated";
+      return run.world.results[monitorIndex("linearizable")]!.verdict === "violated";
     };
     expect(Array.from({ length: 100 }, (_, i) => i + 1).some(isBroken)).toBe(true);
   });

@@ -14,8 +14,8 @@ function play(seconds: number, ...lines: readonly string[]): Run {
   const text = ["scenario cap", "seed 1", ...lines].join("\n");
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   while (run.time < seconds * SECOND) {
-    const alarm = run.advance(seconds * SECOND);
-    expect(alarm?.type, "a machine threw").not.toBe("error");
+    const breakReason = run.advance(seconds * SECOND);
+    expect(breakReason?.type, "a machine threw").not.toBe("error");
   }
   return run;
 }
@@ -36,16 +36,16 @@ function returns(run: Run, client?: string): Return[] {
 function answers(run: Run, client?: string): string[] {
   return returns(run, client).map(({ data }) => {
     const { f, key, value } = data.operation;
-    const asked = [f, key, value]
+    const request = [f, key, value]
       .filter((part) => part !== undefined)
       .map((part) => String(part as string))
       .join(" ");
-    const got = data.outcome === "ok" ? `ok ${String(data.value)}` : data.outcome;
-    return `${asked} → ${got}`;
+    const result = data.outcome === "ok" ? `ok ${String(data.value)}` : data.outcome;
+    return `${request} → ${result}`;
   });
 }
 
-function notes(run: Run): { node: string; note: string; about: Record<string, unknown> }[] {
+function logEntries(run: Run): { node: string; note: string; about: Record<string, unknown> }[] {
   return run
     .events(1, run.trace.last)
     .flatMap((event) =>
@@ -76,7 +76,7 @@ function everywhere(text: string): Record<string, string> {
 }
 
 function verdict(run: Run, monitor: string) {
-  return run.world.results[scenario.monitors.findIndex((candidate) => candidate.id === monitor)]!;
+  return run.world.results[scenario.monitors.findIndex((entry) => entry.id === monitor)]!;
 }
 
 function metricValues(run: Run): Record<string, MetricValue> {
@@ -108,7 +108,7 @@ describe("CP", () => {
     expect(answers(run, "c2")).toEqual(["read x → ok a", "write x c → ok c"]);
     expect(boards(run)).toEqual({ n1: "x=a", n2: "x=a", n3: "x=c", n4: "x=c", n5: "x=c" });
     expect(returns(run, "c1")[1]!.data.data).toMatchObject({ reason: "no majority answered" });
-    expect(notes(run).filter(({ note }) => note === "refused")).toHaveLength(2);
+    expect(logEntries(run).filter(({ note }) => note === "refused")).toHaveLength(2);
     expect(verdict(run, "linearizable").verdict).toBe("holds");
   });
 
@@ -137,7 +137,9 @@ describe("CP", () => {
       "at 3s client c2 read x",
     );
     expect(answers(run)).toEqual(["write x a → ok a", "read x → ok a"]);
-    expect(notes(run)).toContainEqual(expect.objectContaining({ node: "n5", note: "read-repair" }));
+    expect(logEntries(run)).toContainEqual(
+      expect.objectContaining({ node: "n5", note: "read-repair" }),
+    );
     expect(boards(run)).toEqual(everywhere("x=a"));
   });
 
@@ -269,10 +271,10 @@ describe("AP", () => {
     const run = play(14, ...script, "at 5s heal", "at 13s client c1 read x");
     expect(boards(run)).toEqual(everywhere("x=right"));
     expect(answers(run).at(-1)).toBe("read x → ok right");
-    const lost = notes(run).filter(({ note }) => note === "write-lost");
+    const lost = logEntries(run).filter(({ note }) => note === "write-lost");
     expect(lost.map(({ node }) => node)).toContain("n1");
-    const told = scenario.renderers["replica"]!.narrate("write-lost", lost[0]!.about, "n1")!;
-    expect(told.expert).toContain("left is dropped");
+    const narration = scenario.renderers["replica"]!.narrate("write-lost", lost[0]!.about, "n1")!;
+    expect(narration.expert).toContain("left is dropped");
     expect(verdict(run, "eventual").verdict).toBe("holds");
   });
 
@@ -283,11 +285,13 @@ describe("AP", () => {
     expect(returns(healed).at(-1)!.data.data).toMatchObject({ siblings: ["right", "left"] });
     const cell = scenario.renderers["replica"]!.view(healed.world.node("n3").state, { id: "n3" });
     expect(cell.cells).toMatchObject([{ conflict: true }]);
-    expect(notes(healed).filter(({ note }) => note === "write-lost")).toEqual([]);
+    expect(logEntries(healed).filter(({ note }) => note === "write-lost")).toEqual([]);
 
     const merged = play(16, ...split, "at 7s client c1 read x", "at 8s client c1 write x both");
     expect(boards(merged)).toEqual(everywhere("x=both"));
-    expect(notes(merged)).toContainEqual(expect.objectContaining({ node: "n1", note: "merged" }));
+    expect(logEntries(merged)).toContainEqual(
+      expect.objectContaining({ node: "n1", note: "merged" }),
+    );
     expect(verdict(merged, "eventual").verdict).toBe("holds");
   });
 
@@ -339,7 +343,7 @@ describe("AP", () => {
     );
     expect(boards(run)).toEqual(everywhere("x=bread|eggs"));
     expect(returns(run).at(-1)!.data.data).toMatchObject({ siblings: ["bread", "eggs"] });
-    expect(notes(run)).toContainEqual(
+    expect(logEntries(run)).toContainEqual(
       expect.objectContaining({
         node: "n1",
         note: "unread",
@@ -412,10 +416,10 @@ describe("CA", () => {
   test("setting wall clocks makes nobody silent", () => {
     const script = [MANUAL, "set mode CA", "at 1s client c1 write x a"];
     const [ahead, back] = ["at 2s clock n1 +60s", "at 5s clock n1 -60s"];
-    const asks = (at: number) => `at ${at}s client c2 read x`;
-    const run = play(8, ...script, ahead!, asks(4), back!, asks(7));
+    const readAt = (at: number) => `at ${at}s client c2 read x`;
+    const run = play(8, ...script, ahead!, readAt(4), back!, readAt(7));
     expect(answers(run, "c2")).toEqual(["read x → ok a", "read x → ok a"]);
-    expect(notes(run).map(({ note }) => note)).not.toContain("store-stops");
+    expect(logEntries(run).map(({ note }) => note)).not.toContain("store-stops");
   });
 
   test("carry on: two primaries, and their writes collide after the heal", () => {
@@ -429,7 +433,7 @@ describe("CA", () => {
 
     const healed = play(12, "set silence carry-on", ...script, "at 8s heal");
     expect(new Set(Object.values(boards(healed))).size).toBe(1);
-    expect(notes(healed).map(({ note }) => note)).toContain("write-lost");
+    expect(logEntries(healed).map(({ note }) => note)).toContain("write-lost");
 
     const both = play(
       12,
@@ -471,11 +475,11 @@ describe("switching", () => {
         "at 5s client c1 read x",
         "at 5s client c2 read x",
       );
-      const told = answers(run);
-      expect(told).toHaveLength(4);
-      expect(told.slice(0, 2).join(" ")).not.toContain("undefined");
+      const responses = answers(run);
+      expect(responses).toHaveLength(4);
+      expect(responses.slice(0, 2).join(" ")).not.toContain("undefined");
       // Both read the same, and nothing that was said to have failed.
-      expect(told[2]).toBe(told[3]);
+      expect(responses[2]).toBe(responses[3]);
       for (const { data } of returns(run)) {
         if (data.outcome !== "fail") continue;
         expect(Object.values(boards(run))).not.toContain(`x=${String(data.operation.value)}`);
@@ -576,13 +580,13 @@ test("every note has its sentences", () => {
   const seen = new Set<string>();
   for (const script of scripts) {
     const run = play(14, ...script);
-    for (const { node, note, about } of notes(run)) {
+    for (const { node, note, about } of logEntries(run)) {
       seen.add(note);
       const { kind } = run.world.node(node).spec;
-      const told = scenario.renderers[kind]!.narrate(note, about, node);
-      expect(told, note).not.toBeNull();
-      expect(`${told!.eli5} ${told!.expert}`).not.toMatch(/undefined|\[object|nobody is/);
-      expect(told!.source, note).toBeTruthy();
+      const narration = scenario.renderers[kind]!.narrate(note, about, node);
+      expect(narration, note).not.toBeNull();
+      expect(`${narration!.eli5} ${narration!.expert}`).not.toMatch(/undefined|\[object|nobody is/);
+      expect(narration!.source, note).toBeTruthy();
     }
   }
   expect(seen.size).toBeGreaterThan(11);

@@ -94,12 +94,12 @@ const layout: Readonly<Record<NodeId, Position>> = {
 };
 
 /** CP stores a write at a majority and leaves it there. AP spreads only what is written under AP. */
-const modeStays: Assumption = (breaches, event) =>
+const modeUnchanged: Assumption = (violations, event) =>
   event.type === "intervention" &&
   event.data.what.type === "set" &&
   event.data.what.parameter === "mode"
     ? [
-        ...breaches,
+        ...violations,
         {
           what: `the mode was changed at ${formatSeconds(event.time)}`,
           needs: "this holds only for what is written afterwards",
@@ -107,7 +107,7 @@ const modeStays: Assumption = (breaches, event) =>
           amend: (what) => (what.type === "set" && what.parameter === "mode" ? null : what),
         },
       ]
-    : breaches;
+    : violations;
 
 /** Which mode promises linearizability; null for one that does not. */
 function invariant({ parameters }: Settings): string | null {
@@ -166,7 +166,7 @@ export const scenario = lesson({
       }),
       disksSurvive,
       timersRing(CONVERGED_WITHIN),
-      modeStays,
+      modeUnchanged,
     ),
   ],
   metrics: [

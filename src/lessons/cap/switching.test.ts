@@ -54,8 +54,8 @@ test(
         (a, b) => a.at - b.at,
       );
       const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
-      const alarm = run.advance(FAULT_DURATION + scenario.recovery);
-      const event = alarm === null ? null : run.event(alarm.event);
+      const breakReason = run.advance(FAULT_DURATION + scenario.recovery);
+      const event = breakReason === null ? null : run.event(breakReason.event);
       expect(event?.data ?? null, `seed ${seed}`).toBe(null);
       expectFailedToBeGone(run);
       modes += run.script.steps.filter((step) => step.what.type === "set").length;

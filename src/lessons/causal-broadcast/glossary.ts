@@ -1,14 +1,14 @@
 /** The words of causal broadcast, in English. */
 import type { Term } from "#sdk";
 
-const about = "Time and order";
+const TOPIC = "Time and order";
 
 export const terms: readonly Term[] = [
   {
     id: "causal-broadcast",
     term: "causal broadcast",
     also: ["CBCAST"],
-    about,
+    about: TOPIC,
     eli5: "Everybody gets every card, and nobody sees an answer before its question.",
     expert:
       "A broadcast in which every member delivers m before m′ if the sending of m happened before the sending of m′. Concurrent messages may be delivered in different orders.",
@@ -18,7 +18,7 @@ export const terms: readonly Term[] = [
     id: "hold-back-queue",
     term: "hold-back queue",
     also: ["delay queue"],
-    about,
+    about: TOPIC,
     eli5: "A drawer for cards that have come too early.",
     expert:
       "Where a message waits between being received from the network and being delivered to the application, until the messages that must come before it are delivered.",
@@ -27,7 +27,7 @@ export const terms: readonly Term[] = [
   {
     id: "stable-message",
     term: "stable message",
-    about,
+    about: TOPIC,
     eli5: "A card that all the friends have. Nobody needs to keep a spare copy.",
     expert:
       "A message that every member is known to have. Until then members keep it, so that they can send it again if its sender fails.",

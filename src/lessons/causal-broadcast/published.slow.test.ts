@@ -33,8 +33,8 @@ test("among ten, nearly every first answer is first for somebody", () => {
   const run = play(scenario, `set members 10; set thinking 0; ${OFF}; ${RACE}`, 200);
   const noted = logEventIn<typeof logEvents>();
   const events = run.events(1, run.world.lastEvent);
-  const all = (note: "posted" | "delivered") =>
-    events.flatMap((event: TraceEvent) => noted(event, note) ?? []);
+  const all = (eventName: "posted" | "delivered") =>
+    events.flatMap((event: TraceEvent) => noted(event, eventName) ?? []);
   const [posted, delivered] = [all("posted").map(({ data }) => data), all("delivered")];
   const questions = posted.filter(({ answers }) => !answers).slice(0, -2);
   const confusing = questions.filter((question) => {

@@ -1,13 +1,13 @@
 import type { Term } from "#sdk";
 
-const ABOUT = "Consistency";
+const TOPIC = "Consistency";
 
 export const terms: readonly Term[] = [
   {
     id: "chain-replication",
     term: "chain replication",
     also: ["head", "tail"],
-    about: ABOUT,
+    about: TOPIC,
     eli5: "Copies stand in a row. News goes in at the front, and only the last one answers.",
     expert:
       "Replicas in a fixed order. The head orders writes, each server passes them to its successor, and the tail answers writes and reads. A master removes failed servers, so f + 1 replicas survive f failures.",
@@ -17,7 +17,7 @@ export const terms: readonly Term[] = [
     id: "craq",
     term: "CRAQ",
     also: ["apportioned queries"],
-    about: ABOUT,
+    about: TOPIC,
     eli5: "Anybody in the row may answer. One who is not sure asks the last one first.",
     expert:
       "Chain Replication with Apportioned Queries. Any server answers a read of a clean key. For a dirty key, one with an unacknowledged write, it asks the tail which version is committed.",

@@ -39,12 +39,12 @@ function cluster({ replicas = "3", load }: Choices) {
     ...group(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
     ...(load === "on" ? [{ id: "web", kind: "web", behavior: webNode }] : []),
   ];
-  const place = (i: number) => {
+  const position = (i: number) => {
     const aside = (2 * i) / (ids.length - 1) - 1;
     return { x: 0.5 + 0.42 * aside, y: 0.56 - 0.16 * aside * aside };
   };
   const layout = {
-    ...Object.fromEntries(ids.map((id, i) => [id, place(i)])),
+    ...Object.fromEntries(ids.map((id, i) => [id, position(i)])),
     [MASTER]: { x: 0.5, y: 0.08 },
     c1: { x: 0.2, y: 0.92 },
     c2: { x: 0.8, y: 0.92 },

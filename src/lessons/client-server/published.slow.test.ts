@@ -44,9 +44,9 @@ test("without a fault, 5 calls of 100 are late, and all of them are served", () 
 
 test("at a load of 30 %, one retry costs 7 % more work", () => {
   const runs = seeds(12).map((seed) => played(seed, 900, "30%", 4.28));
-  const each = sum(runs, "served") / (sum(runs, "answered") + sum(runs, "givenUp"));
-  console.log(`served for each call: ${each.toFixed(3)} measured, 1.07 computed`);
-  expect(Math.abs(each - 1.07)).toBeLessThan(0.025);
+  const servedPerCall = sum(runs, "served") / (sum(runs, "answered") + sum(runs, "givenUp"));
+  console.log(`served for each call: ${servedPerCall.toFixed(3)} measured, 1.07 computed`);
+  expect(Math.abs(servedPerCall - 1.07)).toBeLessThan(0.025);
 });
 
 test("at a load of 60 %, the server ends with two requests for each call, and answers none in time", () => {

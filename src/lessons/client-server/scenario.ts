@@ -19,7 +19,7 @@ import { parameters, rules } from "../../protocols/client-server/text.ts";
 import { presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import { clients, server } from "../../protocols/client-server/metrics.ts";
-import { everyCallEnds, oneLossIsNoHarm } from "../../protocols/client-server/invariants.ts";
+import { everyCallEnds, survivesOneLoss } from "../../protocols/client-server/invariants.ts";
 import { legend, renderers } from "../../protocols/client-server/view.ts";
 
 const NAMES = ["c1", "c2", "c3"];
@@ -46,7 +46,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [everyCallEnds, oneLossIsNoHarm],
+  monitors: [everyCallEnds, survivesOneLoss],
   metrics: [clients, server],
   operations: [{ f: "request", label: "request", arguments: [] }],
   timers: ["nextCall", "timeout", "serviceTime"],

@@ -13,7 +13,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import type { HLC } from "../../protocols/hybrid-logical-clocks/clock.ts";
 import { knownTo, REPLICA } from "../../protocols/hybrid-logical-clocks/selectors.ts";
 import { scenario } from "./scenario.ts";
-import { CATCHING } from "./presets.ts";
+import { CLOCK_SPIKE_SCRIPT } from "./presets.ts";
 
 function played(of: LessonScenario, lines: readonly string[], seconds: number): Run {
   const text = [`scenario ${of.id}`, ...lines].join("\n");
@@ -134,14 +134,14 @@ test("an hour ahead for a moment: order holds, l stays an hour ahead, c counts",
 });
 
 test("a wrong clock is catching: its time beats a newer write when all clocks are right, and the run says so", () => {
-  const run = played(scenario, CATCHING, 9);
+  const run = played(scenario, CLOCK_SPIKE_SCRIPT, 9);
   expect(broken(run)).toEqual([]);
   expect([reading(run, "lost"), reading(run, "dropped")]).toEqual([0, 1]);
   const events = run.events(1, run.trace.last);
   expect(events.findLast(({ type }) => type === "return")?.data).toMatchObject({ value: "one" });
-  const remark = events.find((event) => event.type === "remark");
-  expect(remark).toMatchObject({ node: "c2", data: { word: "dropped" } });
-  expect(remark?.data).toHaveProperty(
+  const annotation = events.find((event) => event.type === "remark");
+  expect(annotation).toMatchObject({ node: "c2", data: { word: "dropped" } });
+  expect(annotation?.data).toHaveProperty(
     "expert",
     expect.stringContaining(
       "the clock of n3, which was 4.0 s fast, and messages have passed it on",

@@ -10,7 +10,7 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { nextOnItsRound, replicasOf } from "../../protocols/hybrid-logical-clocks/selectors.ts";
+import { nextRoamingTarget, replicasOf } from "../../protocols/hybrid-logical-clocks/selectors.ts";
 import { presetTexts } from "./text.ts";
 
 /** The clients, each with the replica that it asks while it stays at home. */
@@ -50,7 +50,7 @@ const answerFromBehind = ifFound(aheadAndBehind, (pair, world) => {
 function twoKiosks(world: World): readonly string[] {
   const client = world.node("c1");
   if (client.status !== "up") return [];
-  const first = nextOnItsRound(client);
+  const first = nextRoamingTarget(client);
   const others = Object.values(HOMES).filter((id) => id !== first);
   return [
     "set clients roam",
@@ -62,7 +62,7 @@ function twoKiosks(world: World): readonly string[] {
 }
 
 /** A time that one clock has shown for a moment wins against a newer write, when all clocks are right again. */
-export const CATCHING = [
+export const CLOCK_SPIKE_SCRIPT = [
   "seed 1",
   "set workload off",
   "at 100ms partition n1 c1 n3 c3 | n2 c2",
@@ -96,5 +96,5 @@ export const faultPresets = presetsOf(presetTexts, {
   ],
   "two-kiosks": twoKiosks,
   right: allClocksRight,
-  catching: CATCHING,
+  catching: CLOCK_SPIKE_SCRIPT,
 });

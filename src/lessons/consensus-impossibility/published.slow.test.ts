@@ -15,7 +15,7 @@ import {
   type Proposed,
 } from "../../protocols/consensus-impossibility/round.ts";
 import { scenario } from "./scenario.ts";
-import { chanceOfEscape, peers } from "../../protocols/consensus-impossibility/scheduler.ts";
+import { escapeProbability, peers } from "../../protocols/consensus-impossibility/scheduler.ts";
 
 const summaryIn = ({ world }: Run) =>
   summaryOf(world.metrics[scenario.metrics.indexOf(lengths as never)] as Lengths);
@@ -26,7 +26,7 @@ test.each([
   { n: 5, f: 1, runs: 500, rounds: 3.66667, tolerance: 0.28 },
   { n: 5, f: 2, runs: 120, rounds: 17, tolerance: 4.2 },
 ])("with coins $n nodes, f = $f, take $rounds rounds", ({ n, f, runs, rounds, tolerance }) => {
-  expect(1 + 1 / chanceOfEscape({ n, f })).toBeCloseTo(rounds, 4);
+  expect(1 + 1 / escapeProbability({ n, f })).toBeCloseTo(rounds, 4);
   const run = play(scenario, `set nodes ${n}-${f}; set scheduler hostile; set fallback coin`, 0);
   while (summaryIn(run).count < runs) run.seek(run.time + 10 * SECOND);
   expect(Math.abs(summaryIn(run).mean - rounds)).toBeLessThan(tolerance);

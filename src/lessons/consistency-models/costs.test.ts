@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { MILLISECOND, SECOND } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
-import { boundsOf, needsOf } from "../../protocols/consistency-models/metrics.ts";
+import { boundsOf, worstCaseLatency } from "../../protocols/consistency-models/metrics.ts";
 import { STORES, type Store } from "../../protocols/consistency-models/store.ts";
 import { scenario } from "./scenario.ts";
 
@@ -15,8 +15,8 @@ function slowest(store: Store): { read: number; write: number } {
   const run = new Run(scenario, { ...emptyScript(scenario.id, 1), parameters: { store } });
   run.seek(30 * SECOND);
   const { metrics } = run.scenario;
-  const place = metrics.findIndex(({ id }) => id === "cost");
-  const metricValues = metrics[place]!.read(run.world.metrics[place], run.world);
+  const index = metrics.findIndex(({ id }) => id === "cost");
+  const metricValues = metrics[index]!.read(run.world.metrics[index], run.world);
   const value = (id: string) =>
     metricValues.find((reading) => reading.id === id)!.value! * MILLISECOND;
   return { read: value("slowest-read"), write: value("slowest-write") };
@@ -27,7 +27,7 @@ test.each(STORES)(
   (store) => {
     const { read, write } = slowest(store);
     const least = boundsOf(store, DELAYS);
-    const most = needsOf(store, DELAYS);
+    const most = worstCaseLatency(store, DELAYS);
     console.log(
       `${store}: read ${read / MILLISECOND} ms, write ${write / MILLISECOND} ms; at least ${(least.together ?? 0) / MILLISECOND} ms together`,
     );
@@ -40,7 +40,7 @@ test.each(STORES)(
 );
 
 test("the same seed asks the same of every store", () => {
-  const wishes = (store: Store) => {
+  const workloadFor = (store: Store) => {
     const run = new Run(scenario, { ...emptyScript(scenario.id, 3), parameters: { store } });
     run.seek(12 * SECOND);
     return run
@@ -49,7 +49,7 @@ test("the same seed asks the same of every store", () => {
       .slice(0, 10)
       .map((event) => (event.type === "call" ? event.data.operation : null));
   };
-  const [strong, ...others] = STORES.map(wishes);
+  const [strong, ...others] = STORES.map(workloadFor);
   expect(strong).toHaveLength(10);
   for (const other of others) expect(other).toEqual(strong);
 });

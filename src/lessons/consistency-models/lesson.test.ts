@@ -9,9 +9,9 @@ testLesson(scenario, {
   quietFrom: 4 * SECOND,
   settings: (seed) => ({ store: STORES[seed % STORES.length]! }),
   recovered({ world, script }, seed) {
-    const asking = world.nodes.filter(({ calls }) => calls.length > 0);
+    const waiting = world.nodes.filter(({ calls }) => calls.length > 0);
     expect(
-      asking.map(({ spec }) => spec.id),
+      waiting.map(({ spec }) => spec.id),
       `seed ${seed}, ${script.parameters["store"]}: still asking`,
     ).toEqual([]);
   },

@@ -79,20 +79,20 @@ describe("on random histories", () => {
   });
 
   test("nobody is accused wrongly of breaking sequential consistency, and nearly nobody gets away", () => {
-    let guilty = 0;
-    let accused = 0;
+    let violating = 0;
+    let flagged = 0;
     fc.assert(
       fc.property(histories(false), (history) => {
         const { answer } = check(history, { consistency: "sequential" });
         const contradicted = contradicts("sequential", history.operations.map(accessOf));
         if (contradicted) expect(answer).toBe("no");
-        if (answer === "no") guilty++;
-        if (contradicted) accused++;
+        if (answer === "no") violating++;
+        if (contradicted) flagged++;
       }),
       { numRuns: 1_500 },
     );
-    expect(guilty).toBeGreaterThan(300);
-    expect(accused / guilty).toBeGreaterThan(0.98);
+    expect(violating).toBeGreaterThan(300);
+    expect(flagged / violating).toBeGreaterThan(0.98);
   });
 
   test("values written twice do not lead to a wrong accusation", () => {

@@ -26,17 +26,18 @@ export const explainingOrder: VisualMetric<readonly TraceEvent[]> = {
   start: () => [],
   observe(state, { events }) {
     if (state.length > MAX_OPERATIONS) return state;
-    const asked = events.filter(({ type }) => type === "call" || type === "return");
-    return asked.length === 0 ? state : [...state, ...asked];
+    const clientEvents = events.filter(({ type }) => type === "call" || type === "return");
+    return clientEvents.length === 0 ? state : [...state, ...clientEvents];
   },
   read: () => [],
   figure(state) {
     if (state.length === 0 || state.length > MAX_OPERATIONS) return null;
     const history = historyOf(operationsIn(state));
     const { answer, witness, evidence } = checkSequential(history, register, BUDGET);
-    const told = (ids: readonly number[] = []) => ids.map((id) => history.operations[id]!);
-    if (answer === "yes") return ordered(told(witness));
-    return answer === "no" ? contradiction(told(evidence)) : null;
+    const describeOperations = (ids: readonly number[] = []) =>
+      ids.map((id) => history.operations[id]!);
+    if (answer === "yes") return ordered(describeOperations(witness));
+    return answer === "no" ? contradiction(describeOperations(evidence)) : null;
   },
 };
 

@@ -39,7 +39,13 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { explainingOrder } from "./order.ts";
-import { answerFirstAndAsk, askFarAway, bothWrite, eachAsksTheOther, lost } from "./presets.ts";
+import {
+  answerFirstThenRead,
+  readFromRemoteReplica,
+  bothWrite,
+  crossReads,
+  lost,
+} from "./presets.ts";
 
 const KEYS = ["x", "y"];
 /** So long after the last fault and the last write copies are the same. */
@@ -97,7 +103,7 @@ const INVARIANTS: Readonly<Record<Store, readonly string[]>> = {
 
 /** The same judges over every store; what it does not promise is told all the same. */
 function monitorsOf(store: Store): Monitor[] {
-  const promised = (id: string) => () => INVARIANTS[store].includes(id);
+  const isGuaranteed = (id: string) => () => INVARIANTS[store].includes(id);
   return [
     assuming(
       linearizable({
@@ -106,12 +112,12 @@ function monitorsOf(store: Store): Monitor[] {
       }),
       disksSurvive,
     ),
-    consistency("sequential", promised("sequential")),
-    consistency("causal", promised("causal")),
+    consistency("sequential", isGuaranteed("sequential")),
+    consistency("causal", isGuaranteed("causal")),
     assuming(
       convergence({
         kind: REPLICA,
-        guaranteed: promised("eventual"),
+        guaranteed: isGuaranteed("eventual"),
         within: CONVERGED_WITHIN,
         copies: writesHeld,
       }),
@@ -135,9 +141,9 @@ function variantOf(store: Store) {
 }
 
 const presets = presetsOf(presetTexts, {
-  "far-away": askFarAway,
-  "each-other": eachAsksTheOther,
-  "answer-first": answerFirstAndAsk,
+  "far-away": readFromRemoteReplica,
+  "each-other": crossReads,
+  "answer-first": answerFirstThenRead,
   "both-write": bothWrite,
   lost: lost,
 });

@@ -15,7 +15,7 @@ function spareIn(world: World): NodeId | null {
 }
 
 /** A change of members, and what it moves. */
-interface Turn {
+interface MembershipChange {
   /** What a client is asked to ask for. */
   readonly line: string;
   /** The keys that move, from where and to where. */
@@ -25,10 +25,10 @@ interface Turn {
 }
 
 /** To a node and back. */
-const ASKING = 300;
+const ROUND_TRIP_MS = 300;
 
 /** The change to these members. */
-function turnTo(world: World, line: string, members: readonly NodeId[]): Turn {
+function planChange(world: World, line: string, members: readonly NodeId[]): MembershipChange {
   const { now } = changeIn(world);
   const count = keysIn(world);
   const [before, after] = [tableOf(now, count), tableOf({ ...now, members }, count)];
@@ -36,37 +36,37 @@ function turnTo(world: World, line: string, members: readonly NodeId[]): Turn {
     const [from, to] = [before[key]!, after[key]!];
     return from === to ? [] : [{ key, from, to }];
   });
-  return { line, moves, lead: members.length < now.members.length ? ASKING : 0 };
+  return { line, moves, lead: members.length < now.members.length ? ROUND_TRIP_MS : 0 };
 }
 
 /** A node that stands by joins; null when none does. */
-function joining(world: World): Turn | null {
+function joining(world: World): MembershipChange | null {
   const id = spareIn(world);
-  return id === null ? null : turnTo(world, `client c1 join ${id}`, [...membersIn(world), id]);
+  return id === null ? null : planChange(world, `client c1 join ${id}`, [...membersIn(world), id]);
 }
 
 /** The node that joined last leaves; null when it is the only one. */
-function leaving(world: World): Turn | null {
+function leaving(world: World): MembershipChange | null {
   const members = membersIn(world);
   return members.length === 1
     ? null
-    : turnTo(world, `client c1 leave ${members.at(-1)}`, members.slice(0, -1));
+    : planChange(world, `client c1 leave ${members.at(-1)}`, members.slice(0, -1));
 }
 
 /** Somebody joins, or else leaves, so that at least a key moves; null when nothing does. */
-function turn(world: World): Turn | null {
+function findChange(world: World): MembershipChange | null {
   const possible = [joining(world), leaving(world)];
-  return possible.find((candidate) => candidate !== null && candidate.moves.length > 0) ?? null;
+  return possible.find((change) => change !== null && change.moves.length > 0) ?? null;
 }
 
 /** c2 looks a key up while it is carried: after everybody has the new view, before the key is there. */
-const asksEarly = ifFound(turn, ({ line, moves, lead }, world) => [
+const readsEarly = ifFound(findChange, ({ line, moves, lead }, world) => [
   line,
   soon(world, lead + 400, `client c2 read ${moves[0]!.key}`),
 ]);
 
 /** c2 does not hear of the new view, and looks a key up when its old node has given it away. */
-const staleView = ifFound(turn, ({ line, moves, lead }, world) => [
+const staleView = ifFound(findChange, ({ line, moves, lead }, world) => [
   "cut m1>c2",
   line,
   soon(world, lead + 2_000, `client c2 read ${moves[0]!.key}`),
@@ -74,13 +74,13 @@ const staleView = ifFound(turn, ({ line, moves, lead }, world) => [
 ]);
 
 /** Keys are lost on their way, for there is none for a while. */
-const transferLost = ifFound(turn, ({ line, moves, lead }, world) => {
+const transferLost = ifFound(findChange, ({ line, moves, lead }, world) => {
   const { from, to } = moves[0]!;
   return [`cut ${from}>${to}`, line, soon(world, lead + 3_000, `heal ${from}>${to}`)];
 });
 
 /** The node that is to get keys crashes while they are carried, and restarts. */
-const receiverCrashes = ifFound(turn, ({ line, moves, lead }, world) => {
+const receiverCrashes = ifFound(findChange, ({ line, moves, lead }, world) => {
   const { to } = moves[0]!;
   return [line, soon(world, lead + 450, `crash ${to}`), soon(world, lead + 2_500, `restart ${to}`)];
 });
@@ -88,7 +88,7 @@ const receiverCrashes = ifFound(turn, ({ line, moves, lead }, world) => {
 export const faultPresets = presetsOf(presetTexts, {
   join: ifFound(joining, (change) => [change.line]),
   leave: ifFound(leaving, (change) => [change.line]),
-  early: asksEarly,
+  early: readsEarly,
   stale: staleView,
   lost: transferLost,
   crash: receiverCrashes,

@@ -4,20 +4,20 @@
  */
 import { assuming, disksSurvive, lesson, SECOND, USUAL_FAULTS } from "#sdk";
 import * as invariants from "../../protocols/consistent-hashing/invariants.ts";
-import { copies, ring, shelves } from "../../protocols/consistent-hashing/figure.ts";
+import { copies, ring, keysByNode } from "../../protocols/consistent-hashing/figure.ts";
 import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/metrics.ts";
 import { hashingOperations } from "../../protocols/consistent-hashing/nodes.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
-import { KEYS, links, MEMBERS, villageOf } from "./topology.ts";
+import { KEYS, links, MEMBERS, createTopology } from "./topology.ts";
 import { parameters, rules } from "./text.ts";
 
 export const scenario = lesson({
   id: "consistent-hashing",
-  ...villageOf(Number(MEMBERS[0]), Number(KEYS[0])),
-  variant: ({ nodes, keys }) => villageOf(Number(nodes), Number(keys)),
+  ...createTopology(Number(MEMBERS[0]), Number(KEYS[0])),
+  variant: ({ nodes, keys }) => createTopology(Number(nodes), Number(keys)),
   links,
   parameters,
   validateSettings: ({ parameters }) =>
@@ -31,7 +31,7 @@ export const scenario = lesson({
     invariants.monotone,
     invariants.loadBound,
   ],
-  metrics: [keysMoved, loadSpread, ring, copies, shelves],
+  metrics: [keysMoved, loadSpread, ring, copies, keysByNode],
   faults: { ...USUAL_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,
   renderers: hashingRenderers,

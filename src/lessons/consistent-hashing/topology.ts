@@ -21,13 +21,13 @@ export const KEYS = ["32", "16", "64", "128", "256"];
 const SPARES = 2;
 
 /** Keys are heavy: they take longer from node to node than a question does. */
-const CARRYING = uniformMs(450, 600);
-const ASKING = uniformMs(120, 180);
+const TRANSFER_LATENCY = uniformMs(450, 600);
+const REQUEST_LATENCY = uniformMs(120, 180);
 
 export const links: LessonScenario["links"] = (from, to) =>
   from.kind === "client" && to.kind === "client"
     ? null
-    : { latency: from.kind === "node" && to.kind === "node" ? CARRYING : ASKING };
+    : { latency: from.kind === "node" && to.kind === "node" ? TRANSFER_LATENCY : REQUEST_LATENCY };
 
 function nodesFor(members: number, keys: number) {
   return hashingNodes({
@@ -53,7 +53,7 @@ function nodesFor(members: number, keys: number) {
  */
 function layoutFor(members: number): Readonly<Record<NodeId, Position>> {
   const ids = Array.from({ length: members + SPARES }, (_, i) => `s${i + 1}`);
-  const around = ids.toSorted((a, b) => pointOf(a) - pointOf(b));
+  const around = ids.toSorted((a, b) => ringPosition(a) - ringPosition(b));
   return {
     [MEMBERSHIP_ID]: { x: 0.52, y: 0.53 },
     // Below the readings, and none at the very top.
@@ -63,12 +63,12 @@ function layoutFor(members: number): Readonly<Record<NodeId, Position>> {
   };
 }
 
-function pointOf(id: NodeId): number {
+function ringPosition(id: NodeId): number {
   return fingerprint(`${id}#0`) >>> 0;
 }
 
 /** What the lesson consists of, with so many members and keys. */
-export function villageOf(members: number, keys: number) {
+export function createTopology(members: number, keys: number) {
   return {
     nodes: nodesFor(members, keys),
     layout: layoutFor(members),

@@ -15,9 +15,9 @@ test("once a disk has been wiped nothing is promised, and the verdict says so", 
   run.seek(script.until!);
   const { results } = run.world;
   expect(results.map(({ verdict }) => verdict)).not.toContain("violated");
-  const place = run.scenario.monitors.findIndex(({ id }) => id === "no-key-lost");
-  expect(results[place]).toMatchObject({ verdict: "unknown" });
-  expect(results[place]!.expert).toContain("disk was wiped");
+  const index = run.scenario.monitors.findIndex(({ id }) => id === "no-key-lost");
+  expect(results[index]).toMatchObject({ verdict: "unknown" });
+  expect(results[index]!.expert).toContain("disk was wiped");
 });
 
 test("of a key that is on no disk nobody says that it is stored", () => {
@@ -30,8 +30,8 @@ test("of a key that is on no disk nobody says that it is stored", () => {
   const script = parseScript(text, scriptSchemaOf(scenario));
   const run = new Run(scenario, script);
   run.seek(script.until!);
-  const place = scenario.monitors.findIndex(({ id }) => id === "lookup-finds");
-  const { expert } = run.world.results[place]!;
+  const index = scenario.monitors.findIndex(({ id }) => id === "lookup-finds");
+  const { expert } = run.world.results[index]!;
   expect(expert).toContain("version 1 was stored once, and is on no disk now");
   expect(expert).not.toContain("is stored");
 });

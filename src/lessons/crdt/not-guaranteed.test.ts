@@ -6,7 +6,7 @@ import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { valuesHeld } from "../../protocols/crdt/selectors.ts";
 import { scenario } from "./scenario.ts";
-import { APART } from "./presets.ts";
+import { ISOLATE_REPLICAS } from "./presets.ts";
 
 function played(lines: readonly string[], seconds: number): Run {
   const text = ["scenario crdt", ...lines].join("\n");
@@ -15,15 +15,15 @@ function played(lines: readonly string[], seconds: number): Run {
   return run;
 }
 
-const QUIET = ["seed 1", "set workload off", `at 1s ${APART}`];
+const QUIET = ["seed 1", "set workload off", `at 1s ${ISOLATE_REPLICAS}`];
 
 /** Both words are typed at once at the same place, one letter a second. */
-function typed(one: string, other: string, place: (i: number) => string): string {
-  const lines = one
+function typed(first: string, second: string, position: (i: number) => string): string {
+  const lines = first
     .split("")
     .flatMap((letter, i) => [
-      `at ${2 + i}s client c1 insert story ${letter}${place(i)}`,
-      `at ${2 + i}s client c2 insert story ${other[i]}${place(i)}`,
+      `at ${2 + i}s client c1 insert story ${letter}${position(i)}`,
+      `at ${2 + i}s client c2 insert story ${second[i]}${position(i)}`,
     ]);
   const run = played([...QUIET, ...lines, "at 7s heal"], 14);
   return valuesHeld(run.world.node("n3"))["story"]!;
@@ -47,7 +47,7 @@ test("one cake is sold twice: the stock falls below zero, and nobody had promise
       "seed 1",
       "set workload off",
       "at 100ms client c1 increment stock",
-      `at 1.5s ${APART}`,
+      `at 1.5s ${ISOLATE_REPLICAS}`,
       ...sales,
       "at 3s heal",
     ],

@@ -4,7 +4,7 @@ import { valuesHeld } from "../../protocols/crdt/selectors.ts";
 import { presetTexts } from "./text.ts";
 
 /** Everybody alone with their own replica. */
-export const APART = "partition n1 c1 | n2 c2 | n3 c3";
+export const ISOLATE_REPLICAS = "partition n1 c1 | n2 c2 | n3 c3";
 
 /** Clients rest, all can talk, and everybody looks at this object. */
 function quiet(object: string): readonly string[] {
@@ -16,7 +16,7 @@ function addAgainstRemove(world: World): readonly string[] {
   return [
     ...quiet("cart"),
     "client c1 add cart milk",
-    soon(world, 1_500, APART),
+    soon(world, 1_500, ISOLATE_REPLICAS),
     soon(world, 1_700, "client c1 remove cart milk"),
     soon(world, 1_700, "client c2 add cart milk"),
     soon(world, 4_000, "heal"),
@@ -27,7 +27,7 @@ function addAgainstRemove(world: World): readonly string[] {
 function twoAddsOneRemove(world: World): readonly string[] {
   return [
     ...quiet("cart"),
-    APART,
+    ISOLATE_REPLICAS,
     "client c1 add cart tea",
     "client c2 add cart tea",
     soon(world, 500, "client c1 remove cart tea"),
@@ -41,7 +41,7 @@ function typeAtOnce(world: World): readonly string[] {
   return [
     ...quiet("story"),
     ...["c", "a", "t"].map((letter) => `client c1 insert story ${letter}`),
-    soon(world, 2_000, APART),
+    soon(world, 2_000, ISOLATE_REPLICAS),
     soon(world, 2_300, "client c1 insert story s"),
     soon(world, 2_300, `client c2 insert story h@${before + 1}`),
     soon(world, 4_500, "heal"),
@@ -72,7 +72,7 @@ function effectBeforeCause(world: World): readonly string[] {
 }
 
 export const faultPresets = presetsOf(presetTexts, {
-  apart: () => [APART],
+  apart: () => [ISOLATE_REPLICAS],
   "add-against-remove": addAgainstRemove,
   "two-adds-one-remove": twoAddsOneRemove,
   "type-at-once": typeAtOnce,
@@ -80,7 +80,7 @@ export const faultPresets = presetsOf(presetTexts, {
     "seed 1",
     "set object story",
     "set workload off",
-    `at 1s ${APART}`,
+    `at 1s ${ISOLATE_REPLICAS}`,
     ...["cz", "by", "ax"].flatMap(([one, other], i) => [
       `at ${2 + i}s client c1 insert story ${one}@0`,
       `at ${2 + i}s client c2 insert story ${other}@0`,

@@ -64,7 +64,7 @@ const nodes: NodeSpec[] = [
   })),
 ];
 
-const [athome, between] = [uniformMs(15, 30), uniformMs(200, 400)];
+const [local, between] = [uniformMs(15, 30), uniformMs(200, 400)];
 
 /** Whether the replica is the one at the client’s hand. */
 function isHome(client: NodeSpec, replica: NodeSpec): boolean {
@@ -92,7 +92,7 @@ export const scenario = lesson({
   nodes,
   links(from, to) {
     if (from.kind === to.kind) return from.kind === "client" ? null : { latency: between };
-    return isHome(from, to) || isHome(to, from) ? { latency: athome } : null;
+    return isHome(from, to) || isHome(to, from) ? { latency: local } : null;
   },
   // Operations first: each message is one that can be followed, and both rules matter.
   parameters: [

@@ -17,7 +17,7 @@ test("once a disk has been wiped nothing is promised, and the verdict says so", 
   run.seek(script.until!);
   const { results } = run.world;
   expect(results.map(({ verdict }) => verdict)).not.toContain("violated");
-  const place = run.scenario.monitors.findIndex(({ id }) => id === "add-wins");
-  expect(results[place]).toMatchObject({ verdict: "unknown" });
-  expect(results[place]!.expert).toContain("disk was wiped");
+  const index = run.scenario.monitors.findIndex(({ id }) => id === "add-wins");
+  expect(results[index]).toMatchObject({ verdict: "unknown" });
+  expect(results[index]!.expert).toContain("disk was wiped");
 });

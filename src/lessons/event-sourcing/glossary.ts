@@ -1,13 +1,13 @@
 /** The words of event sourcing that only this lesson's texts use, in English. */
 import type { Term } from "#sdk";
 
-const about = "Publish/subscribe";
+const TOPIC = "Publish/subscribe";
 
 export const terms: readonly Term[] = [
   {
     id: "event-sourcing",
     term: "event sourcing",
-    about,
+    about: TOPIC,
     eli5: "Writing down every coin that comes or goes, and never rubbing anything out.",
     expert:
       "Storing every change as an event in an append-only log. The current state is a fold over the events, and can be computed again at any time.",
@@ -17,7 +17,7 @@ export const terms: readonly Term[] = [
     id: "projection",
     term: "projection",
     also: ["read model"],
-    about,
+    about: TOPIC,
     eli5: "A blackboard that shows the total, so that nobody has to add up the book.",
     expert:
       "State that is derived from events and kept ready for reads. It lags behind the log, and can be rebuilt from it.",
@@ -26,7 +26,7 @@ export const terms: readonly Term[] = [
   {
     id: "expected-version",
     term: "expected version",
-    about,
+    about: TOPIC,
     eli5: "“Write this as line 4, but only if line 3 is still the last one.”",
     expert:
       "The version of the log on which a command was decided. The store rejects the append if the log has grown since: optimistic concurrency control.",
@@ -35,7 +35,7 @@ export const terms: readonly Term[] = [
   {
     id: "dual-write",
     term: "dual write",
-    about,
+    about: TOPIC,
     eli5: "Writing something in two places, one after the other. You may be interrupted.",
     expert:
       "Changing two systems, such as a database and a queue, without a common transaction. A failure between the two writes leaves them different.",
@@ -45,7 +45,7 @@ export const terms: readonly Term[] = [
     id: "transactional-outbox",
     term: "transactional outbox",
     also: ["outbox"],
-    about,
+    about: TOPIC,
     eli5: "A tray for notes that still have to be delivered.",
     expert:
       "A table of messages that is written in the same transaction as the data. A relay publishes them from there, at least once.",

@@ -24,9 +24,9 @@ testLesson(scenario, {
   quietFrom: FAULT_DURATION,
   recovered({ world }, seed) {
     expect(totalOf(accountsOf(world)), `seed ${seed}: coins`).toBe(300);
-    const asking = world.nodes.filter((node) => node.stateName === "asking");
+    const waiting = world.nodes.filter((node) => node.stateName === "asking");
     expect(
-      asking.map(({ spec }) => spec.id),
+      waiting.map(({ spec }) => spec.id),
       `seed ${seed}: still asking`,
     ).toEqual([]);
   },

@@ -3,22 +3,22 @@ import { soon, type World } from "#sdk";
 import { ONE_TRANSACTION } from "../../protocols/exactly-once/state.ts";
 
 /** She pays Bob 5: little enough to go through everything that can go wrong. */
-export const PAYS = "client alice transfer bob 5";
+export const PAYMENT = "client alice transfer bob 5";
 
 /** The request is lost. A node that asks again is heard. */
 export function requestLost(world: World): readonly string[] {
-  return ["cut alice>bank", PAYS, soon(world, 500, "heal alice>bank")];
+  return ["cut alice>bank", PAYMENT, soon(world, 500, "heal alice>bank")];
 }
 
 /** The bank does it, and its answer is lost. The next one gets through. */
 export function answerLost(world: World): readonly string[] {
-  return [PAYS, "cut bank>alice", soon(world, 800, "heal bank>alice")];
+  return [PAYMENT, "cut bank>alice", soon(world, 800, "heal bank>alice")];
 }
 
 /** The bank does it, its answer is lost, and it crashes and restarts before she asks again. */
 export function crashBeforeAnswer(world: World): readonly string[] {
   return [
-    PAYS,
+    PAYMENT,
     "cut bank>alice",
     soon(world, 600, "crash bank"),
     soon(world, 750, "heal bank>alice"),
@@ -32,7 +32,7 @@ export function crashBeforeAnswer(world: World): readonly string[] {
  */
 export function crashInMidWrite(world: World, oneTransaction: boolean): readonly string[] {
   return [
-    PAYS,
+    PAYMENT,
     soon(world, oneTransaction ? 245 : 365, "crash bank"),
     soon(world, 700, "restart bank"),
   ];
@@ -40,12 +40,12 @@ export function crashInMidWrite(world: World, oneTransaction: boolean): readonly
 
 /** The bank stands still for longer than she waits. */
 export function slowBank(world: World): readonly string[] {
-  return [PAYS, "pause bank", soon(world, 2_000, "resume bank")];
+  return [PAYMENT, "pause bank", soon(world, 2_000, "resume bank")];
 }
 
 /** Her link stalls for 3.2 s: TCP's next try comes 6.2 s after the request. */
 export function requestStalls(world: World): readonly string[] {
-  return ["stall alice-bank", PAYS, soon(world, 3_200, "heal alice-bank")];
+  return ["stall alice-bank", PAYMENT, soon(world, 3_200, "heal alice-bank")];
 }
 
 /** Whether the bank writes a transfer in one piece now. */

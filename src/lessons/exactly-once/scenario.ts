@@ -41,8 +41,13 @@ const payer: Omit<PayerConfig, "firstThought"> = {
 const nodes: NodeSpec[] = [
   { id: "bank", kind: BANK, behavior: bankNode, config, disk: { ...disk } },
   ...ACCOUNTS.map((id, i): NodeSpec => {
-    const firstThought = (60 + 350 * i) * MILLISECOND;
-    return { id, kind: "client", behavior: payerNode, config: { ...payer, firstThought } };
+    const firstThinkTime = (60 + 350 * i) * MILLISECOND;
+    return {
+      id,
+      kind: "client",
+      behavior: payerNode,
+      config: { ...payer, firstThought: firstThinkTime },
+    };
   }),
 ];
 

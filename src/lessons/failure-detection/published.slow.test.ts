@@ -34,8 +34,8 @@ test.each([
   const { nodes, loss, missed, seconds, every, tolerance } = row;
   expect(secondsBetweenAlarms(nodes, loss, missed) / every).toBeCloseTo(1, 4);
   let draws = 0;
-  const inARow = (chance: number): number =>
-    1 + Math.floor(Math.log(1 - fraction(drawAgain(1, draws++))) / Math.log(chance));
+  const inARow = (probability: number): number =>
+    1 + Math.floor(Math.log(1 - fraction(drawAgain(1, draws++))) / Math.log(probability));
   const tooLong = afterMissing(missed) / PERIOD;
   let alarms = 0;
   for (let left = nodes * (nodes - 1) * seconds; left > 0;) {

@@ -8,11 +8,11 @@ const ROWS: Readonly<Record<number, { readonly rows: number; readonly columns: n
 };
 
 /** Few stand in a ring; many in rows, set off against each other, so that each has as much room as may be. */
-export function placesOf(count: number): Readonly<Record<NodeId, Position>> {
+export function positionsFor(count: number): Readonly<Record<NodeId, Position>> {
   const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   const grid = ROWS[count];
-  const places = grid ? inRows(count, grid) : inRing(count);
-  return Object.fromEntries(ids.map((id, i) => [id, places[i]!]));
+  const positions = grid ? inRows(count, grid) : inRing(count);
+  return Object.fromEntries(ids.map((id, i) => [id, positions[i]!]));
 }
 
 /** A stage's width over its height, about. */
@@ -44,14 +44,14 @@ function inRing(count: number): Position[] {
 function inRows(count: number, { rows, columns }: { rows: number; columns: number }): Position[] {
   const shorter = rows * columns > count;
   const step = 0.9 / (shorter ? columns - 1 : columns - 0.5);
-  const places: Position[] = [];
+  const positions: Position[] = [];
   for (let row = 0; row < rows; row++) {
     const odd = row % 2 === 1;
     for (let column = 0; column < columns - (shorter && odd ? 1 : 0); column++)
-      places.push({
+      positions.push({
         x: 0.05 + step * (column + (odd ? 0.5 : 0)),
         y: 0.06 + (0.88 * row) / (rows - 1),
       });
   }
-  return places;
+  return positions;
 }

@@ -3,7 +3,7 @@ import { ifFound, later, presetsOf, type NodeId, type World } from "#sdk";
 import { presetTexts } from "./text.ts";
 
 /** Somebody who is up, another one at another time. */
-export function somebody({ nodes, steps }: World): NodeId | null {
+export function pickLiveNode({ nodes, steps }: World): NodeId | null {
   for (let i = 0; i < nodes.length; i++) {
     const { spec, status } = nodes[(37 * steps + i) % nodes.length]!;
     if (status === "up") return spec.id;
@@ -16,7 +16,7 @@ function idsOf({ nodes }: World): NodeId[] {
 }
 
 export const faultPresets = presetsOf(presetTexts, {
-  news: ifFound(somebody, (node) => [`fire ${node} news`]),
+  news: ifFound(pickLiveNode, (node) => [`fire ${node} news`]),
   "bad-lines": (world) => ["loss all 50%", `at ${later(world, 6)} loss all 0%`],
   river: (world) => {
     const ids = idsOf(world);
@@ -36,7 +36,7 @@ export const faultPresets = presetsOf(presetTexts, {
       ...some.map((node) => `at ${later(world, 7)} restart ${node}`),
     ];
   },
-  faint: ifFound(somebody, (node, world) => [
+  faint: ifFound(pickLiveNode, (node, world) => [
     `fire ${node} news`,
     `crash ${node}`,
     `at ${later(world, 2)} restart ${node}`,

@@ -16,7 +16,7 @@ function played(lines: readonly string[], seconds: number): Run {
 
 function reading({ world }: Run, id: string): number | null {
   const metricValues = scenario.metrics[0]!.read(world.metrics[0], world);
-  return metricValues.find((candidate) => candidate.id === id)!.value;
+  return metricValues.find((metric) => metric.id === id)!.value;
 }
 
 const HALVES = `partition ${Array.from({ length: 20 }, (_, i) => `${i === 10 ? "| " : ""}n${i + 1}`).join(" ")}`;
@@ -25,9 +25,9 @@ test("a message into a cut teaches nobody: half a network loses interest, though
   const alone = ["rule anti-entropy off", "set members 20", "set k 2", `at 500ms ${HALVES}`];
   for (const seed of [3, 4, 8]) {
     const run = played([`seed ${seed}`, ...alone], 13);
-    const telling = run.world.nodes.filter(({ state }) => isInfective(state));
+    const infective = run.world.nodes.filter(({ state }) => isInfective(state));
     expect(
-      telling.map(({ spec }) => spec.id),
+      infective.map(({ spec }) => spec.id),
       `seed ${seed}`,
     ).toEqual([]);
   }

@@ -4,7 +4,7 @@ import { knownTo, processesOf } from "../../protocols/lamport-clocks/selectors.t
 import { presetTexts } from "./text.ts";
 
 /** Has a process make an update now. */
-export function makes(id: NodeId): string {
+export function triggerUpdate(id: NodeId): string {
   return `fire ${id} nextUpdate`;
 }
 
@@ -17,30 +17,34 @@ export function byClock(world: World): readonly NodeId[] {
 }
 
 export const faultPresets = presetsOf(presetTexts, {
-  "at-once": (world) => byClock(world).slice(0, 2).map(makes),
+  "at-once": (world) => byClock(world).slice(0, 2).map(triggerUpdate),
   answer(world) {
     const [first, , last] = byClock(world);
-    return first && last ? [makes(first), after(world, 600, makes(last))] : [];
+    return first && last ? [triggerUpdate(first), after(world, 600, triggerUpdate(last))] : [];
   },
   "left-behind"(world) {
     const [first, second, last] = byClock(world);
     if (!first || !second || !last) return [];
     return [
       `partition ${last} | ${first} ${second}`,
-      makes(first),
-      after(world, 1_000, makes(second)),
+      triggerUpdate(first),
+      after(world, 1_000, triggerUpdate(second)),
       after(world, 4_000, "heal"),
-      after(world, 6_500, makes(last)),
+      after(world, 6_500, triggerUpdate(last)),
     ];
   },
   "one-sleeps"(world) {
     const [first, , last] = byClock(world);
-    return first && last ? [`crash ${last}`, makes(first)] : [];
+    return first && last ? [`crash ${last}`, triggerUpdate(first)] : [];
   },
   nap(world) {
     const [first] = byClock(world);
     return first
-      ? [`crash ${first}`, after(world, 200, `restart ${first}`), after(world, 300, makes(first))]
+      ? [
+          `crash ${first}`,
+          after(world, 200, `restart ${first}`),
+          after(world, 300, triggerUpdate(first)),
+        ]
       : [];
   },
 });

@@ -60,8 +60,8 @@ test("without redispatch, the late answer of a paused server reaches its client"
 
 test("a broken promise stays broken when health checks are switched on again", () => {
   const run = played(10, "rule health-check off", "at 2s crash s2", "at 6s rule health-check on");
-  const place = scenario.monitors.findIndex(({ id }) => id === "no-traffic-to-the-dead");
-  expect(run.world.results[place]?.verdict).toBe("violated");
+  const index = scenario.monitors.findIndex(({ id }) => id === "no-traffic-to-the-dead");
+  expect(run.world.results[index]?.verdict).toBe("violated");
 });
 
 test("a server that is back with an empty disk cannot tell that it has started anew: nothing is promised", () => {
@@ -71,14 +71,14 @@ test("a server that is back with an empty disk cannot tell that it has started a
 });
 
 test("clients that have lost their disk give no request an id that was given before", () => {
-  const ask = "client c1 request";
+  const request = "client c1 request";
   const run = played(
     9,
     "set workload off",
-    `at 1s ${ask}`,
+    `at 1s ${request}`,
     "at 3s crash c1",
     "at 3.5s restart c1 wiped",
-    `at 4s ${ask}`,
+    `at 4s ${request}`,
   );
   const ids = run
     .events(1, run.trace.last)

@@ -43,7 +43,7 @@ function nodesFor(servers: number): NodeSpec[] {
 function layoutFor(servers: number): Readonly<Record<NodeId, Position>> {
   const row = ROW[servers] ?? 10;
   const rows = Math.ceil(servers / row);
-  const place = (i: number): Position => ({
+  const position = (i: number): Position => ({
     x: 0.1 + (0.8 * (i % row)) / (row - 1),
     // A few stand in a zigzag: long queues hang under them.
     y:
@@ -54,7 +54,7 @@ function layoutFor(servers: number): Readonly<Record<NodeId, Position>> {
   return {
     c1: { x: 0.1, y: rows === 1 ? 0.18 : 0.12 },
     lb: { x: 0.5, y: rows === 1 ? 0.18 : 0.16 },
-    ...Object.fromEntries(Array.from({ length: servers }, (_, i) => [`s${i + 1}`, place(i)])),
+    ...Object.fromEntries(Array.from({ length: servers }, (_, i) => [`s${i + 1}`, position(i)])),
   };
 }
 

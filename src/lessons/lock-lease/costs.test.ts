@@ -19,9 +19,9 @@ test("7 messages, 5 disk writes, 6d + 2s + w + l", () => {
     const run = new Run(scenario, parseScript(text.join("\n"), scriptSchemaOf(scenario)));
     run.seek(5 * SECOND);
     const events = run.events(1, run.trace.last);
-    const told = events.find((event) => event.type === "return");
-    if (told?.type !== "return") throw new Error(`seed ${seed}: not answered`);
-    const took = told.time - told.data.began;
+    const response = events.find((event) => event.type === "return");
+    if (response?.type !== "return") throw new Error(`seed ${seed}: not answered`);
+    const took = response.time - response.data.began;
     // Delays are rounded to microseconds one by one.
     expect(took, `seed ${seed}`).toBeGreaterThanOrEqual(6 * LOW + fixed - MILLISECOND);
     expect(took, `seed ${seed}`).toBeLessThanOrEqual(6 * HIGH + fixed + MILLISECOND);

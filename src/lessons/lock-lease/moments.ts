@@ -8,7 +8,12 @@ import {
   type World,
 } from "#sdk";
 import type { HolderConfig } from "../../protocols/lease-lock/holder-state.ts";
-import { believes, holdersIn, lockNode, serviceOf } from "../../protocols/lease-lock/selectors.ts";
+import {
+  believesItHoldsLock,
+  holdersIn,
+  lockNode,
+  serviceOf,
+} from "../../protocols/lease-lock/selectors.ts";
 
 /** One-way delays. */
 export const LOW = 150 * MILLISECOND;
@@ -28,7 +33,7 @@ export const STRATEGY: Omit<HolderConfig, "firstTurn"> = {
 };
 
 /** From asking for the lock until the last look at the clock, when all goes slowly but well. */
-export function untilLastLook(work: Micros): Micros {
+export function timeToLastLeaseCheck(work: Micros): Micros {
   return STRATEGY.askAgain + 4 * HIGH + SERVICE_TIME + work;
 }
 
@@ -57,18 +62,21 @@ export function isQuiet(world: World): boolean {
 }
 
 /** This client wants the lock now. */
-export function wants(client: NodeId): string {
+export function requestLock(client: NodeId): string {
   return `fire ${client} nextTurn`;
 }
 
 /** The first wants the lock, and a little later the second: it waits. */
-export function inTurn(world: World, first: NodeId, second: NodeId): readonly string[] {
-  return [wants(first), after(world, 400 * MILLISECOND, wants(second))];
+export function requestInOrder(world: World, first: NodeId, second: NodeId): readonly string[] {
+  return [requestLock(first), after(world, 400 * MILLISECOND, requestLock(second))];
 }
 
 /** The first dies while it works. */
-export function dies(world: World, first: NodeId, second: NodeId): readonly string[] {
-  return [...inTurn(world, first, second), after(world, 950 * MILLISECOND, `crash ${first}`)];
+export function crashFirstHolder(world: World, first: NodeId, second: NodeId): readonly string[] {
+  return [
+    ...requestInOrder(world, first, second),
+    after(world, 950 * MILLISECOND, `crash ${first}`),
+  ];
 }
 
 /** When the second one’s turn is over for certain, if the first one’s lease had to end for it. */
@@ -83,25 +91,29 @@ function untilSecondIsDone(world: World): Micros {
 }
 
 /** How long after it wants a lock that is free a client has looked at its clock for the last time. */
-function untilLooked(world: World): Micros {
+function timeFromRequestToLastCheck(world: World): Micros {
   return 4 * HIGH + SERVICE_TIME + parameter(world, "work") + 30 * MILLISECOND;
 }
 
 /** The first stands still right after its last look at the clock, until the second has had its turn. */
-export function stillInTheGap(world: World, first: NodeId, second: NodeId): readonly string[] {
+export function pauseAfterLeaseCheck(
+  world: World,
+  first: NodeId,
+  second: NodeId,
+): readonly string[] {
   return [
-    ...inTurn(world, first, second),
-    after(world, untilLooked(world), `pause ${first}`),
+    ...requestInOrder(world, first, second),
+    after(world, timeFromRequestToLastCheck(world), `pause ${first}`),
     after(world, untilSecondIsDone(world), `resume ${first}`),
   ];
 }
 
 /** When this client will have looked at its clock for the last time before it writes, as far as can be told; null where it has, or has no turn. */
-function lastLookOf(world: World, id: NodeId): Micros | null {
+function nextLastLeaseCheck(world: World, id: NodeId): Micros | null {
   const { status, stateName, timers, index } = world.node(id);
   if (status !== "up") return null;
   const metricValue = 2 * HIGH + SERVICE_TIME + parameter(world, "work");
-  const timer = (label: string) => timers.find((candidate) => candidate.label === label);
+  const timer = (label: string) => timers.find((entry) => entry.label === label);
   switch (stateName) {
     case "holding.sending":
       return world.time;
@@ -121,20 +133,20 @@ function lastLookOf(world: World, id: NodeId): Micros | null {
 }
 
 /** Whose turn it is, and how long from now on its last look at the clock is over; null when nobody’s is. */
-function nextToLook(world: World): { readonly id: NodeId; readonly wait: Micros } | null {
+function nextToCheckLease(world: World): { readonly id: NodeId; readonly wait: Micros } | null {
   for (const id of holdersIn(world)) {
-    const looks = lastLookOf(world, id);
-    if (looks !== null)
-      return { id, wait: looks === world.time ? 0 : looks - world.time + 30 * MILLISECOND };
+    const checkTime = nextLastLeaseCheck(world, id);
+    if (checkTime !== null)
+      return { id, wait: checkTime === world.time ? 0 : checkTime - world.time + 30 * MILLISECOND };
   }
   return null;
 }
 
 /** Whose turn it is stands still right after its last look at the clock, until somebody else has had a turn. While all is quiet, two begin. */
-export function holderStandsStill(world: World): readonly string[] {
-  const next = nextToLook(world);
+export function holderPauses(world: World): readonly string[] {
+  const next = nextToCheckLease(world);
   if (next === null)
-    return isQuiet(world) && areUp(world) ? stillInTheGap(world, "alice", "bob") : [];
+    return isQuiet(world) && areUp(world) ? pauseAfterLeaseCheck(world, "alice", "bob") : [];
   const { id, wait } = next;
   return [
     wait === 0 ? `pause ${id}` : after(world, wait, `pause ${id}`),
@@ -145,12 +157,13 @@ export function holderStandsStill(world: World): readonly string[] {
 /** Who has the lock by the service’s books dies. Else two take turns, and the first dies. */
 export function holderDies(world: World): readonly string[] {
   const holder = serviceOf(world)?.lease?.client;
-  if (holder !== undefined && believes(world.node(holder).stateName)) return [`crash ${holder}`];
-  return isQuiet(world) && areUp(world) ? dies(world, "alice", "bob") : [];
+  if (holder !== undefined && believesItHoldsLock(world.node(holder).stateName))
+    return [`crash ${holder}`];
+  return isQuiet(world) && areUp(world) ? crashFirstHolder(world, "alice", "bob") : [];
 }
 
 /** The way to the storage takes so long, from `from` on, that a write arrives after somebody else’s turn. */
-function slowWay(world: World, id: NodeId, from: Micros): readonly string[] {
+function slowStorageLink(world: World, id: NodeId, from: Micros): readonly string[] {
   const long = formatDuration(untilSecondIsDone(world));
   const usual = `${formatDuration(LOW)}..${formatDuration(HIGH)}`;
   return [
@@ -160,7 +173,7 @@ function slowWay(world: World, id: NodeId, from: Micros): readonly string[] {
 }
 
 /** The link to the storage stalls, from `from` on, until somebody else has had a turn. */
-function stalledWay(world: World, id: NodeId, from: Micros): readonly string[] {
+function stallStorageLink(world: World, id: NodeId, from: Micros): readonly string[] {
   return [
     after(world, from, `stall ${id}-storage`),
     after(world, from + untilSecondIsDone(world), `heal ${id}-storage`),
@@ -168,22 +181,25 @@ function stalledWay(world: World, id: NodeId, from: Micros): readonly string[] {
 }
 
 /** The write of whose turn it is comes late, by such a way. While all is quiet, two begin. */
-function lateBy(way: typeof slowWay): (world: World) => readonly string[] {
+function lateBy(way: typeof slowStorageLink): (world: World) => readonly string[] {
   return (world) => {
-    const next = nextToLook(world);
+    const next = nextToCheckLease(world);
     if (next !== null) return way(world, next.id, next.wait);
     if (!isQuiet(world) || !areUp(world)) return [];
-    return [...inTurn(world, "alice", "bob"), ...way(world, "alice", untilLooked(world))];
+    return [
+      ...requestInOrder(world, "alice", "bob"),
+      ...way(world, "alice", timeFromRequestToLastCheck(world)),
+    ];
   };
 }
 
-export const writeIsLate = lateBy(slowWay);
-export const writeStalls = lateBy(stalledWay);
+export const writeIsLate = lateBy(slowStorageLink);
+export const writeStalls = lateBy(stallStorageLink);
 
 /** The service restarts while the lock is lent, and somebody else wants it. */
 export function serviceRestarts(world: World): readonly string[] {
   if (lockNode(world).status !== "up") return [];
-  const begin = isQuiet(world) && areUp(world) ? inTurn(world, "alice", "bob") : [];
+  const begin = isQuiet(world) && areUp(world) ? requestInOrder(world, "alice", "bob") : [];
   const wait = begin.length > 0 ? 900 * MILLISECOND : 0;
   return [
     ...begin,

@@ -24,7 +24,7 @@ import * as view from "../../protocols/lease-lock/view.ts";
 import { HOLDER, LOCK, STORAGE } from "../../protocols/lease-lock/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import * as moments from "./moments.ts";
+import * as presetScripts from "./moments.ts";
 import { lab } from "./lab.ts";
 
 const CLIENTS = ["alice", "bob", "carol"];
@@ -32,14 +32,19 @@ const CLIENTS = ["alice", "bob", "carol"];
 /** The first token is 33, as in Kleppmann’s article. */
 const books: ServiceDisk = { lastToken: 32, lease: null };
 const door: StorageDisk = { value: 5 };
-const storage: StorageConfig = { serviceTime: moments.SERVICE_TIME };
+const storage: StorageConfig = { serviceTime: presetScripts.SERVICE_TIME };
 
 const nodes: NodeSpec[] = [
   { id: "lock", kind: LOCK, behavior: serviceNode, disk: { ...books } },
   { id: "storage", kind: STORAGE, behavior: storageNode, config: storage, disk: { ...door } },
   ...CLIENTS.map((id, i): NodeSpec => {
     const firstTurn = (300 + 500 * i) * MILLISECOND;
-    return { id, kind: HOLDER, behavior: holderNode, config: { ...moments.STRATEGY, firstTurn } };
+    return {
+      id,
+      kind: HOLDER,
+      behavior: holderNode,
+      config: { ...presetScripts.STRATEGY, firstTurn },
+    };
   }),
 ];
 
@@ -52,11 +57,11 @@ const layout: Readonly<Record<NodeId, Position>> = {
 };
 
 const presets = presetsOf(presetTexts, {
-  still: moments.holderStandsStill,
-  dies: moments.holderDies,
-  "late-write": moments.writeIsLate,
-  "stalled-write": moments.writeStalls,
-  "service-restarts": moments.serviceRestarts,
+  still: presetScripts.holderPauses,
+  dies: presetScripts.holderDies,
+  "late-write": presetScripts.writeIsLate,
+  "stalled-write": presetScripts.writeStalls,
+  "service-restarts": presetScripts.serviceRestarts,
 });
 
 export const scenario = lesson({
@@ -65,13 +70,14 @@ export const scenario = lesson({
   links: (from, to) =>
     (from.kind === HOLDER) === (to.kind === HOLDER)
       ? null
-      : { latency: { type: "uniform", low: moments.LOW, high: moments.HIGH } },
+      : { latency: { type: "uniform", low: presetScripts.LOW, high: presetScripts.HIGH } },
   parameters,
   validateSettings: ({ parameters }) => {
-    const [lease, work] = [parameters["lease"], parameters["work"]].map((item) =>
-      parseDuration(item!)!,
+    const [lease, work] = [parameters["lease"], parameters["work"]].map((value) =>
+      parseDuration(value!)!,
     );
-    return moments.untilLastLook(work!) > lease! * (1 - moments.STRATEGY.allowance)
+    return presetScripts.timeToLastLeaseCheck(work!) >
+      lease! * (1 - presetScripts.STRATEGY.allowance)
       ? `a lease of ${lease! / SECOND} s is over before ${work! / SECOND} s of work are done and written: choose a longer lease or less work`
       : null;
   },

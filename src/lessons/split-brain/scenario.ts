@@ -20,7 +20,7 @@ import {
 } from "../../protocols/fenced-failover/client.ts";
 import { disk, type DiskConfig } from "../../protocols/fenced-failover/disk.ts";
 import { failoverInvariants } from "../../protocols/fenced-failover/invariants.ts";
-import { crowns, refusals } from "../../protocols/fenced-failover/metrics.ts";
+import { primaries, rejections } from "../../protocols/fenced-failover/metrics.ts";
 import { server } from "../../protocols/fenced-failover/server.ts";
 import { type ServerConfig } from "../../protocols/fenced-failover/state.ts";
 import { failoverLegend, failoverRenderers } from "../../protocols/fenced-failover/view.ts";
@@ -95,7 +95,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: failoverInvariants,
-  metrics: [crowns, refusals, availability("client", layout)],
+  metrics: [primaries, rejections, availability("client", layout)],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: ["x", "y"],

@@ -20,7 +20,7 @@ import {
   isTerminal,
   type AgentMessage,
   type Award,
-  type Card,
+  type AgentCard,
   type OfJob,
   type OfTask,
   type Status,
@@ -43,7 +43,7 @@ export interface Task extends Status {
 }
 
 export interface Agent extends Settings {
-  readonly card: Card;
+  readonly card: AgentCard;
   /** On disk: the number of its last task. */
   readonly serial: number;
   /** On disk at each change of state: all open tasks and the latest ones, oldest first. */
@@ -84,7 +84,7 @@ function setState(node: AgentNode, task: Task, state: TaskState): void {
 
 function initialContext({ settings, config, monotonic }: Boot): Agent {
   // If the disk was wiped, numbering tasks from the clock ensures that no ID is used twice.
-  return { ...settings, card: config as Card, serial: monotonic, tasks: [] };
+  return { ...settings, card: config as AgentCard, serial: monotonic, tasks: [] };
 }
 
 const isIn =

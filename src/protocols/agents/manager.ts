@@ -20,7 +20,7 @@ import {
   isTerminal,
   type AgentMessage,
   type Bid,
-  type Card,
+  type AgentCard,
   type OfJob,
   type OfTask,
   type Status,
@@ -76,7 +76,7 @@ function initialContext({ settings, members, monotonic }: Boot): Manager {
   };
 }
 
-const unread = ({ agents, skills }: Manager) => agents.filter((id) => !(id in skills));
+const agentsWithoutCard = ({ agents, skills }: Manager) => agents.filter((id) => !(id in skills));
 const isOwn = ({ job, contractor, taskId }: Manager, status: Received<Status>): boolean =>
   status.job === job && status.from === contractor && (taskId ?? status.taskId) === status.taskId;
 
@@ -89,7 +89,7 @@ const { machine, action, restartTimer } = protocol<AgentMessage, typeof logEvent
     "has a job": ({ open }) => open,
     "has a backlog": ({ backlog }) => backlog > 0,
     "workload is on": ({ parameters }) => parameters["workload"] !== "off",
-    "has all cards": (manager) => unread(manager).length === 0,
+    "has all cards": (manager) => agentsWithoutCard(manager).length === 0,
     "is for this job": ({ job }, bid: Bid) => bid.job === job,
     "has a bid": ({ bids }) => Object.keys(bids).length > 0,
     "is a cancellation": (_, { operation }: ManualRequest) => operation.f === "cancel",
@@ -118,8 +118,10 @@ const startJob = action((node) => {
   node.call(job, { f: "delegate" });
 });
 
-const requestCards = action((node) => node.send(unread(node.context), { type: "GetAgentCard" }));
-const recordCard = action((node, { from, skill }: Received<Card>) =>
+const requestCards = action((node) =>
+  node.send(agentsWithoutCard(node.context), { type: "GetAgentCard" }),
+);
+const recordCard = action((node, { from, skill }: Received<AgentCard>) =>
   node.assign({ skills: { ...node.context.skills, [from]: skill } }),
 );
 
@@ -143,7 +145,7 @@ const award = action((node) => {
 });
 
 /** Polls or cancels the task. Only the agent can assign the task's ID, so until it does, the manager can only resend the award. */
-const askContractor = action((node) => {
+const pollContractor = action((node) => {
   const { contractor, job, taskId, canceling } = node.context;
   if (taskId === null) node.send(contractor!, { type: "SendMessage", messageId: job });
   else node.send(contractor!, { type: canceling ? "CancelTask" : "GetTask", taskId });
@@ -227,16 +229,16 @@ export const managerNode = machine({
       },
     },
     waiting: {
-      entry: askContractor,
+      entry: pollContractor,
       on: {
-        command: { guard: "is a cancellation", actions: [setCanceling(true), askContractor] },
+        command: { guard: "is a cancellation", actions: [setCanceling(true), pollContractor] },
         TaskStatus: [
           { guard: "ends its task", target: "idle", actions: [recordTerminalState, endJob] },
           { guard: "is of its task", actions: followTask },
         ],
         TaskNotCancelable: {
           guard: "names its task",
-          actions: [setCanceling(false), askContractor],
+          actions: [setCanceling(false), pollContractor],
         },
         TaskNotFound: { guard: "names its task", target: "idle", actions: endJob },
       },
@@ -244,7 +246,7 @@ export const managerNode = machine({
         timeout: [
           {
             guard: "awards only once",
-            actions: [logTimeout, askContractor, restartTimer("timeout")],
+            actions: [logTimeout, pollContractor, restartTimer("timeout")],
           },
           { target: "announcing", actions: logTimeout },
         ],

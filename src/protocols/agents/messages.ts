@@ -8,7 +8,7 @@ export type TaskState = "submitted" | "working" | "input-required" | (typeof TER
 export const isTerminal = (state: TaskState): boolean => TERMINAL.some((end) => end === state);
 
 /** What an agent publishes about itself. It is also its node's `config`. */
-export interface Card {
+export interface AgentCard {
   readonly skill: string;
   readonly organisation: string;
 }
@@ -36,7 +36,7 @@ type Named<T extends string, Fields = unknown> = { readonly type: T } & Fields;
 
 export type AgentMessage =
   | Named<"GetAgentCard">
-  | Named<"AgentCard", Card>
+  | Named<"AgentCard", AgentCard>
   | Named<"TaskAnnouncement", OfJob>
   | Named<"Bid", Bid>
   | Named<"SendMessage", Award>

@@ -14,20 +14,20 @@ import {
 import { AGENT, type Agent } from "./agent.ts";
 import type { logEvents } from "./text.ts";
 import { MANAGER, type Manager } from "./manager.ts";
-import { isTerminal, type Card } from "./messages.ts";
-import { oddsOf, type Quality, type StepResult, type Work } from "./steps.ts";
+import { isTerminal, type AgentCard } from "./messages.ts";
+import { qualityProbabilities, type Quality, type StepResult, type Work } from "./steps.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 const agents = nodesOf<Agent>(AGENT);
 const managers = nodesOf<Manager>(MANAGER);
 
-export const organisations = picture("organisations", (world) => ({
+export const organizations = picture("organisations", (world) => ({
   type: "outlines",
   outlines: ["company A", "company B"].map((label, i) => ({
     label,
     nodes: agents
       .all(world)
-      .flatMap(({ spec }) => ((spec.config as Card).organisation === label ? spec.id : [])),
+      .flatMap(({ spec }) => ((spec.config as AgentCard).organisation === label ? spec.id : [])),
     tone: i === 0 ? "read" : "write",
     incomplete: false,
   })),
@@ -107,13 +107,15 @@ export const tally = defineMetric<Tally | null>({
   read: (count) => [
     metricValue("jobs", "jobs", count?.jobs ?? 0),
     metricValue("right", "right", count && percent(count.right / count.jobs), { unit: "%" }),
-    metricValue("formula", "computed", count && percent(oddsOf(count).right), { unit: "%" }),
+    metricValue("formula", "computed", count && percent(qualityProbabilities(count).right), {
+      unit: "%",
+    }),
   ],
   plots(count) {
     if (!count) return [];
     const curve = Array.from(
       { length: 51 },
-      (_, n) => [n, percent(oddsOf({ ...count, steps: n }).right)] as const,
+      (_, n) => [n, percent(qualityProbabilities({ ...count, steps: n }).right)] as const,
     );
     const series = [
       measured("run", "counted", "points", [[count.steps, percent(count.right / count.jobs)]]),
@@ -124,12 +126,12 @@ export const tally = defineMetric<Tally | null>({
   },
   figure(count) {
     if (!count) return null;
-    const odds = oddsOf(count);
+    const probabilities = qualityProbabilities(count);
     const cell = (share: number) => ({ text: `${percent(share)} %` });
     const counted = QUALITIES.map((quality) => cell(count[quality] / count.jobs));
     const rows: TableRow[] = [
-      { label: "counted", cells: counted.map((item) => ({ ...item, tone: "leader" })) },
-      { label: "computed", cells: QUALITIES.map((quality) => cell(odds[quality])) },
+      { label: "counted", cells: counted.map((cell) => ({ ...cell, tone: "leader" })) },
+      { label: "computed", cells: QUALITIES.map((quality) => cell(probabilities[quality])) },
     ];
     const title = plural(count.jobs, "{n} job", "{n} jobs");
     return { type: "table", title, columns: QUALITIES, rows };

@@ -35,7 +35,11 @@ export const qualityOf = (results: readonly StepResult[]): Quality =>
   results.includes("failed") ? "failed" : results.includes("wrong") ? "wrong" : "right";
 
 /** The computed probability of each quality. */
-export function oddsOf({ steps, accuracy, detection }: Work): Record<Quality, number> {
+export function qualityProbabilities({
+  steps,
+  accuracy,
+  detection,
+}: Work): Record<Quality, number> {
   const found = (1 - accuracy) * detection;
   const right = (accuracy + found * accuracy) ** steps;
   const completed = (1 - found * found) ** steps;

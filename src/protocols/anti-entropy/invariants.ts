@@ -42,8 +42,8 @@ function afterStoring(state: Deletes, row: Keyed, { node, id, time }: Happened<"
     return { ...state, had: { ...state.had, [name]: { at: row.at, event: id } } };
   if (row.value === null || !tombstone || row.at > tombstone.at) return state;
   if (state.result.verdict === "violated") return state;
-  const sentences = results.resurrected(node, row, tombstone.at);
-  const { result } = violated({ ...sentences, nodes: [node], events: [tombstone.event, id] });
+  const text = results.resurrected(node, row, tombstone.at);
+  const { result } = violated({ ...text, nodes: [node], events: [tombstone.event, id] });
   const late = time - tombstone.at >= GRACE;
   return { ...state, result: late ? outOfModel(result, results.tooLate) : result };
 }
@@ -76,8 +76,8 @@ const damageContained = defineInvariant<null>({
       return own !== row && own?.at === row.at && isIntact(own) && !isIntact(row);
     });
     if (!spoiled) return null;
-    const sentences = results.spread(after.id, ...spoiled);
-    return violated({ ...sentences, nodes: [after.id], events: [causeOf(step)] });
+    const text = results.spread(after.id, ...spoiled);
+    return violated({ ...text, nodes: [after.id], events: [causeOf(step)] });
   },
 });
 

@@ -32,7 +32,7 @@ function build(rows: Rows, shape: Shape): Tree {
 const built = new WeakMap<Rows, Tree>();
 
 /** The hash at a place of a level. Hashes have 32 bits and are not cryptographic. */
-export function hashAt(rows: Rows, shape: Shape, level: number, place: number): number {
+export function hashAt(rows: Rows, shape: Shape, level: number, index: number): number {
   if (built.get(rows)?.length !== shape.depth + 1) built.set(rows, build(rows, shape));
-  return built.get(rows)![level]!.get(place) ?? 0;
+  return built.get(rows)![level]!.get(index) ?? 0;
 }

@@ -81,7 +81,7 @@ export const traffic = defineMetric<Traffic>({
 });
 
 const PAIR = ["n1", "n2"] as const;
-const inPair = (id: string) => PAIR.some((item) => item === id);
+const inPair = (id: string) => PAIR.some((member) => member === id);
 
 /** What the pair's last repair has compared, as `level place`. `event` changes with every step, since the trees may. */
 interface Walk {
@@ -110,12 +110,12 @@ const tree = defineMetric<Walk>({
     const shape = shapeOf(world.settings);
     if (shape.large) return null;
     const levels = [0, 1, 2, 3].map((level) =>
-      Array.from({ length: 1 << level }, (_, place) => {
-        const both = PAIR.map((id) => hashAt(rowsAt(world, id), shape, level, place));
+      Array.from({ length: 1 << level }, (_, index) => {
+        const both = PAIR.map((id) => hashAt(rowsAt(world, id), shape, level, index));
         return {
           hashes: both.map((hash) => hash.toString(16).padStart(3, "0").slice(-3)),
           differs: both[0] !== both[1],
-          compared: compared.includes(`${level} ${place}`),
+          compared: compared.includes(`${level} ${index}`),
         };
       }),
     );

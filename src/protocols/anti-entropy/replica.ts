@@ -70,9 +70,9 @@ const differing = (replica: Replica, { level, hashes }: ReceivedMessage<"Hashes"
   );
 };
 
-function hashesAt(replica: Replica, level: number, places: readonly number[]): ReplicaMessage {
+function hashesAt(replica: Replica, level: number, indexes: readonly number[]): ReplicaMessage {
   const shape = shapeOf(replica);
-  const hashes = places.map((at) => [at, hashAt(replica.rows, shape, level, at)] as const);
+  const hashes = indexes.map((at) => [at, hashAt(replica.rows, shape, level, at)] as const);
   return { type: "Hashes", level, hashes };
 }
 
@@ -88,7 +88,8 @@ const expired = (replica: Replica, { now }: StepInput) =>
   });
 
 /** The row that the disk damages next. */
-const victim = ({ rows }: Replica) => keys.find((key) => rows[key]?.value && isIntact(rows[key]));
+const nextRowToCorrupt = ({ rows }: Replica) =>
+  keys.find((key) => rows[key]?.value && isIntact(rows[key]));
 
 const { machine, action, restartTimer, applySettings } = protocol<
   ReplicaMessage,
@@ -111,11 +112,12 @@ const { machine, action, restartTimer, applySettings } = protocol<
       const row = replica.rows[key!];
       return f === "read" && ruleOn(replica, CHECKSUM) && row !== undefined && !isIntact(row);
     },
-    "all equal": (replica, got: ReceivedMessage<"Hashes">) => differing(replica, got).length === 0,
+    "all equal": (replica, message: ReceivedMessage<"Hashes">) =>
+      differing(replica, message).length === 0,
     "at the leaves": (replica, { level }: ReceivedMessage<"Hashes">) =>
       level === shapeOf(replica).depth,
     "tombstone expired": (replica, step: StepInput) => expired(replica, step).length > 0,
-    "has a row": (replica) => victim(replica) !== undefined,
+    "has a row": (replica) => nextRowToCorrupt(replica) !== undefined,
   },
   delays: {
     repair: ({ parameters }, random) =>
@@ -207,7 +209,7 @@ const purge = action((node, timer: StepInput) => {
 /** Corrupts one row. This models a disk fault, so the replica doesn't notice. */
 const rot = action((node) => {
   const { rows } = node.context;
-  const key = victim(node.context)!;
+  const key = nextRowToCorrupt(node.context)!;
   const row = damage(rows[key]!);
   node.assign({ rows: { ...rows, [key]: row } });
   node.log("rotted", { key, ...row });

@@ -26,7 +26,7 @@ function brief(rows: Rows, count = Object.keys(rows).length): string {
     : Object.entries(rows).map(formatRow).join(", ");
 }
 /** In place of fields that may list thousands of rows. */
-const only = (name: string, value: string) => ({ fields: [{ name, value }] });
+const singleField = (name: string, value: string) => ({ fields: [{ name, value }] });
 
 const messages: MessageStyles<ReplicaMessage> = {
   Write: {
@@ -34,14 +34,14 @@ const messages: MessageStyles<ReplicaMessage> = {
     tone: "follower",
     legend: "newer rows",
     label: ({ rows }) => brief(rows),
-    varies: ({ rows }) => only("rows", brief(rows)),
+    varies: ({ rows }) => singleField("rows", brief(rows)),
   },
   Hashes: {
     glyph: "ring",
     tone: "leader",
     legend: "hashes",
     label: ({ level, hashes }) => (level === 0 ? "root hash" : `${hashes.length} hashes`),
-    varies: ({ level }) => only("level", String(level)),
+    varies: ({ level }) => singleField("level", String(level)),
   },
   Equal: { glyph: "circle", tone: "leader", label: "equal" },
   Leaves: {
@@ -49,7 +49,7 @@ const messages: MessageStyles<ReplicaMessage> = {
     tone: "candidate",
     legend: "all rows of differing leaves",
     label: ({ rows, count }) => brief(rows, count),
-    varies: ({ leaves }) => only("leaves", String(leaves.length)),
+    varies: ({ leaves }) => singleField("leaves", String(leaves.length)),
   },
 };
 const message = messageView(messages);

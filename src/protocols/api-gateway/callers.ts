@@ -34,7 +34,7 @@ export interface Bot extends Pick<Settings, "parameters"> {
   readonly sent: number;
 }
 
-const kit = listProtocol<Bot, Record<never, never>, ApiRequest>()({
+const builder = listProtocol<Bot, Record<never, never>, ApiRequest>()({
   guards: {
     on: ({ parameters }) => parameters["bot"] !== "0",
     off: ({ parameters }) => parameters["bot"] === "0",
@@ -43,7 +43,7 @@ const kit = listProtocol<Bot, Record<never, never>, ApiRequest>()({
 });
 
 const send = [
-  kit.send(({ gateways, sent }) => ({
+  builder.send(({ gateways, sent }) => ({
     to: gateways[sent % gateways.length]!,
     message: {
       type: "ClientRequest",
@@ -52,23 +52,23 @@ const send = [
       apiKey: API_KEYS.bot,
     },
   })),
-  kit.assign(({ sent }) => ({ sent: sent + 1 })),
+  builder.assign(({ sent }) => ({ sent: sent + 1 })),
 ];
 
-export const botNode = kit.machine({
+export const botNode = builder.machine({
   id: "bot",
   context: ({ input }) => ({
     parameters: input.settings.parameters,
     gateways: input.members["gateway"]!,
     sent: 0,
   }),
-  on: { settings: { actions: kit.learnSettings({ bot: ["nextRequest"] }) } },
+  on: { settings: { actions: builder.learnSettings({ bot: ["nextRequest"] }) } },
   initial: "idle",
   states: {
     idle: { always: { guard: "on", target: "sending" } },
     sending: {
       always: { guard: "off", target: "idle" },
-      after: { nextRequest: { actions: [...send, kit.restart("nextRequest")] } },
+      after: { nextRequest: { actions: [...send, builder.restart("nextRequest")] } },
     },
   },
 });

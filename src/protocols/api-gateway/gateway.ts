@@ -85,7 +85,11 @@ const changed =
 const limitChanged = changed("limit", "limiter");
 const releaseChanged = changed("canary", "release");
 
-const kit = listProtocol<Gateway, typeof logEvents, Request | ClientReply>()({
+const { machine, assign, log, reply, send, setTimer, cancelTimer, learnSettings } = listProtocol<
+  Gateway,
+  typeof logEvents,
+  Request | ClientReply
+>()({
   guards: {
     "unknown API key": (gateway, { apiKey }: Incoming) =>
       ruleOn(gateway, AUTHENTICATE) && !isIssued(apiKey),
@@ -102,11 +106,10 @@ const kit = listProtocol<Gateway, typeof logEvents, Request | ClientReply>()({
   },
   delays: { analysis: () => 30 * SECOND },
 });
-const { assign, log } = kit;
 
 const refuse = (status: Status, reason: "unauthorized" | "not-found" | "throttled") => [
   log(reason, (_, { from }: Incoming) => ({ client: from })),
-  kit.reply((_, { op }: Incoming) => replyWith(op, status)),
+  reply((_, { op }: Incoming) => replyWith(op, status)),
 ];
 
 const forward = [
@@ -123,19 +126,19 @@ const forward = [
     };
   }),
   log("forwarded", ({ pending }) => pending.at(-1)!),
-  kit.send(({ pending }) => {
+  send(({ pending }) => {
     const { id, service } = pending.at(-1)!;
     return { to: service, message: { type: "Request", id, attempt: 1 } };
   }),
-  kit.setTimer(({ pending }) => {
+  setTimer(({ pending }) => {
     const { id } = pending.at(-1)!;
     return { id, label: "timeout", delay: SECOND, event: { type: "timeout", id } };
   }),
 ];
 
 const answer = (status: Status, result: "ok" | "failed") => [
-  kit.cancelTimer((_, { id }: Ending) => ({ id })),
-  kit.send((gateway, ending: Ending) => {
+  cancelTimer((_, { id }: Ending) => ({ id })),
+  send((gateway, ending: Ending) => {
     const { client, op } = pendingOf(gateway, ending)!;
     return { to: client, message: replyWith(op, status) };
   }),
@@ -149,7 +152,7 @@ const answer = (status: Status, result: "ok" | "failed") => [
   }),
 ];
 
-export const gatewayNode = kit.machine({
+export const gatewayNode = machine({
   id: "gateway",
   context: ({ input: { settings } }) => ({
     ...settings,
@@ -183,7 +186,7 @@ export const gatewayNode = kit.machine({
           ...(limitChanged(gateway, event) && { counters: {} }),
           ...(releaseChanged(gateway, event) && newRelease(event.settings)),
         })),
-        ...kit.learnSettings({ canary: ["analysis"], release: ["analysis"] }),
+        ...learnSettings({ canary: ["analysis"], release: ["analysis"] }),
       ],
     },
   },

@@ -14,7 +14,7 @@ function isOdd(id: NodeId): boolean {
 }
 
 /** The message with the plan that a traitor makes of it for this receiver. */
-export function saying(plan: (wanted: Plan, to: NodeId) => Plan): ByzantineBehavior["says"] {
+export function rewritePlan(plan: (wanted: Plan, to: NodeId) => Plan): ByzantineBehavior["says"] {
   return (message, { to }) => {
     const wanted = message as GeneralsMessage;
     return { ...wanted, plan: plan(wanted.plan, to) } satisfies GeneralsMessage;
@@ -27,21 +27,21 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
     label: "says the opposite",
     help: "To everybody, whatever it should say.",
     kinds: GENERALS,
-    says: saying(opposite),
+    says: rewritePlan(opposite),
   },
   {
     id: "lies-to-odd",
     label: "lies to the odd",
     help: "g1, g3 and g5 hear the opposite, everybody else the truth.",
     kinds: GENERALS,
-    says: saying((wanted, to) => (isOdd(to) ? opposite(wanted) : wanted)),
+    says: rewritePlan((wanted, to) => (isOdd(to) ? opposite(wanted) : wanted)),
   },
   {
     id: "splits",
     label: "says what splits",
     help: "Attack to g1, g3 and g5, retreat to everybody else.",
     kinds: GENERALS,
-    says: saying((_, to) => (isOdd(to) ? "attack" : "retreat")),
+    says: rewritePlan((_, to) => (isOdd(to) ? "attack" : "retreat")),
   },
   {
     id: "silent",

@@ -31,8 +31,8 @@ function startCommander({ id, members, config, settings }: Boot): CommanderConte
 
 /** What it will order: what is asked for, else what a coin says. */
 function choice({ parameters }: CommanderContext, { random }: NodeEvent): Plan {
-  const asked = parameters["order"];
-  if (asked === "attack" || asked === "retreat") return asked;
+  const requested = parameters["order"];
+  if (requested === "attack" || requested === "retreat") return requested;
   return happens(random, 0.5) ? "attack" : "retreat";
 }
 

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
-import { bearable, messagesOf } from "./counts.ts";
-import { camp } from "./testing/camp.ts";
+import { maxTraitors, messagesOf } from "./counts.ts";
+import { generalsCluster } from "./testing/camp.ts";
 import fixture from "./counts.fixture.json";
 
 const published = fixture.rows as [n: number, m: number, count: number][];
@@ -20,7 +20,7 @@ describe("as published", () => {
   test.each(published.filter(([, , count]) => count <= MAX_MESSAGES))(
     "%d generals, OM(%d): %d messages are sent",
     (n, m, count) => {
-      const scenario = camp(n);
+      const scenario = generalsCluster(n);
       const run = new Run(scenario, {
         ...emptyScript(scenario.id, 1),
         parameters: { m: String(m) },
@@ -35,7 +35,7 @@ describe("as published", () => {
 
 test("n > 3m", () => {
   for (let n = 1; n < 30; n++) {
-    const m = bearable(n);
+    const m = maxTraitors(n);
     expect(n > 3 * m && n <= 3 * (m + 1)).toBe(true);
   }
 });

@@ -12,6 +12,6 @@ export function messagesOf(generals: number, m: number): number {
 }
 
 /** The most traitors that so many generals bear: n > 3m (Theorem 1). */
-export function bearable(generals: number): number {
+export function maxTraitors(generals: number): number {
   return Math.floor((generals - 1) / 3);
 }

@@ -7,7 +7,7 @@ import { plans } from "./view.ts";
 import { lieutenants } from "./selectors.ts";
 
 /** Everybody’s order, as each lieutenant knows it. */
-export const told = figure("told", (all) => {
+export const reportedOrders = figure("told", (all) => {
   const { commander, depth } = all[0]!;
   const columns = depth === 0 ? [] : namesOf(all[0]!);
   return {
@@ -34,19 +34,19 @@ export const told = figure("told", (all) => {
 });
 
 /** The same of the last lieutenant’s reports, where these are reported, too. */
-export const retold = figure("retold", (all) => {
-  const teller = namesOf(all[0]!).at(-1)!;
+export const relayedReports = figure("retold", (all) => {
+  const reporter = namesOf(all[0]!).at(-1)!;
   if (all[0]!.depth < 2) return null;
-  const columns = without(namesOf(all[0]!), teller);
+  const columns = without(namesOf(all[0]!), reporter);
   return {
     type: "table",
-    title: `${teller}’s reports, as each has heard them`,
+    title: `${reporter}’s reports, as each has heard them`,
     columns,
     rows: all
-      .filter(({ id }) => id !== teller)
+      .filter(({ id }) => id !== reporter)
       .map(({ id, tree, others, depth, obeys }) => {
-        const branch = tree.reports[teller];
-        const value = valueOf(branch, without(others, teller), depth - 1);
+        const branch = tree.reports[reporter];
+        const value = valueOf(branch, without(others, reporter), depth - 1);
         return {
           label: id,
           cells: columns.map((name) =>

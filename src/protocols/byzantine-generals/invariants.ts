@@ -13,7 +13,7 @@ import {
   BEFORE_THE_FIRST,
   isCommanderLoyal,
   loyalDecisions,
-  proceed,
+  advanceOutcome,
   resultOf,
   type OrderOutcome,
 } from "./trial.ts";
@@ -24,18 +24,18 @@ const { defineMonitor } = defineChecks();
 /** `accuse`: what an order that is over is accused of. */
 function invariant({
   accuse,
-  ...card
+  ...info
 }: InvariantInfo & {
-  readonly accuse: (trial: OrderOutcome, world: World) => Proof | null;
+  readonly accuse: (outcome: OrderOutcome, world: World) => Proof | null;
 }): Monitor {
-  return defineMonitor<{ readonly trial: OrderOutcome; readonly result: CheckResult }>({
-    ...card,
-    start: () => ({ trial: BEFORE_THE_FIRST, result: HOLDS }),
+  return defineMonitor<{ readonly outcome: OrderOutcome; readonly result: CheckResult }>({
+    ...info,
+    start: () => ({ outcome: BEFORE_THE_FIRST, result: HOLDS }),
     step(state, step, world) {
       if (state.result.verdict === "violated") return state;
-      const { trial, ended } = proceed(state.trial, step, world);
-      if (ended) return { trial, result: resultOf(ended, accuse(ended, world)) };
-      return trial === state.trial ? state : { ...state, trial };
+      const { outcome, ended } = advanceOutcome(state.outcome, step, world);
+      if (ended) return { outcome, result: resultOf(ended, accuse(ended, world)) };
+      return outcome === state.outcome ? state : { ...state, outcome };
     },
     check: ({ result }) => result,
   });
@@ -43,30 +43,30 @@ function invariant({
 
 const ic1 = invariant({
   ...invariantInfo.ic1,
-  accuse(trial) {
-    const [first, ...others] = loyalDecisions(trial);
-    const other = others.find(({ plan }) => plan !== first?.plan);
-    if (!first || !other) return null;
+  accuse(outcome) {
+    const [first, ...others] = loyalDecisions(outcome);
+    const dissenter = others.find(({ plan }) => plan !== first?.plan);
+    if (!first || !dissenter) return null;
     return {
-      nodes: [first.id, other.id],
-      events: [first.event, other.event],
-      ...verdicts.split(first, other, trial.number),
+      nodes: [first.id, dissenter.id],
+      events: [first.event, dissenter.event],
+      ...verdicts.split(first, dissenter, outcome.number),
     };
   },
 });
 
 const ic2 = invariant({
   ...invariantInfo.ic2,
-  accuse(trial, world) {
-    const { ordered, number } = trial;
-    if (ordered === null || !isCommanderLoyal(trial, world)) return null;
-    const other = loyalDecisions(trial).find(({ plan }) => plan !== ordered.plan);
-    if (!other) return null;
+  accuse(outcome, world) {
+    const { ordered, number } = outcome;
+    if (ordered === null || !isCommanderLoyal(outcome, world)) return null;
+    const dissenter = loyalDecisions(outcome).find(({ plan }) => plan !== ordered.plan);
+    if (!dissenter) return null;
     const { id } = commanders.one(world).spec;
     return {
-      nodes: [id, other.id],
-      events: [ordered.event, other.event],
-      ...verdicts.disobeyed(id, ordered.plan, other, number),
+      nodes: [id, dissenter.id],
+      events: [ordered.event, dissenter.event],
+      ...verdicts.disobeyed(id, ordered.plan, dissenter, number),
     };
   },
 });

@@ -1,6 +1,6 @@
 /** What a lieutenant knows of the order under way, and the pure functions that move it. */
 import { ruleOn, type Boot, type NodeEvent, type NodeId, type Received, type Settings } from "#sdk";
-import { bearable } from "./counts.ts";
+import { maxTraitors } from "./counts.ts";
 import { RETREAT, type GeneralsMessage, type Plan, type Relay } from "./messages.ts";
 import * as relayTree from "./relay-tree.ts";
 import type { RelayTree } from "./relay-tree.ts";
@@ -39,15 +39,17 @@ export function startLieutenant({ id, peers, members, config, settings }: Boot):
     number: 0,
     depth: 0,
     round: 0,
-    tree: relayTree.NOTHING,
+    tree: relayTree.EMPTY_TREE,
     obeys: null,
   };
 }
 
 /** How often what is heard is passed on: as often as is asked for, but with the rule no more often than so many generals bear. */
 export function depthOf(settings: Settings, generals: number): number {
-  const asked = Number(settings.parameters["m"] ?? 1);
-  return ruleOn(settings, ENOUGH_LOYAL) ? Math.min(asked, bearable(generals)) : asked;
+  const requestedDepth = Number(settings.parameters["m"] ?? 1);
+  return ruleOn(settings, ENOUGH_LOYAL)
+    ? Math.min(requestedDepth, maxTraitors(generals))
+    : requestedDepth;
 }
 
 /** The next order begins: nothing is heard yet. */
@@ -57,7 +59,7 @@ export function begin(lieutenant: LieutenantContext, { now }: NodeEvent): Change
     // The commander and itself are generals, too.
     depth: depthOf(lieutenant, lieutenant.others.length + 2),
     round: 0,
-    tree: relayTree.NOTHING,
+    tree: relayTree.EMPTY_TREE,
     obeys: null,
   };
 }
@@ -70,13 +72,13 @@ export function isInTime(
   const { from } = message;
   if (message.number !== number) return false;
   if (message.type === "Order") return round === 0 && from === commander;
-  const [first, ...mouths] = message.path;
+  const [first, ...relayers] = message.path;
   return (
     first === commander &&
-    mouths.length === round &&
-    mouths.at(-1) === from &&
-    new Set(mouths).size === mouths.length &&
-    mouths.every((mouth) => others.includes(mouth))
+    relayers.length === round &&
+    relayers.at(-1) === from &&
+    new Set(relayers).size === relayers.length &&
+    relayers.every((relayer) => others.includes(relayer))
   );
 }
 
@@ -87,14 +89,14 @@ export function collect({ tree }: LieutenantContext, message: GeneralsMessage): 
 
 /** What it says to whom when a round is over: everything that came in it, to everybody through whose mouth it has not gone. */
 export function relays({ id, commander, others, number, round, tree }: LieutenantContext) {
-  return relayTree.pathsThrough(others, round).flatMap((mouths) => {
+  return relayTree.pathsThrough(others, round).flatMap((relayers) => {
     const message: Relay = {
       type: "Relay",
       number,
-      plan: relayTree.heardOn(tree, mouths) ?? RETREAT,
-      path: [commander, ...mouths, id],
+      plan: relayTree.heardOn(tree, relayers) ?? RETREAT,
+      path: [commander, ...relayers, id],
     };
-    return others.filter((other) => !mouths.includes(other)).map((to) => ({ to, message }));
+    return others.filter((other) => !relayers.includes(other)).map((to) => ({ to, message }));
   });
 }
 
@@ -103,8 +105,8 @@ export function absent({ commander, others, round, tree }: LieutenantContext): r
   if (round === 0) return tree.heard === null ? [commander] : [];
   const missing = relayTree
     .pathsThrough(others, round)
-    .filter((mouths) => relayTree.heardOn(tree, mouths) === null);
-  return [...new Set(missing.map((mouths) => mouths.at(-1)!))];
+    .filter((relayers) => relayTree.heardOn(tree, relayers) === null);
+  return [...new Set(missing.map((relayers) => relayers.at(-1)!))];
 }
 
 /** What it makes of the whole tree: the order that it obeys. */

@@ -4,12 +4,12 @@ import { messagesOf } from "./counts.ts";
 import { depthOf } from "./lieutenant-state.ts";
 import type { GeneralsMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { BEFORE_THE_FIRST, proceed, type OrderOutcome } from "./trial.ts";
+import { BEFORE_THE_FIRST, advanceOutcome, type OrderOutcome } from "./trial.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, GeneralsMessage>();
 
 interface Cost {
-  readonly trial: OrderOutcome;
+  readonly outcome: OrderOutcome;
   /** Sent for the order under way. */
   readonly sent: number;
   /** The last order that is over. */
@@ -19,19 +19,19 @@ interface Cost {
 /** Messages of the last order, and the count of OM(m) for as many generals when none of them is silent. */
 export const messagesPerOrder = defineMetric<Cost>({
   id: "messages",
-  start: () => ({ trial: BEFORE_THE_FIRST, sent: 0, last: null }),
+  start: () => ({ outcome: BEFORE_THE_FIRST, sent: 0, last: null }),
   step(state, step, world) {
-    const { trial, ended } = proceed(state.trial, step, world);
+    const { outcome, ended } = advanceOutcome(state.outcome, step, world);
     const last = ended === null ? state.last : { messages: state.sent, depth: ended.depth };
     const sent =
-      (trial.number === state.trial.number ? state.sent : 0) +
+      (outcome.number === state.outcome.number ? state.sent : 0) +
       step.events.filter(
         ({ type, data }) =>
-          type === "send" && (data.message as GeneralsMessage).number === trial.number,
+          type === "send" && (data.message as GeneralsMessage).number === outcome.number,
       ).length;
-    return trial === state.trial && sent === state.sent && last === state.last
+    return outcome === state.outcome && sent === state.sent && last === state.last
       ? state
-      : { trial, sent, last };
+      : { outcome, sent, last };
   },
   read: ({ last }, { nodes }) => [
     metricValue("messages-per-order", "messages, last order", last?.messages ?? null),
@@ -72,8 +72,8 @@ export const loyalty = defineMetric<Loyalty>({
 
 /** m by its plain name, with what lowers it. */
 function roundsOf(depth: number, { parameters }: Settings): string {
-  const asked = Number(parameters["m"] ?? depth);
-  return asked > depth
-    ? `rounds of reports (${asked} would need ${3 * asked + 1} generals)`
+  const requestedDepth = Number(parameters["m"] ?? depth);
+  return requestedDepth > depth
+    ? `rounds of reports (${requestedDepth} would need ${3 * requestedDepth + 1} generals)`
     : "rounds of reports";
 }

@@ -4,12 +4,12 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { bearable } from "./counts.ts";
+import { maxTraitors } from "./counts.ts";
 import { opposite, type Plan } from "./messages.ts";
 import {
   heardOn,
   majority,
-  NOTHING,
+  EMPTY_TREE,
   pathsThrough,
   valueOf,
   withReport,
@@ -49,7 +49,7 @@ function om(
 
 /** The same by rounds of messages and trees, as the machines do it. */
 function byRounds(m: number, lieutenants: readonly string[], order: Plan, says: Says) {
-  const trees = new Map<string, RelayTree>(lieutenants.map((id) => [id, NOTHING]));
+  const trees = new Map<string, RelayTree>(lieutenants.map((id) => [id, EMPTY_TREE]));
   const put = (to: string, path: readonly string[], plan: Plan | null): void => {
     if (plan !== null) trees.set(to, withReport(trees.get(to)!, path, plan));
   };
@@ -57,10 +57,10 @@ function byRounds(m: number, lieutenants: readonly string[], order: Plan, says: 
   for (let round = 0; round < m; round++) {
     for (const from of lieutenants) {
       const others = lieutenants.filter((lieutenant) => lieutenant !== from);
-      for (const mouths of pathsThrough(others, round)) {
-        const wanted = heardOn(trees.get(from)!, mouths) ?? "retreat";
-        for (const to of others.filter((other) => !mouths.includes(other)))
-          put(to, [...mouths, from], says(["c", ...mouths, from], to, wanted));
+      for (const relayers of pathsThrough(others, round)) {
+        const wanted = heardOn(trees.get(from)!, relayers) ?? "retreat";
+        for (const to of others.filter((other) => !relayers.includes(other)))
+          put(to, [...relayers, from], says(["c", ...relayers, from], to, wanted));
       }
     }
   }
@@ -115,14 +115,14 @@ test("rounds and trees come to what the recursive definition says, whatever trai
 test("Theorem 1: with more than 3m generals and at most m traitors, IC1 and IC2 hold", () => {
   fc.assert(
     fc.property(war, ({ lieutenants, order, traitors, lie }) => {
-      const m = bearable(lieutenants.length + 1);
+      const m = maxTraitors(lieutenants.length + 1);
       const few = traitors.slice(0, m);
       const used = byRounds(m, lieutenants, order, lying(few, lie));
       const loyal = lieutenants
         .filter((lieutenant) => !few.includes(lieutenant))
         .map((lieutenant) => used[lieutenant]);
       expect(new Set(loyal).size).toBeLessThanOrEqual(1);
-      if (!few.includes("c")) for (const other of loyal) expect(other).toBe(order);
+      if (!few.includes("c")) for (const decision of loyal) expect(decision).toBe(order);
     }),
     { numRuns: 500 },
   );

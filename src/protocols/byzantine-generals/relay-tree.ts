@@ -13,7 +13,7 @@ export interface RelayTree {
   readonly reports: Readonly<Record<NodeId, RelayTree>>;
 }
 
-export const NOTHING: RelayTree = { heard: null, reports: {} };
+export const EMPTY_TREE: RelayTree = { heard: null, reports: {} };
 
 /** The plan of more than half; RETREAT where there is none. */
 export function majority(plans: readonly Plan[]): Plan {
@@ -32,7 +32,7 @@ export function heardOn(tree: RelayTree, path: readonly NodeId[]): Plan | null {
 export function withReport(tree: RelayTree, path: readonly NodeId[], plan: Plan): RelayTree {
   const [name, ...rest] = path;
   if (name === undefined) return tree.heard === null ? { ...tree, heard: plan } : tree;
-  const before = tree.reports[name] ?? NOTHING;
+  const before = tree.reports[name] ?? EMPTY_TREE;
   const after = withReport(before, rest, plan);
   return after === before ? tree : { ...tree, reports: { ...tree.reports, [name]: after } };
 }

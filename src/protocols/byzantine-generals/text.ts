@@ -6,12 +6,12 @@ import type { Plan } from "./messages.ts";
 
 const PAPER = "Lamport, Shostak & Pease 1982";
 
-interface Said {
+interface OrderData {
   readonly number: number;
   readonly plan: Plan;
 }
 
-interface Heard extends Said {
+interface Heard extends OrderData {
   readonly from: NodeId;
 }
 
@@ -37,7 +37,7 @@ interface Counted {
 }
 
 export const logEvents = {
-  ordered: (n, { number, plan, lieutenants }: Said & { readonly lieutenants: number }) => ({
+  ordered: (n, { number, plan, lieutenants }: OrderData & { readonly lieutenants: number }) => ({
     label: `order ${number}: ${plan}`,
     eli5: `${n} calls every friend: “${plan === "attack" ? "Attack" : "Retreat"}!”`,
     expert: `${n} sends order ${number}, ${plan}, to each of ${lieutenants} lieutenants.`,

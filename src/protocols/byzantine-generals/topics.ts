@@ -1,13 +1,13 @@
 /** What a general can be made to lie about. It can change the plan in what it sends, but not whose message that is (A2). */
 import type { Topic } from "#sdk";
 import type { GeneralsMessage } from "./messages.ts";
-import { saying } from "./byzantine-behaviors.ts";
+import { rewritePlan } from "./byzantine-behaviors.ts";
 import { COMMANDER, LIEUTENANT } from "./selectors.ts";
 
 const claims = (["attack", "retreat"] as const).map((plan) => ({
   id: plan,
   label: `“${plan}”`,
-  says: saying(() => plan),
+  says: rewritePlan(() => plan),
 }));
 
 /** The messages of one round; the order is round 0. */

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { camp } from "./testing/camp.ts";
+import { generalsCluster } from "./testing/camp.ts";
 
 /** Orders at 1 s and 2 s; messages take 10 ms, a round 100 ms. */
 test.each<[string, number, readonly string[], number]>([
@@ -39,7 +39,7 @@ test.each<[string, number, readonly string[], number]>([
   ["a word comes late", 4, ["set order attack", "at 1.05s latency g1>g2 200ms"], 1.5],
 ])("%s", async (name, generals, lines, seconds) => {
   const file = `./golden/${name.toLowerCase().replaceAll(/[^a-z0-9]+/g, "-")}.golden.txt`;
-  await expect(transcriptOf(camp(generals), ["seed 1", ...lines], seconds)).toMatchFileSnapshot(
-    file,
-  );
+  await expect(
+    transcriptOf(generalsCluster(generals), ["seed 1", ...lines], seconds),
+  ).toMatchFileSnapshot(file);
 });

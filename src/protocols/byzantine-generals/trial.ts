@@ -59,31 +59,31 @@ export const BEFORE_THE_FIRST: OrderOutcome = {
 
 /** What follows from an order that is over. `ended`: the trial that this step has brought to its end, if it has. */
 export interface Progress {
-  readonly trial: OrderOutcome;
+  readonly outcome: OrderOutcome;
   readonly ended: OrderOutcome | null;
 }
 
 /** The trial after a step. */
-export function proceed(before: OrderOutcome, step: StepView, world: World): Progress {
+export function advanceOutcome(before: OrderOutcome, step: StepView, world: World): Progress {
   const schedule = scheduleOf(world);
   const number = numberAt(schedule, world.time);
-  let trial = before;
+  let outcome = before;
   let ended: OrderOutcome | null = null;
-  if (number > trial.number) {
-    if (!trial.over) ended = { ...withDisloyal(trial, undecided(trial, world)), over: true };
-    trial = { ...BEFORE_THE_FIRST, number, disloyal: trial.next, over: false };
+  if (number > outcome.number) {
+    if (!outcome.over) ended = { ...withDisloyal(outcome, undecided(outcome, world)), over: true };
+    outcome = { ...BEFORE_THE_FIRST, number, disloyal: outcome.next, over: false };
   }
-  if (trial.number === 0) {
+  if (outcome.number === 0) {
     // A timer rung by hand before the first order may begin that one too early.
-    for (const event of step.events) trial = withEvent(trial, event, schedule);
-    return { trial, ended };
+    for (const event of step.events) outcome = withEvent(outcome, event, schedule);
+    return { outcome, ended };
   }
-  trial = withDisloyal(trial, nowDisloyal(world));
-  for (const event of step.events) trial = withEvent(trial, event, schedule);
-  trial = withDecision(trial, step);
-  if (trial.over || !allDecided(trial, world)) return { trial, ended };
-  trial = { ...withDisloyal(trial, stillSpeaking(trial, world)), over: true };
-  return { trial, ended: trial };
+  outcome = withDisloyal(outcome, nowDisloyal(world));
+  for (const event of step.events) outcome = withEvent(outcome, event, schedule);
+  outcome = withDecision(outcome, step);
+  if (outcome.over || !allDecided(outcome, world)) return { outcome, ended };
+  outcome = { ...withDisloyal(outcome, sendersInFlight(outcome, world)), over: true };
+  return { outcome, ended: outcome };
 }
 
 function scheduleOf({ nodes }: World): Schedule {
@@ -92,20 +92,20 @@ function scheduleOf({ nodes }: World): Schedule {
 
 // ── Who is not loyal ──────────────────────────────────────────────────────────────────────────────────────────
 
-function withDisloyal(trial: OrderOutcome, some: readonly NodeId[]): OrderOutcome {
-  const fresh = some.filter((id) => !trial.disloyal.includes(id));
-  return fresh.length === 0 ? trial : { ...trial, disloyal: [...trial.disloyal, ...fresh] };
+function withDisloyal(outcome: OrderOutcome, some: readonly NodeId[]): OrderOutcome {
+  const fresh = some.filter((id) => !outcome.disloyal.includes(id));
+  return fresh.length === 0 ? outcome : { ...outcome, disloyal: [...outcome.disloyal, ...fresh] };
 }
 
 const NOBODY: readonly NodeId[] = [];
 
 function nowDisloyal(world: World): readonly NodeId[] {
   if (world.holdTimers) return world.nodes.map(({ spec }) => spec.id);
-  if (world.nodes.every((node) => isSound(node, world.time))) return NOBODY;
-  return world.nodes.filter((node) => !isSound(node, world.time)).map(({ spec }) => spec.id);
+  if (world.nodes.every((node) => isHealthy(node, world.time))) return NOBODY;
+  return world.nodes.filter((node) => !isHealthy(node, world.time)).map(({ spec }) => spec.id);
 }
 
-function isSound({ status, slow, traitor, clock }: NodeState, time: Micros): boolean {
+function isHealthy({ status, slow, traitor, clock }: NodeState, time: Micros): boolean {
   return (
     status === "up" &&
     slow === 0 &&
@@ -116,44 +116,48 @@ function isSound({ status, slow, traitor, clock }: NodeState, time: Micros): boo
 }
 
 /** What an event tells of somebody’s loyalty. */
-function withEvent(trial: OrderOutcome, event: TraceEvent, schedule: Schedule): OrderOutcome {
+function withEvent(outcome: OrderOutcome, event: TraceEvent, schedule: Schedule): OrderOutcome {
   switch (event.type) {
     case "crash":
     case "restart":
     case "pause":
     case "resume":
-      return event.node === null ? trial : withDisloyal(trial, [event.node]);
+      return event.node === null ? outcome : withDisloyal(outcome, [event.node]);
     case "intervention": {
       const { what } = event.data;
-      if (what.type === "traitor" || what.type === "lie") return withDisloyal(trial, [what.node]);
-      return what.type === "fire" ? beyond(withDisloyal(trial, [what.node]), what.node) : trial;
+      if (what.type === "traitor" || what.type === "lie") return withDisloyal(outcome, [what.node]);
+      return what.type === "fire"
+        ? excludeFromNextOrder(withDisloyal(outcome, [what.node]), what.node)
+        : outcome;
     }
     case "timer":
       return event.node === null || isAgreed(schedule, event.time)
-        ? trial
-        : beyond(withDisloyal(trial, [event.node]), event.node);
+        ? outcome
+        : excludeFromNextOrder(withDisloyal(outcome, [event.node]), event.node);
     case "drop":
     case "held":
-      return event.node === null ? trial : unheard(trial, event.node, event.data.message);
+      return event.node === null
+        ? outcome
+        : withMissedMessage(outcome, event.node, event.data.message);
     case "deliver":
       return event.peer === null || isPunctual(schedule, event)
-        ? trial
-        : unheard(trial, event.peer, event.data.message);
+        ? outcome
+        : withMissedMessage(outcome, event.peer, event.data.message);
     default:
-      return trial;
+      return outcome;
   }
 }
 
 /** It may have begun the next order at a time of its own, too. */
-function beyond(trial: OrderOutcome, id: NodeId): OrderOutcome {
-  return trial.next.includes(id) ? trial : { ...trial, next: [...trial.next, id] };
+function excludeFromNextOrder(outcome: OrderOutcome, id: NodeId): OrderOutcome {
+  return outcome.next.includes(id) ? outcome : { ...outcome, next: [...outcome.next, id] };
 }
 
 /** A word of somebody’s has not come as it should. */
-function unheard(trial: OrderOutcome, sender: NodeId, message: unknown): OrderOutcome {
+function withMissedMessage(outcome: OrderOutcome, sender: NodeId, message: unknown): OrderOutcome {
   const { number } = message as GeneralsMessage;
-  if (number === trial.number) return withDisloyal(trial, [sender]);
-  return number > trial.number ? beyond(trial, sender) : trial;
+  if (number === outcome.number) return withDisloyal(outcome, [sender]);
+  return number > outcome.number ? excludeFromNextOrder(outcome, sender) : outcome;
 }
 
 /** Whether an order or one of its rounds begins or ends at this time. */
@@ -170,7 +174,7 @@ function isPunctual(schedule: Schedule, event: TraceEvent & { readonly type: "de
 }
 
 /** Whose words are still on their way when all is decided. */
-function stillSpeaking({ number }: OrderOutcome, { packets, nodes }: World): readonly NodeId[] {
+function sendersInFlight({ number }: OrderOutcome, { packets, nodes }: World): readonly NodeId[] {
   return [...packets.values()]
     .filter(({ message }) => (message as GeneralsMessage).number === number)
     .map(({ from }) => nodes[from]!.spec.id);
@@ -183,19 +187,20 @@ function undecided({ obeyed }: OrderOutcome, world: World): readonly NodeId[] {
 
 // ── What they do ──────────────────────────────────────────────────────────────────────────────────────────────
 
-function withDecision(trial: OrderOutcome, { node, events }: StepView): OrderOutcome {
+function withDecision(outcome: OrderOutcome, { node, events }: StepView): OrderOutcome {
   const event = events.find(({ type }) => type === "stateName")?.id ?? events[0]?.id ?? 0;
   const commander = commanders.memoryOf(node);
   if (commander) {
     const { number, orders } = commander;
-    return trial.ordered !== null || number !== trial.number || orders === null
-      ? trial
-      : { ...trial, ordered: { plan: orders, event } };
+    return outcome.ordered !== null || number !== outcome.number || orders === null
+      ? outcome
+      : { ...outcome, ordered: { plan: orders, event } };
   }
   const lieutenant = lieutenants.memoryOf(node);
-  if (lieutenant?.number !== trial.number) return trial;
+  if (lieutenant?.number !== outcome.number) return outcome;
   const { id, depth, obeys } = lieutenant;
-  const after = depth === trial.depth || trial.disloyal.includes(id) ? trial : { ...trial, depth };
+  const after =
+    depth === outcome.depth || outcome.disloyal.includes(id) ? outcome : { ...outcome, depth };
   return obeys === null || Object.hasOwn(after.obeyed, id)
     ? after
     : { ...after, obeyed: { ...after.obeyed, [id]: { plan: obeys, event } } };
@@ -228,10 +233,10 @@ export function isCommanderLoyal({ disloyal }: OrderOutcome, world: World): bool
 /** The charge as a finding: a broken promise when no more were disloyal than OM(m) bears, else nothing that was promised. */
 export function resultOf(
   { disloyal, depth, number }: OrderOutcome,
-  charge: Proof | null,
+  evidence: Proof | null,
 ): CheckResult {
-  if (charge === null) return HOLDS;
-  const { nodes, events, eli5, expert } = charge;
+  if (evidence === null) return HOLDS;
+  const { nodes, events, eli5, expert } = evidence;
   if (disloyal.length <= depth) return { verdict: "violated", nodes, events, eli5, expert };
   return {
     verdict: "unknown",

@@ -25,10 +25,10 @@ export const plans = {
 } as const;
 
 function viewMessage(message: Message): MessageView {
-  const said = message as GeneralsMessage;
-  const { number, plan } = said;
+  const typed = message as GeneralsMessage;
+  const { number, plan } = typed;
   const { glyph, tone } = plans[plan];
-  const path = said.type === "Order" ? [] : said.path;
+  const path = typed.type === "Order" ? [] : typed.path;
   // Whose word is passed on: who speaks says so itself.
   const source = path.at(-2);
   return {
@@ -176,11 +176,15 @@ function cellOf(heard: Plan | null, value: Plan | null, settled: boolean, what: 
 
 /** The tree, a field for each lieutenant’s branch. */
 function treeFields({ commander, others, tree, depth, obeys }: LieutenantContext): Field[] {
-  const told = (branch: RelayTree | undefined, names: readonly NodeId[], left: number): string => {
+  const describeReports = (
+    branch: RelayTree | undefined,
+    names: readonly NodeId[],
+    left: number,
+  ): string => {
     const heard = branch?.heard ?? "–";
     if (left === 0) return heard;
     const inner = names.map(
-      (name) => `${name} ${told(branch?.reports[name], without(names, name), left - 1)}`,
+      (name) => `${name} ${describeReports(branch?.reports[name], without(names, name), left - 1)}`,
     );
     const value = obeys === null ? "" : ` = ${valueOf(branch, names, left)}`;
     return `${heard} (${inner.join(", ")})${value}`;
@@ -191,7 +195,7 @@ function treeFields({ commander, others, tree, depth, obeys }: LieutenantContext
       (other) =>
         [
           `${other} ‹ ${commander}`,
-          told(tree.reports[other], without(others, other), depth - 1),
+          describeReports(tree.reports[other], without(others, other), depth - 1),
           `What ${other} says that ${commander} said; in brackets what others say that ${other} said.`,
         ] as const,
     ),

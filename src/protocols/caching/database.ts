@@ -18,7 +18,11 @@ export const QUERY = 60 * MILLISECOND;
 
 type Answer = { readonly type: "answer"; readonly to: NodeId; readonly message: Row };
 
-const kit = listProtocol<Database, typeof logEvents, Row | Updated>()({
+const { machine, assign, setTimer, send, persist, log, reply } = listProtocol<
+  Database,
+  typeof logEvents,
+  Row | Updated
+>()({
   guards: {
     "none runs": ({ running }) => running === 0,
     "is new": ({ applied }, { by, op }: Update) => op > (applied[by] ?? 0),
@@ -27,25 +31,25 @@ const kit = listProtocol<Database, typeof logEvents, Row | Updated>()({
 });
 
 const start = [
-  kit.assign(({ begun, running }) => ({ begun: begun + 1, running: running + 1 })),
-  kit.setTimer(({ row, begun }, { op, from }: Received<Query>) => {
+  assign(({ begun, running }) => ({ begun: begun + 1, running: running + 1 })),
+  setTimer(({ row, begun }, { op, from }: Received<Query>) => {
     const event: Answer = { type: "answer", to: from, message: { type: "Row", op, ...row } };
     return { id: `query ${begun}`, label: "query", delay: QUERY, event };
   }),
 ];
 const answer = [
-  kit.send((_, { to, message }: Answer) => ({ to, message })),
-  kit.assign(({ running }) => ({ running: running - 1 })),
+  send((_, { to, message }: Answer) => ({ to, message })),
+  assign(({ running }) => ({ running: running - 1 })),
 ];
 const commit = [
-  kit.assign(({ row, applied }, { value, by, op }: Update) => ({
+  assign(({ row, applied }, { value, by, op }: Update) => ({
     row: { value, version: row.version + 1 },
     applied: { ...applied, [by]: op },
   })),
-  kit.persist(({ row, applied }) => ({ row, applied })),
-  kit.log("committed", ({ row }) => row),
+  persist(({ row, applied }) => ({ row, applied })),
+  log("committed", ({ row }) => row),
 ];
-const confirm = kit.reply(({ row }, { op, by, lease }: Update) => ({
+const confirm = reply(({ row }, { op, by, lease }: Update) => ({
   type: "Updated",
   op,
   by,
@@ -56,7 +60,7 @@ const confirm = kit.reply(({ row }, { op, by, lease }: Update) => ({
 const EMPTY = { row: { value: null, version: 0 }, applied: {}, begun: 0, running: 0 };
 
 /** Its row at the first start is its disk's. */
-export const database = kit.machine({
+export const database = machine({
   id: "database",
   context: ({ input: { disk } }) => ({ ...EMPTY, ...disk }),
   initial: "idle",

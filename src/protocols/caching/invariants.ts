@@ -33,9 +33,9 @@ const REMEMBERED = 300;
 const notWriteBack = ({ parameters }: Settings): boolean => parameters["policy"] !== "write-back";
 
 /** No read may miss a write if it begins later than `due` says for that write. */
-const readsFind = (card: InvariantInfo, due: (write: Write, settings: Settings) => Micros) =>
+const readsFind = (info: InvariantInfo, due: (write: Write, settings: Settings) => Micros) =>
   defineInvariant<readonly Write[]>({
-    ...card,
+    ...info,
     guaranteed: notWriteBack,
     start: () => [],
     on: {
@@ -50,8 +50,8 @@ const readsFind = (card: InvariantInfo, due: (write: Write, settings: Settings) 
           return writes.map((it) => (it.version === version ? { returned: time, ...it } : it));
         const missed = writes.find((it) => it.version > version && due(it, settings) < began);
         if (!missed) return writes;
-        const told = staleRead(node, version, began, missed);
-        return violated({ ...told, nodes: [node], events: [id] });
+        const text = staleRead(node, version, began, missed);
+        return violated({ ...text, nodes: [node], events: [id] });
       },
     },
   });
@@ -86,8 +86,8 @@ export const oneLoad = defineInvariant<{ readonly by: NodeId; readonly at: Micro
       Stored: over,
       Miss(load, _, { peer, time, id }) {
         if (!load || time - load.at > LOADING / SLACK) return { by: peer, at: time };
-        const told = secondLoad(load.by, load.at, peer);
-        return violated({ ...told, nodes: [load.by, peer], events: [id] });
+        const text = secondLoad(load.by, load.at, peer);
+        return violated({ ...text, nodes: [load.by, peer], events: [id] });
       },
     },
   },

@@ -11,26 +11,32 @@ export interface Copy {
 }
 
 /** `op` is the number of the operation that a message is about. */
-type Of<T, Fields = unknown> = Readonly<{ type: T; op: number } & Fields>;
+type OperationMessage<T, Fields = unknown> = Readonly<{ type: T; op: number } & Fields>;
 
-export type Get = Of<"Get">;
+export type Get = OperationMessage<"Get">;
 /** Not there: load it from the database. */
-export type Miss = Of<"Miss", { lease: Lease }>;
+export type Miss = OperationMessage<"Miss", { lease: Lease }>;
 /** Puts into the cache what was loaded. */
-export type Set = Of<"Set", Copy & { lease: Lease }>;
-export type Delete = Of<"Delete">;
+export type Set = OperationMessage<"Set", Copy & { lease: Lease }>;
+export type Delete = OperationMessage<"Delete">;
 /** A write that goes through the cache. */
-export type Put = Of<"Put", { value: unknown }>;
-export type Query = Of<"Query">;
-export type Row = Of<"Row", Copy>;
+export type Put = OperationMessage<"Put", { value: unknown }>;
+export type Query = OperationMessage<"Query">;
+export type Row = OperationMessage<"Row", Copy>;
 /** `by` has numbered it: a web server, or the cache for a flush. `lease`: when the cache got the write; 0 if it did not. */
-export type Update = Of<"Update", { value: unknown; by: NodeId; lease: Lease }>;
+export type Update = OperationMessage<"Update", { value: unknown; by: NodeId; lease: Lease }>;
 /** The row after an update. It repeats `by` and `lease`, so that the cache need not remember them. */
-export type Updated = Of<"Updated", Omit<Update, "type"> & { version: number }>;
+export type Updated = OperationMessage<"Updated", Omit<Update, "type"> & { version: number }>;
 
 export type FromWeb = Get | Set | Delete | Put | Query | Update;
-type Stored = Of<"Stored", Pick<Copy, "version">>;
-export type FromCache = Of<"Hit", Copy> | Miss | Of<"Wait"> | Of<"Deleted"> | Stored | Update;
+type Stored = OperationMessage<"Stored", Pick<Copy, "version">>;
+export type FromCache =
+  | OperationMessage<"Hit", Copy>
+  | Miss
+  | OperationMessage<"Wait">
+  | OperationMessage<"Deleted">
+  | Stored
+  | Update;
 export type CachingMessage = FromWeb | FromCache | Row | Updated;
 
 export const KEY = "menu";

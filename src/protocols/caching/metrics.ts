@@ -55,15 +55,15 @@ const run = (herd: Herd, running: number, time: number): Herd => ({
   running,
   past: [...herd.past, [time / SECOND, running] as const].slice(-SHOWN),
 });
-const anew = (herd: Herd): Herd => ({ ...herd, queries: 0 });
+const resetQueries = (herd: Herd): Herd => ({ ...herd, queries: 0 });
 
 export const herd = defineMetric<Herd>({
   id: "herd",
   start: () => ({ queries: 0, running: 0, past: [[0, 0]] }),
   on: {
-    log: { expired: anew, deleted: anew },
+    log: { expired: resetQueries, deleted: resetQueries },
     crash: (state, { node, time }) =>
-      node === "db" ? run(state, 0, time) : node === "cache" ? anew(state) : state,
+      node === "db" ? run(state, 0, time) : node === "cache" ? resetQueries(state) : state,
     deliver: {
       Query: (state, _, { time }) =>
         run({ ...state, queries: state.queries + 1 }, state.running + 1, time),

@@ -34,7 +34,7 @@ export interface WebServer extends Settings, clientParts.ClosedLoop {
   readonly version: number | null;
 }
 
-const kit = listProtocol<WebServer, typeof logEvents, FromWeb>()({
+const builder = listProtocol<WebServer, typeof logEvents, FromWeb>()({
   guards: {
     working: ({ parameters }) => parameters["workload"] !== "off",
     "has something to ask": ({ queue }) => queue.length > 0,
@@ -57,7 +57,7 @@ const kit = listProtocol<WebServer, typeof logEvents, FromWeb>()({
     patience: () => 3 * SECOND,
   },
 });
-const { assign, send, log } = kit;
+const { assign, send, log } = builder;
 
 function think({ id, op, parameters }: WebServer, { random }: StepInput) {
   const reads = 1 - Number(parameters["writes"]) / 100;
@@ -66,15 +66,15 @@ function think({ id, op, parameters }: WebServer, { random }: StepInput) {
 
 const begin = <E>(next: clientParts.NextOperation<WebServer, E>) => [
   assign((web, event: E) => ({ op: web.op + 1, operation: next(web, event), lease: null })),
-  kit.persist(({ op }) => ({ op })),
-  kit.call(({ op, operation }) => ({ op, operation: operation! })),
+  builder.persist(({ op }) => ({ op })),
+  builder.call(({ op, operation }) => ({ op, operation: operation! })),
 ];
 
 const finish = [
   assign(({ operation }, { value = null }: Partial<Copy>) => ({
     last: { operation: operation!, outcome: "ok", value },
   })),
-  kit.return(({ op, last, version: written }, { version = written }: Partial<Copy>) => ({
+  builder.return(({ op, last, version: written }, { version = written }: Partial<Copy>) => ({
     op,
     outcome: "ok",
     value: last!.value,
@@ -83,15 +83,15 @@ const finish = [
 ];
 const done = { guard: "answers this", target: "#web.idle", actions: finish } as const;
 
-const about = { reason: "nobody answered in time", answered: false };
+const details = { reason: "nobody answered in time", answered: false };
 const giveUp = [
   assign((web) => ({
     last: { operation: web.operation!, outcome: clientParts.timeoutOutcome(web), value: null },
   })),
-  kit.return(({ op, last }) => ({ op, outcome: last!.outcome, data: about })),
+  builder.return(({ op, last }) => ({ op, outcome: last!.outcome, data: details })),
 ];
 
-const ask = (type: "Get" | "Query" | "Delete", to: NodeId) =>
+const sendRequest = (type: "Get" | "Query" | "Delete", to: NodeId) =>
   send(({ op }) => ({ to, message: { type, op } }));
 const keepLease = assign((_, { lease }: Miss) => ({ lease }));
 const keepVersion = assign((_, { version }: Updated) => ({ version }));
@@ -101,7 +101,7 @@ const set = send(({ lease }, { op, value, version }: Row) =>
 
 const NEW = { operation: null, lease: null, version: null, queue: [], last: null };
 
-export const webServer = kit.machine({
+export const webServer = builder.machine({
   id: "web",
   context({ input }) {
     const config = input.config as clientParts.ThinkTime;
@@ -109,7 +109,7 @@ export const webServer = kit.machine({
   },
   initial: "idle",
   states: {
-    idle: clientParts.idleState(kit, "busy", begin, think),
+    idle: clientParts.idleState(builder, "busy", begin, think),
     busy: {
       initial: "choosing",
       on: { command: { actions: assign(clientParts.enqueue) } },
@@ -123,7 +123,7 @@ export const webServer = kit.machine({
           ],
         },
         looking: {
-          entry: ask("Get", "cache"),
+          entry: sendRequest("Get", "cache"),
           on: {
             Hit: done,
             Miss: { guard: "answers this", target: "loading", actions: keepLease },
@@ -133,7 +133,7 @@ export const webServer = kit.machine({
         },
         waiting: { after: { shortWait: "looking" } },
         loading: {
-          entry: ask("Query", "db"),
+          entry: sendRequest("Query", "db"),
           on: { Row: { ...done, actions: [set, ...finish] } },
           after: { databaseTimeout: { target: "loading", reenter: true } },
         },
@@ -150,7 +150,7 @@ export const webServer = kit.machine({
           },
         },
         deleting: {
-          entry: ask("Delete", "cache"),
+          entry: sendRequest("Delete", "cache"),
           on: { Deleted: done },
           after: { cacheTimeout: { target: "deleting", reenter: true } },
         },

@@ -8,10 +8,10 @@ import {
   type NodeId,
   type VersionVector,
 } from "#sdk";
-import { card, verdicts, type logEvents, type Told } from "./text.ts";
+import { invariantInfo, verdicts, type logEvents, type PostData } from "./text.ts";
 import { counts, isSame } from "./post.ts";
 
-interface Sent extends Told {
+interface Sent extends PostData {
   /** What its sender had delivered before. */
   readonly causes: VersionVector;
   readonly event: EventId;
@@ -24,16 +24,18 @@ interface Deliveries {
   readonly open: readonly Sent[];
 }
 
-function delivered({ has: before, open }: Deliveries, post: Told, { node, id }: Happened<"log">) {
+function delivered(
+  { has: before, open }: Deliveries,
+  post: PostData,
+  { node, id }: Happened<"log">,
+) {
   const own = before[node]!;
   if (counts(own, post))
     return violated({ ...verdicts.twice(node, post), nodes: [node], events: [id] });
-  const sent = open.find((candidate) => isSame(candidate, post));
+  const sent = open.find((entry) => isSame(entry, post));
   // After an excused violation the judge begins anew, and does not know the older messages.
   if (!sent) return { has: before, open };
-  const missing = open.find(
-    (candidate) => counts(sent.causes, candidate) && !counts(own, candidate),
-  );
+  const missing = open.find((entry) => counts(sent.causes, entry) && !counts(own, entry));
   if (missing)
     return violated({
       ...verdicts.tooEarly(node, post, missing),
@@ -42,11 +44,11 @@ function delivered({ has: before, open }: Deliveries, post: Told, { node, id }: 
     });
   const has = { ...before, [node]: { ...own, [post.sender]: post.number } };
   const everywhere = Object.values(has).every((vector) => counts(vector, post));
-  return { has, open: everywhere ? open.filter((candidate) => candidate !== sent) : open };
+  return { has, open: everywhere ? open.filter((entry) => entry !== sent) : open };
 }
 
 export const causalDelivery = defineChecks<typeof logEvents>().defineInvariant<Deliveries>({
-  ...card,
+  ...invariantInfo,
   assumes: [disksSurvive],
   start: ({ nodes }) => ({
     has: Object.fromEntries(nodes.map(({ spec }) => [spec.id, {}])),

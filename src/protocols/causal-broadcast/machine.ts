@@ -64,10 +64,10 @@ const SCREEN = 4;
 /** So many wait in the queue, or are sent again at a time. The rest comes after a later `Status`. */
 const MAX_QUEUED = 64;
 /** A message that is younger may still be on its way, and is not sent again. */
-const ON_ITS_WAY = SECOND;
+const MIN_RESEND_AGE = SECOND;
 
 /** The time to think before an answer, in local µs. */
-export const thinkingOf = ({ parameters }: Settings): Micros =>
+export const thinkTime = ({ parameters }: Settings): Micros =>
   Number(parameters["thinking"]) * MILLISECOND;
 
 function initialContext({ id, members, settings }: Boot): Member {
@@ -103,7 +103,7 @@ const postIn = ({ from: _, now: __, monotonic: ___, random: ____, ...post }: Rec
   post as Post;
 
 /** The event of the `thinking` timer. */
-type Thought = { readonly question: Post };
+type ThinkingEvent = { readonly question: Post };
 
 type MemberNode = ProtocolNode<ChatMessage, typeof logEvents, Member>;
 
@@ -123,7 +123,7 @@ function count(node: MemberNode, post: Post): void {
 /** Counts the delivered messages that leave no gap in the vector. With the rule on, every message qualifies as soon as it's delivered. */
 function countDelivered(node: MemberNode): void {
   const { early, vector } = node.context;
-  const post = early.find((candidate) => isDeliverable(vector, candidate));
+  const post = early.find((held) => isDeliverable(vector, held));
   if (!post) return;
   node.assign({ early: early.filter((other) => other !== post) });
   count(node, post);
@@ -146,7 +146,7 @@ function broadcast(node: MemberNode, content: Pick<Post, "text" | "asks" | "answ
 function read(node: MemberNode, post: Post): void {
   const { id, parameters } = node.context;
   if (post.answers || parameters["answers"] === "nobody" || (post.asks ?? id) !== id) return;
-  node.setTimer("thinking", thinkingOf(node.context), {
+  node.setTimer("thinking", thinkTime(node.context), {
     id: post.sender + post.number,
     data: { question: post },
   });
@@ -157,13 +157,13 @@ const { machine, action, applySettings } = protocol<ChatMessage, typeof logEvent
   durable: ["vector", "chat", "unstable"],
   guards: {
     "has it already": ({ vector, queue, early }, post: Post) =>
-      counts(vector, post) || [...queue, ...early].some((candidate) => isSame(candidate, post)),
+      counts(vector, post) || [...queue, ...early].some((held) => isSame(held, post)),
     "may be delivered": (member, post: Post) =>
       !ruleOn(member, HOLD_BACK_QUEUE) || isDeliverable(member.vector, post),
     "queue has room": ({ queue }) => queue.length < MAX_QUEUED,
     "queue is not empty": ({ queue }) => queue.length > 0,
     "one may be delivered": (member) => nextToDeliver(member) !== undefined,
-    "nobody has answered": (member, { question }: Thought) => !isAnswered(member, question),
+    "nobody has answered": (member, { question }: ThinkingEvent) => !isAnswered(member, question),
   },
   delays: {
     nextQuestion: ({ parameters, peers }, random) =>
@@ -177,7 +177,7 @@ const { machine, action, applySettings } = protocol<ChatMessage, typeof logEvent
   },
 });
 
-const ask = action((node) => {
+const askQuestion = action((node) => {
   const { id, vector, peers, parameters } = node.context;
   const turn = Object.keys(vector).indexOf(id) + 3 * vector[id]!;
   const asks = parameters["answers"] === "friend" && { asks: peers[0]! };
@@ -185,7 +185,7 @@ const ask = action((node) => {
   node.restartTimer("nextQuestion");
 });
 
-const answer = action((node, { question }: Thought) =>
+const answer = action((node, { question }: ThinkingEvent) =>
   broadcast(node, { text: answerTo(question.text), answers: idOf(question) }),
 );
 
@@ -226,7 +226,7 @@ const repair = action((node, { from, vector }: Received<Status>) => {
   // It's harmless if a crash brings discarded messages back, so this needs no disk write.
   node.assign({ known, unstable }, { persist: false });
   const missing = unstable
-    .filter(({ post, since }) => !counts(vector, post) && node.monotonic - since >= ON_ITS_WAY)
+    .filter(({ post, since }) => !counts(vector, post) && node.monotonic - since >= MIN_RESEND_AGE)
     .slice(0, MAX_QUEUED);
   for (const { post } of missing) node.reply(post);
   if (missing.length > 0) node.log("repaired", { to: from, count: missing.length });
@@ -245,7 +245,7 @@ export const memberNode = machine({
     Status: { actions: repair },
     thinking: { guard: "nobody has answered", actions: answer },
   },
-  after: { nextQuestion: { actions: ask }, nextStatus: { actions: sendStatus } },
+  after: { nextQuestion: { actions: askQuestion }, nextStatus: { actions: sendStatus } },
   states: {
     ready: { always: { guard: "queue is not empty", target: "holding" } },
     holding: { always: { guard: "one may be delivered", target: "ready", actions: deliver } },

@@ -14,7 +14,7 @@ import {
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { idOf, isSame, formatStamp, type PostId } from "./post.ts";
-import { MEMBER, thinkingOf, type ChatMessage, type Member } from "./machine.ts";
+import { MEMBER, thinkTime, type ChatMessage, type Member } from "./machine.ts";
 import { HOLD_BACK_QUEUE } from "./rules.ts";
 import { colorOf } from "./view.ts";
 
@@ -57,20 +57,20 @@ interface Overtaking extends Readonly<Record<Goal, Score>> {
 /** Races that are still undecided after so many newer questions are left out. */
 const WATCHED = 16;
 const NO_RACES: Score = { races: 0, overtaken: 0 };
-const NOTHING: Overtaking = { open: [], questions: 0, received: NO_RACES, delivered: NO_RACES };
+const INITIAL: Overtaking = { open: [], questions: 0, received: NO_RACES, delivered: NO_RACES };
 
-const amend = ({ open }: Overtaking, race: Race, change: Partial<Race>) =>
+const updateRace = ({ open }: Overtaking, race: Race, change: Partial<Race>) =>
   open.map((other) => (other === race ? { ...race, ...change } : other));
 
 /** A member has got a message. A race counts when the answer is there: so its author, who never gets it, is left out. */
-function reach(state: Overtaking, goal: Goal, post: PostId, node: NodeId): Overtaking {
+function recordArrival(state: Overtaking, goal: Goal, post: PostId, node: NodeId): Overtaking {
   const race = state.open.find(
-    (candidate) => isSame(post, candidate.question) || isSame(post, candidate.answer),
+    (entry) => isSame(post, entry.question) || isSame(post, entry.answer),
   );
   if (!race || node === race.question.sender || race[goal][node] === "decided") return state;
   const isQuestion = isSame(post, race.question);
-  const stands = { ...race[goal], [node]: isQuestion ? "question" : "decided" };
-  const open = amend(state, race, { [goal]: stands });
+  const arrivals = { ...race[goal], [node]: isQuestion ? "question" : "decided" };
+  const open = updateRace(state, race, { [goal]: arrivals });
   if (isQuestion) return { ...state, open };
   const { races, overtaken } = state[goal];
   const won = race[goal][node] === undefined;
@@ -82,25 +82,25 @@ function reach(state: Overtaking, goal: Goal, post: PostId, node: NodeId): Overt
  * answer has set out, and has passed the fixed part of its delay, a question that is still on its way is as likely to lose as to win.
  * When the first reader gets it, it is still on its way to all others; when a given friend does, to half of them.
  */
-function chanceOf({ network, settings }: World): number | null {
+function overtakeProbability({ network, settings }: World): number | null {
   const delay = commonLatency(network);
   if (delay?.type !== "exponential") return null;
   const atOnce = settings.parameters["answers"] === "friend" ? 1 / 4 : 1 / 2;
-  return atOnce * Math.exp(-(thinkingOf(settings) + delay.floor) / delay.mean);
+  return atOnce * Math.exp(-(thinkTime(settings) + delay.floor) / delay.mean);
 }
 
 const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
 
 export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMetric<Overtaking>({
   id: "overtaking",
-  start: () => NOTHING,
+  start: () => INITIAL,
   on: {
     // What was counted under other settings says nothing about these.
     intervention: (state, { data: { what } }) =>
-      ["set", "rule", "latency"].includes(what.type) ? NOTHING : state,
-    deliver: { Post: (state, post, { node }) => reach(state, "received", post, node) },
+      ["set", "rule", "latency"].includes(what.type) ? INITIAL : state,
+    deliver: { Post: (state, post, { node }) => recordArrival(state, "received", post, node) },
     log: {
-      delivered: (state, post, { node }) => reach(state, "delivered", post, node),
+      delivered: (state, post, { node }) => recordArrival(state, "delivered", post, node),
       posted(state, post) {
         if (!post.answers) {
           const race = { question: idOf(post), received: {}, delivered: {} };
@@ -108,24 +108,26 @@ export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMe
         }
         const race = state.open.find(({ question }) => isSame(question, post.answers));
         if (!race || race.answer) return state;
-        const open = amend(state, race, { answer: idOf(post) });
+        const open = updateRace(state, race, { answer: idOf(post) });
         return { ...state, open, questions: state.questions + 1 };
       },
     },
   },
   read({ received, delivered }, world) {
-    const chance = chanceOf(world);
+    const probability = overtakeProbability(world);
     return [
       share("received", "answer received first", received.overtaken, received.races),
-      metricValue("computed", "computed", chance && Math.round(100 * chance), { unit: "%" }),
+      metricValue("computed", "computed", probability && Math.round(100 * probability), {
+        unit: "%",
+      }),
       share("delivered", "answer delivered first", delivered.overtaken, delivered.races),
     ];
   },
   figure(state, world) {
     if (state.delivered.races === 0) return null;
     const goals = ["received", "delivered"] as const;
-    const chance = chanceOf(world);
-    const computed = [chance, ruleOn(world.settings, HOLD_BACK_QUEUE) ? 0 : chance];
+    const probability = overtakeProbability(world);
+    const computed = [probability, ruleOn(world.settings, HOLD_BACK_QUEUE) ? 0 : probability];
     return {
       type: "table",
       title: `${plural(state.questions, "{n} question", "{n} questions")}: the answer was first`,

@@ -13,18 +13,18 @@ import { HOLD_BACK_QUEUE } from "./rules.ts";
 // What members tell of themselves: to a child, friends who send each other postcards and pin them to their walls.
 
 /** A message as notes tell of it. */
-export type Told = Omit<Post, "type" | "asks">;
+export type PostData = Omit<Post, "type" | "asks">;
 
 const source = "Birman, Schiper and Stephenson 1991";
 
 export const logEvents = {
-  posted: (node, { text, vector }: Told) => ({
+  posted: (node, { text, vector }: PostData) => ({
     label: `sends “${text}”`,
     eli5: `${node} writes “${text}” to all the others.`,
     expert: `${node} broadcasts “${text}” with the stamp ${formatStamp(vector)}.`,
     source,
   }),
-  held: (node, { text, vector, missing }: Told & { readonly missing: readonly PostId[] }) => ({
+  held: (node, { text, vector, missing }: PostData & { readonly missing: readonly PostId[] }) => ({
     label: `holds “${text}” back`,
     mark: "held back",
     eli5: `${node} puts “${text}” in the drawer. An earlier card has not come yet.`,
@@ -32,7 +32,7 @@ export const logEvents = {
     source,
     weight: "turn",
   }),
-  delivered: (node, { text, sender, vector }: Told) => ({
+  delivered: (node, { text, sender, vector }: PostData) => ({
     label: `delivers “${text}”`,
     mark: text,
     eli5: `${node} pins ${sender}’s “${text}” to the wall.`,
@@ -49,7 +49,7 @@ export const logEvents = {
 
 // What the promise is called, and what is said when it is broken.
 
-export const card = {
+export const invariantInfo = {
   id: "causal-delivery",
   title: "Causal delivery: each message once, after its causes",
   eli5: "Nobody sees an answer before its question.",
@@ -57,11 +57,11 @@ export const card = {
 };
 
 export const verdicts = {
-  tooEarly: (node: NodeId, post: Told, missing: Told) => ({
+  tooEarly: (node: NodeId, post: PostData, missing: PostData) => ({
     eli5: `${node} sees “${post.text}” before “${missing.text}”, which ${post.sender} knew when writing it.`,
     expert: `${node} delivers ${post.sender}’s “${post.text}” before ${missing.sender}’s “${missing.text}”, which happened before it.`,
   }),
-  twice: (node: NodeId, { sender, number }: Told) => ({
+  twice: (node: NodeId, { sender, number }: PostData) => ({
     eli5: `${node} pins up ${sender}’s card number ${number} for the second time.`,
     expert: `${node} delivers a message ${number} of ${sender} for the second time.`,
   }),

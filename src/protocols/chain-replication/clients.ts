@@ -53,7 +53,7 @@ const { machine, assign, send, broadcast, restart } = listProtocol<
   delays: { nextBatch: () => SECOND / 2 },
 });
 
-const askMaster = send(() => ({ to: MASTER, message: { type: "GetChain" } }));
+const requestChain = send(() => ({ to: MASTER, message: { type: "GetChain" } }));
 const sendBatch = broadcast((web) => {
   const to = readsAnywhere(web) ? web.chain : web.chain.slice(-1);
   return { to, message: { type: "Reads", count: Math.floor(OFFERED / 2 / to.length) } };
@@ -62,8 +62,8 @@ const sendBatch = broadcast((web) => {
 export const webNode = machine({
   id: "web",
   context: ({ input }) => ({ ...input.settings, epoch: 0, chain: [] }),
-  entry: askMaster,
-  after: { nextBatch: { actions: [sendBatch, askMaster, restart("nextBatch")] } },
+  entry: requestChain,
+  after: { nextBatch: { actions: [sendBatch, requestChain, restart("nextBatch")] } },
   on: {
     Chain: {
       guard: "not older",

@@ -11,7 +11,7 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { card, diverged, type logEvents } from "./text.ts";
+import { invariantInfo, diverged, type logEvents } from "./text.ts";
 import type { Master } from "./master.ts";
 import { MASTER, SERVER } from "./messages.ts";
 import { commit, EMPTY, lastSeq } from "./replica.ts";
@@ -31,7 +31,7 @@ function replicaOf(world: World, id: NodeId | undefined) {
 
 /** Histories are not kept, so values are compared: a server's must be what its predecessor's were after the same update. */
 const updatePropagation = defineChecks<typeof logEvents>().defineInvariant<null>({
-  ...card,
+  ...invariantInfo,
   assumes: [disksSurvive],
   start: () => null,
   on: {
@@ -43,12 +43,10 @@ const updatePropagation = defineChecks<typeof logEvents>().defineInvariant<null>
         if (!own || !theirs) return null;
         const seq = lastSeq(own);
         const [has, due] = [commit(own).values, commit(theirs, seq).values];
-        const key = Object.keys({ ...has, ...due }).find(
-          (candidate) => has[candidate] !== due[candidate],
-        );
+        const key = Object.keys({ ...has, ...due }).find((name) => has[name] !== due[name]);
         if (key === undefined) return null;
-        const sentences = diverged(node, before!, seq, key, has[key], due[key]);
-        return violated({ ...sentences, nodes: [before!, node], events: [id] });
+        const text = diverged(node, before!, seq, key, has[key], due[key]);
+        return violated({ ...text, nodes: [before!, node], events: [id] });
       },
     },
   },

@@ -26,7 +26,7 @@ type Heartbeat = ReceivedMessage<"Heartbeat">;
 
 const silent = ({ chain, heard }: Master, { monotonic }: StepInput) =>
   chain.filter((id) => monotonic - heard[id]! > SILENCE);
-const told = ({ epoch, chain }: Master, at: number | null = null) =>
+const chainMessage = ({ epoch, chain }: Master, at: number | null = null) =>
   ({ type: "Chain", epoch, chain, at }) as const;
 
 const { machine, assign, persist, reply, broadcast, log, restart } = listProtocol<
@@ -45,10 +45,10 @@ const { machine, assign, persist, reply, broadcast, log, restart } = listProtoco
     "head without a copy": ({ chain }, { from, complete }: Heartbeat) =>
       chain[0] === from && !complete,
     // Only a server that knows of its removal has given up its old replica.
-    "knows it is out": ({ chain, epoch }, got: Heartbeat) =>
-      !chain.includes(got.from) && got.epoch === epoch,
-    "has its copy": ({ joining, epoch }, got: Heartbeat) =>
-      got.from === joining && got.epoch === epoch && got.complete,
+    "knows it is out": ({ chain, epoch }, message: Heartbeat) =>
+      !chain.includes(message.from) && message.epoch === epoch,
+    "has its copy": ({ joining, epoch }, message: Heartbeat) =>
+      message.from === joining && message.epoch === epoch && message.complete,
     "one joins": ({ joining }) => joining !== null,
     "none joins": ({ joining }) => joining === null,
   },
@@ -59,13 +59,16 @@ const decide = <E>(next: (master: Master, event: E) => Partial<Decided>) => [
   persist(next),
   assign(next),
 ];
-const announce = broadcast((master) => ({ to: Object.keys(master.heard), message: told(master) }));
+const announce = broadcast((master) => ({
+  to: Object.keys(master.heard),
+  message: chainMessage(master),
+}));
 
 const hear = [
   assign(({ heard }, { from, monotonic }: Heartbeat) => ({
     heard: { ...heard, [from]: monotonic },
   })),
-  reply((master, { at }: Heartbeat) => told(master, at)),
+  reply((master, { at }: Heartbeat) => chainMessage(master, at)),
 ];
 const remove = [
   log("removed", (master, step: StepInput) => ({ servers: silent(master, step) })),
@@ -101,7 +104,7 @@ export const masterNode = machine({
   },
   on: {
     Heartbeat: [{ guard: "head without a copy" }, { actions: hear }],
-    GetChain: { actions: reply((master, _: ReceivedMessage<"GetChain">) => told(master)) },
+    GetChain: { actions: reply((master, _: ReceivedMessage<"GetChain">) => chainMessage(master)) },
   },
   initial: "watching",
   states: {

@@ -73,7 +73,11 @@ function lacking(server: Server, { updates }: ReceivedMessage<"Updates">): reado
   return later[0]?.seq === last + 1 || !ruleOn(server, RESEND) ? later : [];
 }
 
-const kit = listProtocol<Server, typeof logEvents, ChainMessage>()({
+const { machine, assign, persist, send, sendEach, reply, log, setTimer, restart } = listProtocol<
+  Server,
+  typeof logEvents,
+  ChainMessage
+>()({
   guards: {
     "not in the chain": ({ chain, id }) => !chain.includes(id),
     "has no copy": ({ complete }) => !complete,
@@ -84,8 +88,8 @@ const kit = listProtocol<Server, typeof logEvents, ChainMessage>()({
     "same epoch": sameEpoch,
     "same epoch, has a lease": (server, query: ReceivedMessage<"VersionQuery">) =>
       sameEpoch(server, query) && hasLease(server, query),
-    "next updates": (server, got: ReceivedMessage<"Updates">) =>
-      sameEpoch(server, got) && lacking(server, got).length > 0,
+    "next updates": (server, message: ReceivedMessage<"Updates">) =>
+      sameEpoch(server, message) && lacking(server, message).length > 0,
     "new ack": (server, ack: ReceivedMessage<"Ack">) =>
       sameEpoch(server, ack) && ack.seq > server.replica.committed,
     "write, not the head": ({ chain, id }, { operation }: Request) =>
@@ -101,7 +105,6 @@ const kit = listProtocol<Server, typeof logEvents, ChainMessage>()({
   },
   delays: { heartbeat: () => SECOND },
 });
-const { assign, persist, send, sendEach, reply, log, setTimer, restart } = kit;
 
 /** Changes disk and memory alike. */
 const store = <E>(next: (server: Server, event: E) => Partial<Stored>) => [
@@ -185,7 +188,7 @@ const tick = [
 const leaseEnd = ({ lease }: Server, { at }: ReceivedMessage<"Chain">) =>
   at === null ? lease : Math.max(lease, at + LEASE);
 const renew = [
-  assign((server, got: ReceivedMessage<"Chain">) => ({ lease: leaseEnd(server, got) })),
+  assign((server, message: ReceivedMessage<"Chain">) => ({ lease: leaseEnd(server, message) })),
   setTimer(({ lease }, { monotonic }: StepInput) =>
     lease > monotonic
       ? { id: "lease", label: "lease", delay: lease - monotonic, event: { type: "lease" } }
@@ -202,17 +205,19 @@ const adopt = [
 ];
 
 /** As many reads as it has had time for since the last batch, within the last second. */
-function affordable({ busy }: Server, { count, monotonic }: ReceivedMessage<"Reads">) {
+function readCapacity({ busy }: Server, { count, monotonic }: ReceivedMessage<"Reads">) {
   const from = Math.max(busy, monotonic - SECOND);
   const served = Math.min(count, Math.floor((monotonic - from) / READ_TIME));
   return { served, busy: from + served * READ_TIME };
 }
 const serveBatch = [
-  reply((server, got: ReceivedMessage<"Reads">) => ({
+  reply((server, message: ReceivedMessage<"Reads">) => ({
     type: "Values",
-    count: affordable(server, got).served,
+    count: readCapacity(server, message).served,
   })),
-  assign((server, got: ReceivedMessage<"Reads">) => ({ busy: affordable(server, got).busy })),
+  assign((server, message: ReceivedMessage<"Reads">) => ({
+    busy: readCapacity(server, message).busy,
+  })),
 ];
 
 /** What every server with a copy does, wherever it stands. */
@@ -261,7 +266,7 @@ const serving = {
   },
 } as const;
 
-export const serverNode = kit.machine({
+export const serverNode = machine({
   id: "server",
   context: ({ input: { id, disk, settings, members, monotonic } }) => ({
     epoch: 1,

@@ -59,7 +59,7 @@ export const logEvents = {
 
 // What the chain's own promise is called, and what is said when it breaks.
 
-export const card = {
+export const invariantInfo = {
   id: "update-propagation",
   title: "Update propagation",
   eli5: "A server may be behind its predecessor, but it never skips an update.",

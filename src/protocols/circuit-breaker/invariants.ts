@@ -32,7 +32,7 @@ function restored(before: Rules, now: Rules, ...names: readonly string[]): boole
 export const RECOVERY: Micros = 10 * SECOND;
 /** Requests that are judged together, and the share of them that must be answered. */
 const SAMPLE = 30;
-const ENOUGH = 0.5;
+const MIN_GOODPUT_SHARE = 0.5;
 
 interface Goodput {
   readonly rules: Rules;
@@ -75,7 +75,7 @@ export const goodputReturns = defineMonitor<Goodput>({
       const ended = [...next.ended, event.data.outcome === "ok"].slice(-SAMPLE);
       next = { ...next, ended };
       const answered = ended.filter(Boolean).length;
-      if (ended.length < SAMPLE || answered >= ENOUGH * SAMPLE) continue;
+      if (ended.length < SAMPLE || answered >= MIN_GOODPUT_SHARE * SAMPLE) continue;
       const result: CheckResult = {
         verdict: "violated",
         ...verdicts.stillOverloaded(since, SAMPLE, answered),
@@ -139,7 +139,7 @@ const HERD = 3;
 
 interface Herd {
   /** When a hand last did something: what it sets off at once says nothing of the callers. */
-  readonly hand: Micros;
+  readonly intervenedAt: Micros;
   readonly last: ReadonlyMap<
     NodeId,
     { readonly time: Micros; readonly events: readonly EventId[] }
@@ -149,16 +149,18 @@ interface Herd {
 /** What fails together does not come back together. */
 export const retriesSpread = defineInvariant<Herd>({
   ...invariantInfo.retriesSpread,
-  start: () => ({ hand: -1, last: new Map() }),
+  start: () => ({ intervenedAt: -1, last: new Map() }),
   on: {
-    intervention: (state, { time }) => ({ ...state, hand: time }),
+    intervention: (state, { time }) => ({ ...state, intervenedAt: time }),
     send: {
       Request(state, { attempt }, { id, node, time }, world) {
-        const { hand, last } = state;
-        if (attempt < 2 || time === hand || world.node(node).spec.kind !== CALLER) return state;
+        const { intervenedAt, last } = state;
+        if (attempt < 2 || time === intervenedAt || world.node(node).spec.kind !== CALLER)
+          return state;
         const before = last.get(node);
         const events = [...(before?.time === time ? before.events : []), id];
-        if (events.length < HERD) return { hand, last: new Map(last).set(node, { time, events }) };
+        if (events.length < HERD)
+          return { intervenedAt, last: new Map(last).set(node, { time, events }) };
         return violated({ ...verdicts.herd(node, events.length, time), nodes: [node], events });
       },
     },

@@ -32,7 +32,14 @@ interface Counts {
   readonly needless: number;
 }
 
-const NOTHING: Counts = { asked: 0, attempts: 0, answered: 0, failed: 0, wasted: 0, needless: 0 };
+const ZERO_COUNTS: Counts = {
+  asked: 0,
+  attempts: 0,
+  answered: 0,
+  failed: 0,
+  wasted: 0,
+  needless: 0,
+};
 
 /** What happened in one second. */
 export interface Tally extends Counts {
@@ -60,8 +67,8 @@ function atSecond(tallies: readonly Tally[], world: World): readonly Tally[] {
   const state = { capacity: capacityOf(world), queue: queueIn(world) };
   if (last?.second === second) return [...tallies.slice(0, -1), { ...last, ...state }];
   const fresh: Tally[] = [];
-  for (let each = (last?.second ?? -1) + 1; each <= second; each++)
-    fresh.push({ second: each, ...NOTHING, ...state });
+  for (let current = (last?.second ?? -1) + 1; current <= second; current++)
+    fresh.push({ second: current, ...ZERO_COUNTS, ...state });
   return [...tallies, ...fresh].slice(-KEPT);
 }
 
@@ -72,7 +79,7 @@ function counted(before: readonly Tally[], what: keyof Counts, world: World): re
 }
 
 function sumOf(tallies: readonly Counts[]): Counts {
-  const sum = { ...NOTHING };
+  const sum = { ...ZERO_COUNTS };
   for (const tally of tallies)
     for (const what of Object.keys(sum) as (keyof Counts)[]) sum[what] += tally[what];
   return sum;

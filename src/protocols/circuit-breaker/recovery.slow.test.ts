@@ -7,7 +7,7 @@ import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { expectedAttempts, loadAndGoodput, type Tally } from "./metrics.ts";
-import { calling } from "./testing/calling.ts";
+import { callerLesson } from "./testing/calling.ts";
 
 const RULES = ["breaker", "jitter", "retry-budget"];
 const RESUMED = 11;
@@ -17,12 +17,12 @@ function played(seed: number, on: readonly string[]): readonly Tally[] {
   const off = RULES.filter((rule) => !on.includes(rule)).map((rule) => `rule ${rule} off`);
   const lines = ["set load 70%", ...off, "at 5s pause s1", `at ${RESUMED}s resume s1`];
   const run = new Run(
-    calling,
+    callerLesson,
     parseScript(["scenario calling", `seed ${seed}`, ...lines].join("\n")),
   );
   run.seek(END * SECOND);
   return run.world.metrics[
-    calling.metrics.findIndex(({ id }) => id === loadAndGoodput.id)
+    callerLesson.metrics.findIndex(({ id }) => id === loadAndGoodput.id)
   ] as never;
 }
 
@@ -62,7 +62,7 @@ test("a request takes as many attempts as the geometric sum says, from none fail
   // In the metastable state each attempt fails: four for each request, less what has not ended yet.
   const late = played(1, []).filter(({ second }) => second >= 40 && second < 60);
   const sum = (what: "asked" | "attempts") => late.reduce((total, tally) => total + tally[what], 0);
-  const [asked, attempts] = [sum("asked"), sum("attempts")];
+  const [requests, attempts] = [sum("asked"), sum("attempts")];
   // Requests in flight at either end of the twenty seconds scatter as Poisson counts do.
-  expect(Math.abs(attempts - 4 * asked)).toBeLessThan(4 * 4 * Math.sqrt(asked));
+  expect(Math.abs(attempts - 4 * requests)).toBeLessThan(4 * 4 * Math.sqrt(requests));
 });

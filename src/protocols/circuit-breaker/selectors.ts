@@ -29,19 +29,19 @@ export function isServerFree(world: World): boolean {
 }
 
 /** The highest load that the service is made for. */
-const MADE_FOR = 0.7;
+const DESIGN_LOAD = 0.7;
 /** A way that takes no longer is no trouble. */
-const QUICK = 300 * MILLISECOND;
+const MAX_HEALTHY_LATENCY = 300 * MILLISECOND;
 
 /** A doubled request is work for the server, as a retry is. */
 const isFaultless = faultlessWhen(
-  (slowest, _, { duplication }) => slowest <= QUICK && duplication === 0,
+  (slowest, _, { duplication }) => slowest <= MAX_HEALTHY_LATENCY && duplication === 0,
 );
 
 /** Whether a message has been on its way for longer than it should be: a link stalls, or a hand has delayed it. */
 function isStalled({ packets }: World): boolean {
   for (const { fate, sent, arrives, waits } of packets.values())
-    if (fate === "arrives" && (waits !== null || arrives - sent > QUICK)) return true;
+    if (fate === "arrives" && (waits !== null || arrives - sent > MAX_HEALTHY_LATENCY)) return true;
   return false;
 }
 
@@ -51,7 +51,7 @@ export function isCalm(world: World): boolean {
   return (
     parameters["speed"] === "100%" &&
     parameters["workload"] !== "off" &&
-    loadIn(parameters) <= MADE_FOR &&
+    loadIn(parameters) <= DESIGN_LOAD &&
     isFaultless(world) &&
     !isStalled(world)
   );

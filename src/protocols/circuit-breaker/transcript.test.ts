@@ -4,12 +4,12 @@
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { calling } from "./testing/calling.ts";
+import { callerLesson } from "./testing/calling.ts";
 
 const QUIET = ["seed 3", "set workload off"];
 
 /** So many requests of c1, a tenth of a second apart. */
-function asks(from: number, count: number): string[] {
+function requests(from: number, count: number): string[] {
   return Array.from(
     { length: count },
     (_, i) => `at ${(from + i / 10).toFixed(1)}s client c1 request`,
@@ -28,9 +28,9 @@ test.each<[string, readonly string[], number]>([
     [
       ...QUIET,
       "set retries 0",
-      ...asks(0.1, 5),
+      ...requests(0.1, 5),
       "at 1s pause s1",
-      ...asks(1.1, 5),
+      ...requests(1.1, 5),
       "at 5s resume s1",
       "at 5.6s client c1 request",
       "at 6s client c1 request",
@@ -44,13 +44,13 @@ test.each<[string, readonly string[], number]>([
       ...QUIET,
       "set retries 0",
       "at 0.5s pause s1",
-      ...asks(1, 10),
+      ...requests(1, 10),
       "at 6s client c1 request",
       "at 9s client c1 request",
     ],
     10,
   ],
-  ["the budget is spent", [...QUIET, "rule breaker off", "at 0.5s pause s1", ...asks(1, 7)], 4],
+  ["the budget is spent", [...QUIET, "rule breaker off", "at 0.5s pause s1", ...requests(1, 7)], 4],
   [
     "jitter off, and the server starts anew",
     [
@@ -58,19 +58,19 @@ test.each<[string, readonly string[], number]>([
       "rule jitter off",
       "rule breaker off",
       "at 0.5s crash s1",
-      ...asks(1, 4),
+      ...requests(1, 4),
       "at 1.5s restart s1",
     ],
     4,
   ],
   [
     "jitter on, and the server starts anew",
-    [...QUIET, "rule breaker off", "at 0.5s crash s1", ...asks(1, 4), "at 1.5s restart s1"],
+    [...QUIET, "rule breaker off", "at 0.5s crash s1", ...requests(1, 4), "at 1.5s restart s1"],
     4,
   ],
 ])("%s", async (name, lines, seconds) => {
   const file = name.toLowerCase().replaceAll(/[^a-z]+/g, "-");
-  await expect(transcriptOf(calling, lines, seconds)).toMatchFileSnapshot(
+  await expect(transcriptOf(callerLesson, lines, seconds)).toMatchFileSnapshot(
     `golden/${file}.golden.txt`,
   );
 });

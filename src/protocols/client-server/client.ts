@@ -74,7 +74,7 @@ const attemptOf = ({ calls }: Client, op: number): number =>
   calls.find((call) => call.op === op)!.attempt;
 const without = (calls: Client["calls"], ended: number) => calls.filter(({ op }) => op !== ended);
 
-const kit = listProtocol<Client, typeof logEvents, Request>()({
+const builder = listProtocol<Client, typeof logEvents, Request>()({
   guards: {
     "waits for an answer": ({ calls }) => calls.length > 0,
     "waits for nothing": ({ calls }) => calls.length === 0,
@@ -89,18 +89,18 @@ const kit = listProtocol<Client, typeof logEvents, Request>()({
     },
   },
 });
-const { assign, log } = kit;
+const { assign, log } = builder;
 
 /** The id of a call’s timeout. */
 export const timerOf = (op: number): string => `timeout.${op}`;
 
 /** Sends the request of the call that was begun or tried again last, and starts its timeout. */
 const request = [
-  kit.send(({ id, config, calls }) => {
+  builder.send(({ id, config, calls }) => {
     const { op, attempt } = calls.at(-1)!;
     return { to: config.server, message: { type: "Request", id: idOf(id, op), attempt } };
   }),
-  kit.setTimer(({ parameters, calls }) => {
+  builder.setTimer(({ parameters, calls }) => {
     const { op, timed } = calls.at(-1)!;
     const delay = parseDuration(parameters["timeout"]!)!;
     const event: Pick<TimeoutEvent, "type" | "op"> = { type: "timeout", op };
@@ -113,14 +113,14 @@ const begin = [
     op: op + 1,
     calls: [...calls, { op: op + 1, attempt: 1, timed: rules[TIMEOUT] !== false }],
   })),
-  kit.persist(({ op }) => ({ op })),
-  kit.call(({ op }) => ({ op, operation: { f: "request" } })),
+  builder.persist(({ op }) => ({ op })),
+  builder.call(({ op }) => ({ op, operation: { f: "request" } })),
   ...request,
   log("asked", ({ op }) => ({ op })),
 ];
 
 /** `config` of its node is {@link ClientConfig}. */
-export const client = kit.machine({
+export const client = builder.machine({
   id: "client",
   context: ({ input }) => ({
     id: input.id,
@@ -133,17 +133,17 @@ export const client = kit.machine({
     last: null,
   }),
   on: {
-    settings: { actions: kit.learnSettings({ load: ["nextCall"] }) },
+    settings: { actions: builder.learnSettings({ load: ["nextCall"] }) },
     command: { actions: begin },
     Response: [
       {
         guard: "answers an open call",
         actions: [
-          kit.return((waiting, response: Response) => ({
+          builder.return((waiting, response: Response) => ({
             op: callOf(waiting, response)!.op,
             outcome: "ok",
           })),
-          kit.cancelTimer((waiting, response: Response) => ({
+          builder.cancelTimer((waiting, response: Response) => ({
             id: timerOf(callOf(waiting, response)!.op),
           })),
           assign((waiting, response: Response) => ({
@@ -167,7 +167,7 @@ export const client = kit.machine({
       },
       {
         actions: [
-          kit.return((_, { op }: TimeoutEvent) => ({
+          builder.return((_, { op }: TimeoutEvent) => ({
             op,
             outcome: "unknown",
             data: { reason: "nobody answered in time", answered: false },
@@ -181,7 +181,7 @@ export const client = kit.machine({
       },
     ],
   },
-  after: { nextCall: { actions: [...begin, kit.restart("nextCall")] } },
+  after: { nextCall: { actions: [...begin, builder.restart("nextCall")] } },
   initial: "idle",
   states: {
     idle: { always: { guard: "waits for an answer", target: "waiting" } },

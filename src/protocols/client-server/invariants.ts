@@ -82,7 +82,7 @@ function after(calls: Calls, id: string, change: Partial<Sent>, event: EventId):
   });
 }
 
-export const oneLossIsNoHarm = defineInvariant<Calls>({
+export const survivesOneLoss = defineInvariant<Calls>({
   id: "one-loss-is-no-harm",
   title: "A running server gets each call, even if one message is lost",
   eli5: "If one slip is lost, the cook still hears of your pancake.",

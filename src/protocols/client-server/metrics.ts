@@ -121,7 +121,7 @@ const table = (title: string, rows: Readonly<Record<string, number | string>>): 
   rows: Object.entries(rows).map(([label, value]) => ({ label, cells: [{ text: String(value) }] })),
 });
 
-const requestsEach = ({ last }: Calls): number | null =>
+const requestsPerCall = ({ last }: Calls): number | null =>
   last.length === 0
     ? null
     : Math.round((100 * last.reduce((sum, { requests }) => sum + requests, 0)) / last.length) / 100;
@@ -145,7 +145,7 @@ export const clients = counting({
       calls.last.length,
       { tone: (value) => (value < 50 ? "bad" : "plain") },
     ),
-    metricValue("requests", "requests for each call", requestsEach(calls)),
+    metricValue("requests", "requests for each call", requestsPerCall(calls)),
   ],
   figure: ({ answered, givenUp }, { settings }) =>
     table("What the clients see", {

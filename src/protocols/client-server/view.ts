@@ -77,7 +77,7 @@ const serverRenderer = rendererOf<QueueContext, Pick<QueueContext, "start">>({
     ...queueDress(server, 1),
     cells: [...server.served, ...server.queue]
       .slice(0, SHOWN)
-      .flatMap((job, place) => (job ? [cellOf(job, place === 0)] : [])),
+      .flatMap((job, index) => (job ? [cellOf(job, index === 0)] : [])),
     fields: queueFields(server, 1, [
       "waiting",
       server.queue.length,

@@ -8,7 +8,7 @@ import {
   type Happened,
   type NodeId,
 } from "#sdk";
-import { invariantInfo, verdicts, type logEvents, type Stated } from "./text.ts";
+import { invariantInfo, verdicts, type logEvents, type RoundData } from "./text.ts";
 import type { Bit } from "./round.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
@@ -21,14 +21,14 @@ type Decisions = ReadonlyMap<
   { readonly node: NodeId; readonly value: Bit; readonly id: EventId }
 >;
 
-function agrees(first: Decisions, { instance, value }: Stated, { node, id }: Happened<"log">) {
-  const other = first.get(instance);
-  if (!other) return remember(first, instance, { node, value, id }, KEPT);
-  if (other.value === value) return first;
+function agrees(first: Decisions, { instance, value }: RoundData, { node, id }: Happened<"log">) {
+  const earlier = first.get(instance);
+  if (!earlier) return remember(first, instance, { node, value, id }, KEPT);
+  if (earlier.value === value) return first;
   return violated({
-    ...verdicts.split(other, { node, value }),
-    nodes: [other.node, node],
-    events: [other.id, id],
+    ...verdicts.split(earlier, { node, value }),
+    nodes: [earlier.node, node],
+    events: [earlier.id, id],
   });
 }
 

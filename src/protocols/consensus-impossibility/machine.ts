@@ -31,27 +31,27 @@ import {
 export const PEER = "peer";
 
 /** Which consensus, counted from 1, and which round of it. */
-export interface Place {
+export interface RoundId {
   readonly instance: number;
   readonly round: number;
 }
 
-export interface Said<T extends "Vote" | "Proposal" = "Vote" | "Proposal"> extends Place {
+export interface RoundMessage<T extends "Vote" | "Proposal" = "Vote" | "Proposal"> extends RoundId {
   readonly type: T;
   readonly value: Proposed;
   /** Its sender is stuck and repeats it. */
   readonly again?: true;
 }
 
-export interface Decided extends Place {
+export interface Decided extends RoundId {
   readonly type: "Decided";
   readonly value: Bit;
 }
 
-export type BenOrMessage = Said<"Vote"> | Said<"Proposal"> | Decided;
+export type BenOrMessage = RoundMessage<"Vote"> | RoundMessage<"Proposal"> | Decided;
 
 /** On disk, so that no node says two things in one round. */
-export interface Durable extends Place {
+export interface Durable extends RoundId {
   readonly step: "idle" | "voting" | "proposing" | "decided";
   /** Its vote of this round; in the end its decision. */
   readonly value: Bit;
@@ -63,7 +63,7 @@ export interface Peer extends Durable, Settings, Group {
   readonly index: number;
   readonly peers: readonly NodeId[];
   /** What others have said in this round and in later ones. */
-  readonly inbox: readonly (Said & { readonly sender: NodeId })[];
+  readonly inbox: readonly (RoundMessage & { readonly sender: NodeId })[];
 }
 
 function start({ id, peers, members, settings, config, disk }: Boot): Peer {
@@ -83,15 +83,15 @@ function inputOf({ parameters, index, n }: Peer): Bit {
 export const waitOf = ({ parameters }: Pick<Settings, "parameters">): Micros =>
   Number(parameters["wait"]) * MILLISECOND;
 
-const compare = (a: Place, b: Place): number => a.instance - b.instance || a.round - b.round;
-const placeOf = ({ instance, round }: Place): Place => ({ instance, round });
+const compare = (a: RoundId, b: RoundId): number => a.instance - b.instance || a.round - b.round;
+const roundIdOf = ({ instance, round }: RoundId): RoundId => ({ instance, round });
 
 /** What it has heard in this step of this round, by sender, itself among them. */
 export function heard(peer: Peer): Readonly<Record<NodeId, Proposed>> {
   const type = peer.step === "voting" ? "Vote" : "Proposal";
   const all = { [peer.id]: type === "Vote" ? peer.value : peer.proposal };
-  for (const said of peer.inbox)
-    if (said.type === type && compare(said, peer) === 0) all[said.sender] = said.value;
+  for (const message of peer.inbox)
+    if (message.type === type && compare(message, peer) === 0) all[message.sender] = message.value;
   return all;
 }
 
@@ -112,13 +112,14 @@ const { machine, assign, persist, broadcast, reply, log, restart } = listProtoco
     "somebody proposes a value": (peer) => conclusion(peer).is === "adopts",
     "has a coin": ({ parameters }) => parameters["fallback"] === "coin",
     repeats: ({ parameters }) => parameters["repeat"] === "on",
-    "sender lacks the decision": ({ step, instance }, said: Said) =>
-      said.again === true && step === "decided" && said.instance === instance,
-    "comes late": (peer, said: Said) =>
-      (compare(said, peer) ||
-        (peer.step === "decided" || (peer.step === "proposing" && said.type === "Vote") ? -1 : 0)) <
-      0,
-    "others are stuck further on": (peer, vote: Said) =>
+    "sender lacks the decision": ({ step, instance }, message: RoundMessage) =>
+      message.again === true && step === "decided" && message.instance === instance,
+    "comes late": (peer, message: RoundMessage) =>
+      (compare(message, peer) ||
+        (peer.step === "decided" || (peer.step === "proposing" && message.type === "Vote")
+          ? -1
+          : 0)) < 0,
+    "others are stuck further on": (peer, vote: RoundMessage) =>
       vote.again === true &&
       compare(vote, peer) > 0 &&
       !(peer.step === "decided" && vote.instance === peer.instance),
@@ -135,34 +136,34 @@ const write = persist(({ instance, round, step, value, proposal }) => ({
   value,
   proposal,
 }));
-const voteOf = (peer: Peer): Said<"Vote"> => ({
+const voteOf = (peer: Peer): RoundMessage<"Vote"> => ({
   type: "Vote",
-  ...placeOf(peer),
+  ...roundIdOf(peer),
   value: peer.value,
 });
-const proposed = (peer: Peer): Said<"Proposal"> => ({
+const proposed = (peer: Peer): RoundMessage<"Proposal"> => ({
   type: "Proposal",
-  ...placeOf(peer),
+  ...roundIdOf(peer),
   value: peer.proposal,
 });
 const decision = (peer: Peer): Decided => ({
   type: "Decided",
-  ...placeOf(peer),
+  ...roundIdOf(peer),
   value: peer.value,
 });
 const toAll = (message: (peer: Peer) => BenOrMessage) =>
   broadcast((peer) => ({ to: peer.peers, message: message(peer) }));
-const about = (peer: Peer) => ({ ...placeOf(peer), value: peer.value });
+const logData = (peer: Peer) => ({ ...roundIdOf(peer), value: peer.value });
 
 /** Begins a round, and forgets the earlier ones. */
-const beginRound = <E>(next: (peer: Peer, event: E) => Place & { readonly value: Bit }) =>
+const beginRound = <E>(next: (peer: Peer, event: E) => RoundId & { readonly value: Bit }) =>
   assign((peer, event: E) => {
     const begun = next(peer, event);
-    const inbox = peer.inbox.filter((said) => compare(said, begun) >= 0);
+    const inbox = peer.inbox.filter((message) => compare(message, begun) >= 0);
     return { ...begun, step: "voting", proposal: null, inbox };
   });
 
-const vote = [write, log("voted", about), toAll(voteOf)];
+const vote = [write, log("voted", logData), toAll(voteOf)];
 
 const nextInstance = {
   target: "#voting",
@@ -183,7 +184,7 @@ const nextRound = (
       round: peer.round + 1,
       value: value(peer, step),
     })),
-    log(why, about),
+    log(why, logData),
     ...vote,
   ],
 });
@@ -194,34 +195,38 @@ const propose = [
     proposal: ruleOn(peer, MAJORITY) ? proposalOf(Object.values(heard(peer)), peer) : peer.value,
   })),
   write,
-  log("proposed", (peer) => ({ ...placeOf(peer), value: peer.proposal })),
+  log("proposed", (peer) => ({ ...roundIdOf(peer), value: peer.proposal })),
   toAll(proposed),
 ];
 
 const decide = [
   assign((peer) => ({ step: "decided", value: concluded(peer) })),
   write,
-  log("decided", about),
+  log("decided", logData),
   toAll(decision),
 ];
 
-const keep = assign(({ inbox }, { type, instance, round, value, from }: Received<Said>) => {
-  const said = { type, instance, round, value, sender: from };
+const keep = assign(({ inbox }, { type, instance, round, value, from }: Received<RoundMessage>) => {
+  const message = { type, instance, round, value, sender: from };
   const others = inbox.filter(
-    (item) => item.sender !== from || item.type !== type || compare(item, said) !== 0,
+    (entry) => entry.sender !== from || entry.type !== type || compare(entry, message) !== 0,
   );
-  return { inbox: [...others, said] };
+  return { inbox: [...others, message] };
 });
 
-const sortOut = [
+const handleByRound = [
   { guard: "sender lacks the decision", actions: reply(decision) },
   {
     guard: "comes late",
-    actions: log("late", (_, { from, type, round }: Received<Said>) => ({ from, type, round })),
+    actions: log("late", (_, { from, type, round }: Received<RoundMessage>) => ({
+      from,
+      type,
+      round,
+    })),
   },
 ] as const;
 
-const again = (message: (peer: Peer) => Said) =>
+const again = (message: (peer: Peer) => RoundMessage) =>
   toAll((peer) => ({ ...message(peer), again: true }));
 const collecting = { always: { guard: "has heard n − f", target: "waiting" } } as const;
 
@@ -231,26 +236,29 @@ export const peer = machine({
   initial: "idle",
   on: {
     Vote: [
-      ...sortOut,
+      ...handleByRound,
       {
         guard: "others are stuck further on",
         target: ".voting",
         actions: [
-          beginRound((_, said: Said) => ({ ...placeOf(said), value: said.value! })),
+          beginRound((_, message: RoundMessage) => ({
+            ...roundIdOf(message),
+            value: message.value!,
+          })),
           keep,
           ...vote,
         ],
       },
       { actions: keep },
     ],
-    Proposal: [...sortOut, { actions: keep }],
+    Proposal: [...handleByRound, { actions: keep }],
     Decided: {
       guard: "is news",
       target: ".decided",
       actions: [
         assign((_, { instance, round, value }) => ({ instance, round, value, step: "decided" })),
         write,
-        log("learned", about),
+        log("learned", logData),
       ],
     },
   },

@@ -11,15 +11,15 @@ import {
   type TableCell,
   type World,
 } from "#sdk";
-import type { logEvents, Stated } from "./text.ts";
-import type { Place } from "./machine.ts";
+import type { logEvents, RoundData } from "./text.ts";
+import type { RoundId } from "./machine.ts";
 import type { Bit, Group } from "./round.ts";
-import { chanceOfEscape, peers } from "./scheduler.ts";
+import { escapeProbability, peers } from "./scheduler.ts";
 import { colorOf } from "./view.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
-interface Round extends Place {
+interface Round extends RoundId {
   readonly votes: Readonly<Record<NodeId, Bit>>;
   readonly decided: Bit | null;
 }
@@ -27,9 +27,9 @@ interface Round extends Place {
 const SHOWN = 5;
 
 /** Changes a round that is shown, or begins a later one. */
-function amend(
+function updateRound(
   rounds: readonly Round[],
-  { instance, round }: Place,
+  { instance, round }: RoundId,
   change: (round: Round) => Partial<Round>,
 ): readonly Round[] {
   const last = rounds.at(-1);
@@ -47,9 +47,9 @@ export const votes = defineMetric<readonly Round[]>({
   start: () => [],
   on: {
     log: {
-      voted: (rounds, said, { node }) =>
-        amend(rounds, said, (round) => ({ votes: { ...round.votes, [node]: said.value } })),
-      decided: (rounds, said) => amend(rounds, said, () => ({ decided: said.value })),
+      voted: (rounds, data, { node }) =>
+        updateRound(rounds, data, (round) => ({ votes: { ...round.votes, [node]: data.value } })),
+      decided: (rounds, data) => updateRound(rounds, data, () => ({ decided: data.value })),
     },
   },
   read: (rounds) => [metricValue("round", "round", rounds.at(-1)?.round ?? null)],
@@ -85,14 +85,14 @@ export function summaryOf({ byRound }: Lengths): { readonly count: number; reado
 }
 
 /** The chance of each round after the first to decide; null where the formula does not apply. */
-function chanceIn({ settings: { parameters }, nodes }: World): number | null {
+function decisionProbability({ settings: { parameters }, nodes }: World): number | null {
   const applies =
     nodes.every(({ status }) => status === "up") &&
     parameters["fallback"] === "coin" &&
     parameters["scheduler"] === "hostile" &&
     parameters["limit"] === "none" &&
     parameters["inputs"]!.startsWith("most");
-  return applies ? chanceOfEscape(nodes[0]!.spec.config as Group) : null;
+  return applies ? escapeProbability(nodes[0]!.spec.config as Group) : null;
 }
 
 const tenths = (value: number): number => Math.round(10 * value) / 10;
@@ -107,7 +107,7 @@ export const lengths = defineMetric<Lengths>({
     log: {
       voted: (state, { instance }) =>
         instance > state.begun ? { ...state, begun: instance } : state,
-      decided: (state, { instance, round }: Stated) =>
+      decided: (state, { instance, round }: RoundData) =>
         instance <= state.counted
           ? state
           : {
@@ -118,14 +118,16 @@ export const lengths = defineMetric<Lengths>({
     },
   },
   read(state, world) {
-    const [{ count, mean }, chance] = [summaryOf(state), chanceIn(world)];
+    const [{ count, mean }, probability] = [summaryOf(state), decisionProbability(world)];
     if (count < 2) return [];
     const computed =
-      chance === null ? [] : [metricValue("computed", "computed", tenths(1 + 1 / chance))];
+      probability === null
+        ? []
+        : [metricValue("computed", "computed", tenths(1 + 1 / probability))];
     return [metricValue("mean", "rounds on average", tenths(mean)), ...computed];
   },
   figure(state, world) {
-    const [{ count, mean }, chance] = [summaryOf(state), chanceIn(world)];
+    const [{ count, mean }, probability] = [summaryOf(state), decisionProbability(world)];
     if (count === 0) return null;
     const longest = Math.max(...Object.keys(state.byRound).map(Number));
     return {
@@ -140,19 +142,19 @@ export const lengths = defineMetric<Lengths>({
             { text: String(longest), tone: "leader" },
           ],
         },
-        ...(chance === null
+        ...(probability === null
           ? []
           : [
               {
                 label: "computed",
-                cells: [{ text: (1 + 1 / chance).toFixed(1) }, { text: "no limit" }],
+                cells: [{ text: (1 + 1 / probability).toFixed(1) }, { text: "no limit" }],
               },
             ]),
       ],
     };
   },
   plots(state, world) {
-    const [{ count }, chance] = [summaryOf(state), chanceIn(world)];
+    const [{ count }, probability] = [summaryOf(state), decisionProbability(world)];
     if (count === 0) return [];
     const percent = (share: (round: number) => number) =>
       PLOTTED.map((round) => [round, tenths(100 * share(round))] as const);
@@ -167,7 +169,9 @@ export const lengths = defineMetric<Lengths>({
         y: axis("of all decisions", { unit: "%", from: 0 }),
         series: [
           measured("run", "measured", "bars", counted),
-          ...(chance === null ? [] : [published("formula", "computed", "line", formula(chance))]),
+          ...(probability === null
+            ? []
+            : [published("formula", "computed", "line", formula(probability))]),
         ],
       },
     ];

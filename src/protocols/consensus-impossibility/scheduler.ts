@@ -8,7 +8,7 @@ import {
   type Micros,
   type World,
 } from "#sdk";
-import { PEER, waitOf, type BenOrMessage, type Peer, type Said } from "./machine.ts";
+import { PEER, waitOf, type BenOrMessage, type Peer, type RoundMessage } from "./machine.ts";
 
 export const peers = nodesOf<Peer>(PEER);
 
@@ -22,10 +22,15 @@ const MAX_RANDOM_DELAY = 100 * MILLISECOND;
  * Against coins it hides the majority from everybody, so that all must toss. Against a fixed value that would not do: all would take
  * it. So one node sees the majority and proposes it, and the minority does not hear that proposal.
  */
-function hides(said: Said, sender: Peer, receiver: Peer, all: readonly Peer[]): boolean {
+function shouldDelay(
+  message: RoundMessage,
+  sender: Peer,
+  receiver: Peer,
+  all: readonly Peer[],
+): boolean {
   const { n, f, parameters } = receiver;
   const inRound = all.filter(
-    ({ instance, round }) => instance === said.instance && round === said.round,
+    ({ instance, round }) => instance === message.instance && round === message.round,
   );
   const majority = ([0, 1] as const)
     .map((bit) => inRound.filter(({ value }) => value === bit))
@@ -35,12 +40,12 @@ function hides(said: Said, sender: Peer, receiver: Peer, all: readonly Peer[]): 
   // The receiver would simply wait for more than f missing votes.
   if (tooMany > f) return false;
   const proposer = parameters["fallback"] === "coin" ? null : majority[0];
-  if (said.type === "Proposal") return sender === proposer && !majority.includes(receiver);
+  if (message.type === "Proposal") return sender === proposer && !majority.includes(receiver);
   const hidden = majority.filter((voter) => voter !== receiver).slice(0, tooMany);
   return receiver !== proposer && hidden.includes(sender);
 }
 
-function wanted(packet: InFlightMessage, world: World): Micros {
+function desiredDelay(packet: InFlightMessage, world: World): Micros {
   const { nodes, settings } = world;
   const { scheduler } = settings.parameters;
   if (scheduler === "random")
@@ -56,19 +61,24 @@ function wanted(packet: InFlightMessage, world: World): Micros {
     peers.memoryOf(nodes[packet.to]!),
   ];
   const all = nodes.flatMap((node) => peers.memoryOf(node) ?? []);
-  return sender && receiver && hides(message, sender, receiver, all) ? waitOf(settings) + LATE : 0;
+  return sender && receiver && shouldDelay(message, sender, receiver, all)
+    ? waitOf(settings) + LATE
+    : 0;
 }
 
 export function scheduler(packet: InFlightMessage, world: World): Micros {
   const { limit } = world.settings.parameters;
-  return Math.min(wanted(packet, world), limit === "none" ? Infinity : Number(limit) * MILLISECOND);
+  return Math.min(
+    desiredDelay(packet, world),
+    limit === "none" ? Infinity : Number(limit) * MILLISECOND,
+  );
 }
 
 /**
  * The chance that n coins leave so few dissenters that the scheduler cannot hide the majority: fewer than n − f − ⌊n/2⌋. The round
  * after such a toss decides.
  */
-export function chanceOfEscape({ n, f }: Pick<Peer, "n" | "f">): number {
+export function escapeProbability({ n, f }: Pick<Peer, "n" | "f">): number {
   let [ways, sum] = [1, 0];
   for (let dissenters = 0; dissenters < n - f - Math.floor(n / 2); dissenters++) {
     sum += ways;

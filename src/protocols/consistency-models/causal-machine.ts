@@ -21,7 +21,7 @@ import { answering, CAUSAL_DELIVERY, isRead, replyTo, requestGuards } from "./st
 const isEarly = ({ seen }: CausalContext, update: CausalUpdate) =>
   readiness(seen, update) === "early";
 
-const kit = listProtocol<
+const builder = listProtocol<
   CausalContext,
   typeof logEvents,
   ReplicaMessage | ClientRequest | ClientReply
@@ -38,9 +38,9 @@ const kit = listProtocol<
   },
   delays: { resend: ({ config }) => config.resend },
 });
-const { broadcast, assign, log, send, sendEach } = kit;
+const { broadcast, assign, log, send, sendEach } = builder;
 
-const persist = kit.persist(({ copies, answered, seen, outbox }) => ({
+const persist = builder.persist(({ copies, answered, seen, outbox }) => ({
   copies,
   answered,
   seen,
@@ -73,7 +73,7 @@ const sendAgain = [
 ] as const;
 
 /** A replica of the causal store. `config` of its node is `ReplicaConfig`. */
-export const causalReplica = kit.machine({
+export const causalReplica = builder.machine({
   id: "replica",
   context: ({ input }) => causality.initialCausalContext(input),
   entry: log("woke", (_, { input }: Started) => ("seen" in input.disk ? {} : null)),
@@ -96,7 +96,7 @@ export const causalReplica = kit.machine({
     CausalUpdate: [
       {
         guard: "has taken effect",
-        actions: kit.reply(({ seen }) => ({ type: "Acknowledge", seen })),
+        actions: builder.reply(({ seen }) => ({ type: "Acknowledge", seen })),
       },
       {
         guard: "causal-delivery: lacks causes",

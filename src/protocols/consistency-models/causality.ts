@@ -93,9 +93,9 @@ export function readiness(seen: VersionVector, { origin, number, saw }: CausalUp
 export function receiveCausal(context: CausalContext, update: CausalUpdate): Change {
   let { copies, seen, waiting } = context;
   const latest: CausalUpdate[] = [];
-  const apply = (each: CausalUpdate) => {
-    copies = written(copies, each);
-    latest.push(each);
+  const apply = (ready: CausalUpdate) => {
+    copies = written(copies, ready);
+    latest.push(ready);
   };
   const loose = !ruleOn(context, CAUSAL_DELIVERY) && readiness(seen, update) === "early";
   const isHere = waiting.some(
@@ -106,10 +106,10 @@ export function receiveCausal(context: CausalContext, update: CausalUpdate): Cha
     waiting = [...waiting, { update, applied: loose }];
   }
   for (;;) {
-    const next = waiting.find((candidate) => readiness(seen, candidate.update) === "ready");
+    const next = waiting.find((entry) => readiness(seen, entry.update) === "ready");
     if (!next) break;
     seen = advance(seen, next.update.origin, next.update.number);
-    waiting = waiting.filter((candidate) => candidate !== next);
+    waiting = waiting.filter((entry) => entry !== next);
     if (!next.applied) apply(next.update);
   }
   // Its origin has seen its causes, too.

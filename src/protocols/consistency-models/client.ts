@@ -19,13 +19,13 @@ export interface StoreClientConfig extends ClientConfig {
   readonly reads: number;
 }
 
-interface Memory {
+interface ClientState {
   /** The chance of its start, from which all that it thinks of is drawn. */
   readonly start: RandomValue;
 }
 
 /** A client of one replica. `config` of its node is {@link StoreClientConfig}. */
-export const storeClient = defineClient<StoreClientConfig, Memory>({
+export const storeClient = defineClient<StoreClientConfig, ClientState>({
   remembers: ({ random }) => ({ start: random }),
   servers: ({ home }) => [home],
   thinks: ({ id, op, start, config: { keys, reads } }) =>

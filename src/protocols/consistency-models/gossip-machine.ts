@@ -23,7 +23,7 @@ import type { Compare, Newer, Update, ReplicaMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { answering, isRead, replyTo, requestGuards } from "./store.ts";
 
-const kit = listProtocol<
+const builder = listProtocol<
   GossipContext,
   typeof logEvents,
   ReplicaMessage | ClientRequest | ClientReply
@@ -37,9 +37,9 @@ const kit = listProtocol<
   },
   delays: { round: ({ config }, random) => between(random, config.roundLow, config.roundHigh) },
 });
-const { broadcast, assign, log, send } = kit;
+const { broadcast, assign, log, send } = builder;
 
-const persist = kit.persist(({ copies, answered }) => ({ copies, answered }));
+const persist = builder.persist(({ copies, answered }) => ({ copies, answered }));
 const reply = send(replyTo);
 
 /** What has just been written. */
@@ -55,7 +55,7 @@ const replacement =
   };
 
 const takeAll = [
-  assign((replica, { copies }: Compare | Newer) => gossip.takeIn(replica, copies)),
+  assign((replica, { copies }: Compare | Newer) => gossip.mergeCopies(replica, copies)),
   persist,
   log("made-up", ({ latest }, { from }: Received<Compare | Newer>) => {
     const what = Object.entries(latest).map(([key, { value }]) => ({ key, value }));
@@ -64,7 +64,7 @@ const takeAll = [
 ] as const;
 
 /** A replica of the eventual or the weak store. `config` of its node is `ReplicaConfig`. */
-export const gossipReplica = kit.machine({
+export const gossipReplica = builder.machine({
   id: "replica",
   context: ({ input }) => gossip.initialGossipContext(input),
   entry: log("woke", (_, { input }: Started) => ("copies" in input.disk ? {} : null)),
@@ -76,7 +76,7 @@ export const gossipReplica = kit.machine({
       { guard: "a read", actions: [assign(answering), persist, reply] },
       {
         actions: [
-          assign(gossip.writeHere),
+          assign(gossip.writeLocally),
           persist,
           log("written-here", (replica) => {
             const [key, { value, stamp }] = newest(replica);
@@ -96,7 +96,7 @@ export const gossipReplica = kit.machine({
         actions: [
           log("taken", replacement(false)),
           log("went-back", replacement(true)),
-          assign((replica, { key, copy }: Update) => gossip.takeIn(replica, { [key]: copy })),
+          assign((replica, { key, copy }: Update) => gossip.mergeCopies(replica, { [key]: copy })),
           persist,
         ],
       },
@@ -114,7 +114,7 @@ export const gossipReplica = kit.machine({
         ...takeAll,
         // What is newer here goes back.
         send((replica, { from, copies }) => {
-          const newer = gossip.newerHere(replica, copies);
+          const newer = gossip.newerLocalCopies(replica, copies);
           return Object.keys(newer).length === 0
             ? null
             : { to: from, message: { type: "Newer", copies: newer } };

@@ -31,7 +31,7 @@ function nextStamp({ id, copies }: GossipContext): Tag {
 }
 
 /** Writes here and now, and answers; the others hear of it afterwards. */
-export function writeHere(
+export function writeLocally(
   context: GossipContext,
   request: Received<ClientRequest>,
 ): Partial<GossipContext> {
@@ -57,7 +57,7 @@ export function replaces(
 }
 
 /** Takes in those that take the place of the ones here. */
-export function takeIn(context: GossipContext, copies: Copies): Partial<GossipContext> {
+export function mergeCopies(context: GossipContext, copies: Copies): Partial<GossipContext> {
   const latest = Object.fromEntries(
     Object.entries(copies).filter(([key, copy]) => replaces(context, { key, copy })),
   );
@@ -65,7 +65,7 @@ export function takeIn(context: GossipContext, copies: Copies): Partial<GossipCo
 }
 
 /** What is newer here than what was shown. */
-export function newerHere({ copies }: GossipContext, shown: Copies): Copies {
+export function newerLocalCopies({ copies }: GossipContext, shown: Copies): Copies {
   const isNewer = (here: Copy, there: Copy | undefined) =>
     there === undefined || compareTags(here.stamp, there.stamp) > 0;
   return Object.fromEntries(

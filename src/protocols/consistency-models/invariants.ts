@@ -25,25 +25,25 @@ export function consistency(question: Question, guaranteed: () => boolean): Moni
           type === "return" && data.outcome === "ok" && data.operation.f === "read",
       );
       return answered && contradicts(question, accesses)
-        ? violated(accusation(question, proofOf(question, accesses)))
+        ? violated(describeViolation(question, proofOf(question, accesses)))
         : accesses;
     },
   });
 }
 
 /** In a few words: `c1 read y nothing`. */
-function tell({ client, writes, key, value }: Access): string {
+function describeAccess({ client, writes, key, value }: Access): string {
   return `${client} ${writes ? "wrote" : "read"} ${key} ${formatValue(value)}`;
 }
 
-function accusation(question: Question, proof: readonly Access[]) {
-  const told = proof.map(tell).join("; ");
+function describeViolation(question: Question, proof: readonly Access[]) {
+  const description = proof.map(describeAccess).join("; ");
   const events = proof.flatMap(({ call, ended }) => (ended === null ? [call] : [call, ended]));
   return {
     nodes: [...new Set(proof.map(({ client }) => client))],
     events: events.toSorted((a, b) => a - b),
     ...(question === "causal"
-      ? verdicts.notCausal(told, proof.length)
-      : verdicts.notSequential(told, proof.length)),
+      ? verdicts.notCausal(description, proof.length)
+      : verdicts.notSequential(description, proof.length)),
   };
 }

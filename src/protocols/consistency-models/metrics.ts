@@ -53,7 +53,7 @@ export function boundsOf(store: Store, { d, u }: Delays): Bounds {
 }
 
 /** The most that this lesson’s replicas need: to the sequencer and back, or nothing. */
-export function needsOf(store: Store, { d }: Delays): { read: Micros; write: Micros } {
+export function worstCaseLatency(store: Store, { d }: Delays): { read: Micros; write: Micros } {
   return { read: store === "strong" ? 2 * d : 0, write: STORES.indexOf(store) < 2 ? 2 * d : 0 };
 }
 
@@ -67,11 +67,11 @@ interface Cost {
   readonly write: Micros | null;
 }
 
-const known = new WeakMap<Network, Delays>();
+const delaysCache = new WeakMap<Network, Delays>();
 
 /** Networks are immutable, so each is looked at once. */
 function delaysIn({ network, nodes }: World): Delays {
-  let delays = known.get(network);
+  let delays = delaysCache.get(network);
   if (delays === undefined) {
     let [d, least] = [0, Infinity];
     for (const [from, to] of network.directions()) {
@@ -80,7 +80,7 @@ function delaysIn({ network, nodes }: World): Delays {
       d = Math.max(d, high);
       least = Math.min(least, low);
     }
-    known.set(network, (delays = { d, u: d - least }));
+    delaysCache.set(network, (delays = { d, u: d - least }));
   }
   return delays;
 }
@@ -130,7 +130,7 @@ export function costOf(store: Store): VisualMetric<Cost> {
       send: {
         ClientReply(cost, { op }, { peer, time }, world) {
           const began = cost.arrived[`${peer} ${op}`];
-          const call = world.node(peer).calls.find((candidate) => candidate.op === op);
+          const call = world.node(peer).calls.find((pending) => pending.op === op);
           if (began === undefined || !call) return cost;
           const f = call.operation.f === "read" ? "read" : "write";
           return time - began > (cost[f] ?? -1) ? { ...cost, [f]: time - began } : cost;
@@ -164,7 +164,7 @@ function points(values: readonly (Micros | null)[]): (readonly [number, number])
 
 function operations(store: Store, cost: Cost): Plot {
   const least = boundsOf(store, cost.delays);
-  const most = needsOf(store, cost.delays);
+  const most = worstCaseLatency(store, cost.delays);
   return {
     id: "operations",
     title: "What an operation costs, at worst",
@@ -212,7 +212,7 @@ function stores(store: Store, cost: Cost): Plot {
         "most",
         "these need no more",
         "points",
-        points(STORES.map((other) => sumOf(needsOf(other, delays)))),
+        points(STORES.map((other) => sumOf(worstCaseLatency(other, delays)))),
       ),
     ],
   };

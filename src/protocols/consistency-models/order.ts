@@ -113,7 +113,7 @@ export function receive(context: OrderContext, { entries }: Ordered): Change {
   let { early, delivered } = context;
   const due: Entry[] = [];
   const isHere = ({ index }: Entry) =>
-    index <= delivered || early.some((candidate) => candidate.entry.index === index);
+    index <= delivered || early.some((held) => held.entry.index === index);
   for (const entry of entries) {
     if (isHere(entry)) continue;
     const applied = !ruleOn(context, TOTAL_ORDER);
@@ -121,10 +121,10 @@ export function receive(context: OrderContext, { entries }: Ordered): Change {
     early = [...early, { entry, applied }];
   }
   for (;;) {
-    const next = early.find((candidate) => candidate.entry.index === delivered + 1);
+    const next = early.find((held) => held.entry.index === delivered + 1);
     if (!next) break;
     delivered = next.entry.index;
-    early = early.filter((candidate) => candidate !== next);
+    early = early.filter((held) => held !== next);
     if (!next.applied) due.push(next.entry);
   }
   return { early, delivered, ...effectsOf(context, due) };

@@ -25,7 +25,7 @@ import { answering, isRead, ORDERED_READS, replyTo, requestGuards, TOTAL_ORDER }
 const isEarly = ({ delivered }: OrderContext, { entries }: Ordered) =>
   entries[0]!.index > delivered + 1;
 
-const kit = listProtocol<
+const builder = listProtocol<
   OrderContext,
   typeof logEvents,
   ReplicaMessage | ClientRequest | ClientReply
@@ -52,9 +52,9 @@ const kit = listProtocol<
     patience: ({ config }) => config.timeout,
   },
 });
-const { broadcast, assign, log, restart, send, sendEach } = kit;
+const { broadcast, assign, log, restart, send, sendEach } = builder;
 
-const persist = kit.persist(order.orderOnDisk);
+const persist = builder.persist(order.orderOnDisk);
 const reply = send(replyTo);
 /** After entries have been delivered. */
 const replies = sendEach(order.repliesDue);
@@ -101,7 +101,7 @@ const sendAgain = [
 ] as const;
 
 /** A replica of the strong or the sequential store. `config` of its node is `ReplicaConfig`. */
-export const orderedReplica = kit.machine({
+export const orderedReplica = builder.machine({
   id: "replica",
   context: ({ input }) => order.initialOrderContext(input),
   entry: log("woke-in-order", ({ delivered }, { input }: Started) =>

@@ -74,7 +74,7 @@ function answer(copies: Copies, op: number, { f, key = "" }: Operation): ClientR
 }
 
 /** What a client asks, under its name. */
-type Asked = Pick<Received<ClientRequest>, "from" | "op" | "operation">;
+type IncomingRequest = Pick<Received<ClientRequest>, "from" | "op" | "operation">;
 
 /**
  * Answers a client, and remembers that it has: a request that comes again gets the same answer again.
@@ -82,7 +82,7 @@ type Asked = Pick<Received<ClientRequest>, "from" | "op" | "operation">;
  */
 export function answering(
   { answered, copies }: StoreDisk,
-  { from, op, operation }: Asked,
+  { from, op, operation }: IncomingRequest,
   about?: ClientReply["about"],
 ): Pick<StoreDisk, "answered"> {
   const reply = { ...answer(copies, op, operation), ...(about && { about }) };
@@ -90,15 +90,16 @@ export function answering(
 }
 
 /** The answer that a client has been given last. */
-export function replyTo({ answered }: StoreDisk, { from }: Pick<Asked, "from">) {
+export function replyTo({ answered }: StoreDisk, { from }: Pick<IncomingRequest, "from">) {
   return { to: from, message: answered[from]!.reply };
 }
 
 /** How a request stands to what its client has been answered. */
 export const requestGuards = {
-  "older than answered": ({ answered }: StoreDisk, { from, op }: Asked) =>
+  "older than answered": ({ answered }: StoreDisk, { from, op }: IncomingRequest) =>
     op < (answered[from]?.op ?? 0),
-  "answered before": ({ answered }: StoreDisk, { from, op }: Asked) => op === answered[from]?.op,
+  "answered before": ({ answered }: StoreDisk, { from, op }: IncomingRequest) =>
+    op === answered[from]?.op,
 };
 
 export const isRead = (_: StoreDisk, { operation }: ClientRequest) => operation.f === "read";

@@ -13,7 +13,7 @@ import { ANTI_ENTROPY, CAUSAL_DELIVERY, ORDERED_READS, STORE, TOTAL_ORDER } from
 // Each note as a sentence: to a child (friends who keep sticker albums, and slips of paper), and to an expert with the paper's section.
 
 const BROADCAST = "Attiya & Welch 1994";
-const MEMORY = "Ahamad et al. 1995";
+const CAUSAL_MEMORY = "Ahamad et al. 1995";
 const EPIDEMIC = "Demers et al. 1987";
 const LAST_WINS = "Johnson & Thomas 1975";
 
@@ -100,30 +100,30 @@ export const logEvents = {
   written: (n, { saw, ...write }: Write & { readonly saw: VersionVector }) => ({
     eli5: `${n} sticks in ${format(write)}, says “done” at once, and tells the others afterwards.`,
     expert: `${n} writes ${format(write)} to its own copy and answers. To the others it goes with its causes: ${formatVector(saw)}.`,
-    source: MEMORY,
+    source: CAUSAL_MEMORY,
     weight: "detail",
   }),
   "took-effect": (n, { what }: { readonly what: readonly Write[] }) => ({
     eli5: `${n} sticks in ${formatAll(what)}. Everything that came before it was there already.`,
     expert: `At ${n} takes effect, all causes being here: ${formatAll(what)}.`,
-    source: MEMORY,
+    source: CAUSAL_MEMORY,
     weight: "detail",
   }),
   "lacks-causes": (n, { origin, missing, ...write }: WithoutCauses) => ({
     eli5: `${n} gets ${format(write)}, but something that ${origin} had seen before is still missing here. It waits.`,
     expert: `${n} holds ${format(write)} of ${origin} back: its causes ${missing.join(", ")} have not taken effect here.`,
-    source: MEMORY,
+    source: CAUSAL_MEMORY,
   }),
   "too-early": (n, { origin, missing, ...write }: WithoutCauses) => ({
     eli5: `${n} sticks in ${format(write)} at once, although what ${origin} had seen before is missing here.`,
     expert: `Without causal delivery ${n} lets ${format(write)} of ${origin} take effect before its causes ${missing.join(", ")}.`,
-    source: MEMORY,
+    source: CAUSAL_MEMORY,
     weight: "turn",
   }),
   "writes-again": (n, { to, writes }: Readonly<Record<"to" | "writes", readonly string[]>>) => ({
     eli5: `${n} has not heard from ${to.join(", ")} and sends its slips again.`,
     expert: `${n} sends ${writes.join(", ")} again to ${to.join(", ")}, of whom they have not been acknowledged.`,
-    source: MEMORY,
+    source: CAUSAL_MEMORY,
     weight: "detail",
   }),
   "written-here": (n, { counter, ...write }: Write & { readonly counter: number }) => ({
@@ -161,7 +161,7 @@ export const logEvents = {
   woke: (n) => ({
     eli5: `${n} wakes up. What it had stuck in is still there.`,
     expert: `${n} restarts from disk with its copies and with what it had answered. What was under way to it is lost.`,
-    source: MEMORY,
+    source: CAUSAL_MEMORY,
   }),
 } satisfies LogEvents;
 
@@ -181,13 +181,13 @@ export const invariantInfo = {
 };
 
 export const verdicts = {
-  notCausal: (told: string, count: number) => ({
-    eli5: `Somebody saw what came of something, and then not the thing itself: ${told}.`,
-    expert: `A read returns what its causal past has overwritten. ${plural(count, "{n} operation proves", "{n} operations prove")} it, each client’s in its order: ${told}.`,
+  notCausal: (description: string, count: number) => ({
+    eli5: `Somebody saw what came of something, and then not the thing itself: ${description}.`,
+    expert: `A read returns what its causal past has overwritten. ${plural(count, "{n} operation proves", "{n} operations prove")} it, each client’s in its order: ${description}.`,
   }),
-  notSequential: (told: string, count: number) => ({
-    eli5: `No single story fits what everybody saw: ${told}.`,
-    expert: `No order of all operations that keeps each client’s own explains the answers. ${plural(count, "{n} operation proves", "{n} operations prove")} it: ${told}.`,
+  notSequential: (description: string, count: number) => ({
+    eli5: `No single story fits what everybody saw: ${description}.`,
+    expert: `No order of all operations that keeps each client’s own explains the answers. ${plural(count, "{n} operation proves", "{n} operations prove")} it: ${description}.`,
   }),
 };
 

@@ -71,14 +71,14 @@ function initialContext(boot: Boot): Client {
 }
 
 /** The node that it asks for an operation, by its view. */
-export function askedFor({ config, change }: Client, { f, key }: Operation): NodeId {
+export function targetNode({ config, change }: Client, { f, key }: Operation): NodeId {
   if (f === "join" || f === "leave") return config.membership;
   // A hand may ask for a key that is none: somebody has to say so.
   return tableOf(change.now, config.keys)[key ?? ""] ?? change.now.members[0]!;
 }
 
 /** What it thinks of: three reads to a write, of any key. */
-function thought({ config, id, op }: Client, { random }: StepInput): Operation {
+function randomOperation({ config, id, op }: Client, { random }: StepInput): Operation {
   const key = pick(drawAgain(random, 1), keysUpTo(config.keys));
   return happens(drawAgain(random, 2), 0.75)
     ? { f: "read", key }
@@ -86,7 +86,7 @@ function thought({ config, id, op }: Client, { random }: StepInput): Operation {
 }
 
 /** The message that asks for its operation. */
-function asking({ op, change, operation }: Client): HashingMessage {
+function requestMessage({ op, change, operation }: Client): HashingMessage {
   const { f, key = "", value } = operation!;
   const { epoch } = change.now;
   switch (f) {
@@ -105,7 +105,7 @@ type NotYet = Extract<Answer, { readonly type: "Moving" | "Moved" | "Busy" }>;
 type Final = Exclude<Answer, NotYet>;
 
 /** Why it has to ask again. */
-const WHY: Readonly<Record<NotYet["type"], string>> = {
+const RETRY_REASONS: Readonly<Record<NotYet["type"], string>> = {
   Moving: "the key is still on its way to its node",
   Moved: "the members have changed",
   Busy: "the change before is not over",
@@ -132,7 +132,7 @@ function outcomeOf(answer: Final): Omit<EffectParams["return"], "op"> {
   }
 }
 
-const kit = listProtocol<Client, typeof logEvents, HashingMessage>()({
+const builder = listProtocol<Client, typeof logEvents, HashingMessage>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
     working: ({ parameters }) => parameters["workload"] !== "off",
@@ -148,7 +148,7 @@ const kit = listProtocol<Client, typeof logEvents, HashingMessage>()({
     retryDelay: ({ config }) => config.retry,
   },
 });
-const { assign } = kit;
+const { assign } = builder;
 
 const begin = <E extends NodeEvent>(next: NextOperation<Client, E>) => [
   assign((client, event: E) => ({
@@ -157,24 +157,24 @@ const begin = <E extends NodeEvent>(next: NextOperation<Client, E>) => [
     attempts: 0,
     refusal: null,
   })),
-  kit.call(({ op, operation }) => ({ op, operation: operation! })),
+  builder.call(({ op, operation }) => ({ op, operation: operation! })),
 ];
 
-const persistView = kit.persist(({ change: view }) => ({ change: view }));
+const persistView = builder.persist(({ change: view }) => ({ change: view }));
 const adopt = [assign((_, { change: view }: NewView | Moved) => ({ change: view })), persistView];
 
 /** This attempt was refused; with one before it that nobody has answered, that says nothing of the operation. */
-const takeRefusal = assign(({ attempts, refusal }, { type }: NotYet) => ({
-  refusal: attempts === 1 || refusal !== null ? WHY[type] : null,
+const recordRejection = assign(({ attempts, refusal }, { type }: NotYet) => ({
+  refusal: attempts === 1 || refusal !== null ? RETRY_REASONS[type] : null,
 }));
 
-const notYet = { guard: "answers this", target: "waiting", actions: takeRefusal } as const;
+const notYet = { guard: "answers this", target: "waiting", actions: recordRejection } as const;
 
 const answered = {
   guard: "answers this",
   target: "#client.idle",
   actions: [
-    kit.return(({ op }, answer: Final) => ({ op, ...outcomeOf(answer) })),
+    builder.return(({ op }, answer: Final) => ({ op, ...outcomeOf(answer) })),
     assign(({ operation }, answer: Final) => ({
       last: {
         operation: operation!,
@@ -187,7 +187,7 @@ const answered = {
 } as const;
 
 /** A client. `config` of its node is {@link ClientConfig}. */
-export const hashClient = kit.machine({
+export const hashClient = builder.machine({
   id: "client",
   context: ({ input }) => initialContext(input),
   entry: persistView,
@@ -197,10 +197,10 @@ export const hashClient = kit.machine({
   },
   initial: "idle",
   states: {
-    idle: idleState(kit, "busy", begin, thought),
+    idle: idleState(builder, "busy", begin, randomOperation),
     busy: {
       initial: "asking",
-      entry: kit.persist(({ op }) => ({ op })),
+      entry: builder.persist(({ op }) => ({ op })),
       on: {
         command: { actions: assign(enqueue) },
         Hit: answered,
@@ -213,7 +213,7 @@ export const hashClient = kit.machine({
         patience: {
           target: "idle",
           actions: [
-            kit.return((client) => ({
+            builder.return((client) => ({
               op: client.op,
               outcome: undecided(client),
               data: {
@@ -235,9 +235,9 @@ export const hashClient = kit.machine({
         asking: {
           entry: [
             assign(({ attempts }) => ({ attempts: attempts + 1 })),
-            kit.send((client) => ({
-              to: askedFor(client, client.operation!),
-              message: asking(client),
+            builder.send((client) => ({
+              to: targetNode(client, client.operation!),
+              message: requestMessage(client),
             })),
           ],
           after: {
@@ -254,9 +254,9 @@ export const hashClient = kit.machine({
                 target: "asking",
                 reenter: true,
                 actions: [
-                  takeRefusal,
+                  recordRejection,
                   ...adopt,
-                  kit.log("learns", ({ change: { now } }) => ({ epoch: now.epoch })),
+                  builder.log("learns", ({ change: { now } }) => ({ epoch: now.epoch })),
                 ],
               },
               { guard: "is newer", actions: adopt },

@@ -21,11 +21,11 @@ import {
 } from "#sdk";
 import type { Change, View } from "./messages.ts";
 import type { NodeContext } from "./node-state.ts";
-import { keysUpTo, PLACEMENT_NAMES, sameWay, tableOf } from "./placement.ts";
+import { keysUpTo, PLACEMENT_NAMES, samePlacement, tableOf } from "./placement.ts";
 import { colorOf } from "./view.ts";
 import { changeIn, keysIn } from "./selectors.ts";
 
-interface Memory {
+interface FigureState {
   /** The last event that may have changed the picture. */
   readonly event: number;
   /** The key that a client asked for last. */
@@ -43,8 +43,8 @@ const CHANGES: ReadonlySet<TraceEventType> = new Set([
 /** @param draw what is drawn; `asked`: the key that a client waits for, or else the one that was asked for last */
 function figure(
   id: string,
-  draw: (world: World, asked: string | null) => Figure,
-): VisualMetric<Memory> {
+  draw: (world: World, requestedKey: string | null) => Figure,
+): VisualMetric<FigureState> {
   return {
     id,
     start: () => ({ event: 0, asked: null }),
@@ -52,8 +52,8 @@ function figure(
       const last = events.findLast(({ type }) => CHANGES.has(type));
       if (!last) return state;
       const call = events.find(({ type }) => type === "call");
-      const asked = call?.type === "call" ? (call.data.operation.key ?? null) : state.asked;
-      return { event: last.id, asked };
+      const requestedKey = call?.type === "call" ? (call.data.operation.key ?? null) : state.asked;
+      return { event: last.id, asked: requestedKey };
     },
     read: () => [],
     figure: ({ asked }, world) => (changeIn(world) ? draw(world, awaited(world) ?? asked) : null),
@@ -66,12 +66,12 @@ function awaited({ nodes }: World): string | null {
   return keys.at(-1) ?? null;
 }
 
-export const ring = figure("ring", (world, asked) => drawn(world, asked, 1));
+export const ring = figure("ring", (world, requestedKey) => drawn(world, requestedKey, 1));
 /** The same ring, with the nodes on which a store with three copies would keep a key. The protocol itself keeps one. */
-export const copies = figure("copies", (world, asked) => drawn(world, asked, 3));
+export const copies = figure("copies", (world, requestedKey) => drawn(world, requestedKey, 3));
 
 /** A row of keys for each node, coloured by where they were before the last change of members. */
-export const shelves = figure("shelves", (world): Table => {
+export const keysByNode = figure("shelves", (world): Table => {
   const { now, before } = changeIn(world);
   const first = tableOf(before ?? now, keysIn(world));
   const { keys, nodes, sum } = drawn(world, null, 1);
@@ -92,12 +92,12 @@ export const shelves = figure("shelves", (world): Table => {
   };
 });
 
-function drawn(world: World, asked: string | null, copies: number): Ring {
+function drawn(world: World, requestedKey: string | null, copies: number): Ring {
   const change = changeIn(world);
   const members = [...new Set([...(change.before?.members ?? []), ...change.now.members])];
   const keys = keysOf(world, change, copies);
   const isDown = (id: NodeId): boolean => world.node(id).status === "crashed";
-  const sum = copies > 1 ? copiesOf(asked, copies) : sumOf(keys, isDown);
+  const sum = copies > 1 ? copiesOf(requestedKey, copies) : sumOf(keys, isDown);
   return {
     type: "ring",
     title: `${PLACEMENT_NAMES[change.now.placement]}: which node has which key`,
@@ -114,7 +114,7 @@ function drawn(world: World, asked: string | null, copies: number): Ring {
     points: pointsOf(world, change),
     keys,
     ...(sum ? { sum } : {}),
-    ...(asked === null ? {} : { key: asked }),
+    ...(requestedKey === null ? {} : { key: requestedKey }),
   };
 }
 
@@ -124,7 +124,7 @@ function drawn(world: World, asked: string | null, copies: number): Ring {
  * Who answers for what belongs to one node by the view before and to another by the newest: the old one until it hears of that
  * view, the new one once it has received the keys, and nobody in between.
  */
-function answering(world: World, epoch: number, before: NodeId, now: NodeId): Owned {
+function currentOwner(world: World, epoch: number, before: NodeId, now: NodeId): Owned {
   const viewOf = (id: NodeId) => world.node(id).disk as Partial<NodeContext>;
   const epochAt = (id: NodeId): number => viewOf(id).change?.now.epoch ?? 0;
   const node = epochAt(before) < epoch ? before : now;
@@ -136,9 +136,9 @@ function answering(world: World, epoch: number, before: NodeId, now: NodeId): Ow
 // ── Places ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 const CIRCLE = 2 ** 32;
-const placeOf = (hash: number): number => (hash >>> 0) / CIRCLE;
+const ringPosition = (hash: number): number => (hash >>> 0) / CIRCLE;
 /** Places are told in hundredths of the circle. */
-const told = (at: number): number => Math.floor(100 * at);
+const toPercent = (at: number): number => Math.floor(100 * at);
 
 /** The ring of a view; null where nodes have no places. */
 function ringIn({ placement, members, virtual }: View): HashRing | null {
@@ -150,11 +150,11 @@ function ringIn({ placement, members, virtual }: View): HashRing | null {
 function pointsOf(world: World, { before, now }: Change): readonly RingPoint[] {
   const after = ringIn(now);
   if (!after) return [];
-  const first = (before && sameWay(before, now) ? ringIn(before) : null) ?? after;
+  const first = (before && samePlacement(before, now) ? ringIn(before) : null) ?? after;
   return ringOf([...first, ...after]).map(({ at, node }) => ({
-    at: placeOf(at),
+    at: ringPosition(at),
     node,
-    arc: answering(world, now.epoch, ownerAt(first, at), ownerAt(after, at)),
+    arc: currentOwner(world, now.epoch, ownerAt(first, at), ownerAt(after, at)),
   }));
 }
 
@@ -164,41 +164,42 @@ function keysOf(world: World, { before, now }: Change, copies: number): readonly
   const count = keysIn(world);
   const after = tableOf(now, count);
   const first = before ? tableOf(before, count) : after;
-  const places = ringIn(now);
+  const hashRing = ringIn(now);
   return keysUpTo(count).map((id) => {
     const hash = fingerprint(id);
     const [was, is] = [first[id]!, after[id]!];
-    const owned = answering(world, now.epoch, was, is);
-    const next = copies > 1 && places ? [...clockwiseFrom(places, hash)].slice(0, copies) : [is];
+    const owned = currentOwner(world, now.epoch, was, is);
+    const next =
+      copies > 1 && hashRing ? [...clockwiseFrom(hashRing, hash)].slice(0, copies) : [is];
     return {
       id,
-      at: placeOf(hash),
+      at: ringPosition(hash),
       ...owned,
       ...(owned.node === was ? {} : { moved: true }),
       to: next,
-      why: `${whyThere(id, now, is, places, next)} ${since(owned, was, is)}`.trim(),
+      why: `${describePlacement(id, now, is, hashRing, next)} ${describeChange(owned, was, is)}`.trim(),
     };
   });
 }
 
 /** By which rule a key belongs where it does. */
-function whyThere(
+function describePlacement(
   key: string,
   { placement, members }: View,
   node: NodeId,
-  places: HashRing | null,
+  hashRing: HashRing | null,
   copies: readonly NodeId[],
 ): string {
   const hash = fingerprint(key) >>> 0;
-  if (places) {
-    const at = `${key} is at ${told(placeOf(hash))}.`;
+  if (hashRing) {
+    const at = `${key} is at ${toPercent(ringPosition(hash))}.`;
     if (copies.length > 1)
       return `${at} The first ${copies.length} nodes clockwise are ${copies.join(", ")}.`;
-    const own = places.filter((point) => point.node === node);
+    const own = hashRing.filter((point) => point.node === node);
     const { at: next } = own.find((point) => point.at >= hash) ?? own[0]!;
     const which =
       placement === "bounded" ? "first node clockwise with room" : "first node clockwise";
-    return `${at} The ${which} is ${node}, at ${told(placeOf(next))}.`;
+    return `${at} The ${which} is ${node}, at ${toPercent(ringPosition(next))}.`;
   }
   if (placement !== "mod") return `By ${PLACEMENT_NAMES[placement]}, ${key} belongs to ${node}.`;
   const { length } = members;
@@ -206,7 +207,7 @@ function whyThere(
 }
 
 /** What the last change means for it. */
-function since({ node, open }: Owned, was: NodeId, is: NodeId): string {
+function describeChange({ node, open }: Owned, was: NodeId, is: NodeId): string {
   if (was !== is && node === was) return `${was} still has the key.`;
   if (was !== is) return open ? `The key is on its way there from ${was}.` : `It was at ${was}.`;
   return open ? `${node} is down, so nobody can read it.` : "";

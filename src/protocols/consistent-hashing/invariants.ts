@@ -19,7 +19,7 @@ import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { MEMBERSHIP } from "./membership.ts";
 import type { Change, HashingMessage, Transfer } from "./messages.ts";
 import { NODE } from "./node-state.ts";
-import { keysUpTo, PLACEMENT_NAMES, sameWay } from "./placement.ts";
+import { keysUpTo, PLACEMENT_NAMES, samePlacement } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf, traveling, unsettledIn } from "./selectors.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents, HashingMessage>();
@@ -27,7 +27,12 @@ const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents, Hashin
 // ── No key is lost ────────────────────────────────────────────────────────────────────────────────────────────
 
 /** What may take the last copy of a key. */
-const TAKES: ReadonlySet<TraceEvent["type"]> = new Set(["persist", "drop", "restart", "crash"]);
+const KEY_LOSS_EVENTS: ReadonlySet<TraceEvent["type"]> = new Set([
+  "persist",
+  "drop",
+  "restart",
+  "crash",
+]);
 
 /** The keys that are on no disk and not on their way. */
 function missing(world: World): readonly string[] {
@@ -45,7 +50,8 @@ export const noKeyLost = defineInvariant<null>({
     if (nodesIn(world).some(({ disk }) => disk["load"] === true)) return null;
     const cause = events.findLast(
       ({ type, node: where }) =>
-        TAKES.has(type) && (type !== "persist" || node?.spec.kind === NODE || where === null),
+        KEY_LOSS_EVENTS.has(type) &&
+        (type !== "persist" || node?.spec.kind === NODE || where === null),
     );
     const lost = cause ? missing(world) : [];
     if (!cause || lost.length === 0) return null;
@@ -122,11 +128,11 @@ function returned(state: Lookups, event: Happened<"return">, world: World): Look
 // ── Monotonicity ──────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The member that came or went with a change; null when the keys were placed in another way. */
-export function cameOrWent({
+export function changedMember({
   before,
   now,
 }: Change): { came: NodeId | null; went: NodeId | null } | null {
-  if (before === null || !sameWay(before, now)) return null;
+  if (before === null || !samePlacement(before, now)) return null;
   return {
     came: now.members.find((member) => !before.members.includes(member)) ?? null,
     went: before.members.find((member) => !now.members.includes(member)) ?? null,
@@ -134,7 +140,7 @@ export function cameOrWent({
 }
 
 /** Whether the placement promises this change to be monotone: jump hash only where the last member comes or goes. */
-function promisesMonotone({ before, now }: Change): boolean {
+function guaranteesMonotonicity({ before, now }: Change): boolean {
   switch (now.placement) {
     case "mod":
     case "bounded":
@@ -147,7 +153,7 @@ function promisesMonotone({ before, now }: Change): boolean {
 }
 
 function isPrefix(a: readonly NodeId[], b: readonly NodeId[]): boolean {
-  return a.every((item, i) => item === b[i]);
+  return a.every((member, i) => member === b[i]);
 }
 
 function placementIn({ parameters }: Settings): string {
@@ -194,16 +200,16 @@ function transferred(state: Moves, { change, keys }: Transfer, event: Happened<"
   const result = broken || epoch === state.epoch ? state.result : HOLDS;
   const next = epoch === state.epoch ? state : { ...state, epoch, result };
   if (broken) return next;
-  const turn = cameOrWent(change);
-  const guaranteed = promisesMonotone(change);
-  if (turn === null || (placement === "jump" && !guaranteed)) return next;
-  if (event.peer === turn.came || event.node === turn.went) return next;
-  const told = astray(event, epoch, keys.length, turn.came);
+  const delta = changedMember(change);
+  const guaranteed = guaranteesMonotonicity(change);
+  if (delta === null || (placement === "jump" && !guaranteed)) return next;
+  if (event.peer === delta.came || event.node === delta.went) return next;
+  const text = misdirectedTransfer(event, epoch, keys.length, delta.came);
   const why = `${PLACEMENT_NAMES[placement]} does not promise that other keys stay.`;
-  return { ...next, result: guaranteed ? told : notGuaranteed(told, why) };
+  return { ...next, result: guaranteed ? text : notGuaranteed(text, why) };
 }
 
-function astray(
+function misdirectedTransfer(
   { node: from, peer: to, cause, id }: Happened<"send">,
   epoch: number,
   keys: number,

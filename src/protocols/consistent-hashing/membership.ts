@@ -20,8 +20,8 @@ import {
 import type { Agreed, Change, Join, Leave, Settled, HashingMessage, CanLeave } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { NODE } from "./node-state.ts";
-import { layoutIn, sameWay } from "./placement.ts";
-import { changeAtStart, concerned, type ServiceConfig } from "./views.ts";
+import { layoutIn, samePlacement } from "./placement.ts";
+import { changeAtStart, affectedNodes, type ServiceConfig } from "./views.ts";
 
 export const MEMBERSHIP = "membership";
 
@@ -84,7 +84,7 @@ function beginChange(node: ServiceNode, members: readonly NodeId[]): void {
   const before = node.context.change.now;
   const now = { epoch: before.epoch + 1, members, ...layoutIn(parameters) };
   const change: Change = { before, now };
-  const unsettled = concerned(change);
+  const unsettled = affectedNodes(change);
   node.assign({ change, unsettled });
   node.persist();
   node.send([...unsettled, ...clients], { type: "NewView", change });
@@ -135,7 +135,7 @@ const { machine, action } = protocol<HashingMessage, typeof logEvents, Service>(
     "comes and goes": ({ parameters, nodes }) =>
       parameters["churn"] !== "off" && parameters["workload"] !== "off" && nodes.length > 1,
     "is to be placed otherwise": ({ parameters, change }) =>
-      !sameWay(layoutIn(parameters), change.now),
+      !samePlacement(layoutIn(parameters), change.now),
   },
   delays: {
     announceInterval: ({ config }) => config.announce,
@@ -152,7 +152,7 @@ const announceAgain = action((node) => {
 });
 
 /** Checks that a node is reachable before it leaves, because no other node has its keys. */
-const askToLeave = action((node, leaving: Received<Leave>) => {
+const requestLeave = action((node, leaving: Received<Leave>) => {
   node.assign({ leaving });
   node.send(leaving.node, { type: "CanYouLeave", epoch: node.context.change.now.epoch });
 });
@@ -204,7 +204,7 @@ export const membershipNode = machine({
       ],
       on: {
         Join: [again, refuse, { target: "changing", actions: action(grant) }],
-        Leave: [again, refuse, { target: "asking", actions: askToLeave }],
+        Leave: [again, refuse, { target: "asking", actions: requestLeave }],
       },
       after: {
         churnTime: [

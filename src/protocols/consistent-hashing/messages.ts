@@ -38,7 +38,7 @@ interface OfView<Type extends string> {
 }
 
 /** Tells its receiver the newest view that the sender knows. */
-interface Telling<Type extends string> {
+interface ViewMessage<Type extends string> {
   readonly type: Type;
   readonly change: Change;
 }
@@ -71,7 +71,7 @@ export type Miss = OfOperation<"Miss">;
 /** “It is on its way to me; ask again.” */
 export type Moving = OfOperation<"Moving">;
 /** “You go by an old view; here is mine.” */
-export type Moved = OfOperation<"Moved"> & Telling<"Moved">;
+export type Moved = OfOperation<"Moved"> & ViewMessage<"Moved">;
 
 // ── Who belongs ───────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -97,20 +97,20 @@ export interface Refused extends OfOperation<"Refused"> {
   readonly reason: string;
 }
 
-export type NewView = Telling<"NewView">;
+export type NewView = ViewMessage<"NewView">;
 /** “All that I have to give is given, all that I am to get is here.” */
 export type Settled = OfView<"Settled">;
 
 // ── Keys on their way ─────────────────────────────────────────────────────────────────────────────────────────
 
-export interface Transfer extends Telling<"Transfer"> {
+export interface Transfer extends ViewMessage<"Transfer"> {
   readonly keys: readonly Stored[];
 }
 
 /** “They are on my disk.” */
 export type Received = OfView<"Received">;
 /** “You owe me keys.” */
-export type Fetch = Telling<"Fetch">;
+export type Fetch = ViewMessage<"Fetch">;
 
 export type Answer = Hit | Miss | Done | Moving | Moved | Agreed | Busy | Refused;
 

@@ -15,7 +15,7 @@ import {
   type Series,
   type World,
 } from "#sdk";
-import { cameOrWent } from "./invariants.ts";
+import { changedMember } from "./invariants.ts";
 import type { Change, HashingMessage, NewView, Transfer } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { NODE } from "./node-state.ts";
@@ -51,8 +51,8 @@ interface Moves {
 
 /** How many members there are with the one that comes or goes; null where nobody does. */
 function largerOf(change: Change): number | null {
-  const turn = cameOrWent(change);
-  if (turn === null || (turn.came ?? turn.went) === null) return null;
+  const delta = changedMember(change);
+  if (delta === null || (delta.came ?? delta.went) === null) return null;
   return Math.max(change.before!.members.length, change.now.members.length);
 }
 

@@ -223,7 +223,7 @@ export function remind(node: StorageNode): void {
 // ── Who asks ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Why it does not answer; null when it does. */
-function refusal(context: NodeContext, { op, key, epoch }: Get | Put): Answer | null {
+function rejectionFor(context: NodeContext, { op, key, epoch }: Get | Put): Answer | null {
   const { rules, change, config, id } = context;
   if (rules[SAME_VIEW] !== false) {
     if (epoch < change.now.epoch) return { type: "Moved", op, change };
@@ -238,7 +238,7 @@ function refusal(context: NodeContext, { op, key, epoch }: Get | Put): Answer | 
 
 /** Tells the client why its request can't be served yet, if that is so. Returns whether the request was rejected. */
 function rejectIfUnready(node: StorageNode, request: Get | Put): boolean {
-  const rejection = refusal(node.context, request);
+  const rejection = rejectionFor(node.context, request);
   if (!rejection) return false;
   node.reply(rejection);
   node.log(rejection.type === "Moved" ? "old-view" : "still-moving");
@@ -246,7 +246,7 @@ function rejectIfUnready(node: StorageNode, request: Get | Put): boolean {
 }
 
 /** A lookup. */
-export function look(node: StorageNode, request: Get): void {
+export function lookup(node: StorageNode, request: Get): void {
   if (rejectIfUnready(node, request)) return;
   const { op, key } = request;
   const stored = node.context.keys[key];

@@ -48,7 +48,7 @@ export const hashNode = machine({
   entry: action(state.start),
   on: {
     CanYouLeave: { actions: agreeToLeave },
-    Get: { actions: action(state.look) },
+    Get: { actions: action(state.lookup) },
     Put: { actions: action(state.store) },
     NewView: { actions: [action(state.adopt), sendSettled] },
     Transfer: { actions: [action(state.take), sendSettled] },

@@ -47,7 +47,7 @@ export function layoutIn(parameters: Settings["parameters"]): Omit<Layout, "memb
 }
 
 /** Whether both place every key alike, as far as the members do not differ. */
-export function sameWay(a: Omit<Layout, "members">, b: Omit<Layout, "members">): boolean {
+export function samePlacement(a: Omit<Layout, "members">, b: Omit<Layout, "members">): boolean {
   return a.placement === b.placement && a.virtual === b.virtual && a.bound === b.bound;
 }
 
@@ -57,7 +57,7 @@ export function keysUpTo(count: number): readonly string[] {
 }
 
 /** 64 bits for a hash that wants them, from two of 32. */
-function wide(key: string): bigint {
+function hash64(key: string): bigint {
   return (BigInt(fingerprint(key) >>> 0) << 32n) | BigInt(fingerprint(`${key}'`) >>> 0);
 }
 
@@ -67,10 +67,10 @@ function ownersUnder(layout: Layout, keys: readonly string[]): readonly NodeId[]
     case "mod":
       return keys.map((key) => members[(fingerprint(key) >>> 0) % members.length]!);
     case "jump":
-      return keys.map((key) => members[jumpHash(wide(key), members.length)]!);
+      return keys.map((key) => members[jumpHash(hash64(key), members.length)]!);
     case "rendezvous":
       return keys.map((key) =>
-        rendezvous(members, key, (node, item) => fingerprint(`${node}/${item}`) >>> 0),
+        rendezvous(members, key, (node, name) => fingerprint(`${node}/${name}`) >>> 0),
       );
     case "ring": {
       const ring = virtualNodes(members, virtual, fingerprint);
@@ -86,21 +86,21 @@ function ownersUnder(layout: Layout, keys: readonly string[]): readonly NodeId[]
 }
 
 /** Layouts recur at every node and step: each is worked out once. */
-const known = new Map<string, Table>();
-const MAX_KNOWN = 500;
+const tableCache = new Map<string, Table>();
+const MAX_CACHED_TABLES = 500;
 
 /** The node of each of so many keys. @throws RangeError when there are no members */
 export function tableOf(layout: Layout, count: number): Table {
   const { members, placement, virtual, bound } = layout;
   if (members.length === 0) throw new RangeError("without nodes there is no place for a key");
   const name = `${members.join()} ${placement} ${virtual} ${bound} ${count}`;
-  let table = known.get(name);
+  let table = tableCache.get(name);
   if (table === undefined) {
     const keys = keysUpTo(count);
     const owners = ownersUnder(layout, keys);
     table = Object.fromEntries(keys.map((key, i) => [key, owners[i]!]));
-    if (known.size >= MAX_KNOWN) known.clear();
-    known.set(name, table);
+    if (tableCache.size >= MAX_CACHED_TABLES) tableCache.clear();
+    tableCache.set(name, table);
   }
   return table;
 }

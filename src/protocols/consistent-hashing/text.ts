@@ -10,24 +10,24 @@ interface Keys {
 }
 
 /** `keeps`: it keeps its copies until they have been received. */
-interface Gives extends Keys {
+interface HandoffData extends Keys {
   readonly to: readonly NodeId[];
   readonly keeps: boolean;
 }
 
 /** A change of the view. `node`: the one that comes or goes; `members`: how many there are now. */
-interface Turn {
+interface ViewChangeData {
   readonly node: NodeId;
   readonly members: number;
   readonly placement: Placement;
   readonly epoch: number;
 }
 
-type Epoch = Pick<Turn, "epoch">;
+type Epoch = Pick<ViewChangeData, "epoch">;
 
 export const logEvents = {
   // Nodes.
-  gives: (n, { keys, to, keeps }: Gives) => ({
+  gives: (n, { keys, to, keeps }: HandoffData) => ({
     eli5: `House ${n} carries ${plural(keys, "{n} book to where it belongs", "{n} books to where they belong")} now: ${to.join(", ")}.`,
     expert: keeps
       ? plural(
@@ -75,19 +75,19 @@ export const logEvents = {
   }),
 
   // The membership service.
-  joins: (_, { node, members, placement }: Turn) => ({
+  joins: (_, { node, members, placement }: ViewChangeData) => ({
     eli5: `House ${node} belongs to the village from now on. Everybody gets the new list.`,
     expert: `A new view: ${node} joins as one of ${members} nodes, placed by ${PLACEMENT_NAMES[placement]}.`,
     source: "Karger et al. 1997, views",
     weight: "turn",
   }),
-  leaves: (_, { node, members, placement }: Turn) => ({
+  leaves: (_, { node, members, placement }: ViewChangeData) => ({
     eli5: `House ${node} does not belong any more. Its books go to others.`,
     expert: `A new view: ${node} leaves, ${plural(members, "{n} node is", "{n} nodes are")} left, placed by ${PLACEMENT_NAMES[placement]}.`,
     source: "Karger et al. 1997, views",
     weight: "turn",
   }),
-  "placed-anew": (_, { placement }: Turn) => ({
+  "placed-anew": (_, { placement }: ViewChangeData) => ({
     eli5: "The same houses, but another way to share the books out among them.",
     expert: `A new view with the same members, placed by ${PLACEMENT_NAMES[placement]}.`,
     source: "Karger et al. 1997, views",

@@ -77,12 +77,16 @@ export function colorOf(node: string): number {
   return Number(node.slice(1));
 }
 
-function cellOf({ key, value, version, first }: Stored, settled: boolean, astray: boolean): Cell {
+function cellOf(
+  { key, value, version, first }: Stored,
+  settled: boolean,
+  misplaced: boolean,
+): Cell {
   return {
     text: key.slice(1),
     epoch: colorOf(first),
     settled,
-    ...(astray ? { conflict: true } : {}),
+    ...(misplaced ? { conflict: true } : {}),
     title: settled
       ? `${key} = ${value}, version ${version}; it began at ${first}`
       : `${key} = ${value}, version ${version}; it is sent and not known to be there`,
@@ -139,15 +143,15 @@ const nodeRenderer = rendererOf<NodeContext, NodeContext>({
     const stored = inOrder(keys);
     const table = tableOf(change.now, config.keys);
     const away = new Set(Object.values(sending).flat());
-    const parcels = Object.entries(sending).map(([to, each]) => `${each.join(" ")} → ${to}`);
+    const parcels = Object.entries(sending).map(([to, names]) => `${names.join(" ")} → ${to}`);
     return {
       badge: epochBadge(change),
       ...(stateName === "spare"
         ? {}
         : { caption: captionOf(stored.length, away.size, awaiting.length) }),
-      cells: stored.map((other) => {
-        const here = !away.has(other.key);
-        return cellOf(other, here, here && table[other.key] !== id);
+      cells: stored.map((entry) => {
+        const here = !away.has(entry.key);
+        return cellOf(entry, here, here && table[entry.key] !== id);
       }),
       fields: [
         ...keysField(stored),
@@ -165,7 +169,7 @@ const nodeRenderer = rendererOf<NodeContext, NodeContext>({
   down(disk) {
     const stored = inOrder(disk.keys ?? {});
     return {
-      cells: stored.map((other) => cellOf(other, true, false)),
+      cells: stored.map((entry) => cellOf(entry, true, false)),
       fields: [...keysField(stored), ...down(disk).fields],
     };
   },
@@ -243,10 +247,10 @@ const clientRenderer = rendererOf<ClientContext, ClientContext>({
 
 function outcomeOf(last: ClientContext["last"]): string | undefined {
   if (last === null) return undefined;
-  const asked = describeOperation(last.operation);
-  if (last.outcome !== "ok") return `${asked} ${last.value === null ? "no answer" : "refused"}`;
-  if (last.operation.f !== "read") return `${asked} done`;
-  return last.value === null ? `${asked}: no such key` : `${asked} = ${last.value}`;
+  const request = describeOperation(last.operation);
+  if (last.outcome !== "ok") return `${request} ${last.value === null ? "no answer" : "refused"}`;
+  if (last.operation.f !== "read") return `${request} done`;
+  return last.value === null ? `${request}: no such key` : `${request} = ${last.value}`;
 }
 
 export const hashingRenderers: Readonly<Record<string, NodeRenderer>> = {

@@ -23,6 +23,6 @@ export function isNewer(change: Change, than: Change): boolean {
 }
 
 /** The nodes that may have keys to give or to get. */
-export function concerned({ before, now }: Change): readonly NodeId[] {
+export function affectedNodes({ before, now }: Change): readonly NodeId[] {
   return [...new Set([...(before?.members ?? []), ...now.members])];
 }

@@ -3,7 +3,7 @@
  * anything would. When nobody answers in time, it may have been done or not.
  */
 import { defineClient, type ClientConfig, type Micros, type NodeId } from "#sdk";
-import { thinkOf, type Schema } from "./objects.ts";
+import { randomOperation, type Schema } from "./objects.ts";
 import { OBJECT } from "./state.ts";
 import { REPLICA } from "./selectors.ts";
 
@@ -34,6 +34,6 @@ export const crdtClient = defineClient<CrdtClientConfig, object>({
   servers: ({ home }) => [home],
   thinks({ config: { schema, keys, reads }, parameters }, random) {
     const chosen = parameters[OBJECT];
-    return thinkOf(schema, chosen === undefined ? keys : [chosen], reads, random);
+    return randomOperation(schema, chosen === undefined ? keys : [chosen], reads, random);
   },
 });

@@ -22,7 +22,7 @@ export const copies = picture("copies", (world) => {
   const nodes = replicasOf(world);
   if (key === undefined || nodes.length === 0) return null;
   const schema = schemaOf(nodes[0]!);
-  const places = new Map(nodes.map(({ spec }, i) => [spec.id, i + 1]));
+  const positions = new Map(nodes.map(({ spec }, i) => [spec.id, i + 1]));
   const held = nodes.map((node) => knownTo(node).payloads ?? {});
   const all = held.reduce((a, b) => mergePayloads(schema, a, b), {});
   const type = schema[key]!;
@@ -31,15 +31,15 @@ export const copies = picture("copies", (world) => {
     type === "lww-register"
       ? [key, "number", "at"]
       : counts
-        ? [...places.keys()]
-        : [...heldIn(schema, all, key, places).keys()];
+        ? [...positions.keys()]
+        : [...heldIn(schema, all, key, positions).keys()];
   return {
     type: "table",
     title: `What each copy of “${key}” holds`,
     ...(counts ? { columns: columns.map((id) => `by ${id}`) } : {}),
     ...(type === "lww-register" ? { columns } : {}),
     rows: nodes.map(({ spec }, i) => {
-      const cells = heldIn(schema, held[i]!, key, places);
+      const cells = heldIn(schema, held[i]!, key, positions);
       const value = valueOf(schema, held[i]!, key).replace("-", "−");
       return {
         label: spec.id,
@@ -54,11 +54,11 @@ function heldIn(
   schema: Schema,
   payloads: Payloads,
   key: string,
-  places: ReadonlyMap<string, number>,
+  positions: ReadonlyMap<string, number>,
 ): Held {
   const payload = payloadOf(schema, payloads, key);
   const cell = (text: string, by: string, gone = false): TableCell => {
-    const epoch = places.get(by);
+    const epoch = positions.get(by);
     return {
       text,
       ...(epoch === undefined ? {} : { epoch }),

@@ -85,14 +85,14 @@ export const strongConvergence = defineInvariant<Answers>({
     const first = shown.get(key);
     if (first) {
       const object = Object.keys(now.values).find(
-        (candidate) => now.values[candidate] !== first.values[candidate],
+        (name) => now.values[name] !== first.values[name],
       );
       return object === undefined ? shown : difference(first, now, object);
     }
     const all = seenByAll(world);
     // Nobody will be again where everybody has left.
     const left = [...shown].filter(
-      ([other, entry]) => other === keyOf(all) || !covers(all, entry.seen),
+      ([entryKey, entry]) => entryKey === keyOf(all) || !covers(all, entry.seen),
     );
     return new Map(left).set(key, now);
   }),
@@ -101,7 +101,15 @@ export const strongConvergence = defineInvariant<Answers>({
 function difference(first: Shown, now: Shown, object: string): Violation {
   const [was, is] = [first.values[object] ?? "", now.values[object] ?? ""];
   return violated({
-    ...verdicts.diverged(first.by === now.by, now.by, object, was, is, first.by, told(now.seen)),
+    ...verdicts.diverged(
+      first.by === now.by,
+      now.by,
+      object,
+      was,
+      is,
+      first.by,
+      describeSeen(now.seen),
+    ),
     nodes: [...new Set([first.by, now.by])],
     events: inOrder(first.event, now.event),
   });
@@ -111,17 +119,17 @@ function difference(first: Shown, now: Shown, object: string): Violation {
 
 const operationOf = ({ operation }: Update): SetOperation => operation as SetOperation;
 
-function isAbout(update: Update, of: Update): boolean {
+function hasSameTarget(update: Update, of: Update): boolean {
   return update.key === of.key && operationOf(update).element === operationOf(of).element;
 }
 
 /** Whether an update made by somebody who had seen `add` leaves nothing to say for it: a remove, or another add in its place. */
 function supersedes(update: Update, add: Update): boolean {
-  return isAbout(update, add) && update !== add && isIn(update.saw, add);
+  return hasSameTarget(update, add) && update !== add && isIn(update.saw, add);
 }
 
 /** What nobody needs any more to know who is in: adds that something has superseded which everybody has seen, and removes without adds. */
-function stillOfUse(made: readonly Made[], all: VersionVector): readonly Made[] {
+function pruneUpdates(made: readonly Made[], all: VersionVector): readonly Made[] {
   const settled = made.filter((update) => isIn(all, update));
   const adds = made.filter(
     (update) =>
@@ -143,14 +151,14 @@ export const addWins = defineInvariant<readonly Made[]>({
     log: {
       updated: (made, update, { id }, world) =>
         typeIn(world, update) === "or-set"
-          ? [...stillOfUse(made, seenByAll(world)), { ...update, event: id }]
+          ? [...pruneUpdates(made, seenByAll(world)), { ...update, event: id }]
           : made,
     },
   },
-  step: onChange((made, node) => wronglyIn(node, made) ?? made),
+  step: onChange((made, node) => checkSetMembership(node, made) ?? made),
 });
 
-function wronglyIn(node: NodeState, made: readonly Made[]): Violation | null {
+function checkSetMembership(node: NodeState, made: readonly Made[]): Violation | null {
   const { id } = node.spec;
   const { seen = {}, payloads = {} } = knownTo(node);
   const known = made.filter((update) => isIn(seen, update));
@@ -174,7 +182,7 @@ function wronglyIn(node: NodeState, made: readonly Made[]): Violation | null {
         : verdicts.removeLost(key, element, id)),
       nodes: [...new Set([id, update.origin])],
       events: inOrder(
-        ...known.filter((candidate) => isAbout(candidate, update)).map(({ event }) => event),
+        ...known.filter((entry) => hasSameTarget(entry, update)).map(({ event }) => event),
       ),
     });
   }
@@ -202,7 +210,7 @@ function count({ settled, made }: Counted, update: Made, world: World): Counted 
   const sums = new Map(settled);
   for (const other of made)
     if (isIn(all, other)) sums.set(other.key, (sums.get(other.key) ?? 0) + amountOf(other));
-  return { settled: sums, made: [...made.filter((candidate) => !isIn(all, candidate)), update] };
+  return { settled: sums, made: [...made.filter((entry) => !isIn(all, entry)), update] };
 }
 
 /** A counter shows the sum of the updates that its replica has seen. */
@@ -230,7 +238,7 @@ function miscounted(node: NodeState, { settled, made }: Counted): Violation | nu
     const sum = counted.reduce((all, update) => all + amountOf(update), settled.get(key) ?? 0);
     if (value === String(sum)) continue;
     return violated({
-      ...verdicts.miscounted(id, key, value, sum, told(seen)),
+      ...verdicts.miscounted(id, key, value, sum, describeSeen(seen)),
       nodes: [id],
       events: inOrder(...counted.map(({ event }) => event)),
     });
@@ -268,7 +276,7 @@ export const causalDelivery = defineInvariant<readonly Made[]>({
     log: {
       updated(made, update, { id }, world) {
         const all = seenByAll(world);
-        return [...made.filter((candidate) => !isIn(all, candidate)), { ...update, event: id }];
+        return [...made.filter((entry) => !isIn(all, entry)), { ...update, event: id }];
       },
     },
   },
@@ -278,14 +286,20 @@ export const causalDelivery = defineInvariant<readonly Made[]>({
     const early = made.find((update) => isIn(seen, update) && !covers(seen, update.saw));
     if (!early) return made;
     return violated({
-      ...verdicts.effectBeforeCause(id, early, nameOf(early), told(seen), told(early.saw)),
+      ...verdicts.effectBeforeCause(
+        id,
+        early,
+        nameOf(early),
+        describeSeen(seen),
+        describeSeen(early.saw),
+      ),
       nodes: [id, early.origin],
       events: [early.event],
     });
   }),
 });
 
-function told(seen: VersionVector): string {
+function describeSeen(seen: VersionVector): string {
   return Object.keys(seen).length === 0 ? "none" : formatVector(seen, ", ");
 }
 

@@ -34,14 +34,14 @@ import {
 import type { logEvents } from "./text.ts";
 import { valueOf } from "./objects.ts";
 import * as state from "./state.ts";
-import { isOpBased, isSpreading, standingOf, type ReplicaContext } from "./state.ts";
+import { isOpBased, isSpreading, deliveryStatus, type ReplicaContext } from "./state.ts";
 
-const stands =
-  (as: ReturnType<typeof standingOf>) =>
+const hasStatus =
+  (as: ReturnType<typeof deliveryStatus>) =>
   (replica: ReplicaContext, { update }: Downstream) =>
-    standingOf(replica, update) === as;
+    deliveryStatus(replica, update) === as;
 
-const kit = listProtocol<
+const builder = listProtocol<
   ReplicaContext,
   typeof logEvents,
   ReplicaMessage | ClientRequest | ClientReply
@@ -57,9 +57,9 @@ const kit = listProtocol<
       "value" in state.decide(replica, operation),
     "brings news": ({ seen }, message: State) => !covers(seen, message.seen),
     "dedupe: has taken effect": (replica, message: Downstream) =>
-      replica.rules[state.DEDUPE_OPS] !== false && stands("copy")(replica, message),
-    "has taken effect": stands("copy"),
-    "lacks causes": stands("early"),
+      replica.rules[state.DEDUPE_OPS] !== false && hasStatus("copy")(replica, message),
+    "has taken effect": hasStatus("copy"),
+    "lacks causes": hasStatus("early"),
     "causes are here": (replica) => state.nextReady(replica) !== undefined,
     "set to op-based": isOpBased,
     "set to state-based": (replica) => !isOpBased(replica),
@@ -71,15 +71,17 @@ const kit = listProtocol<
     resend: ({ config }) => config.resend,
   },
 });
-const { assign, log, send, sendEach } = kit;
+const { assign, log, send, sendEach } = builder;
 
 // ── What is done ──────────────────────────────────────────────────────────────────────────────────────────────
 
-const persist = kit.persist(state.durablePart);
+const persist = builder.persist(state.durablePart);
 const serve = [assign(state.serve), persist];
 
 /** After it has been served. */
-const reply = kit.reply(({ answered }, { from }: Received<ClientRequest>) => answered[from]!.reply);
+const reply = builder.reply(
+  ({ answered }, { from }: Received<ClientRequest>) => answered[from]!.reply,
+);
 
 const downstream = (to: string, update: Update) => ({
   to,
@@ -115,19 +117,19 @@ const gossip = send((replica, { random }: StepInput) => ({
 
 // ── Notes ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-const about = ({ config, payloads }: ReplicaContext, update: Update) => {
+const logData = ({ config, payloads }: ReplicaContext, update: Update) => {
   const { origin, key, asked } = update;
   const value = valueOf(config.schema, payloads, key);
   return { origin, key, asked, value, update: nameOf(update) };
 };
 
-const noteOf = (as: "copy" | "again") =>
-  log(as, (replica, { update }: Downstream) => about(replica, update));
+const logDuplicate = (as: "copy" | "again") =>
+  log(as, (replica, { update }: Downstream) => logData(replica, update));
 
 // ── The chart ─────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** A replica. `config` of its node is `ReplicaConfig`. */
-export const replicaNode = kit.machine({
+export const replicaNode = builder.machine({
   id: "replica",
   context: ({ input }) => state.initialContext(input),
   entry: log("woke", (_, { input }: Started) => {
@@ -145,7 +147,7 @@ export const replicaNode = kit.machine({
           ...serve,
           log("updated", (replica) => {
             const update = replica.outbox.at(-1)!;
-            return { ...update, ...about(replica, update) };
+            return { ...update, ...logData(replica, update) };
           }),
           toEverybody,
           reply,
@@ -172,7 +174,7 @@ export const replicaNode = kit.machine({
       { actions: [...learn, acknowledge] },
     ],
     Downstream: [
-      { guard: "dedupe: has taken effect", actions: [noteOf("copy"), acknowledge] },
+      { guard: "dedupe: has taken effect", actions: [logDuplicate("copy"), acknowledge] },
       {
         guard: "has taken effect",
         actions: [
@@ -181,7 +183,7 @@ export const replicaNode = kit.machine({
             return { payloads };
           }),
           persist,
-          noteOf("again"),
+          logDuplicate("again"),
           acknowledge,
         ],
       },
@@ -189,7 +191,7 @@ export const replicaNode = kit.machine({
         guard: "lacks causes",
         actions: [
           log("early", (replica, { update }: Downstream) => ({
-            ...about(replica, update),
+            ...logData(replica, update),
             missing: state.causesMissing(replica, update).map(nameOf),
           })),
           receive,
@@ -204,7 +206,7 @@ export const replicaNode = kit.machine({
     actions: [
       assign(state.deliver),
       persist,
-      log("delivered", (replica) => about(replica, replica.latest!)),
+      log("delivered", (replica) => logData(replica, replica.latest!)),
       send(({ latest, seen }) => acknowledgement(latest!.origin, seen)),
     ],
   },

@@ -30,7 +30,7 @@ interface Agreement {
 /** So many updates count. */
 const LATEST = 20;
 
-function alikeIn(world: World): number {
+function largestAgreeingGroup(world: World): number {
   const counts = new Map<string, number>();
   for (const node of replicasOf(world)) {
     const held = JSON.stringify(valuesHeld(node));
@@ -42,7 +42,7 @@ function alikeIn(world: World): number {
 /** How many replicas show the same, and how long an update takes until everybody has it (the median of the last ones). */
 export const agreement = defineMetric<Agreement>({
   id: "agreement",
-  start: (world) => ({ alike: alikeIn(world), under: [], took: [] }),
+  start: (world) => ({ alike: largestAgreeingGroup(world), under: [], took: [] }),
   on: {
     log: {
       updated: (state, { origin, number }, { time: at }) => ({
@@ -53,10 +53,10 @@ export const agreement = defineMetric<Agreement>({
   },
   step(state, step, world) {
     if (changedReplica(step) === null) return state;
-    const alike = alikeIn(world);
+    const alike = largestAgreeingGroup(world);
     const seen = replicasOf(world).map((node) => knownTo(node).seen ?? {});
     const under = state.under.filter(({ origin, number }) =>
-      seen.some((item) => (item[origin] ?? 0) < number),
+      seen.some((vector) => (vector[origin] ?? 0) < number),
     );
     if (under.length === state.under.length)
       return alike === state.alike ? state : { ...state, alike };
@@ -111,8 +111,9 @@ export const lostWrites = defineMetric<Losses>({
       updated(state, update, { node }, world) {
         if (schemaOf(world.node(node))[update.key] !== "lww-register") return state;
         const all = [...state.assigned, { update, lost: false }];
-        const isLost = (each: Assigned) =>
-          !each.lost && all.some((other) => loserOf(each.update, other.update) === each.update);
+        const isLost = (assignment: Assigned) =>
+          !assignment.lost &&
+          all.some((other) => loserOf(assignment.update, other.update) === assignment.update);
         return {
           assigned: all
             .map((assigned) => (isLost(assigned) ? { ...assigned, lost: true } : assigned))
@@ -135,7 +136,7 @@ interface Load {
   readonly sent: number;
 }
 
-const NOTHING: Load = { updates: 0, sent: 0 };
+const NO_LOAD: Load = { updates: 0, sent: 0 };
 
 /** What replicas send to each other for each update, in either way of spreading. */
 export const load = defineMetric<Readonly<Record<string, Load>>>({
@@ -151,13 +152,13 @@ export const load = defineMetric<Readonly<Record<string, Load>>>({
     }
     if (updates === 0 && sent === 0) return state;
     const way = settings.parameters[SPREAD] ?? STATE_BASED;
-    const before = state[way] ?? NOTHING;
+    const before = state[way] ?? NO_LOAD;
     return { ...state, [way]: { updates: before.updates + updates, sent: before.sent + sent } };
   },
   read: (state) =>
     [OP_BASED, STATE_BASED].map((way) => {
-      const { updates, sent } = state[way] ?? NOTHING;
-      const each = updates === 0 ? null : Math.round(sent / updates);
-      return metricValue(way, `characters an update, ${way}`, each);
+      const { updates, sent } = state[way] ?? NO_LOAD;
+      const perUpdate = updates === 0 ? null : Math.round(sent / updates);
+      return metricValue(way, `characters an update, ${way}`, perUpdate);
     }),
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import {
   mergePayloads,
   payloadOf,
-  thinkOfUpdate,
+  randomUpdate,
   typeOf,
   updateOf,
   valueOf,
@@ -50,9 +50,9 @@ describe("what clients may ask", () => {
   test("the workload thinks of what may be asked, of all types", () => {
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom(...Object.keys(schema)), (random, key) => {
-        const thought = thinkOfUpdate(schema, [key], random);
-        expect(thought.key).toBe(key);
-        expect(updateOf(schema, thought)).toHaveProperty("update");
+        const generated = randomUpdate(schema, [key], random);
+        expect(generated.key).toBe(key);
+        expect(updateOf(schema, generated)).toHaveProperty("update");
       }),
     );
   });
@@ -62,9 +62,9 @@ test("what is typed at a place stands there, and without a place at the end", ()
   const type = typeOf(schema, "note");
   let payloads: Payloads = {};
   for (const value of ["a", "b", "x@1", "y@0"]) {
-    const asked = updateOf(schema, { f: "insert", key: "note", value });
+    const update = updateOf(schema, { f: "insert", key: "note", value });
     const payload = payloadOf(schema, payloads, "note");
-    const operation = type.prepare(payload, "update" in asked ? asked.update : null, "n1");
+    const operation = type.prepare(payload, "update" in update ? update.update : null, "n1");
     payloads = { note: type.effect(payload, operation) };
   }
   expect(valueOf(schema, payloads, "note")).toBe("yaxb");

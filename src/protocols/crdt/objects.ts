@@ -62,7 +62,7 @@ function kind<S, U, O>(
 const LETTERS = ["a", "e", "i", "l", "n", "o", "r", "s", "t"];
 const ELEMENTS = ["egg", "milk", "tea"];
 /** So far into a text the workload reaches. */
-const REACH = 6;
+const MAX_TEXT_POSITION = 6;
 
 const KINDS: Readonly<Record<ObjectType, Kind>> = {
   "g-counter": kind(gCounter, {
@@ -94,14 +94,19 @@ const KINDS: Readonly<Record<ObjectType, Kind>> = {
   rga: kind(rga, {
     updates: ["insert", "delete"],
     read({ f, value }): TextUpdate | null {
-      const [, text, place] = /^(.)(?:@(\d{1,6}))?$/u.exec(word(value) ?? "") ?? [];
+      const [, text, position] = /^(.)(?:@(\d{1,6}))?$/u.exec(word(value) ?? "") ?? [];
       if (f === "insert" && text !== undefined)
-        return { f, text, place: place === undefined ? Number.MAX_SAFE_INTEGER : Number(place) };
+        return {
+          f,
+          text,
+          place: position === undefined ? Number.MAX_SAFE_INTEGER : Number(position),
+        };
       const at = Number(value);
       return f === "delete" && Number.isInteger(at) && at > 0 ? { f, place: at } : null;
     },
     query: (text) => textOf(text as RGA),
-    think: (random) => `${pick(random, LETTERS)}@${between(drawAgain(random, 1), 0, REACH)}`,
+    think: (random) =>
+      `${pick(random, LETTERS)}@${between(drawAgain(random, 1), 0, MAX_TEXT_POSITION)}`,
   }),
 };
 
@@ -159,20 +164,21 @@ export function updateOf(
 }
 
 /** An update that somebody might think of. */
-export function thinkOfUpdate(
+export function randomUpdate(
   schema: Schema,
   keys: readonly string[],
   random: RandomValue,
 ): Operation {
   const key = pick(drawAgain(random, 1), keys);
-  const asked = KINDS[schema[key]!];
-  const f = pick(drawAgain(random, 2), asked.updates);
-  if (f === "delete") return { f, key, value: String(between(drawAgain(random, 3), 1, REACH)) };
-  return asked.think ? { f, key, value: asked.think(drawAgain(random, 3)) } : { f, key };
+  const kind = KINDS[schema[key]!];
+  const f = pick(drawAgain(random, 2), kind.updates);
+  if (f === "delete")
+    return { f, key, value: String(between(drawAgain(random, 3), 1, MAX_TEXT_POSITION)) };
+  return kind.think ? { f, key, value: kind.think(drawAgain(random, 3)) } : { f, key };
 }
 
 /** A read or an update of the workload. @param reads share of reads, 0 to 1 */
-export function thinkOf(
+export function randomOperation(
   schema: Schema,
   keys: readonly string[],
   reads: number,
@@ -180,5 +186,5 @@ export function thinkOf(
 ): Operation {
   return happens(drawAgain(random, 4), reads)
     ? { f: "read", key: pick(drawAgain(random, 1), keys) }
-    : thinkOfUpdate(schema, keys, random);
+    : randomUpdate(schema, keys, random);
 }

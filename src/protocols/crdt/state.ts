@@ -78,7 +78,7 @@ export const OP_BASED = "op-based";
 /** So many updates go again to one replica at a time. */
 const BURST = 6;
 /** So many updates may wait for their causes; what is beyond comes again. */
-const ROOM = 32;
+const MAX_BUFFERED = 32;
 
 const EMPTY: ReplicaDisk = { payloads: {}, seen: {}, outbox: [], answered: {} };
 
@@ -155,7 +155,7 @@ export function takeEffect({ payloads, seen, config }: ReplicaContext, update: U
 }
 
 /** How an update stands to what this replica has seen: a copy of one that is in it, ready, or one whose causes are missing. */
-export function standingOf({ seen }: ReplicaContext, { origin, number, saw }: Update) {
+export function deliveryStatus({ seen }: ReplicaContext, { origin, number, saw }: Update) {
   const has = seen[origin] ?? 0;
   if (number <= has) return "copy";
   return number === has + 1 && covers(seen, saw) ? "ready" : "early";
@@ -174,13 +174,13 @@ export function receive(context: ReplicaContext, update: Update): Partial<Replic
   const isHere = waiting.some((other) => nameOf(other) === nameOf(update));
   return {
     ...learn(context, update.origin, advance(update.saw, update.origin, update.number)),
-    ...(isHere || waiting.length >= ROOM ? {} : { waiting: [...waiting, update] }),
+    ...(isHere || waiting.length >= MAX_BUFFERED ? {} : { waiting: [...waiting, update] }),
   };
 }
 
 /** The update that is to take effect next; undefined when all that wait lack causes. */
 export function nextReady(context: ReplicaContext): Update | undefined {
-  return context.waiting.find((update) => standingOf(context, update) === "ready");
+  return context.waiting.find((update) => deliveryStatus(context, update) === "ready");
 }
 
 export function deliver(context: ReplicaContext): Partial<ReplicaContext> {

@@ -30,7 +30,7 @@ import { behind, isOpBased, OBJECT, type ReplicaContext, type ReplicaDisk } from
 import { REPLICA } from "./selectors.ts";
 
 /** What a replica needs no words for, and one that is down cannot tell. */
-export interface Cast {
+export interface ViewConfig {
   /** The objects. */
   readonly schema: Schema;
   /** The replicas, in the order of their colours. */
@@ -98,7 +98,7 @@ const messagesOf = (schema: Schema): MessageStyles<ReplicaMessage> => ({
 export const crdtLegend = legendOf([stateStyles, { clientLook: clientStyle }], messagesOf({}));
 
 /** The presenters of all that takes part. */
-export function crdtRenderers(cast: Cast): Readonly<Record<string, NodeRenderer>> {
+export function crdtRenderers(cast: ViewConfig): Readonly<Record<string, NodeRenderer>> {
   const { schema } = cast;
   const message = messageView(messagesOf(schema));
   const replica = rendererOf<ReplicaContext, ReplicaDisk>({
@@ -175,11 +175,11 @@ function textOfValue(schema: Schema, payloads: Payloads, key: string): string | 
 }
 
 /** The contents of one object, each part in the colour of the replica from which it comes. */
-function cellsOf({ schema, replicas }: Cast, payloads: Payloads, key: string): Cell[] {
+function cellsOf({ schema, replicas }: ViewConfig, payloads: Payloads, key: string): Cell[] {
   const payload = payloadOf(schema, payloads, key);
   const cell = (text: string, column: string, by: string, title: string): Cell => {
-    const place = replicas.indexOf(by);
-    return { text, column, settled: true, title, ...(place < 0 ? {} : { epoch: place + 1 }) };
+    const index = replicas.indexOf(by);
+    return { text, column, settled: true, title, ...(index < 0 ? {} : { epoch: index + 1 }) };
   };
   switch (schema[key]!) {
     case "g-counter":
@@ -215,7 +215,7 @@ function cellsOf({ schema, replicas }: Cast, payloads: Payloads, key: string): C
 }
 
 /** All objects: where one alone holds anything its contents, else a value for each that does. */
-function cellsOfAll(cast: Cast, { payloads = {} }: Partial<ReplicaDisk>): Cell[] {
+function cellsOfAll(cast: ViewConfig, { payloads = {} }: Partial<ReplicaDisk>): Cell[] {
   const { schema } = cast;
   const keys = Object.keys(schema).filter((key) => Object.hasOwn(payloads, key));
   if (keys.length === 1) return cellsOf(cast, payloads, keys[0]!);

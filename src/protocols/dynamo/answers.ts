@@ -14,7 +14,7 @@ import {
 } from "./state.ts";
 
 /** What a client is told of its operation beside the value. */
-function about(context: DynamoContext): Readonly<Record<string, unknown>> {
+function replyDetails(context: DynamoContext): Readonly<Record<string, unknown>> {
   const { need, home, strict, version, answers } = context.current!;
   return {
     tag: tagOf(version),
@@ -35,13 +35,13 @@ export function answer(context: DynamoContext): Params<DynamoMessage>["send"] {
     value: version?.value ?? null,
     ...(f === "read" ? { reads: key } : {}),
     leader: null,
-    about: about(context),
+    about: replyDetails(context),
   };
   return { to: client, message };
 }
 
 /** Too few have answered. A read has had no effect; a write may be on some disk, and a hint will spread it. */
-export function refusal(context: DynamoContext, reason: string): Params<DynamoMessage>["send"] {
+export function rejection(context: DynamoContext, reason: string): Params<DynamoMessage>["send"] {
   const { client, op, f } = context.current!;
   const message: ClientReply = {
     type: "ClientReply",
@@ -94,9 +94,7 @@ export function lateRepair(
   context: DynamoContext,
   { from, client, op, key, version, standIn }: ReadResponse & { from: NodeId },
 ): Params<DynamoMessage>["send"] | null {
-  const read = context.finished.find(
-    (candidate) => candidate.client === client && candidate.op === op,
-  );
+  const read = context.finished.find((read) => read.client === client && read.op === op);
   if (!read?.version || standIn || !ruleOn(context, READ_REPAIR)) return null;
   if (!read.home.includes(from) || !isNewer(read.version.tag, tagOf(version))) return null;
   return repair(from, key, read.version);

@@ -23,7 +23,7 @@ export interface DynamoClientConfig extends ClientConfig {
   readonly reads: number;
 }
 
-interface Memory {
+interface ClientState {
   /** Nodes that have not answered, with the operation of which they heard last. */
   readonly silent: Readonly<Record<NodeId, number>>;
 }
@@ -32,19 +32,19 @@ interface Memory {
 const AVOIDED = 5;
 
 function choose(
-  { op, silent, config, parameters }: ClientContext<DynamoClientConfig> & Memory,
+  { op, silent, config, parameters }: ClientContext<DynamoClientConfig> & ClientState,
   { key = "" }: Operation,
   random: RandomValue,
 ): NodeId {
   const home = homeOf(key, config.ring, Number(parameters["n"]));
   const fit = (nodes: readonly NodeId[]) =>
     nodes.filter((node) => op - (silent[node] ?? -AVOIDED) >= AVOIDED);
-  const nodes = [fit(home), fit(config.ring), home].find((item) => item.length > 0)!;
+  const nodes = [fit(home), fit(config.ring), home].find((nodes) => nodes.length > 0)!;
   return pick(drawAgain(random, 5), nodes);
 }
 
 /** A client of the store. `config` of its node is {@link DynamoClientConfig}. */
-export const dynamoClient = defineClient<DynamoClientConfig, Memory>({
+export const dynamoClient = defineClient<DynamoClientConfig, ClientState>({
   remembers: () => ({ silent: {} }),
   thinks: ({ id, op, config: { keys, reads } }, random) =>
     nextDataOperation({ type: "data", keys, reads }, random, op + 1, id),

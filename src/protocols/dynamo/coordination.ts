@@ -21,7 +21,15 @@ import type {
 } from "./messages.ts";
 import { homeOf, preferenceList } from "./ring.ts";
 import * as state from "./state.ts";
-import type { Hint, Hints, Request, Asked, Operation, DynamoContext, Change } from "./state.ts";
+import type {
+  Hint,
+  Hints,
+  Request,
+  RequestTarget,
+  Operation,
+  DynamoContext,
+  Change,
+} from "./state.ts";
 import { withHint } from "./hints.ts";
 
 /** The coordinator's clocks: the wall clock stamps writes, the monotonic one measures how long things take. */
@@ -61,7 +69,7 @@ function begin(context: DynamoContext, monotonic: Micros, random: RandomValue): 
   const home = homeOf(request.key, config.ring, quorums.n);
   const need = request.f === "read" ? quorums.r : quorums.w;
   // One event may begin two operations, one after the other.
-  const asked =
+  const targets =
     quorums.asks === "all" ? home : draw(drawAgain(random, 100 + request.op), home, need);
   return {
     ...request,
@@ -69,7 +77,7 @@ function begin(context: DynamoContext, monotonic: Micros, random: RandomValue): 
     home,
     need,
     strict: ruleOn(context, state.STRICT_QUORUM),
-    batch: asked.map((to) => ({ to, hint: null })),
+    batch: targets.map((to) => ({ to, hint: null })),
     standIns: [],
     version: null,
     answers: {},
@@ -77,13 +85,14 @@ function begin(context: DynamoContext, monotonic: Micros, random: RandomValue): 
 }
 
 /** The coordinator's own part of what it asks of the nodes of a batch. */
-function askSelf(context: DynamoContext, current: Operation): Change {
+function handleLocally(context: DynamoContext, current: Operation): Change {
   const own = current.batch.find(({ to }) => to === context.id);
   if (!own) return { current };
-  const batch = current.batch.filter((asked) => asked !== own);
+  const batch = current.batch.filter((target) => target !== own);
   const { key, version } = current;
   if (current.f === "read") {
-    const held = own.hint === null ? state.copyOf(context, key) : state.fosteredOf(context, key);
+    const held =
+      own.hint === null ? state.copyOf(context, key) : state.newestIncludingHints(context, key);
     return { current: { ...withFound(current, context.id, held), batch } };
   }
   const answered = {
@@ -102,7 +111,7 @@ export function beginRead(
   random: RandomValue,
 ): Change {
   const queue = context.queue.slice(1);
-  return { queue, ...askSelf(context, begin(context, monotonic, random)) };
+  return { queue, ...handleLocally(context, begin(context, monotonic, random)) };
 }
 
 /**
@@ -116,7 +125,7 @@ export function beginWrite(
 ): Change {
   const operation = begin(context, monotonic, random);
   const { key, value, home, batch } = operation;
-  const seen = state.tagOf(state.fosteredOf(context, key))?.counter ?? 0;
+  const seen = state.tagOf(state.newestIncludingHints(context, key))?.counter ?? 0;
   const counter = Math.max(now, seen + 1, context.issued + 1);
   const version: Version = { value, tag: { counter, by: context.id } };
   const hint: Hint = { ...version, since: monotonic, overdue: false };
@@ -128,7 +137,7 @@ export function beginWrite(
     queue: context.queue.slice(1),
     issued: counter,
     hints,
-    ...askSelf(context, { ...operation, version }),
+    ...handleLocally(context, { ...operation, version }),
   };
 }
 
@@ -160,11 +169,11 @@ export function readResponse(
   context: DynamoContext,
   { client, op, key, standIn }: ReadRequest,
 ): ReadResponse {
-  const version = standIn ? state.fosteredOf(context, key) : state.copyOf(context, key);
+  const version = standIn ? state.newestIncludingHints(context, key) : state.copyOf(context, key);
   return { type: "ReadResponse", client, op, key, version, standIn };
 }
 
-export function isAboutCurrent({ current }: DynamoContext, { client, op }: Ticket): boolean {
+export function isForCurrentOperation({ current }: DynamoContext, { client, op }: Ticket): boolean {
   return current?.client === client && current.op === op;
 }
 
@@ -181,7 +190,7 @@ export function recordAck(
   context: DynamoContext,
   { from, ...ack }: WriteAck & { from: NodeId },
 ): Change {
-  if (!isAboutCurrent(context, ack)) return {};
+  if (!isForCurrentOperation(context, ack)) return {};
   const current = context.current!;
   return { current: { ...current, answers: { ...current.answers, [from]: ack.tag } } };
 }
@@ -222,23 +231,25 @@ export function overdueHints({ hints, current }: DynamoContext): Hints {
  * Somebody is silent. They are asked again; a sloppy quorum also asks, for each of them, the next node on the preference list that has not been
  * asked yet (§4.6).
  */
-export function askFurther(context: DynamoContext): Change {
+export function contactStandIns(context: DynamoContext): Change {
   const current = context.current!;
   const silent = silentOf(current);
-  const again = silent.map((to): Asked => ({ to, hint: null }));
+  const again = silent.map((to): RequestTarget => ({ to, hint: null }));
   const list = preferenceList(current.key, context.config.ring);
   const free = current.strict
     ? []
     : list.filter(
         (node) => !current.home.includes(node) && !current.standIns.some(({ to }) => to === node),
       );
-  const further = silent.slice(0, free.length).map((hint, i): Asked => ({ to: free[i]!, hint }));
-  const asking: Operation = {
+  const further = silent
+    .slice(0, free.length)
+    .map((hint, i): RequestTarget => ({ to: free[i]!, hint }));
+  const updated: Operation = {
     ...current,
     batch: [...again, ...further],
     standIns: [...current.standIns, ...further],
   };
-  const change = askSelf(context, asking);
+  const change = handleLocally(context, updated);
   if (current.f === "read") return change;
   return { ...change, hints: overdueHints(context) };
 }

@@ -11,7 +11,7 @@ interface Group {
 
 type Quorums = Readonly<Record<Request["f"], Group | null>>;
 
-const noted = logEventIn<typeof logEvents>();
+const isLogEvent = logEventIn<typeof logEvents>();
 const ENDS = {
   read: ["read-done", "read-failed"],
   write: ["write-done", "write-failed"],
@@ -26,7 +26,7 @@ export const quorums: VisualMetric<Quorums> = {
     for (const event of events)
       for (const f of ["read", "write"] as const)
         for (const end of ENDS[f]) {
-          const ended = noted(event, end);
+          const ended = isLogEvent(event, end);
           if (ended)
             return { ...monitorState, [f]: { nodes: ended.data.from, need: ended.data.need } };
         }

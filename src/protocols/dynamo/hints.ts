@@ -51,7 +51,7 @@ export function takeHint(
 }
 
 /** Those whose node has had time enough to answer are overdue; what is kept for oneself is stored. */
-export function ripenHints(context: DynamoContext, monotonic: Micros): Change {
+export function markOverdueHints(context: DynamoContext, monotonic: Micros): Change {
   const { [context.id]: own = {}, ...others } = context.hints;
   const stored = Object.entries(own).reduce<DynamoContext>(
     (at, [key, { value, tag }]) => ({ ...at, ...store(at, key, { value, tag }) }),

@@ -70,8 +70,8 @@ function logWrite(state: Reads, event: Happened<"return">): Reads {
   const { tag, need: w } = event.data.data as unknown as Answered;
   const { key = "", value } = event.data.operation;
   const { began } = event.data;
-  const told = { client: event.node, began, at: event.time, event: event.id };
-  const writes = [...(state.writes[key] ?? []), { tag: tag!, w, value, ...told }];
+  const acknowledgment = { client: event.node, began, at: event.time, event: event.id };
+  const writes = [...(state.writes[key] ?? []), { tag: tag!, w, value, ...acknowledgment }];
   return { ...state, writes: { ...state.writes, [key]: writes.slice(-REMEMBERED) } };
 }
 
@@ -80,7 +80,7 @@ function logWrite(state: Reads, event: Happened<"return">): Reads {
  * been acknowledged when it was called. Where R + W ≤ N nothing is promised.
  */
 function missesNone(
-  card: InvariantInfo,
+  info: InvariantInfo,
   misses: (returned: Returned, write: Acknowledged) => boolean,
   /** Why that should not be. */
   reason: Required<Pick<CheckResult, "eli5" | "expert">>,
@@ -90,20 +90,20 @@ function missesNone(
     const { tag, need: r, n } = event.data.data as unknown as Answered;
     const { key = "" } = event.data.operation;
     const acknowledged = known[key] ?? [];
-    const write = acknowledged.find((candidate) => tag && compareTags(candidate.tag, tag) === 0);
+    const write = acknowledged.find((entry) => tag && compareTags(entry.tag, tag) === 0);
     const missed = acknowledged.findLast(
-      (candidate) => r + candidate.w > n && misses({ tag, write }, candidate),
+      (entry) => r + entry.w > n && misses({ tag, write }, entry),
     );
     if (!missed) return { ...state, reads };
-    const [got, lost] = [formatValue(event.data.value), formatValue(missed.value)];
+    const [returned, lost] = [formatValue(event.data.value), formatValue(missed.value)];
     return violated({
-      ...verdicts.missedWrite(event.node, key, got, missed, lost, reason, r, n),
+      ...verdicts.missedWrite(event.node, key, returned, missed, lost, reason, r, n),
       nodes: [event.node, missed.client],
       events: [missed.event, event.id],
     });
   };
   return defineInvariant<Reads>({
-    ...card,
+    ...info,
     start: () => ({ writes: {}, reads: {} }),
     on: {
       call: (state, { node, data }) =>
@@ -176,7 +176,7 @@ function found(state: Repairs, event: Happened<"return">): Repairs {
   if (event.data.outcome !== "ok") return { ...state, shown };
   const { tag } = event.data.data as unknown as Answered;
   const due = Object.entries(copies)
-    .filter(([, each]) => isNewer(tag, each))
+    .filter(([, held]) => isNewer(tag, held))
     .map(([node]): Due => ({
       node,
       key: event.data.operation.key ?? "",
@@ -217,7 +217,7 @@ export const readRepaired = defineInvariant<Repairs>({
       return { shown: {}, due: [] };
     const left = due.filter(({ by }) => by > world.time);
     if (left.length === due.length) return state;
-    const late = due.find((candidate) => candidate.by <= world.time && isOld(world, candidate));
+    const late = due.find((entry) => entry.by <= world.time && isOld(world, entry));
     if (!late) return { shown, due: left };
     const span = formatSpan(REPAIRED_WITHIN);
     return violated({

@@ -23,7 +23,7 @@ import {
 } from "#sdk";
 import * as answering from "./answers.ts";
 import * as coordination from "./coordination.ts";
-import { hasQuorum, isAboutCurrent, requestOf, requests, writeAck } from "./coordination.ts";
+import { hasQuorum, isForCurrentOperation, requestOf, requests, writeAck } from "./coordination.ts";
 import * as hinting from "./hints.ts";
 import type {
   Handoff,
@@ -40,34 +40,34 @@ import type { DynamoContext } from "./state.ts";
 type SettingsEvent = Extract<CommonEvent, { type: "settings" }>;
 type Copy = Received<WriteRequest | ReadRepair | Handoff>;
 
-const kit = listProtocol<DynamoContext, typeof logEvents, DynamoMessage>()({
-  guards: {
-    "asked before": (node, message: Received<ClientRequest>) =>
-      coordination.isCopy(node, requestOf(message)),
-    "read waits": ({ queue }) => queue[0]?.f === "read",
-    "write waits": ({ queue }) => queue[0]?.f === "write",
-    "R have answered": (node) => hasQuorum(node, "read"),
-    "R have answered, and the own copy is old": (node) =>
-      hasQuorum(node, "read") && answering.repairsOwn(node),
-    "W have acknowledged": (node) => hasQuorum(node, "write"),
-    "about this read": isAboutCurrent,
-    "kept for another": (_, { hint }: WriteRequest) => hint !== null,
-    "brings news": (node, { key, version }: Copy) => state.bringsNews(node, key, version),
-    "settles a hint": (node, { from, key, tag, hint }: Received<WriteAck>) =>
-      hinting.settlesHint(node, hint ?? from, key, tag),
-    "has come home": (node, { from, key, tag }: Received<HandoffAck>) =>
-      hinting.settlesHint(node, from, key, tag),
-    "keeps hints": hinting.keepsHints,
-    "no hints": (node) => !hinting.keepsHints(node),
-    [state.HINTED_HANDOFF]: (node) => ruleOn(node, state.HINTED_HANDOFF),
-  },
-  delays: {
-    failover: ({ config }) => config.failover,
-    patience: ({ config }) => config.timeout,
-    handoffInterval: ({ config }) => config.handoff,
-  },
-});
-const { assign, log, persist, reply, restart, send, sendEach } = kit;
+const { machine, assign, log, persist, reply, restart, send, sendEach, learnSettings } =
+  listProtocol<DynamoContext, typeof logEvents, DynamoMessage>()({
+    guards: {
+      "asked before": (node, message: Received<ClientRequest>) =>
+        coordination.isCopy(node, requestOf(message)),
+      "read waits": ({ queue }) => queue[0]?.f === "read",
+      "write waits": ({ queue }) => queue[0]?.f === "write",
+      "R have answered": (node) => hasQuorum(node, "read"),
+      "R have answered, and the own copy is old": (node) =>
+        hasQuorum(node, "read") && answering.repairsOwn(node),
+      "W have acknowledged": (node) => hasQuorum(node, "write"),
+      "about this read": isForCurrentOperation,
+      "kept for another": (_, { hint }: WriteRequest) => hint !== null,
+      "brings news": (node, { key, version }: Copy) => state.bringsNews(node, key, version),
+      "settles a hint": (node, { from, key, tag, hint }: Received<WriteAck>) =>
+        hinting.settlesHint(node, hint ?? from, key, tag),
+      "has come home": (node, { from, key, tag }: Received<HandoffAck>) =>
+        hinting.settlesHint(node, from, key, tag),
+      "keeps hints": hinting.keepsHints,
+      "no hints": (node) => !hinting.keepsHints(node),
+      [state.HINTED_HANDOFF]: (node) => ruleOn(node, state.HINTED_HANDOFF),
+    },
+    delays: {
+      failover: ({ config }) => config.failover,
+      patience: ({ config }) => config.timeout,
+      handoffInterval: ({ config }) => config.handoff,
+    },
+  });
 
 const persistCopies = persist(({ copies }) => ({ copies }));
 const persistHints = persist(({ hints }) => ({ hints }));
@@ -94,7 +94,7 @@ const operation = ({ current }: DynamoContext, { monotonic }: NodeEvent) => {
 
 const forget = assign(() => ({ current: null }));
 const refuse = [
-  send((node) => answering.refusal(node, "too few replicas answered in time")),
+  send((node) => answering.rejection(node, "too few replicas answered in time")),
   forget,
 ];
 
@@ -109,31 +109,33 @@ const finishing = [
 ];
 
 /** Who is silent, and whom it asks in their place. */
-const silence = ({ id, current }: DynamoContext) => {
+const silentReplicas = ({ id, current }: DynamoContext) => {
   const { key, f, home, answers, standIns, batch, strict } = current!;
-  const further = standIns.filter(({ to }) => to === id || batch.some((asked) => asked.to === to));
+  const further = standIns.filter(
+    ({ to }) => to === id || batch.some((target) => target.to === to),
+  );
   return { key, f, strict, silent: home.filter((node) => !(node in answers)), further };
 };
 const logSilence = [
   log("stand-ins-asked", (node) => {
-    const { key, f, silent, further } = silence(node);
+    const { key, f, silent, further } = silentReplicas(node);
     if (silent.length === 0 || further.length === 0) return null;
     const inPlaceOf = further.map(({ hint }) => hint!);
     return { key, f, silent: inPlaceOf, standIns: further.map(({ to }) => to) };
   }),
   log("asked-again", (node) => {
-    const { further, ...about } = silence(node);
-    return about.silent.length === 0 || further.length > 0 ? null : about;
+    const { further, ...data } = silentReplicas(node);
+    return data.silent.length === 0 || further.length > 0 ? null : data;
   }),
 ];
 
 /** What somebody sent makes the own copy newer. */
-const news = ({ copies }: DynamoContext, { from, key, version }: Copy) => ({
+const updateLogData = ({ copies }: DynamoContext, { from, key, version }: Copy) => ({
   ...{ from, key, value: version.value, before: copies[key]?.value ?? null },
 });
 
 /** A node of the store. `config` of its node is {@link import("./state.ts").DynamoConfig}. */
-export const dynamoNode = kit.machine({
+export const dynamoNode = machine({
   id: "dynamo",
   context: ({ input }) => state.initialContext(input),
   // What it has written before tells a restart from the first start.
@@ -146,7 +148,7 @@ export const dynamoNode = kit.machine({
   on: {
     settings: {
       actions: [
-        ...kit.learnSettings(),
+        ...learnSettings(),
         assign((_, { settings }: SettingsEvent) => ({ quorums: state.quorumsOf(settings) })),
       ],
     },
@@ -191,11 +193,11 @@ export const dynamoNode = kit.machine({
       },
       { actions: recordAck },
     ],
-    ReadRepair: { guard: "brings news", actions: [log("repaired", news), ...storeCopy] },
+    ReadRepair: { guard: "brings news", actions: [log("repaired", updateLogData), ...storeCopy] },
     Handoff: [
       {
         guard: "brings news",
-        actions: [log("came-home", news), ...storeCopy, acknowledgeHandoff],
+        actions: [log("came-home", updateLogData), ...storeCopy, acknowledgeHandoff],
       },
       { actions: acknowledgeHandoff },
     ],
@@ -259,7 +261,7 @@ export const dynamoNode = kit.machine({
           after: {
             failover: {
               actions: [
-                assign(coordination.askFurther),
+                assign(coordination.contactStandIns),
                 ...logSilence,
                 sendRequests,
                 restart("failover"),
@@ -277,7 +279,7 @@ export const dynamoNode = kit.machine({
           after: {
             failover: {
               actions: [
-                assign(coordination.askFurther),
+                assign(coordination.contactStandIns),
                 persistAll,
                 ...logSilence,
                 sendRequests,
@@ -300,7 +302,7 @@ export const dynamoNode = kit.machine({
               {
                 guard: state.HINTED_HANDOFF,
                 actions: [
-                  assign((node, { monotonic }) => hinting.ripenHints(node, monotonic)),
+                  assign((node, { monotonic }) => hinting.markOverdueHints(node, monotonic)),
                   persistAll,
                   sendEach(hinting.handoffs),
                   restart("handoffInterval"),

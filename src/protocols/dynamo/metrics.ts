@@ -64,7 +64,7 @@ export interface Staleness {
 const faultless = faultlessWhen(() => true);
 
 /** N, R, W and the latencies between replicas, as text. */
-function oddsOf({ settings, network, nodes }: World): string {
+function predictionKey({ settings, network, nodes }: World): string {
   const { n, r, w, asks } = quorumsOf(settings);
   const latencies = [...network.directions()]
     .filter(([from, to]) => [from, to].every((i) => nodes[i]!.spec.kind === "replica"))
@@ -78,7 +78,7 @@ function nothing(world: World): Staleness {
   return {
     settings: world.settings,
     network: world.network,
-    odds: oddsOf(world),
+    odds: predictionKey(world),
     commits: {},
     delays: Array.from({ length: BINS }, share),
     versions: Array.from({ length: VERSIONS }, share),
@@ -206,7 +206,7 @@ export const staleness = defineChecks<typeof logEvents>().defineMetric<Staleness
   step(state, _, world) {
     const { settings, network } = world;
     if (settings === state.settings && network === state.network) return state;
-    return oddsOf(world) === state.odds ? { ...state, settings, network } : nothing(world);
+    return predictionKey(world) === state.odds ? { ...state, settings, network } : nothing(world);
   },
   read(state, world) {
     const [last] = state.versions;

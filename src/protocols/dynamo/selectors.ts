@@ -55,8 +55,8 @@ export function valuesPresent(world: World): ReadonlyMap<string, readonly unknow
       for (const [key, hint] of Object.entries(kept)) add(key, hint.value);
   }
   for (const { message } of world.packets.values()) {
-    const each = message as DynamoMessage;
-    if ("version" in each) add(each.key, each.version?.value);
+    const typed = message as DynamoMessage;
+    if ("version" in typed) add(typed.key, typed.version?.value);
   }
   for (const key of found.keys())
     for (const id of homeIn(world, key)) if (tagAt(world.node(id), key) === null) add(key, null);

@@ -68,8 +68,8 @@ describe("what a client is told when too few answer", () => {
   test.each([
     ["read x", "fail"],
     ["write x 1", "unknown"],
-  ])("%s: %s", (asked, outcome) => {
-    const lines = ["at 900ms crash n1", "at 900ms crash n3", `at 1s client c1 ${asked}`];
+  ])("%s: %s", (request, outcome) => {
+    const lines = ["at 900ms crash n1", "at 900ms crash n3", `at 1s client c1 ${request}`];
     const text = ["scenario cluster", "seed 1", ...lines].join("\n");
     const run = new Run(cluster, parseScript(text, scriptSchemaOf(cluster)));
     run.seek(3 * SECOND);

@@ -74,7 +74,7 @@ export interface Request extends Ticket {
 }
 
 /** Somebody whom a coordinator asks; `hint`: in whose place. */
-export interface Asked {
+export interface RequestTarget {
   readonly to: NodeId;
   readonly hint: NodeId | null;
 }
@@ -87,9 +87,9 @@ export interface Operation extends Request {
   readonly need: number;
   readonly strict: boolean;
   /** To whom requests go now; what was asked before is in `standIns` and in who has answered. */
-  readonly batch: readonly Asked[];
+  readonly batch: readonly RequestTarget[];
   /** Who was asked in whose place. */
-  readonly standIns: readonly Asked[];
+  readonly standIns: readonly RequestTarget[];
   /** What is written, or the newest that was found. */
   readonly version: Version | null;
   /** What each has answered: the tag of what it holds, or holds now. */
@@ -166,7 +166,7 @@ export function copyOf({ copies }: DynamoContext, key: string): Version | null {
 }
 
 /** The newest of its own copy and of what it keeps for others. */
-export function fosteredOf(context: DynamoContext, key: string): Version | null {
+export function newestIncludingHints(context: DynamoContext, key: string): Version | null {
   return Object.values(context.hints).reduce<Version | null>(
     (best, kept) => {
       const hint = kept[key];

@@ -12,13 +12,13 @@ import {
 
 // What nodes note: to a child (friends with notebooks, slips of paper, a pocket), and to an expert with the paper's section.
 
-interface Item {
+interface KeyValue {
   readonly key: string;
   readonly value: unknown;
 }
 
 /** An operation that has come to its end. `from`: who has answered; `need`: how many have to; `tag`: of what was read or written. */
-export interface Done extends Item {
+export interface Done extends KeyValue {
   readonly client: NodeId;
   readonly from: readonly NodeId[];
   readonly need: number;
@@ -33,7 +33,7 @@ interface Silence {
 }
 
 /** What takes the place of an older copy. */
-interface News extends Item {
+interface News extends KeyValue {
   readonly from: NodeId;
   readonly before: unknown;
 }
@@ -99,7 +99,7 @@ export const logEvents = {
     source: SLOPPY,
     weight: "turn",
   }),
-  "hint-taken": (n, { key, value, hint }: Item & { readonly hint: NodeId }) => ({
+  "hint-taken": (n, { key, value, hint }: KeyValue & { readonly hint: NodeId }) => ({
     eli5: `${n} puts the slip “${key} is ${print(value)}” into its pocket. It is for ${hint}.`,
     expert: `${n} keeps ${key} = ${print(value)} with a hint that it belongs to ${hint}, apart from its own copies, and acknowledges it.`,
     source: SLOPPY,
@@ -110,7 +110,7 @@ export const logEvents = {
     source: SLOPPY,
     weight: "turn",
   }),
-  "handed-off": (n, { to, key }: Item & { readonly to: NodeId }) => ({
+  "handed-off": (n, { to, key }: KeyValue & { readonly to: NodeId }) => ({
     eli5: `${to} has got its slip about ${key}. ${n} empties that pocket.`,
     expert: `${to} has acknowledged ${key}: ${n} deletes the hint.`,
     source: SLOPPY,
@@ -162,15 +162,15 @@ export const verdicts = {
   missedWrite: (
     node: string,
     key: string,
-    got: string,
+    returned: string,
     missed: { client: string; at: Micros; w: number },
     lost: string,
     reason: { eli5: string; expert: string },
     r: number,
     n: number,
   ) => ({
-    eli5: `${node} read ${key} = ${got}, although ${missed.client} had been told at ${formatSeconds(missed.at)} that ${lost} is kept${reason.eli5}`,
-    expert: `${node}'s read of ${key} by R = ${r} returned ${got} and missed ${lost}, which W = ${missed.w} of N = ${n} had acknowledged by ${formatSeconds(missed.at)}${reason.expert}`,
+    eli5: `${node} read ${key} = ${returned}, although ${missed.client} had been told at ${formatSeconds(missed.at)} that ${lost} is kept${reason.eli5}`,
+    expert: `${node}'s read of ${key} by R = ${r} returned ${returned} and missed ${lost}, which W = ${missed.w} of N = ${n} had acknowledged by ${formatSeconds(missed.at)}${reason.expert}`,
   }),
   becauseDisjoint: {
     eli5: ", and those asked and those told should have had somebody in common.",

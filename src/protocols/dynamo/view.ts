@@ -172,7 +172,7 @@ function cellsOf(
       column: key,
       epoch: colorOf(version.tag),
       settled: true,
-      title: `${key} = ${formatValue(version.value)}, written at ${told(version.tag)}`,
+      title: `${key} = ${formatValue(version.value)}, written at ${describeTag(version.tag)}`,
     }));
   const kept = Object.entries(hints)
     .toSorted(byKey)
@@ -185,7 +185,7 @@ function cellsOf(
           column: `${key} for ${node}`,
           epoch: colorOf(hint.tag),
           settled: false,
-          title: `kept for ${node}: ${key} = ${formatValue(hint.value)}, written at ${told(hint.tag)}`,
+          title: `kept for ${node}: ${key} = ${formatValue(hint.value)}, written at ${describeTag(hint.tag)}`,
         })),
     );
   // Where there is no room for all, the last ones stay.
@@ -193,7 +193,7 @@ function cellsOf(
 }
 
 /** A tag as the clock of the node that gave it. */
-function told({ counter, by }: Tag): string {
+function describeTag({ counter, by }: Tag): string {
   return `${formatSeconds(counter)} by ${by}`;
 }
 
@@ -202,7 +202,7 @@ function copyFields(copies: Copies): Field[] {
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, { value, tag }]): Row => [
       key,
-      `${formatValue(value)} (${told(tag)})`,
+      `${formatValue(value)} (${describeTag(tag)})`,
       rowHelp.key,
     ]);
   return onDisk(...rows);

@@ -19,9 +19,9 @@ const latency: Wars["latency"] = (_from, _to, random) => between(random, 10, 90)
 
 test("where quorums overlap every read is consistent, whomever they ask", () => {
   fc.assert(
-    fc.property(sizes, fc.constantFrom("all" as const, "few" as const), (item, asks) => {
-      fc.pre(item.r + item.w > item.n);
-      expect(predictConsistency({ ...item, asks, latency }, DELAYS, 200)).toEqual(
+    fc.property(sizes, fc.constantFrom("all" as const, "few" as const), (size, asks) => {
+      fc.pre(size.r + size.w > size.n);
+      expect(predictConsistency({ ...size, asks, latency }, DELAYS, 200)).toEqual(
         DELAYS.map(() => 1),
       );
     }),
@@ -31,8 +31,8 @@ test("where quorums overlap every read is consistent, whomever they ask", () => 
 
 test("the longer ago, the likelier; and when all are asked, certain once the slowest write has arrived", () => {
   fc.assert(
-    fc.property(sizes, (item) => {
-      const shares = predictConsistency({ ...item, asks: "all", latency }, DELAYS, 200);
+    fc.property(sizes, (size) => {
+      const shares = predictConsistency({ ...size, asks: "all", latency }, DELAYS, 200);
       expect(shares).toEqual(shares.toSorted((a, b) => a - b));
       expect(shares[3]).toBe(1);
     }),
@@ -42,9 +42,9 @@ test("the longer ago, the likelier; and when all are asked, certain once the slo
 
 test("quorums drawn at random that do not expand miss as often as the closed form says, however long one waits", () => {
   fc.assert(
-    fc.property(sizes, (item) => {
-      const shares = predictConsistency({ ...item, asks: "few", latency }, [0, 1e6], TRIALS);
-      const expected = 1 - missProbability(item);
+    fc.property(sizes, (size) => {
+      const shares = predictConsistency({ ...size, asks: "few", latency }, [0, 1e6], TRIALS);
+      const expected = 1 - missProbability(size);
       // A read begun at once may come too early for a write that has not arrived at all who are to have it; waiting longer changes nothing else.
       expect(Math.abs(shares[1]! - expected)).toBeLessThan(5 * Math.sqrt(0.25 / TRIALS));
     }),

@@ -42,9 +42,9 @@ function leastDelay(model: Wars, seed: RandomValue): Micros {
     .toSorted((a, b) => a - b);
   const committed = acknowledged[w - 1]!;
   const reader = between(random(), 0, n - 1);
-  const asked = some(r);
+  const readSet = some(r);
   const answers = Array.from({ length: n }, (_, i) => i)
-    .filter((i) => asked.has(i))
+    .filter((i) => readSet.has(i))
     .map((i) => {
       const there = travels(reader, i);
       return { i, there, back: there + travels(i, reader) };

@@ -39,9 +39,9 @@ export function changesMembers(events: readonly TraceEvent[]): boolean {
 
 /** The update that a message may bring its receiver. */
 function carried(message: { readonly type: string }): News | null {
-  const said = message as EpidemicMessage;
-  return said.type === "Rumour" || said.type === "Update" || said.type === "Compare"
-    ? said.news
+  const typed = message as EpidemicMessage;
+  return typed.type === "Rumour" || typed.type === "Update" || typed.type === "Compare"
+    ? typed.news
     : null;
 }
 

@@ -18,15 +18,15 @@ import { limitIn, toneOf } from "./state.ts";
 import { configIn, newsOf } from "./selectors.ts";
 
 /** The last time that somebody was told, and what was before. */
-interface Told {
+interface Infection {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly news: News;
-  readonly before: Told | null;
+  readonly before: Infection | null;
 }
 
 /** Who told whom. Of several updates that a member has taken in, the last one counts. */
-export const told: VisualMetric<Told | null> = {
+export const infections: VisualMetric<Infection | null> = {
   id: "told",
   start: () => null,
   observe(before, { events, node }) {
@@ -41,8 +41,8 @@ export const told: VisualMetric<Told | null> = {
   figure(last, world) {
     const { first } = configIn(world);
     const arrows = new Map<NodeId, { from: NodeId; to: NodeId; tone: "candidate" | "leader" }>();
-    for (let each = last; each; each = each.before) {
-      const { from, to, news } = each;
+    for (let infection = last; infection; infection = infection.before) {
+      const { from, to, news } = infection;
       if (!arrows.has(to)) arrows.set(to, { from, to, tone: toneOf(news, first) });
     }
     return { type: "arrows", arrows: [...arrows.values()] };

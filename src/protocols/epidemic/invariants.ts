@@ -25,35 +25,35 @@ const NAMED = 12;
  * at most s² (who lacks it must meet another who does), and what is found missing is a rumour again. Starting with a single one of
  * a thousand who knows, six leave somebody out less than once in 10⁸ times.
  */
-const NIGHTS = 6;
+const ANTI_ENTROPY_PERIODS = 6;
 
 export function boundOf(world: World): Micros {
   const { night, round } = configIn(world);
-  return Math.ceil(((NIGHTS + 1) * night * round) / 0.9);
+  return Math.ceil(((ANTI_ENTROPY_PERIODS + 1) * night * round) / 0.9);
 }
 
-const whole = new WeakMap<Network, boolean>();
+const reliabilityCache = new WeakMap<Network, boolean>();
 
 /** Whether every message arrives before its sender's next turn. Looks at the links that hands have touched, and at one for all others. */
-function isWhole(network: Network, round: Micros): boolean {
-  const known = whole.get(network);
+function isReliable(network: Network, round: Micros): boolean {
+  const known = reliabilityCache.get(network);
   if (known !== undefined) return known;
   const isFine = (link: Link | null): boolean => {
     if (link === null) return true;
     const { cut, held, conditions } = link;
     return !cut && !held && conditions.loss === 0 && longestOf(conditions.latency) <= round;
   };
-  let so = network.partition === null && isFine(network.link(0, 1));
-  for (const [from, to] of network.touched()) so &&= isFine(network.link(from, to));
-  whole.set(network, so);
-  return so;
+  let result = network.partition === null && isFine(network.link(0, 1));
+  for (const [from, to] of network.touched()) result &&= isFine(network.link(from, to));
+  reliabilityCache.set(network, result);
+  return result;
 }
 
 /** Whether nothing is wrong among those who are up. */
 function isCalm(world: World): boolean {
   return (
     !world.holdTimers &&
-    isWhole(world.network, configIn(world).round) &&
+    isReliable(world.network, configIn(world).round) &&
     world.nodes.every(
       ({ status, slow, traitor, clock: { rate } }) =>
         status !== "up" ||
@@ -142,8 +142,8 @@ export const nothingForgotten: Monitor<Keeping> = {
   start: (world) => ({ census: startCensus(world), wiped: null, result: HOLDS }),
   observe(state, step, world) {
     const census = takeCensus(state.census, step, world);
-    const hand = step.events.find(({ type }) => type === "restart");
-    const wiping = hand?.type === "restart" && hand.data.wiped;
+    const restart = step.events.find(({ type }) => type === "restart");
+    const wiping = restart?.type === "restart" && restart.data.wiped;
     if (census === state.census && !wiping) return state;
     const wiped = wiping ? census.newest : state.wiped;
     const { newest } = census;

@@ -30,23 +30,23 @@ import {
 } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
-import { mayTell, untilNextRound, type EpidemicContext } from "./state.ts";
+import { maySpread, untilNextRound, type EpidemicContext } from "./state.ts";
 
-const kit = listProtocol<EpidemicContext, typeof logEvents, EpidemicMessage>()({
+const builder = listProtocol<EpidemicContext, typeof logEvents, EpidemicMessage>()({
   guards: {
     "the disk knows news": ({ news }) => news !== null,
     "it is news": (member, { news }: EpidemicMessage) => isNewer(news, member.news),
     "the sender wants to know": state.wantsFeedback,
     "the other lacks it": (member, { news }: Compare) => isNewer(member.news, news),
     "told and the asker lacks it": (member, { news, monotonic }: Received<Ask>) =>
-      mayTell(member, monotonic) && isNewer(member.news, news),
+      maySpread(member, monotonic) && isNewer(member.news, news),
     "told and nothing counted yet": (member, { monotonic }: StepInput) =>
-      member.asked === "nobody" && mayTell(member, monotonic),
+      member.asked === "nobody" && maySpread(member, monotonic),
     "k in vain": (member, { news, random }: Received<Known>) =>
       isSame(news, member.news) && state.losesInterest(member, 1, random),
     "about this news": (member, { news }: Known | Learned) => isSame(news, member.news),
     "its last turn": (member, { monotonic, random }: StepInput) =>
-      mayTell(member, monotonic) &&
+      maySpread(member, monotonic) &&
       state.losesInterest(member, state.contactsAtTurn(member), random),
   },
   delays: {
@@ -56,16 +56,16 @@ const kit = listProtocol<EpidemicContext, typeof logEvents, EpidemicMessage>()({
       id === first && monotonic < start ? start - monotonic : own,
   },
 });
-const { assign, log, reply, restart, restartTimer } = kit;
+const { assign, log, reply, restart, restartTimer } = builder;
 
 const takeTurn = (infective: boolean) =>
-  kit.sendEach((member, heard: StepInput) => state.turnOf(member, infective, heard));
+  builder.sendEach((member, heard: StepInput) => state.turnOf(member, infective, heard));
 
-const persist = kit.persist(({ news, rules }) =>
+const persist = builder.persist(({ news, rules }) =>
   rules[state.STABLE_STORAGE] === false ? null : { news },
 );
 
-const takeIn = (as: "heard" | "caught-up") => [
+const acceptNews = (as: "heard" | "caught-up") => [
   assign((member, { news, monotonic }: Received<Rumor | Update>) =>
     state.infect(member, news, monotonic),
   ),
@@ -88,13 +88,13 @@ const logLost = log("lost-interest", ({ news, parameters }) => ({
 const idle = { after: { idle: { actions: [takeTurn(false), restart("idle")] } } };
 
 /** A member. `config` of its node is `EpidemicConfig`; its peers are all others of its kind. */
-export const epidemicNode = kit.machine({
+export const epidemicNode = builder.machine({
   id: "epidemic",
   context: ({ input }) => state.initialContext(input),
   on: {
     settings: {
       actions: [
-        ...kit.learnSettings(),
+        ...builder.learnSettings(),
         restart("round"),
         // A member that has slept through rounds may have to ask in them now.
         restartTimer((member, heard: StepInput) => ({
@@ -108,7 +108,7 @@ export const epidemicNode = kit.machine({
         guard: "it is news",
         target: ".infective",
         actions: [
-          ...takeIn("heard"),
+          ...acceptNews("heard"),
           reply((member, { news }: Rumor) =>
             state.wantsFeedback(member) ? { type: "Learned", news } : null,
           ),
@@ -117,14 +117,14 @@ export const epidemicNode = kit.machine({
       {
         guard: "the sender wants to know",
         actions: reply((member, { news, monotonic }) => {
-          const heardInThisRound = isSame(news, member.news) && !mayTell(member, monotonic);
+          const heardInThisRound = isSame(news, member.news) && !maySpread(member, monotonic);
           return { type: heardInThisRound ? "Learned" : "Known", news };
         }),
       },
     ],
-    Update: { guard: "it is news", target: ".infective", actions: takeIn("caught-up") },
+    Update: { guard: "it is news", target: ".infective", actions: acceptNews("caught-up") },
     Compare: [
-      { guard: "it is news", target: ".infective", actions: takeIn("caught-up") },
+      { guard: "it is news", target: ".infective", actions: acceptNews("caught-up") },
       { guard: "the other lacks it", actions: answer("Update") },
     ],
   },

@@ -11,23 +11,23 @@ export interface News {
 }
 
 /** Every message is about the newest update that its sender knows. */
-interface About<Type extends string, Known = News> {
+interface NewsMessage<Type extends string, Known = News> {
   readonly type: Type;
   readonly news: Known;
 }
 
 /** Rumour mongering: a member that finds the news interesting tells it, unasked or asked. */
-export type Rumor = About<"Rumour">;
+export type Rumor = NewsMessage<"Rumour">;
 /** Feedback: the receiver of a rumour knew it. */
-export type Known = About<"Known">;
+export type Known = NewsMessage<"Known">;
 /** Feedback: the receiver of a rumour did not know it before this round. */
-export type Learned = About<"Learned">;
+export type Learned = NewsMessage<"Learned">;
 /** Pull: is there anything newer than this? */
-export type Ask = About<"Ask", News | null>;
+export type Ask = NewsMessage<"Ask", News | null>;
 /** Anti-entropy: all that the sender knows, for comparison. */
-export type Compare = About<"Compare", News | null>;
+export type Compare = NewsMessage<"Compare", News | null>;
 /** The answer to a comparison, where the receiver knew more. */
-export type Update = About<"Update">;
+export type Update = NewsMessage<"Update">;
 
 export type EpidemicMessage = Rumor | Known | Learned | Ask | Compare | Update;
 

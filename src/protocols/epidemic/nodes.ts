@@ -4,7 +4,7 @@ import { epidemicNode } from "./machine.ts";
 import { MEMBER, type EpidemicConfig } from "./state.ts";
 
 /** In a round there is time for a question and its answer: at most 150 ms, and twice a message's way of at most 150 ms. */
-export const TOWN: EpidemicConfig = {
+export const DEFAULT_CONFIG: EpidemicConfig = {
   round: 500 * MILLISECOND,
   spread: 150 * MILLISECOND,
   night: 20,
@@ -13,9 +13,9 @@ export const TOWN: EpidemicConfig = {
   own: 86_400 * SECOND,
 };
 
-export const WAYS: Partial<LinkConditions> = { latency: uniformMs(75, 150) };
+export const LINK_CONDITIONS: Partial<LinkConditions> = { latency: uniformMs(75, 150) };
 
-export function members(count: number, config = TOWN): NodeSpec[] {
+export function members(count: number, config = DEFAULT_CONFIG): NodeSpec[] {
   return Array.from({ length: count }, (_, i) => ({
     id: `n${i + 1}`,
     kind: MEMBER,

@@ -18,7 +18,7 @@ import {
   susceptibleAfter,
 } from "./published.ts";
 import type { Mode } from "./state.ts";
-import { town } from "./testing/town.ts";
+import { gossipCluster } from "./testing/town.ts";
 import serf from "./serf.fixture.json";
 
 describe("formulas", () => {
@@ -66,14 +66,14 @@ describe("formulas", () => {
   });
 });
 
-type Memory = ReturnType<typeof spreading.start>;
+type SpreadState = ReturnType<typeof spreading.start>;
 
-function told(
+function runSpread(
   scenario: LessonScenario,
   seed: number,
   parameters: Readonly<Record<string, string>>,
   loss = 0,
-): Memory {
+): SpreadState {
   const run = new Run(
     { ...scenario, monitors: [] },
     {
@@ -83,7 +83,7 @@ function told(
       steps: loss === 0 ? [] : [{ at: 0, what: { type: "loss", link: null, share: loss } }],
     },
   );
-  const spread = () => run.world.metrics[0] as Memory;
+  const spread = () => run.world.metrics[0] as SpreadState;
   while (run.time < 40 * SECOND && spread().rounds === null && spread().died === null)
     run.advance(run.time + SECOND);
   return spread();
@@ -104,10 +104,10 @@ describe.each<[Mode, number, number]>([
 ])("the simple epidemic by %s, %d contacts a round, %d lost", (mode, fanOut, loss) => {
   test("each round tells as many as expected, and the last hears when published", () => {
     const n = 100;
-    const scenario = town(n);
+    const scenario = gossipCluster(n);
     const parameters = { mode, "fan-out": String(fanOut), k: "never" };
     const setting = { n, mode, fanOut, loss };
-    const runs = Array.from({ length: 12 }, (_, i) => told(scenario, i + 1, parameters, loss));
+    const runs = Array.from({ length: 12 }, (_, i) => runSpread(scenario, i + 1, parameters, loss));
     let off = 0;
     let variance = 0;
     for (const { curve } of runs) {
@@ -147,9 +147,9 @@ describe("rumours that die leave as many out as published", () => {
     ["blind-coin", 2],
   ] as const)("%s, k = %d", (losing, k) => {
     const n = 500;
-    const scenario = town(n);
+    const scenario = gossipCluster(n);
     const runs = Array.from({ length: 8 }, (_, i) =>
-      told(scenario, i + 1, { k: String(k), losing }),
+      runSpread(scenario, i + 1, { k: String(k), losing }),
     );
     // A rumour may die with the first who tell it; the published figures are of those that take hold.
     const taken = runs.flatMap(({ died }) =>

@@ -21,11 +21,11 @@ export function susceptibleAfter(
   known: number,
 ): number {
   // Not told by any of those who know, each of whom draws so many others.
-  const untold = (1 - (fanOut * (1 - loss)) / (n - 1)) ** known;
+  const missProbability = (1 - (fanOut * (1 - loss)) / (n - 1)) ** known;
   // Asks only such as do not know, or in vain.
   const unanswered = (1 - ((1 - loss) ** 2 * known) / (n - 1)) ** fanOut;
-  if (mode === "push") return susceptible * untold;
-  return susceptible * unanswered * (mode === "pull" ? 1 : untold);
+  if (mode === "push") return susceptible * missProbability;
+  return susceptible * unanswered * (mode === "pull" ? 1 : missProbability);
 }
 
 /** The share that has heard after 0, 1, 2, … rounds of the simple epidemic, beginning with one member, as if chance were even. */

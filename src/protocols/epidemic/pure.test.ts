@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isNewer, isSame, type News } from "./messages.ts";
 import { Peers } from "./peers.ts";
-import { TOWN } from "./nodes.ts";
+import { DEFAULT_CONFIG } from "./nodes.ts";
 import { roundAt, untilIdleTurn, untilNextRound, type EpidemicContext } from "./state.ts";
 
 const random = fc.integer({ min: 0, max: 0xffff_ffff });
@@ -63,13 +63,19 @@ test("updates are totally ordered, and nothing is older than any", () => {
 test("a turn comes in the next round, in its first moments; an idle member’s by push with the next night", () => {
   fc.assert(
     fc.property(fc.nat(100_000_000), random, (now, drawn) => {
-      const context = { config: TOWN, parameters: { mode: "push" } } as unknown as EpidemicContext;
+      const context = {
+        config: DEFAULT_CONFIG,
+        parameters: { mode: "push" },
+      } as unknown as EpidemicContext;
       const turn = now + untilNextRound(context, drawn, { monotonic: now });
-      expect(roundAt(TOWN, turn)).toBe(roundAt(TOWN, now) + 1);
-      expect(turn % TOWN.round).toBeLessThanOrEqual(TOWN.spread);
-      const night = roundAt(TOWN, now + untilIdleTurn(context, drawn, { monotonic: now }));
-      expect(night % TOWN.night).toBe(0);
-      expect(night - roundAt(TOWN, now)).toBeLessThanOrEqual(TOWN.night);
+      expect(roundAt(DEFAULT_CONFIG, turn)).toBe(roundAt(DEFAULT_CONFIG, now) + 1);
+      expect(turn % DEFAULT_CONFIG.round).toBeLessThanOrEqual(DEFAULT_CONFIG.spread);
+      const night = roundAt(
+        DEFAULT_CONFIG,
+        now + untilIdleTurn(context, drawn, { monotonic: now }),
+      );
+      expect(night % DEFAULT_CONFIG.night).toBe(0);
+      expect(night - roundAt(DEFAULT_CONFIG, now)).toBeLessThanOrEqual(DEFAULT_CONFIG.night);
     }),
   );
 });

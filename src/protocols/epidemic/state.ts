@@ -143,7 +143,7 @@ export function untilIdleTurn(context: EpidemicContext, random: RandomValue, clo
 }
 
 /** Whether the member may tell what it knows: it has heard it in an earlier round. */
-export function mayTell({ config, since }: EpidemicContext, now: Micros): boolean {
+export function maySpread({ config, since }: EpidemicContext, now: Micros): boolean {
   return since < roundAt(config, now);
 }
 
@@ -155,9 +155,9 @@ export function turnOf(
 ): Params<EpidemicMessage>["sendEach"] {
   const { config, rules, peers, news } = context;
   const mode = modeIn(context);
-  const tells = infective && mode !== "pull";
-  const called = tells || mode !== "push" ? peers.drawSome(random, fanOutIn(context)) : [];
-  const message: EpidemicMessage = tells ? { type: "Rumour", news: news! } : { type: "Ask", news };
+  const pushes = infective && mode !== "pull";
+  const called = pushes || mode !== "push" ? peers.drawSome(random, fanOutIn(context)) : [];
+  const message: EpidemicMessage = pushes ? { type: "Rumour", news: news! } : { type: "Ask", news };
   const sends = called.map((to): Params<EpidemicMessage>["send"] => ({ to, message }));
   if (rules[ANTI_ENTROPY] !== false && roundAt(config, monotonic) % config.night === 0) {
     const compare: Compare = { type: "Compare", news };

@@ -5,10 +5,10 @@
 import { expect, test } from "vitest";
 import { MILLISECOND } from "#sdk";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { TOWN } from "./nodes.ts";
-import { town } from "./testing/town.ts";
+import { DEFAULT_CONFIG } from "./nodes.ts";
+import { gossipCluster } from "./testing/town.ts";
 
-const scenario = town(4, { ...TOWN, start: 600 * MILLISECOND, night: 8 });
+const scenario = gossipCluster(4, { ...DEFAULT_CONFIG, start: 600 * MILLISECOND, night: 8 });
 
 test.each<[string, readonly string[], number]>([
   ["push with feedback and counter", ["seed 1", "set k 2"], 3.9],

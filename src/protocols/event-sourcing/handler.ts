@@ -60,7 +60,11 @@ const eventOf = ({ command, account }: Handler): AccountEvent => ({
   version: account.version + 1,
 });
 
-const kit = listProtocol<Handler, typeof logEvents, Message>()({
+const { machine, assign, log, persist, reply, send } = listProtocol<
+  Handler,
+  typeof logEvents,
+  Message
+>()({
   guards: {
     "names no amount": (_, { operation }: ClientRequest) => amountOf(operation) === null,
     "refused before": ({ refused }, { from, op }: Received<ClientRequest>) =>
@@ -72,7 +76,6 @@ const kit = listProtocol<Handler, typeof logEvents, Message>()({
   },
   delays: { patience: () => TIMEOUT },
 });
-const { assign, log, persist, reply, send } = kit;
 
 const answer = (op: number, reason?: string): ClientReply => ({
   type: "ClientReply",
@@ -82,7 +85,7 @@ const answer = (op: number, reason?: string): ClientReply => ({
   leader: null,
   ...(reason !== undefined && { reason }),
 });
-const tellClient = (reason?: string) =>
+const replyToClient = (reason?: string) =>
   send(({ command }) => ({ to: command!.client, message: answer(command!.op, reason) }));
 
 const TOO_LITTLE = "not-enough-money";
@@ -110,7 +113,7 @@ const refuse = [
     balance: account.balance,
     amount: command!.amount,
   })),
-  tellClient(TOO_LITTLE),
+  replyToClient(TOO_LITTLE),
 ];
 
 /** The other half of a dual write, if this is its moment. */
@@ -136,10 +139,10 @@ const finish = [
     const isDue = every > 0 && version % every === 0 && version === account.version;
     return isDue ? { to: STORE, message: { type: "Snapshot", account } } : null;
   }),
-  tellClient(),
+  replyToClient(),
 ];
 
-export const handler = kit.machine({
+export const handler = machine({
   id: "handler",
   context: ({ input }) => start(input),
   initial: "idle",
@@ -163,7 +166,7 @@ export const handler = kit.machine({
     },
     deciding: {
       always: [
-        { guard: "done before", target: "idle", actions: tellClient() },
+        { guard: "done before", target: "idle", actions: replyToClient() },
         { guard: "would overdraw", target: "idle", actions: refuse },
         { target: "appending" },
       ],

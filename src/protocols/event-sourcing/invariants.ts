@@ -28,11 +28,11 @@ const projectionIsFold = defineInvariant<null>({
         const log = logOf(world);
         const fold = balanceOf(log.slice(0, version));
         if (version <= log.length && fold === balance) return null;
-        const told =
+        const text =
           version > log.length
             ? verdicts.unsaved(version)
             : verdicts.differs(version, balance, fold);
-        return violated({ ...told, nodes: [VIEW, STORE], events: [id] });
+        return violated({ ...text, nodes: [VIEW, STORE], events: [id] });
       },
     },
   },
@@ -47,8 +47,8 @@ const noLostUpdate = defineInvariant<EventId>({
     log: {
       appended(before, { version, expected }, { id }, world) {
         if (expected === version - 1) return id;
-        const told = verdicts.lostUpdate(version, expected, balanceOf(logOf(world)));
-        return violated({ ...told, nodes: [STORE], events: [before, id] });
+        const text = verdicts.lostUpdate(version, expected, balanceOf(logOf(world)));
+        return violated({ ...text, nodes: [STORE], events: [before, id] });
       },
     },
   },
@@ -57,7 +57,7 @@ const noLostUpdate = defineInvariant<EventId>({
 /** Whether an event is in the outbox, on its way to the queue, or with a handler that may yet publish it. */
 function isPending(event: AccountEvent, world: World): boolean {
   const has = (events: readonly AccountEvent[] = []) =>
-    events.some((candidate) => isSameCommand(candidate, event));
+    events.some((entry) => isSameCommand(entry, event));
   if (has((world.node(STORE).disk as Partial<Stored>).outbox)) return true;
   const sent = [...[...world.packets.values()].map(({ message }) => message), ...world.arriving()];
   return (
@@ -85,7 +85,7 @@ const savedIsPublished = defineInvariant<readonly (AccountEvent & { readonly sav
     if (open.length === 0) return open;
     const gone = open.filter((event) => !isPending(event, world));
     const lost = gone.find(
-      (event) => !queuedIn(world).findLast((candidate) => isSameCommand(candidate, event)),
+      (event) => !queuedIn(world).findLast((entry) => isSameCommand(entry, event)),
     );
     if (!lost) return gone.length === 0 ? open : open.filter((event) => !gone.includes(event));
     const events = [lost.saved, causeOf(step)];

@@ -21,12 +21,16 @@ export interface Projection extends Projected, Pick<Settings, "parameters"> {
   readonly backlog: readonly AccountEvent[];
 }
 
-const wanted = ({ offset, backlog }: Projection): number => offset + backlog.length;
+const nextOffset = ({ offset, backlog }: Projection): number => offset + backlog.length;
 const isOld = ({ backlog, version }: Projection): boolean => backlog[0]!.version <= version;
 
-const kit = listProtocol<Projection, typeof logEvents, Message>()({
+const { machine, assign, log, persist, reply, restart, send } = listProtocol<
+  Projection,
+  typeof logEvents,
+  Message
+>()({
   guards: {
-    "comes next": (here, { offset }: Batch) => offset === wanted(here),
+    "comes next": (here, { offset }: Batch) => offset === nextOffset(here),
     "has a backlog": ({ backlog }) => backlog.length > 0,
     "applied before": isOld,
   },
@@ -36,9 +40,8 @@ const kit = listProtocol<Projection, typeof logEvents, Message>()({
     fetchAgain: () => 2 * SECOND,
   },
 });
-const { assign, log, persist, reply, restart, send } = kit;
 
-const fetch = send((here) => ({ to: QUEUE, message: { type: "Fetch", offset: wanted(here) } }));
+const fetch = send((here) => ({ to: QUEUE, message: { type: "Fetch", offset: nextOffset(here) } }));
 
 const next = [
   assign(({ backlog, offset }) => ({ backlog: backlog.slice(1), offset: offset + 1 })),
@@ -56,7 +59,7 @@ const apply = [
   log("applied", ({ version, balance }) => ({ version, balance })),
 ];
 
-export const projection = kit.machine({
+export const projection = machine({
   id: "projection",
   context: ({ input: { settings, disk } }) => ({
     parameters: settings.parameters,

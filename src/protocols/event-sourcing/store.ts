@@ -80,7 +80,7 @@ const keepSnapshot = [
   })),
 ];
 
-const takeOut = [
+const removeFromOutbox = [
   assign(({ outbox }, { version }: Published) => ({
     outbox: outbox.filter((event) => event.version > version),
   })),
@@ -110,7 +110,7 @@ export const store = machine({
         message: { type: "Publish", events: outbox.slice(0, BATCH) },
       })),
       after: { resend: { target: "relaying", reenter: true } },
-      on: { Published: { guard: "confirms something", target: "idle", actions: takeOut } },
+      on: { Published: { guard: "confirms something", target: "idle", actions: removeFromOutbox } },
     },
   },
 });

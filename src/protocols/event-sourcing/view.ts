@@ -26,9 +26,10 @@ interface Events {
 }
 
 const count = ({ events }: Events): string => plural(events.length, "{n} event", "{n} events");
-const tell = ({ version, amount }: AccountEvent): string => `v${version}: ${formatAmount(amount)}`;
+const formatEvent = ({ version, amount }: AccountEvent): string =>
+  `v${version}: ${formatAmount(amount)}`;
 const carried = (all: Events): string =>
-  all.events.length === 1 ? tell(all.events[0]!) : count(all);
+  all.events.length === 1 ? formatEvent(all.events[0]!) : count(all);
 
 const messages: MessageStyles<Message> = {
   Load: { glyph: "ring", tone: "follower", label: "load", legend: "load, fetch" },
@@ -92,7 +93,7 @@ const cellsOf = (events: readonly AccountEvent[], open: readonly AccountEvent[] 
   events.slice(-SHOWN).map((event) => ({
     text: formatAmount(event.amount),
     settled: !open.includes(event),
-    title: tell(event) + (open.includes(event) ? ", still in the outbox" : ""),
+    title: formatEvent(event) + (open.includes(event) ? ", still in the outbox" : ""),
   }));
 
 const handler = rendererOf<Handler>({

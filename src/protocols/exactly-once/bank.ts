@@ -19,7 +19,7 @@ const oldest =
   (bank: BankContext): boolean =>
     bank.queue.length > 0 && holds(bank, bank.queue[0]!);
 
-const kit = listProtocol<BankContext, typeof bankLogEvents, BankMessage>()({
+const builder = listProtocol<BankContext, typeof bankLogEvents, BankMessage>()({
   guards: {
     "dedupe: answered before": oldest(
       (bank, request) => state.answerBefore(bank, request) !== null,
@@ -35,7 +35,7 @@ const kit = listProtocol<BankContext, typeof bankLogEvents, BankMessage>()({
   },
   delays: { diskWrite: ({ config }) => config.diskWrite },
 });
-const { assign, log, send } = kit;
+const { assign, log, send } = builder;
 
 const reply = ({ client, op }: Request, type: Answer["type"]) => ({
   to: client,
@@ -45,7 +45,7 @@ const finish = assign(() => ({ job: null }));
 const answerJob = send(({ job }) => reply(job!.request, job!.answer));
 
 /** Rows of the dedupe table that are kept in memory only stay out of it. */
-const persist = kit.persist((bank) => ({
+const persist = builder.persist((bank) => ({
   accounts: bank.accounts,
   answered: state.durableRows(bank),
 }));
@@ -55,16 +55,16 @@ const logMoved = (part: Part) =>
     const { request, answer } = job!;
     return answer === "Done" ? { ...request, part, left: accounts[request.client]! } : null;
   });
-const refusal = (request: Request, { accounts }: BankContext) => ({
+const rejectionData = (request: Request, { accounts }: BankContext) => ({
   ...request,
   holds: accounts[request.client] ?? 0,
 });
 const logRefused = log("refused", (bank) =>
-  bank.job!.answer === "Refused" ? refusal(bank.job!.request, bank) : null,
+  bank.job!.answer === "Refused" ? rejectionData(bank.job!.request, bank) : null,
 );
 
 /** The bank. `config` of its node is {@link BankConfig}. */
-export const bankNode = kit.machine({
+export const bankNode = builder.machine({
   id: "bank",
   context: ({ input }) => ({
     ...state.initialContext(input.disk, input.config as BankConfig, input.settings.rules),
@@ -109,7 +109,7 @@ export const bankNode = kit.machine({
           guard: "nothing to write",
           actions: [
             send(({ queue }) => reply(queue[0]!, "Refused")),
-            log("refused", (bank) => refusal(bank.queue[0]!, bank)),
+            log("refused", (bank) => rejectionData(bank.queue[0]!, bank)),
             assign(state.dequeue),
           ],
         },

@@ -67,7 +67,7 @@ function paymentIn({ key = "", value }: Operation, { id, config }: PayerContext)
   return fits && key !== id && config.accounts.includes(key) ? { to: key, amount } : null;
 }
 
-const kit = listProtocol<PayerContext, typeof payerLogEvents, BankMessage>()({
+const builder = listProtocol<PayerContext, typeof payerLogEvents, BankMessage>()({
   guards: {
     "has something to pay": ({ queue }) => queue.length > 0,
     "is a payment": (payer, { operation }: ManualRequest) => paymentIn(operation, payer) !== null,
@@ -85,10 +85,10 @@ const kit = listProtocol<PayerContext, typeof payerLogEvents, BankMessage>()({
     patience: ({ config }) => config.timeout,
   },
 });
-const { assign, log } = kit;
+const { assign, log } = builder;
 
 /** Every copy of a request is this very message. */
-const ask = kit.send(({ op, payment, guarantee, config }) => {
+const sendRequest = builder.send(({ op, payment, guarantee, config }) => {
   const id = guarantee === "at-least-once" ? null : op;
   return { to: config.bank, message: { type: "Transfer", op, id, ...payment! } };
 });
@@ -102,12 +102,12 @@ const begin = <E extends NodeEvent>(choose: (payer: PayerContext, event: E) => P
     attempts: 1,
   })),
   // Before it is sent: an id that is forgotten might be used for something else.
-  kit.persist(({ op }) => ({ op })),
-  kit.call(({ op, payment }) => ({
+  builder.persist(({ op }) => ({ op })),
+  builder.call(({ op, payment }) => ({
     op,
     operation: { f: "transfer", key: payment!.to, value: String(payment!.amount) },
   })),
-  ask,
+  sendRequest,
 ];
 
 const think = [
@@ -154,7 +154,7 @@ const idle = {
 
 /** The payment has come to this, as far as it knows. */
 const end = (last: Outcome, answered: boolean, reason?: string) => [
-  kit.return(({ op, guarantee }) => ({
+  builder.return(({ op, guarantee }) => ({
     op,
     outcome: last,
     data: { mode: guarantee, answered, ...(reason === undefined ? {} : { reason }) },
@@ -162,10 +162,10 @@ const end = (last: Outcome, answered: boolean, reason?: string) => [
   assign(() => ({ last })),
 ];
 
-const asking = ({ op, payment, attempts }: PayerContext) => ({ op, ...payment!, attempts });
+const requestLogData = ({ op, payment, attempts }: PayerContext) => ({ op, ...payment!, attempts });
 
 /** A client of the bank. `config` of its node is {@link PayerConfig}. */
-export const payerNode = kit.machine({
+export const payerNode = builder.machine({
   id: "payer",
   context: ({ input }) => ({
     id: input.id,
@@ -206,14 +206,17 @@ export const payerNode = kit.machine({
           reenter: true,
           actions: [
             assign(({ attempts }) => ({ attempts: attempts + 1 })),
-            ask,
-            log("asks-again", asking),
+            sendRequest,
+            log("asks-again", requestLogData),
           ],
         },
         patience: {
           guard: "asks once",
           target: "idle",
-          actions: [...end("unknown", false, "nobody answered in time"), log("gave-up", asking)],
+          actions: [
+            ...end("unknown", false, "nobody answered in time"),
+            log("gave-up", requestLogData),
+          ],
         },
       },
     },

@@ -20,7 +20,7 @@ export interface TransferEffects {
   /** What its client was told; null while it waits. */
   readonly outcome: Outcome | null;
   /** The event by which it was told; 0 while it waits. */
-  readonly told: EventId;
+  readonly notified: EventId;
   /** Its client has given up. */
   readonly abandoned: boolean;
 }
@@ -41,7 +41,7 @@ export const afterStep = defineChecks<
   typeof bankLogEvents & typeof payerLogEvents
 >().follow<Effects>({
   call: (effects, { node, id, data: { op, operation } }, { settings }) =>
-    remembered(effects, {
+    withTransfer(effects, {
       client: node,
       op,
       to: operation.key ?? "",
@@ -51,11 +51,11 @@ export const afterStep = defineChecks<
       debits: [],
       credits: [],
       outcome: null,
-      told: 0,
+      notified: 0,
       abandoned: false,
     }),
   return: (effects, { node, id, data: { op, outcome } }) =>
-    changed(effects, node, op, () => ({ outcome, told: id })),
+    changed(effects, node, op, () => ({ outcome, notified: id })),
   log: {
     "gave-up": (effects, { op }, { node }) =>
       changed(effects, node, op, () => ({ abandoned: true })),
@@ -67,7 +67,7 @@ export const afterStep = defineChecks<
   },
 });
 
-function remembered(effects: Effects, transfer: TransferEffects): Effects {
+function withTransfer(effects: Effects, transfer: TransferEffects): Effects {
   const before = effects.get(transfer.client) ?? [];
   return new Map(effects).set(transfer.client, [...before, transfer].slice(-REMEMBERED));
 }
@@ -80,10 +80,10 @@ function changed(
   change: (transfer: TransferEffects) => Partial<TransferEffects>,
 ): Effects {
   const before = effects.get(client) ?? [];
-  const place = before.findLastIndex((candidate) => candidate.op === op);
-  const transfer = before[place];
+  const index = before.findLastIndex((entry) => entry.op === op);
+  const transfer = before[index];
   if (transfer === undefined) return effects;
-  return new Map(effects).set(client, before.with(place, { ...transfer, ...change(transfer) }));
+  return new Map(effects).set(client, before.with(index, { ...transfer, ...change(transfer) }));
 }
 
 /** Whether nothing is left that could still do it: no copy of its request is on its way, and none is with the bank. */

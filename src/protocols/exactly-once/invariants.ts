@@ -67,13 +67,13 @@ interface Counted {
 
 /** A promise about what becomes of each transfer. `wrong`: what is wrong with one; null when nothing is. */
 function ofTransfers(
-  card: InvariantInfo & Required<Pick<InvariantInfo, "guaranteed">>,
+  info: InvariantInfo & Required<Pick<InvariantInfo, "guaranteed">>,
   wrong: (transfer: TransferEffects, world: World) => CheckResult | null,
 ): Monitor {
-  const { guaranteed } = card;
+  const { guaranteed } = info;
   const guaranteeIn = ({ settings }: World) => settings.parameters["mode"] as Guarantee;
   const monitor = defineChecks().defineMonitor<Counted>({
-    ...card,
+    ...info,
     start: (world) => ({
       guarantee: guaranteeIn(world),
       effects: new Map(),
@@ -102,8 +102,8 @@ function ofTransfers(
   return assuming(monitor, disksSurvive);
 }
 
-function eventsOf({ call, debits, credits, told }: TransferEffects): readonly EventId[] {
-  return [...new Set([call, ...debits, ...credits, told])]
+function eventsOf({ call, debits, credits, notified }: TransferEffects): readonly EventId[] {
+  return [...new Set([call, ...debits, ...credits, notified])]
     .filter((id) => id > 0)
     .toSorted((a, b) => a - b);
 }

@@ -1,6 +1,6 @@
 /** What the guarantees come to, in numbers. */
 import { defineChecks, errorCount, metricValue, type Annotation, type EventId } from "#sdk";
-import { remarks } from "./text.ts";
+import { annotations } from "./text.ts";
 import { afterStep, isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
 import { totalOf } from "./state.ts";
 import { accountsOf, openingOf } from "./selectors.ts";
@@ -15,21 +15,21 @@ interface Tally {
   readonly opening: number;
   readonly total: number;
   /** What was last noticed. */
-  readonly remark: Annotation | null;
+  readonly annotation: Annotation | null;
 }
 
-function remarkTwice(transfer: TransferEffects): Annotation {
+function annotateDuplicate(transfer: TransferEffects): Annotation {
   const { client, op, to, amount } = transfer;
   return {
     node: client,
-    ...remarks.paidTwice(client, to, amount, op, timesDone(transfer)),
+    ...annotations.paidTwice(client, to, amount, op, timesDone(transfer)),
     cause: transfer.debits.at(-1) ?? transfer.call,
   };
 }
 
-function remarkNever(transfer: TransferEffects): Annotation {
+function annotateMissing(transfer: TransferEffects): Annotation {
   const { client, op, to, amount } = transfer;
-  return { node: client, ...remarks.notPaid(client, to, amount, op), cause: transfer.told };
+  return { node: client, ...annotations.notPaid(client, to, amount, op), cause: transfer.notified };
 }
 
 /** So many transfers of each client are drawn. */
@@ -40,7 +40,7 @@ function doneBy(transfer: TransferEffects): string {
   return ["not paid", "paid once", "paid twice"][times] ?? `paid ${times} times`;
 }
 
-function knownOf({ outcome }: TransferEffects): string {
+function describeOutcome({ outcome }: TransferEffects): string {
   if (outcome === null) return "no answer";
   return outcome === "ok" ? "“done”" : outcome === "fail" ? "“refused”" : "gave up";
 }
@@ -55,7 +55,7 @@ export const transferTally = defineChecks().defineMetric<Tally>({
     never: new Set(),
     opening: totalOf(openingOf(world)),
     total: totalOf(accountsOf(world)),
-    remark: null,
+    annotation: null,
   }),
   on: {
     return: (tally, { data }) =>
@@ -64,21 +64,29 @@ export const transferTally = defineChecks().defineMetric<Tally>({
   step(state, step, world) {
     if (step.events.length === 0) return state;
     const effects = afterStep(state.effects, step, world);
-    let next = effects === state.effects ? state : { ...state, effects, remark: null };
+    let next = effects === state.effects ? state : { ...state, effects, annotation: null };
     const total = totalOf(accountsOf(world));
     if (total !== next.total) next = { ...next, total };
     for (const transfers of effects.values())
       for (const transfer of transfers) {
         const { call } = transfer;
         if (timesDone(transfer) > 1 && !next.twice.has(call))
-          next = { ...next, twice: new Set(next.twice).add(call), remark: remarkTwice(transfer) };
+          next = {
+            ...next,
+            twice: new Set(next.twice).add(call),
+            annotation: annotateDuplicate(transfer),
+          };
         if (
           transfer.abandoned &&
           timesDone(transfer) === 0 &&
           !next.never.has(call) &&
           isOver(transfer, world)
         )
-          next = { ...next, never: new Set(next.never).add(call), remark: remarkNever(transfer) };
+          next = {
+            ...next,
+            never: new Set(next.never).add(call),
+            annotation: annotateMissing(transfer),
+          };
       }
     return next;
   },
@@ -95,9 +103,9 @@ export const transferTally = defineChecks().defineMetric<Tally>({
     rows: [...effects].flatMap(([client, transfers]) =>
       transfers.slice(-SHOWN).map((transfer) => ({
         label: transfers.length === 1 ? client : `${client} ${transfer.op}`,
-        cells: [{ text: doneBy(transfer) }, { text: knownOf(transfer) }],
+        cells: [{ text: doneBy(transfer) }, { text: describeOutcome(transfer) }],
       })),
     ),
   }),
-  annotate: ({ remark }, before) => (remark === before.remark ? null : remark),
+  annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
 });

@@ -50,9 +50,9 @@ const requests = fc
     { minLength: 1, maxLength: 12 },
   )
   .map((payments) => {
-    const asked: Record<string, number> = {};
+    const lastRequested: Record<string, number> = {};
     return payments.map(({ client, to, amount }): Request => {
-      const id = (asked[client] = (asked[client] ?? 0) + 1);
+      const id = (lastRequested[client] = (lastRequested[client] ?? 0) + 1);
       return { client, op: id, id, to, amount };
     });
   });

@@ -14,7 +14,7 @@ export const bankLogEvents = {
   moved(_, request: Request & { readonly part: Part; readonly left: number }) {
     const { op, id, amount, part, left } = request;
     const [client, to] = [named(request.client), named(request.to)];
-    const told = {
+    const descriptions = {
       debit: {
         eli5: plural(
           amount,
@@ -35,7 +35,7 @@ export const bankLogEvents = {
             : `${client}'s request ${op} took effect: ${amount} to ${to}; debit, credit and its id in one write.`,
       },
     }[part];
-    return { ...told, source: "Gray 1981" };
+    return { ...descriptions, source: "Gray 1981" };
   },
   refused: (_, { client, op, id, amount, holds }: Request & { readonly holds: number }) => ({
     eli5: `${named(client)} wants to pay ${plural(amount, "{n} coin", "{n} coins")} and has only ${holds}. The banker says no.`,
@@ -64,7 +64,7 @@ export const bankLogEvents = {
 } satisfies LogEvents;
 
 /** The payment that a client waits for, and how often it has asked for it. */
-interface Asking {
+interface PendingPayment {
   readonly op: number;
   readonly to: string;
   readonly amount: number;
@@ -73,7 +73,7 @@ interface Asking {
 
 /** What a client notes. */
 export const payerLogEvents = {
-  "asks-again": (client, { op, attempts }: Asking) => ({
+  "asks-again": (client, { op, attempts }: PendingPayment) => ({
     eli5: `${named(client)} has heard nothing. Did the slip get lost, or the answer? Pigeon number ${attempts} goes off with the same slip.`,
     expert: `${named(client)} sends request ${op} again, attempt ${attempts}: a lost request, a lost answer and a slow bank look alike.`,
     source: "Spector 1982",
@@ -83,7 +83,7 @@ export const payerLogEvents = {
     expert: `${named(client)} does not send transfer ${named(to)} ${amount}: a payment goes to another account, and moves a whole positive number of coins.`,
     weight: "detail",
   }),
-  "gave-up": (client, { op, to, amount }: Asking) => ({
+  "gave-up": (client, { op, to, amount }: PendingPayment) => ({
     eli5: `${named(client)} has heard nothing and will not ask again. Has ${named(to)} got the ${amount} coins? Nobody here can tell.`,
     expert: `${named(client)} gave up on request ${op} after a single attempt: its outcome is unknown.`,
     source: "Spector 1982",
@@ -156,7 +156,7 @@ export const verdicts = {
 
 // What the meters point out on the stage.
 
-export const remarks = {
+export const annotations = {
   paidTwice: (client: string, to: string, amount: string, op: number, times: number) => ({
     word: "paid twice",
     eli5: `${named(client)} wanted to pay ${named(to)} ${amount} once. It has been done twice.`,

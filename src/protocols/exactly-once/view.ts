@@ -152,17 +152,17 @@ export const payerRenderer = rendererOf<PayerContext, { op: number }>({
   message,
   view(payer, stateName) {
     const { op, payment, attempts, queue, parameters } = payer;
-    const asking = stateName === "asking";
-    const guarantee = asking ? payer.guarantee : (parameters["mode"] as Guarantee);
+    const isWaiting = stateName === "asking";
+    const guarantee = isWaiting ? payer.guarantee : (parameters["mode"] as Guarantee);
     return {
       tone: "client",
       badge: BADGES[guarantee],
-      ...(op === 0 ? {} : { caption: asking ? askingCaption(payer) : toldCaption(payer) }),
-      ...(asking ? { ring: guarantee === "at-most-once" ? "patience" : "resendInterval" } : {}),
+      ...(op === 0 ? {} : { caption: isWaiting ? pendingCaption(payer) : outcomeCaption(payer) }),
+      ...(isWaiting ? { ring: guarantee === "at-most-once" ? "patience" : "resendInterval" } : {}),
       fields: [
         ...opField(op),
         ...inMemory({
-          pays: asking && payment ? `${payment.to} ${payment.amount}` : "nothing",
+          pays: isWaiting && payment ? `${payment.to} ${payment.amount}` : "nothing",
           attempts,
           guarantee,
           waiting: queue.map(({ key, value }) => `${key} ${String(value)}`).join(", ") || null,
@@ -177,11 +177,11 @@ function opField(op: number): Field[] {
   return onDisk({ "last id": op });
 }
 
-function askingCaption({ op, payment, attempts }: PayerContext): string {
+function pendingCaption({ op, payment, attempts }: PayerContext): string {
   return attempts > 1 ? `${op}: asked ${attempts}×` : `${op}: ${payment!.amount} to ${payment!.to}`;
 }
 
-function toldCaption({ op, last }: PayerContext): string {
+function outcomeCaption({ op, last }: PayerContext): string {
   if (last === "ok") return `${op} is done`;
   return last === "fail" ? `${op} was refused` : `${op}: gave up`;
 }

@@ -75,7 +75,7 @@ function plotsOf(world: World): Plot[] {
 }
 
 /** The page asks for plots again and again. */
-const known = new WeakMap<Network, Plot[]>();
+const plotCache = new WeakMap<Network, Plot[]>();
 
 /** Remembers whether the run is undisturbed: otherwise heartbeats may be sent at other times, and there is no forecast. */
 export const forecast = defineChecks().defineMetric<boolean>({
@@ -88,7 +88,7 @@ export const forecast = defineChecks().defineMetric<boolean>({
   read: () => [],
   plots(undisturbed, world) {
     if (!undisturbed) return [];
-    if (!known.has(world.network)) known.set(world.network, plotsOf(world));
-    return known.get(world.network)!;
+    if (!plotCache.has(world.network)) plotCache.set(world.network, plotsOf(world));
+    return plotCache.get(world.network)!;
   },
 });

@@ -14,12 +14,12 @@ export const completeness = defineInvariant<null>({
   on: {
     timer(_, { node, id }, world) {
       const watcher = world.node(node);
-      const state = members.memoryOf(watcher);
+      const context = members.memoryOf(watcher);
       const now = readMonotonic(watcher.clock, world.time);
-      const missed = state?.watches.find(
+      const missed = context?.watches.find(
         (watch) =>
           !watch.suspected &&
-          now - watch.last > timeoutOf(state, watch) &&
+          now - watch.last > timeoutOf(context, watch) &&
           world.node(watch.peer).status === "crashed",
       );
       if (!missed) return null;
@@ -40,9 +40,9 @@ export const mistakesEnd = defineInvariant<null>({
   title: "A heartbeat ends a suspicion",
   eli5: "If you hear a friend knock, you no longer think they are asleep.",
   step(_, { node, events }) {
-    const state = members.memoryOf(node);
+    const context = members.memoryOf(node);
     const arrival = events.find(({ type }) => type === "deliver");
-    if (!state || !arrival || !watchOf(state, arrival.peer!).suspected) return null;
+    if (!context || !arrival || !watchOf(context, arrival.peer!).suspected) return null;
     return violated({
       eli5: `${arrival.peer} has knocked, but ${arrival.node} still says “asleep”.`,
       expert: `${arrival.node} has received a heartbeat from ${arrival.peer} and still suspects it.`,

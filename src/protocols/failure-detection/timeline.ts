@@ -36,9 +36,9 @@ export const timeline = defineChecks().defineMetric<Lines>({
   },
   step(lines, _, { nodes: [n1, n2], time }) {
     const watch = members.memoryOf(n1!)?.watches[0];
-    const says = watch?.suspected ? "suspects" : "trusts";
+    const belief = watch?.suspected ? "suspects" : "trusts";
     const truth = continued(lines.truth, n2!.status, time);
-    const opinion = continued(lines.opinion, watch ? says : "crashed", time);
+    const opinion = continued(lines.opinion, watch ? belief : "crashed", time);
     return truth === lines.truth && opinion === lines.opinion
       ? lines
       : { ...lines, truth, opinion };

@@ -26,14 +26,14 @@ test.each<[string, readonly string[], string, object]>([
     "write x 1 no answer",
     { outcome: "unknown", data: { reason: "nobody answered in time", answered: false } },
   ],
-])("%s", (_, lines, caption, told) => {
+])("%s", (_, lines, caption, expected) => {
   const text = ["scenario cluster", ...lines].join("\n");
   const run = new Run(cluster, parseScript(text, scriptSchemaOf(cluster)));
   run.seek(9 * SECOND);
   const returns = run
     .events(1, run.trace.last)
     .filter(({ type, node }) => type === "return" && node === "c1");
-  expect(returns.map(({ data }) => data)).toMatchObject([told]);
+  expect(returns.map(({ data }) => data)).toMatchObject([expected]);
   const client = run.world.node("c1");
   const shown = cluster.renderers["client"]!.view(client.state, { id: "c1" });
   expect(shown.caption).toBe(caption);

@@ -59,7 +59,7 @@ function isSame(a: Entry, b: Entry): boolean {
 }
 
 /** What stands in the block of a write and is something else; null when nothing does. */
-export function inTheWay({ blocks }: DiskContext, queued: Queued): Entry | null {
+export function conflictingEntry({ blocks }: DiskContext, queued: Queued): Entry | null {
   const entry = entryOf(queued);
   const { request } = queued;
   if (entry === null || request.type !== "Write") return null;
@@ -77,7 +77,7 @@ export function served(context: DiskContext, queued: Queued): Partial<DiskContex
     { length: Math.max(context.blocks.length, request.block + 1) },
     (_, i) => (i === request.block ? entry : (context.blocks[i] ?? null)),
   );
-  return inTheWay(context, queued) === null
+  return conflictingEntry(context, queued) === null
     ? { highest, blocks }
     : { highest, blocks, overwritten: [...context.overwritten, request.block] };
 }
@@ -104,14 +104,17 @@ export function answerTo(context: DiskContext, { request }: Queued): DiskAnswer 
 
 const first = ({ queue }: DiskContext): Queued => queue[0]!;
 
-const kit = listProtocol<DiskContext, typeof logEvents, FailoverMessage>()({
+const { machine, assign, log, send, persist } = listProtocol<
+  DiskContext,
+  typeof logEvents,
+  FailoverMessage
+>()({
   guards: {
     "something to do": ({ queue }) => queue.length > 0,
     "fencing: of an older epoch": (disk) => isFenced(disk, first(disk).request),
   },
   delays: { access: ({ config }) => config.access },
 });
-const { assign, log, send } = kit;
 
 const enqueue = {
   actions: assign((disk, received: Received<DiskRequest>) => {
@@ -129,11 +132,14 @@ function writing(disk: DiskContext) {
   const { from, request } = queued;
   if (request.type !== "Write") return null;
   const { epoch, block, client, op } = request;
-  return { about: { by: from, epoch, block: block + 1, client, op }, lost: inTheWay(disk, queued) };
+  return {
+    about: { by: from, epoch, block: block + 1, client, op },
+    lost: conflictingEntry(disk, queued),
+  };
 }
 
 /** The disk. `config` of its node is {@link DiskConfig}. */
-export const disk = kit.machine({
+export const disk = machine({
   id: "disk",
   context: ({ input }) => {
     const { highest = 0, blocks = [], overwritten = [] } = input.disk as Partial<DiskContext>;
@@ -192,7 +198,7 @@ export const disk = kit.machine({
                 return { ...write.about, whose: client, lost: op, of: writer };
               }),
               assign((disk) => served(disk, first(disk))),
-              kit.persist(({ highest, blocks, overwritten }): Disk => ({
+              persist(({ highest, blocks, overwritten }): Disk => ({
                 highest,
                 blocks,
                 overwritten,

@@ -36,12 +36,12 @@ interface Effects {
 function afterWrite(state: Effects, served: Served, { id }: { readonly id: EventId }) {
   const { writers, newest } = state;
   const { by, epoch } = served;
-  const other = writers.get(epoch);
-  if (other && other.by !== by)
+  const earlier = writers.get(epoch);
+  if (earlier && earlier.by !== by)
     return violated({
-      ...verdicts.twoInOneEpoch(other.by, by, epoch),
-      nodes: [other.by, by],
-      events: [other.event, id],
+      ...verdicts.twoInOneEpoch(earlier.by, by, epoch),
+      nodes: [earlier.by, by],
+      events: [earlier.event, id],
     });
   if (newest && epoch < newest.epoch)
     return violated({
@@ -49,7 +49,7 @@ function afterWrite(state: Effects, served: Served, { id }: { readonly id: Event
       nodes: [newest.by, by],
       events: [newest.event, id],
     });
-  return other
+  return earlier
     ? state
     : { ...state, writers: new Map(writers).set(epoch, { by, epoch, event: id }) };
 }

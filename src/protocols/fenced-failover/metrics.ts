@@ -5,7 +5,7 @@ import { believers, SERVER } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
-interface Crowns {
+interface Primaries {
   readonly now: readonly NodeId[];
   /** Since when nobody has believed it; null while somebody does, or did not yet. */
   readonly nobody: Micros | null;
@@ -15,7 +15,7 @@ interface Crowns {
 }
 
 /** Servers that believe to be primary, and the time without any. */
-export const crowns = defineMetric<Crowns>({
+export const primaries = defineMetric<Primaries>({
   id: "crowns",
   start: () => ({ now: [], nobody: null, longest: null, time: 0 }),
   step(state, step, world) {
@@ -40,13 +40,13 @@ export const crowns = defineMetric<Crowns>({
   ],
 });
 
-interface Refusals {
+interface Rejections {
   readonly refused: number;
   readonly overwritten: number;
 }
 
 /** What the disk has refused, and what has been written over. */
-export const refusals = defineMetric<Refusals>({
+export const rejections = defineMetric<Rejections>({
   id: "refusals",
   start: () => ({ refused: 0, overwritten: 0 }),
   on: {

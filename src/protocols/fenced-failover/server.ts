@@ -30,9 +30,9 @@ import type {
 } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
-import { heardBy, known, MAJORITY, type ServerContext } from "./state.ts";
+import { heardBy, findWrite, MAJORITY, type ServerContext } from "./state.ts";
 
-const kit = listProtocol<ServerContext, typeof logEvents, FailoverMessage>()({
+const builder = listProtocol<ServerContext, typeof logEvents, FailoverMessage>()({
   guards: {
     "begins here": ({ begins }) => begins,
     "majority: may not decide alone": ({ rules }) => rules[MAJORITY] !== false,
@@ -51,14 +51,14 @@ const kit = listProtocol<ServerContext, typeof logEvents, FailoverMessage>()({
     "is of this epoch": (server, { epoch }: Written | Value | Fenced) => epoch === server.epoch,
     "is read or write": (_, { operation: { f } }: ClientRequest) => f === "read" || f === "write",
     "is under way": (server, { from, op }: Received<ClientRequest>) =>
-      known(server, from, op) === "pending",
+      findWrite(server, from, op) === "pending",
     "has been done": (server, { from, op }: Received<ClientRequest>) =>
-      known(server, from, op) === "done",
+      findWrite(server, from, op) === "done",
     "waits for the disk": ({ pending }) => pending.length > 0,
     "waits for nothing": ({ pending }) => pending.length === 0,
   },
   delays: {
-    silence: state.silence,
+    silence: state.electionTimeout,
     voteTimeout: ({ config }, random) =>
       between(random, config.voteTimeout, 2 * config.voteTimeout),
     heartbeatInterval: ({ config }) => config.heartbeat,
@@ -66,9 +66,9 @@ const kit = listProtocol<ServerContext, typeof logEvents, FailoverMessage>()({
     patience: ({ config }) => config.timeout,
   },
 });
-const { broadcast, assign, log, reply, restart, send, sendEach } = kit;
+const { broadcast, assign, log, reply, restart, send, sendEach } = builder;
 
-const persist = kit.persist(state.serverDisk);
+const persist = builder.persist(state.serverDisk);
 const sendHeartbeats = broadcast(({ peers, epoch }) => ({
   to: peers,
   message: { type: "Heartbeat", epoch },
@@ -85,7 +85,7 @@ const replyTo = (to: NodeId, op: number, reply: Partial<ClientReply>) => ({
     ...reply,
   } satisfies ClientReply,
 });
-const sendElsewhere = send(({ leader }, { from, op }: Received<ClientRequest>) =>
+const redirectToLeader = send(({ leader }, { from, op }: Received<ClientRequest>) =>
   replyTo(from, op, { ok: false, leader }),
 );
 
@@ -112,7 +112,7 @@ const stepDown = assign((server, { highest }: Fenced) => state.stepDown(server, 
 /** Comes before it stands: while it still knows whom it has missed. */
 const missPrimary = [
   log("hears-nobody", ({ leader, epoch }) => ({ leader: leader ?? "", epoch })),
-  assign(state.stand),
+  assign(state.startCandidacy),
   persist,
 ];
 
@@ -132,7 +132,7 @@ const giveWay = {
 /** The disk has answered a request: its client is told. */
 const settle = [
   send(({ id, pending }, { client, op, ...answer }: Written | Value) =>
-    pending.some((candidate) => candidate.client === client && candidate.op === op)
+    pending.some((entry) => entry.client === client && entry.op === op)
       ? replyTo(client, op, {
           leader: id,
           ...(answer.type === "Value" ? { value: answer.value } : {}),
@@ -144,12 +144,12 @@ const settle = [
 ];
 
 /** A server. `config` of its node is {@link import("./state.ts").ServerConfig}. */
-export const server = kit.machine({
+export const server = builder.machine({
   id: "server",
   context: ({ input }) => state.startServer(input),
   initial: "starting",
   on: {
-    ClientRequest: { actions: sendElsewhere },
+    ClientRequest: { actions: redirectToLeader },
     VoteRequest: [
       {
         guard: "is of a newer epoch, and no primary is heard",
@@ -230,7 +230,7 @@ export const server = kit.machine({
         voteTimeout: [
           { guard: "somebody hears a primary", target: "standby" },
           // Nobody had enough votes: the next epoch, and not all at once.
-          { target: "asking", reenter: true, actions: [assign(state.stand), persist] },
+          { target: "asking", reenter: true, actions: [assign(state.startCandidacy), persist] },
         ],
       },
     },
@@ -250,7 +250,7 @@ export const server = kit.machine({
           guard: "is for this candidacy",
           target: "primary",
           actions: [
-            assign((server, { blocks }: Claimed) => state.takeOffice(server, blocks)),
+            assign((server, { blocks }: Claimed) => state.becomePrimary(server, blocks)),
             persist,
             log("took-over", ({ epoch, blocks }) => ({ epoch, blocks: blocks.length })),
           ],
@@ -285,7 +285,7 @@ export const server = kit.machine({
               send(({ disk, pending }) => ({ to: disk, message: pending.at(-1)!.request })),
             ],
           },
-          { actions: sendElsewhere },
+          { actions: redirectToLeader },
         ],
         Written: { guard: "is of this epoch", actions: settle },
         Value: { guard: "is of this epoch", actions: settle },

@@ -1,7 +1,14 @@
 /** The disk, votes and the primary’s own count of blocks: the pure parts, in examples and under random order. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { answerTo, inTheWay, isFenced, served, type DiskContext, type Queued } from "./disk.ts";
+import {
+  answerTo,
+  conflictingEntry,
+  isFenced,
+  served,
+  type DiskContext,
+  type Queued,
+} from "./disk.ts";
 import type { Claimed, DiskRequest } from "./messages.ts";
 import {
   accept,
@@ -9,12 +16,12 @@ import {
   hasMajority,
   follow,
   heardBy,
-  known,
+  findWrite,
   settle,
-  silence,
-  stand,
+  electionTimeout,
+  startCandidacy,
   stepDown,
-  takeOffice,
+  becomePrimary,
   type ServerContext,
 } from "./state.ts";
 
@@ -73,7 +80,7 @@ describe("the disk", () => {
         let over = 0;
         for (const queued of requests) {
           expect(isFenced(disk, queued.request)).toBe(false);
-          if (inTheWay(disk, queued) !== null) over++;
+          if (conflictingEntry(disk, queued) !== null) over++;
           disk = { ...disk, ...served(disk, queued) };
         }
         expect(disk.overwritten).toHaveLength(over);
@@ -85,7 +92,7 @@ describe("the disk", () => {
     fc.assert(
       fc.property(fc.array(request, { maxLength: 12 }), request, (before, queued) => {
         let disk = EMPTY;
-        for (const other of before) disk = { ...disk, ...served(disk, other) };
+        for (const earlier of before) disk = { ...disk, ...served(disk, earlier) };
         const once = { ...disk, ...served(disk, queued) };
         expect({ ...once, ...served(once, queued) }).toEqual(once);
       }),
@@ -113,7 +120,7 @@ describe("the disk", () => {
 function serverOf(id: string, change: Partial<ServerContext> = {}): ServerContext {
   return {
     id,
-    peers: ["n1", "n2", "n3"].filter((item) => item !== id),
+    peers: ["n1", "n2", "n3"].filter((peer) => peer !== id),
     disk: "disk",
     config: { first: "n1", heartbeat: 1, voteTimeout: 1, resend: 1, timeout: 1 },
     rules: {},
@@ -144,41 +151,41 @@ describe("votes", () => {
         const servers = new Map(["n1", "n2", "n3"].map((id) => [id, serverOf(id)]));
         const winners = new Map<number, string>();
         for (const { candidate, voter, stands } of steps) {
-          let asking = servers.get(candidate)!;
-          if (stands) asking = { ...asking, ...stand(asking) };
-          else if (candidate !== voter && asking.votes.length > 0) {
-            const asked = servers.get(voter)!;
-            const epoch = asking.candidacy;
-            if (grants(asked, { type: "VoteRequest", epoch }, 0, false)) {
-              servers.set(voter, { ...asked, voted: epoch });
-              asking = { ...asking, votes: [...new Set([...asking.votes, voter])] };
+          let requester = servers.get(candidate)!;
+          if (stands) requester = { ...requester, ...startCandidacy(requester) };
+          else if (candidate !== voter && requester.votes.length > 0) {
+            const voterContext = servers.get(voter)!;
+            const epoch = requester.candidacy;
+            if (grants(voterContext, { type: "VoteRequest", epoch }, 0, false)) {
+              servers.set(voter, { ...voterContext, voted: epoch });
+              requester = { ...requester, votes: [...new Set([...requester.votes, voter])] };
             }
           }
-          servers.set(candidate, asking);
-          if (!hasMajority(asking)) continue;
-          expect(winners.get(asking.candidacy) ?? candidate).toBe(candidate);
-          winners.set(asking.candidacy, candidate);
+          servers.set(candidate, requester);
+          if (!hasMajority(requester)) continue;
+          expect(winners.get(requester.candidacy) ?? candidate).toBe(candidate);
+          winners.set(requester.candidacy, candidate);
         }
       }),
     );
   });
 
   test("none while a primary is heard, or by one", () => {
-    const ask = { type: "VoteRequest", epoch: 5 } as const;
+    const voteRequest = { type: "VoteRequest", epoch: 5 } as const;
     const hearing = serverOf("n3", follow("n1", { type: "Heartbeat", epoch: 1 }, 400_000));
-    expect(grants(hearing, ask, 1_300_000, false)).toBe(false);
+    expect(grants(hearing, voteRequest, 1_300_000, false)).toBe(false);
     expect(heardBy(hearing, 1_300_000, false)).toBe("n1");
-    expect(grants(hearing, ask, 1_400_000, false)).toBe(true);
+    expect(grants(hearing, voteRequest, 1_400_000, false)).toBe(true);
     expect(heardBy(hearing, 1_400_000, false)).toBe(null);
-    expect(grants(serverOf("n1"), ask, 9_000_000, true)).toBe(false);
+    expect(grants(serverOf("n1"), voteRequest, 9_000_000, true)).toBe(false);
     expect(heardBy(serverOf("n1"), 9_000_000, true)).toBe("n1");
-    expect(grants(serverOf("n3", { voted: 5 }), ask, 9_000_000, false)).toBe(false);
+    expect(grants(serverOf("n3", { voted: 5 }), voteRequest, 9_000_000, false)).toBe(false);
   });
 
   test("silence lasts as long as the knob says, and by chance up to twice that", () => {
     fc.assert(
       fc.property(fc.nat(0xffff_ffff), (random) => {
-        const length = silence(serverOf("n2"), random);
+        const length = electionTimeout(serverOf("n2"), random);
         expect(length >= 1_000_000 && length <= 2_000_000).toBe(true);
       }),
     );
@@ -187,14 +194,14 @@ describe("votes", () => {
 
 test("a primary writes behind what it has read, and each request once", () => {
   let primary = serverOf("n2", { candidacy: 2 });
-  primary = { ...primary, ...takeOffice(primary, [null]) };
+  primary = { ...primary, ...becomePrimary(primary, [null]) };
   const write = { type: "ClientRequest", op: 1, operation: { f: "write", key: "x", value: 1 } };
-  expect(known(primary, "c1", 1)).toBe(null);
+  expect(findWrite(primary, "c1", 1)).toBe(null);
   primary = { ...primary, ...accept(primary, "c1", { ...write, type: "ClientRequest" }) };
   expect(primary.pending[0]?.request).toMatchObject({ type: "Write", epoch: 2, block: 1 });
-  expect(known(primary, "c1", 1)).toBe("pending");
+  expect(findWrite(primary, "c1", 1)).toBe("pending");
   primary = { ...primary, ...settle(primary, "c1", 1) };
-  expect(known(primary, "c1", 1)).toBe("done");
+  expect(findWrite(primary, "c1", 1)).toBe("done");
   const gone = { ...primary, ...stepDown(primary, 7) };
   expect([gone.voted, gone.leader, gone.blocks]).toEqual([7, null, []]);
 });

@@ -95,37 +95,37 @@ export function serverDisk({ epoch, voted }: ServerContext): Disk {
 // ── Silence ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** How long the primary may be silent: the knob's time, and by chance up to twice that, so that not all ask at once. */
-export function silence({ parameters }: ServerContext, random: RandomValue): Micros {
-  const least = leastSilence(parameters);
+export function electionTimeout({ parameters }: ServerContext, random: RandomValue): Micros {
+  const least = minElectionTimeout(parameters);
   return between(random, least, 2 * least);
 }
 
-export function leastSilence(parameters: Readonly<Record<string, string>>): Micros {
+export function minElectionTimeout(parameters: Readonly<Record<string, string>>): Micros {
   return parseDuration(parameters["silence"] ?? "") ?? 1_200_000;
 }
 
 /** Whether it has heard a primary so recently that it would not ask itself. */
 function hearsPrimary({ leader, heard, parameters }: ServerContext, now: Micros): boolean {
-  return leader !== null && heard !== null && now - heard < leastSilence(parameters);
+  return leader !== null && heard !== null && now - heard < minElectionTimeout(parameters);
 }
 
 /** What ends with an office or a candidacy. */
-const NOTHING = { votes: [], blocks: [], pending: [], begins: false } as const;
+const CLEARED_ROLE = { votes: [], blocks: [], pending: [], begins: false } as const;
 
 /** A primary is heard, of this epoch or a newer one. */
 export function follow(from: NodeId, { epoch }: Heartbeat, now: Micros): Change {
-  return { ...NOTHING, epoch, leader: from, heard: now };
+  return { ...CLEARED_ROLE, epoch, leader: from, heard: now };
 }
 
 /** Steps down without knowing who comes next. @param highest an epoch that others have begun. */
 export function stepDown({ voted }: ServerContext, highest: Epoch): Change {
-  return { ...NOTHING, leader: null, heard: null, voted: Math.max(voted, highest) };
+  return { ...CLEARED_ROLE, leader: null, heard: null, voted: Math.max(voted, highest) };
 }
 
 // ── Votes ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Stands for the next epoch, with its own vote. */
-export function stand({ id, voted, epoch }: ServerContext): Change {
+export function startCandidacy({ id, voted, epoch }: ServerContext): Change {
   const candidacy = Math.max(voted, epoch) + 1;
   return { candidacy, voted: candidacy, votes: [id], objection: false, leader: null, heard: null };
 }
@@ -155,18 +155,17 @@ export function hasMajority({ votes, peers }: ServerContext): boolean {
 // ── The primary ───────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Takes office with what the disk holds. */
-export function takeOffice({ id, candidacy }: ServerContext, blocks: Blocks): Change {
-  return { ...NOTHING, epoch: candidacy, leader: id, heard: null, blocks };
+export function becomePrimary({ id, candidacy }: ServerContext, blocks: Blocks): Change {
+  return { ...CLEARED_ROLE, epoch: candidacy, leader: id, heard: null, blocks };
 }
 
 /** A write that it has done, or begun; null when this request is new to it. */
-export function known(
+export function findWrite(
   { blocks, pending }: ServerContext,
   client: NodeId,
   op: number,
 ): "done" | "pending" | null {
-  if (pending.some((candidate) => candidate.client === client && candidate.op === op))
-    return "pending";
+  if (pending.some((entry) => entry.client === client && entry.op === op)) return "pending";
   return blocks.some((entry) => entry?.client === client && entry.op === op) ? "done" : null;
 }
 
@@ -192,6 +191,6 @@ export function accept(
 /** The disk has answered. */
 export function settle({ pending }: ServerContext, client: NodeId, op: number): Change {
   return {
-    pending: pending.filter((candidate) => candidate.client !== client || candidate.op !== op),
+    pending: pending.filter((entry) => entry.client !== client || entry.op !== op),
   };
 }

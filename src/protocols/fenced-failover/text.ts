@@ -13,12 +13,12 @@ interface InEpoch {
 }
 
 /** A request for a vote. */
-interface Asked extends InEpoch {
+interface VoteRequestData extends InEpoch {
   readonly for: NodeId;
 }
 
 /** `hears`: the primary that the one who refuses hears; empty when it hears none. */
-interface RefusedVote extends Asked {
+interface RefusedVote extends VoteRequestData {
   readonly voted: Epoch;
   readonly hears: NodeId;
 }
@@ -65,7 +65,7 @@ export const logEvents = {
     source: DAVIDSON,
     weight: "turn",
   }),
-  voted: (n, { epoch, for: candidate }: Asked) => ({
+  voted: (n, { epoch, for: candidate }: VoteRequestData) => ({
     eli5: `${n} hears no drum either and is for ${candidate}.`,
     expert: `${n} votes for ${candidate} in epoch ${epoch}, and for nobody else in it.`,
     weight: "detail",

@@ -146,7 +146,7 @@ function durableFields({ epoch = 1, voted = 1 }: Partial<ServerContext>): Field[
 }
 
 /** What is particular to a server in this mode. */
-function particularsOf(server: ServerContext, stateName: string): Partial<NodeView> {
+function stateDetails(server: ServerContext, stateName: string): Partial<NodeView> {
   const { leader, heard, candidacy, votes, peers, blocks, pending } = server;
   switch (stateName) {
     case "asking":
@@ -165,10 +165,10 @@ function particularsOf(server: ServerContext, stateName: string): Partial<NodeVi
             : `last heard ${leader} at ${formatSeconds(heard)}`,
       };
     default: {
-      const asked = pending.length;
+      const pendingCount = pending.length;
       return {
-        ...(asked > 0
-          ? { caption: `${plural(asked, "{n} request", "{n} requests")} at the disk` }
+        ...(pendingCount > 0
+          ? { caption: `${plural(pendingCount, "{n} request", "{n} requests")} at the disk` }
           : {}),
         cells: cellsOf(blocks, SHOWN / 2, {
           pending: pending.map(({ client, op }) => `${client} ${op}`),
@@ -185,7 +185,7 @@ const serverRenderer = rendererOf<ServerContext, ServerContext>({
   message: viewMessage,
   view: (server, stateName) => ({
     badge: epochBadge(server.epoch),
-    ...particularsOf(server, stateName),
+    ...stateDetails(server, stateName),
     fields: [
       ...durableFields(server),
       ...inMemory({

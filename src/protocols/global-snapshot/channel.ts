@@ -54,7 +54,7 @@ export function afterHandingOver<M extends Numbered>(channel: Channel<M>, messag
   return {
     ...channel,
     received,
-    waiting: channel.waiting.filter((item) => item !== message),
+    waiting: channel.waiting.filter((held) => held !== message),
     ahead: ahead.filter((number) => number > received),
   };
 }

@@ -23,16 +23,16 @@ export function whenWhole<M extends Collecting, R>(done: (state: M, whole: Whole
   return (state: M, part: Part, { node, id }: Happened<"log">, { nodes }: World): M | R => {
     const { snapshot } = part;
     const all = [...state.parts, { ...part, node, event: id }];
-    const its = all.filter((item) => item.snapshot === snapshot);
-    if (its.length < nodes.length) return { ...state, parts: all };
+    const matching = all.filter((entry) => entry.snapshot === snapshot);
+    if (matching.length < nodes.length) return { ...state, parts: all };
     return done(
-      { ...state, parts: all.filter((item) => item.snapshot !== snapshot) },
+      { ...state, parts: all.filter((entry) => entry.snapshot !== snapshot) },
       {
         snapshot,
-        sum: its.reduce((sum, item) => sum + item.balance + inChannels(item), 0),
+        sum: matching.reduce((sum, entry) => sum + entry.balance + inChannels(entry), 0),
         money: CAPITAL * nodes.length,
-        nodes: its.map((item) => item.node),
-        events: its.map(({ event }) => event),
+        nodes: matching.map((entry) => entry.node),
+        events: matching.map(({ event }) => event),
       },
     );
   };

@@ -43,18 +43,18 @@ export const rateOf = ({ parameters }: Settings): number =>
 /** What a payment by hand is worth. */
 const MANUAL = 10;
 /** A message that is younger may still be on its way, and is not sent again. */
-const ON_ITS_WAY = 2 * SECOND;
+const MIN_RESEND_AGE = 2 * SECOND;
 /** So many are sent again at a time. */
 const BURST = 32;
 const NEVER = 60 * MINUTE;
 
 function initialContext({ id, members, settings }: Boot): Bank {
   const banks = members[BANK]!;
-  const place = banks.indexOf(id);
-  const peers = [...banks.slice(place + 1), ...banks.slice(0, place)];
+  const index = banks.indexOf(id);
+  const peers = [...banks.slice(index + 1), ...banks.slice(0, index)];
   const channels = Object.fromEntries(peers.map((peer) => [peer, UNUSED]));
   const fresh = { balance: CAPITAL, payments: 0, channels, parts: [] };
-  return { ...settings, peers, initiates: place === 0, ...fresh };
+  return { ...settings, peers, initiates: index === 0, ...fresh };
 }
 
 type BankNode = ProtocolNode<BankMessage, typeof logEvents, Bank>;
@@ -140,7 +140,7 @@ function receiveAck(node: BankNode, { from, received }: Received<Ack>): void {
   const unacknowledged = channel.unacknowledged.filter(({ message }) => message.number > received);
   setChannel(node, from, { ...channel, unacknowledged });
   for (const { message, at } of unacknowledged.slice(0, BURST))
-    if (node.monotonic - at >= ON_ITS_WAY) node.reply(message);
+    if (node.monotonic - at >= MIN_RESEND_AGE) node.reply(message);
 }
 
 function sendAcks(node: BankNode): void {

@@ -36,7 +36,10 @@ export const latestSnapshot = picture("snapshot", (world) => {
   const number = Math.max(0, ...all.flat().map(({ snapshot }) => snapshot));
   if (number === 0) return null;
   const parts = all.map((own) => own.find(({ snapshot }) => snapshot === number));
-  const sum = parts.reduce((so, part) => so + (part ? part.balance + inChannels(part) : 0), 0);
+  const sum = parts.reduce(
+    (total, part) => total + (part ? part.balance + inChannels(part) : 0),
+    0,
+  );
   const whole = parts.every((part) => part && !isOpen(part));
   const senders = ruleOn(world.settings, RECORD_CHANNELS) ? names : [];
   return {
@@ -81,7 +84,7 @@ function moneyMoves(tally: Tally, _: unknown, { node }: Happened<"log">): Tally 
  * The chance of a state that never was; null unless all delays are the same and banks pay by themselves. The initiator records one delay
  * before the others. In that time it has `a` events on average and the others `b`, and the state is real if all of theirs come first.
  */
-function chanceOf({ network, settings, nodes }: World): number | null {
+function inconsistencyProbability({ network, settings, nodes }: World): number | null {
   const delay = commonLatency(network);
   if (delay?.type !== "fixed") return null;
   const a = (2 * rateOf(settings) * delay.value) / SECOND;
@@ -121,11 +124,11 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
     },
   },
   read({ counted: { all, never, wrong } }, world) {
-    const chance = chanceOf(world);
+    const probability = inconsistencyProbability(world);
     return [
       metricValue("snapshots", "snapshots", all),
       share("never", "state never was", never, all),
-      ...(chance === null ? [] : [share("computed", "computed", chance, 1)]),
+      ...(probability === null ? [] : [share("computed", "computed", probability, 1)]),
       errorCount("wrong", "wrong sums", wrong),
     ];
   },
@@ -143,8 +146,8 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
         },
         {
           label: "computed",
-          cells: [chanceOf(world), correct ? 0 : null].map((chance) =>
-            chance === null ? null : { text: percent(chance) },
+          cells: [inconsistencyProbability(world), correct ? 0 : null].map((probability) =>
+            probability === null ? null : { text: percent(probability) },
           ),
         },
       ],

@@ -12,7 +12,7 @@ interface Transfer {
 interface From {
   readonly from: NodeId;
 }
-type Of = Pick<Part, "snapshot">;
+type SnapshotData = Pick<Part, "snapshot">;
 
 const source = "Chandy and Lamport 1985";
 const marbles = (count: number): string => plural(count, "{n} marble", "{n} marbles");
@@ -36,7 +36,7 @@ export const logEvents = {
     expert: `${node} holds back ${from}’s ${type} number ${number}: an earlier message is missing.`,
     source,
   }),
-  recorded: (node, { snapshot, balance }: Of & Pick<Part, "balance">) => ({
+  recorded: (node, { snapshot, balance }: SnapshotData & Pick<Part, "balance">) => ({
     label: `records ${balance}`,
     mark: `records ${balance}`,
     cut: true,
@@ -45,13 +45,13 @@ export const logEvents = {
     source,
     weight: "turn",
   }),
-  caught: (node, { snapshot, from, amount }: Of & From & Pick<Transfer, "amount">) => ({
+  caught: (node, { snapshot, from, amount }: SnapshotData & From & Pick<Transfer, "amount">) => ({
     label: `${amount} in the channel`,
     eli5: `${node} writes down that the pipe from ${from} had ${marbles(amount)} in it.`,
     expert: `${node} records ${amount} in the channel from ${from} for snapshot ${snapshot}.`,
     source,
   }),
-  closed: (node, { snapshot, from, coins }: Of & From & { readonly coins: number }) => ({
+  closed: (node, { snapshot, from, coins }: SnapshotData & From & { readonly coins: number }) => ({
     label: `marker from ${from}`,
     eli5: `${from}’s purple ball has come. ${node} stops watching that pipe.`,
     expert: `${node} has ${from}’s marker for snapshot ${snapshot}. It has recorded ${coins} in that channel.`,

@@ -55,7 +55,10 @@ export function roamingTarget({ servers, home }: ClientConfig, op: number): Node
   return servers[(servers.indexOf(home) + op) % servers.length]!;
 }
 
-function begins(client: ClientContext, { via, ...operation }: Command): Partial<ClientContext> {
+function beginOperation(
+  client: ClientContext,
+  { via, ...operation }: Command,
+): Partial<ClientContext> {
   const { config, parameters } = client;
   const op = client.op + 1;
   const usual = parameters["clients"] === "roam" ? roamingTarget(config, op) : config.home;
@@ -78,7 +81,7 @@ function request({
   return { to: target, message };
 }
 
-const kit = listProtocol<ClientContext, typeof logEvents, StoreMessage>()({
+const builder = listProtocol<ClientContext, typeof logEvents, StoreMessage>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
     working: ({ parameters }) => parameters["workload"] !== "off",
@@ -90,16 +93,16 @@ const kit = listProtocol<ClientContext, typeof logEvents, StoreMessage>()({
     patience: ({ config }) => config.timeout,
   },
 });
-const { assign, log, send } = kit;
+const { assign, log, send } = builder;
 
-const about = ({ operation, target, attempts }: ClientContext) => ({
+const logData = ({ operation, target, attempts }: ClientContext) => ({
   ...{ f: operation!.f, key: operation!.key, to: target, attempts },
 });
-const keep = kit.persist(({ op, seen }) => ({ op, seen }));
+const keep = builder.persist(({ op, seen }) => ({ op, seen }));
 const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
-  assign((client, event: E) => begins(client, next(client, event))),
+  assign((client, event: E) => beginOperation(client, next(client, event))),
   keep,
-  kit.call(({ op, operation }) => ({ op, operation: operation! })),
+  builder.call(({ op, operation }) => ({ op, operation: operation! })),
   send(request),
 ];
 const keepLatest = [
@@ -107,7 +110,7 @@ const keepLatest = [
   keep,
 ];
 
-const machine = kit.machine({
+const machine = builder.machine({
   id: "client",
   context: ({ input: { id, config, settings, disk, monotonic } }) =>
     ({
@@ -124,7 +127,7 @@ const machine = kit.machine({
   initial: "idle",
   on: { Reply: { actions: keepLatest } },
   states: {
-    idle: idleState(kit, "asking", begin, ({ config, op, id }, { random }) =>
+    idle: idleState(builder, "asking", begin, ({ config, op, id }, { random }) =>
       nextDataOperation({ type: "data", ...config }, random, op + 1, id),
     ),
     asking: {
@@ -136,7 +139,7 @@ const machine = kit.machine({
             target: "idle",
             actions: [
               ...keepLatest,
-              kit.return(({ op }, { version }: Reply) => ({
+              builder.return(({ op }, { version }: Reply) => ({
                 ...{ op, outcome: "ok", value: version?.value ?? null },
                 data: { write: version && writeOf(version) },
               })),
@@ -153,18 +156,18 @@ const machine = kit.machine({
           actions: [
             assign(({ attempts }) => ({ attempts: attempts + 1 })),
             send(request),
-            log("asks-again", about),
-            kit.restart("resendInterval"),
+            log("asks-again", logData),
+            builder.restart("resendInterval"),
           ],
         },
         patience: {
           target: "idle",
           actions: [
-            kit.return((client) => ({
+            builder.return((client) => ({
               ...{ op: client.op, outcome: timeoutOutcome(client) },
               data: { reason: "nobody answered in time", answered: false },
             })),
-            log("gave-up", about),
+            log("gave-up", logData),
             assign((client) => ({
               last: { operation: client.operation!, outcome: timeoutOutcome(client), value: null },
             })),

@@ -58,8 +58,8 @@ interface StampedEvent extends Stamp {
   readonly fresh: boolean;
 }
 
-function clockIn(about: Readonly<Record<string, unknown>>): HLC {
-  return { l: Number(about["l"]), c: Number(about["c"]) };
+function clockIn(data: Readonly<Record<string, unknown>>): HLC {
+  return { l: Number(data["l"]), c: Number(data["c"]) };
 }
 
 /** The receipt and the sending that a step consists of, in order. Messages that go in one step are one event. */
@@ -97,7 +97,7 @@ interface Clocks {
 
 type Check = (
   event: StampedEvent,
-  about: {
+  data: {
     /** What comes before it immediately: the replica’s last event, and the sending of the message. */
     readonly before: readonly Stamp[];
     readonly pt: number;
@@ -108,9 +108,9 @@ type Check = (
 ) => Violation | null;
 
 /** A promise about the timestamp of every event. It is one of hybrid time alone. */
-function ofTimestamps(card: InvariantInfo, check: Check) {
+function ofTimestamps(info: InvariantInfo, check: Check) {
   return defineInvariant<Clocks>({
-    ...card,
+    ...info,
     start: () => ({ last: new Map(), wrong: 0 }),
     step(state, step, world) {
       if (step.node === null) return state;

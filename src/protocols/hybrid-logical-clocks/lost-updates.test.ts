@@ -26,7 +26,7 @@ function losses(
 }
 
 const operation = (f: string) => ({ f, key: "x" });
-const asks = (client: string, op: number) =>
+const request = (client: string, op: number) =>
   ["call", client, { op, operation: operation("write") } satisfies TraceData["call"]] as const;
 const done = (client: string, op: number) =>
   ["return", client, { op, operation: operation("write"), outcome: "ok" }] as const;
@@ -42,37 +42,49 @@ const drops = (dropped: string, kept: string) =>
 const stamps = (kept: string) => ["log", "n1", { name: "written", data: { kept } }] as const;
 
 test("a write loses to its own client’s earlier one", () => {
-  const two = [asks("c1", 1), done("c1", 1), asks("c1", 2), done("c1", 2)];
+  const two = [request("c1", 1), done("c1", 1), request("c1", 2), done("c1", 2)];
   expect(losses(...two, drops("c1 2", "c1 1"))).toEqual(["c1 2 < c1 1"]);
   expect(losses(...two, drops("c1 1", "c1 2"))).toEqual([]);
 });
 
 test("to what its client had read, and to what the writer of that had known", () => {
   const chain = [
-    ...[asks("c1", 1), done("c1", 1), reads("c2", "c1 1"), asks("c2", 1), done("c2", 1)],
-    ...[reads("c3", "c2 1"), asks("c3", 1), done("c3", 1)],
+    ...[request("c1", 1), done("c1", 1), reads("c2", "c1 1"), request("c2", 1), done("c2", 1)],
+    ...[reads("c3", "c2 1"), request("c3", 1), done("c3", 1)],
   ];
   expect(losses(...chain, drops("c3 1", "c2 1"))).toEqual(["c3 1 < c2 1"]);
   expect(losses(...chain, drops("c3 1", "c1 1"))).toEqual(["c3 1 < c1 1"]);
 });
 
 test("not to a concurrent one, and not to one whose answer came after the write was asked for", () => {
-  const apart = [asks("c1", 1), asks("c2", 1), done("c1", 1), reads("c2", null), done("c2", 1)];
+  const apart = [
+    request("c1", 1),
+    request("c2", 1),
+    done("c1", 1),
+    reads("c2", null),
+    done("c2", 1),
+  ];
   expect(losses(...apart, drops("c2 1", "c1 1"))).toEqual([]);
-  const late = [asks("c1", 1), done("c1", 1), asks("c2", 1), reads("c2", "c1 1"), done("c2", 1)];
+  const late = [
+    request("c1", 1),
+    done("c1", 1),
+    request("c2", 1),
+    reads("c2", "c1 1"),
+    done("c2", 1),
+  ];
   expect(losses(...late, drops("c2 1", "c1 1"))).toEqual([]);
 });
 
 test("to an older one of which its client did not know, by true time", () => {
-  const apart = [asks("c1", 1), stamps("c1 1"), asks("c2", 1), done("c2", 1), stamps("c2 1")];
+  const apart = [request("c1", 1), stamps("c1 1"), request("c2", 1), done("c2", 1), stamps("c2 1")];
   expect(losses(...apart, drops("c2 1", "c1 1"))).toEqual(["c2 1 < c1 1?"]);
   expect(losses(...apart, done("c1", 1), drops("c1 1", "c2 1"))).toEqual([]);
 });
 
 test("only once it has been acknowledged, whichever comes first, and each write once", () => {
-  const asked = [asks("c1", 1), done("c1", 1), asks("c1", 2)];
+  const requests = [request("c1", 1), done("c1", 1), request("c1", 2)];
   const loss = drops("c1 2", "c1 1");
-  expect(losses(...asked, loss)).toEqual([]);
-  expect(losses(...asked, loss, done("c1", 2))).toEqual(["c1 2 < c1 1"]);
-  expect(losses(...asked, done("c1", 2), loss, loss)).toEqual(["c1 2 < c1 1"]);
+  expect(losses(...requests, loss)).toEqual([]);
+  expect(losses(...requests, loss, done("c1", 2))).toEqual(["c1 2 < c1 1"]);
+  expect(losses(...requests, done("c1", 2), loss, loss)).toEqual(["c1 2 < c1 1"]);
 });

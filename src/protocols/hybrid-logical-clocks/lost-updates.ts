@@ -14,7 +14,7 @@ import {
 import { writeOf } from "./messages.ts";
 import type { Compared, logEvents, Receipt } from "./text.ts";
 
-type NoteEvent = Happened<"log">;
+type LogTraceEvent = Happened<"log">;
 
 /** A write’s name, from {@link writeOf}. */
 type Name = string;
@@ -89,11 +89,11 @@ export const afterStep = defineChecks<typeof logEvents>().follow<Knowledge>({
     if (outcome !== "ok") return all;
     if (operation.f !== "write") {
       const read = data?.["write"] as Name | null;
-      return read === null ? all : told(all, node, read);
+      return read === null ? all : withObservedWrite(all, node, read);
     }
     const name = writeOf({ client: node, op });
     const acknowledged = recent(all.acknowledged, name, id);
-    return checked({ ...told(all, node, name), acknowledged }, all.dropped.get(name));
+    return checked({ ...withObservedWrite(all, node, name), acknowledged }, all.dropped.get(name));
   },
   log: {
     received: logClock,
@@ -110,7 +110,11 @@ export const afterStep = defineChecks<typeof logEvents>().follow<Knowledge>({
 /** A clock is called fast from so many ms on. */
 const FAST = 50;
 
-function logClock(all: Knowledge, { leader, l }: Receipt, { node, time }: NoteEvent): Knowledge {
+function logClock(
+  all: Knowledge,
+  { leader, l }: Receipt,
+  { node, time }: LogTraceEvent,
+): Knowledge {
   const by = l - time / MILLISECOND;
   return leader === "physical" && by >= FAST
     ? { ...all, fast: recent(all.fast, `${l}`, { node, by }) }
@@ -118,7 +122,7 @@ function logClock(all: Knowledge, { leader, l }: Receipt, { node, time }: NoteEv
 }
 
 /** A replica has stamped a client's write. */
-function withWritten(all: Knowledge, write: Name, { time }: NoteEvent): Knowledge {
+function withWritten(all: Knowledge, write: Name, { time }: LogTraceEvent): Knowledge {
   return { ...all, written: recent(all.written, write, time) };
 }
 
@@ -127,7 +131,7 @@ function compared(
   all: Knowledge,
   { dropped, kept }: Compared,
   winner: Pick<Compared, "stamp" | "by">,
-  { node, id }: NoteEvent,
+  { node, id }: LogTraceEvent,
 ): Knowledge {
   if (!dropped) return all;
   const knew = all.past.get(dropped)?.has(kept) ?? false;
@@ -146,7 +150,7 @@ function compared(
 }
 
 /** A client has been told of a write, and so of all that its writer knew. */
-function told(all: Knowledge, client: NodeId, write: Name): Knowledge {
+function withObservedWrite(all: Knowledge, client: NodeId, write: Name): Knowledge {
   const before = all.knows.get(client);
   if (before?.has(write)) return all;
   const known = [...(all.past.get(write) ?? []), ...(before ?? []), write];

@@ -17,7 +17,7 @@ import { HYBRID_CLOCK, isHybrid, replicateOf, unconfirmed, type ReplicaContext }
 
 type Request = Received<Read | Write>;
 
-const kit = listProtocol<ReplicaContext, typeof logEvents, StoreMessage>()({
+const builder = listProtocol<ReplicaContext, typeof logEvents, StoreMessage>()({
   guards: {
     // Neither the one answered last nor an older one that the network has kept.
     "asked for the first time": ({ answered }, { from, op }: Request) =>
@@ -29,13 +29,13 @@ const kit = listProtocol<ReplicaContext, typeof logEvents, StoreMessage>()({
   },
   delays: { resend: ({ config }) => config.resend },
 });
-const { assign, log, reply, sendEach } = kit;
+const { assign, log, reply, sendEach } = builder;
 
-const persist = kit.persist(state.durablePart);
+const persist = builder.persist(state.durablePart);
 const tick = assign(state.tickForSending);
 
 /** Whether the rule that makes timestamps hybrid has just been switched on. */
-const beginsHybrid = (
+const enablesHybrid = (
   replica: ReplicaContext,
   { settings }: Extract<CommonEvent, { type: "settings" }>,
 ) => settings.rules[HYBRID_CLOCK] !== false && !isHybrid(replica);
@@ -56,14 +56,14 @@ const answer = reply(({ answered, clock }, { from }: Request) => ({
   ...{ type: "Reply", ...answered[from]!, at: clock },
 }));
 
-const askedAgain = [
+const answerDuplicate = [
   { guard: "answered before", actions: [...receive, tick, persist, answer] },
   // Its client has long given it up.
   { actions: [...receive, persist] },
 ] as const;
 
 /** A replica. `config` of its node is `ReplicaConfig`. */
-export const replicaNode = kit.machine({
+export const replicaNode = builder.machine({
   id: "replica",
   context: ({ input }) => state.initialContext(input),
   entry: log("woke", ({ clock }, { input }: Started) =>
@@ -74,12 +74,12 @@ export const replicaNode = kit.machine({
     settings: {
       actions: [
         log("adopted", (replica, event: Extract<CommonEvent, { type: "settings" }>) =>
-          beginsHybrid(replica, event) ? state.adoptHybrid(replica) : null,
+          enablesHybrid(replica, event) ? state.adoptHybrid(replica) : null,
         ),
         assign((replica, event: Extract<CommonEvent, { type: "settings" }>) =>
-          beginsHybrid(replica, event) ? { clock: state.adoptHybrid(replica) } : {},
+          enablesHybrid(replica, event) ? { clock: state.adoptHybrid(replica) } : {},
         ),
-        ...kit.learnSettings(),
+        ...builder.learnSettings(),
         persist,
       ],
     },
@@ -95,29 +95,33 @@ export const replicaNode = kit.machine({
           persist,
           // To everybody, if the client’s write is what stands now.
           sendEach((replica, { from, op, key }) => {
-            const stands = replica.registers[key];
-            return stands?.client === from && stands.op === op
+            const current = replica.registers[key];
+            return current?.client === from && current.op === op
               ? replica.peers.map((to) => ({ to, message: replicateOf(replica, key) }))
               : [];
           }),
           answer,
         ],
       },
-      ...askedAgain,
+      ...answerDuplicate,
     ],
     Read: [
       {
         guard: "asked for the first time",
         actions: [...receive, tick, assign(state.read), persist, answer],
       },
-      ...askedAgain,
+      ...answerDuplicate,
     ],
     Replicate: {
       actions: [
         ...receive,
         tick,
-        log("took", (replica, message: Replicate) => state.winner(state.met(replica, message))),
-        log("kept", (replica, message: Replicate) => state.loser(state.met(replica, message))),
+        log("took", (replica, message: Replicate) =>
+          state.winner(state.compareWithStored(replica, message)),
+        ),
+        log("kept", (replica, message: Replicate) =>
+          state.loser(state.compareWithStored(replica, message)),
+        ),
         assign(state.merge),
         persist,
         reply(({ clock }, { key, version }: Replicate) => ({
@@ -142,7 +146,7 @@ export const replicaNode = kit.machine({
             sendEach((replica) =>
               unconfirmed(replica).map(([to, key]) => ({ to, message: replicateOf(replica, key) })),
             ),
-            kit.restart("resend"),
+            builder.restart("resend"),
           ],
         },
       },

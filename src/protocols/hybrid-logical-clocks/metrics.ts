@@ -1,6 +1,6 @@
 /** How far clocks are apart, how far hybrid time runs ahead of them, and what that costs. */
 import { defineChecks, errorCount, metricValue, MILLISECOND, offsetOf } from "#sdk";
-import { remarks, type logEvents } from "./text.ts";
+import { annotations, type logEvents } from "./text.ts";
 import { afterStep, NOTHING_KNOWN, type Knowledge, type Loss } from "./lost-updates.ts";
 import type { StoreMessage } from "./messages.ts";
 import { readingsOf, REPLICA, replicasOf } from "./selectors.ts";
@@ -40,17 +40,17 @@ export const clockSpread = defineMetric<Spread>({
     log: {
       received(spread, { l, c }, { time }) {
         const off = Math.abs(Math.trunc(l - time / MILLISECOND));
-        return raised(spread, { stamps: off, counted: c });
+        return withMaximums(spread, { stamps: off, counted: c });
       },
     },
     send: (spread, { node, data }, world) =>
       world.node(node).spec.kind === REPLICA
-        ? raised(spread, { counted: (data.message as StoreMessage).at!.c })
+        ? withMaximums(spread, { counted: (data.message as StoreMessage).at!.c })
         : spread,
   },
   step(spread, _, world) {
     const off = readingsOf(world).map((metricValue) => Math.abs(metricValue - world.time));
-    return raised(spread, { clocks: Math.ceil(Math.max(...off) / MILLISECOND) });
+    return withMaximums(spread, { clocks: Math.ceil(Math.max(...off) / MILLISECOND) });
   },
   read: ({ clocks, stamps, counted }) => [
     metricValue("clocks-wrong", "clocks wrong by, ε", clocks, { unit: "ms" }),
@@ -60,7 +60,7 @@ export const clockSpread = defineMetric<Spread>({
 });
 
 /** The most of each so far. */
-function raised(before: Spread, now: Partial<Spread>): Spread {
+function withMaximums(before: Spread, now: Partial<Spread>): Spread {
   const { clocks = 0, stamps = 0, counted = 0 } = now;
   return clocks <= before.clocks && stamps <= before.stamps && counted <= before.counted
     ? before
@@ -88,13 +88,13 @@ export const lostWrites = defineMetric<Knowledge>({
     if (!loss) return null;
     const [client] = loss.later.split(" ") as [string];
     return loss.knew
-      ? { node: client, ...remarks.lost(client), cause: loss.event }
-      : { node: client, ...remarks.dropped(client, blame(loss)), cause: loss.event };
+      ? { node: client, ...annotations.lost(client), cause: loss.event }
+      : { node: client, ...annotations.dropped(client, describeCause(loss)), cause: loss.event };
   },
 });
 
 /** Why the older write bears the later timestamp. */
-function blame({ stamped: { at, ahead, from } }: Loss): string {
+function describeCause({ stamped: { at, ahead, from } }: Loss): string {
   const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
   if (from === null) return "The older one bears the later time.";
   const fast = `the clock of ${from.node}, which was ${seconds(from.by)} fast`;

@@ -14,6 +14,6 @@ export function readingsOf(world: World): readonly Micros[] {
 }
 
 /** Whom a client would ask next if it roamed. */
-export function nextOnItsRound({ spec, disk }: NodeState): NodeId {
+export function nextRoamingTarget({ spec, disk }: NodeState): NodeId {
   return roamingTarget(spec.config as ClientConfig, Number(disk["op"] ?? 0) + 1);
 }

@@ -134,12 +134,12 @@ function owedToAll({ peers, owed }: ReplicaContext, key: string): ReplicaContext
 }
 
 function settled(owed: ReplicaContext["owed"], peer: NodeId, key: string): ReplicaContext["owed"] {
-  const keys = (owed[peer] ?? []).filter((item) => item !== key);
+  const keys = (owed[peer] ?? []).filter((owedKey) => owedKey !== key);
   return { ...owed, [peer]: keys };
 }
 
 /** A version that meets the one that is there, and which of the two stands. */
-interface Meeting {
+interface VersionComparison {
   readonly version: Version;
   readonly before: Version | null;
   readonly stands: Version;
@@ -149,7 +149,7 @@ interface Meeting {
 export function written(
   { id, clock, registers }: ReplicaContext,
   { op, key, value, from }: Received<Write>,
-): Meeting {
+): VersionComparison {
   const version = { value, stamp: { counter: hlc.pack(clock), by: id }, client: from, op };
   const before = registers[key] ?? null;
   return { version, before, stands: latest(before, version) };
@@ -172,14 +172,17 @@ export function read(
 }
 
 /** What another replica’s version comes to here; null where it is the very one that is there. */
-export function met({ registers }: ReplicaContext, { key, version }: Replicate): Meeting | null {
+export function compareWithStored(
+  { registers }: ReplicaContext,
+  { key, version }: Replicate,
+): VersionComparison | null {
   const before = registers[key] ?? null;
   if (before !== null && isSame(before, version)) return null;
   return { version, before, stands: latest(before, version) };
 }
 
 /** What is told of a version that takes the place of what was there; null when it does not. */
-export function winner(meeting: Meeting | null): Compared | null {
+export function winner(meeting: VersionComparison | null): Compared | null {
   if (meeting === null || meeting.stands !== meeting.version) return null;
   const { version, before } = meeting;
   return {
@@ -190,7 +193,7 @@ export function winner(meeting: Meeting | null): Compared | null {
 }
 
 /** What is told of a version that has to go for what was there; null when it stays. */
-export function loser(meeting: Meeting | null) {
+export function loser(meeting: VersionComparison | null) {
   if (meeting === null || meeting.stands === meeting.version) return null;
   const { version, stands } = meeting;
   return {
@@ -206,7 +209,7 @@ function stampedOf({ value, stamp: { counter, by } }: Version) {
 /** Merges it. A node that holds something later tells the others in its own time, and has not forgotten to. */
 export function merge(context: ReplicaContext, message: Received<Replicate>): Change {
   const { key, version, from } = message;
-  const outcome = met(context, message);
+  const outcome = compareWithStored(context, message);
   if (outcome === null) return { owed: settled(context.owed, from, key) };
   if (outcome.stands !== version) return {};
   // What it owed the others has been overtaken; whose version it is tells them.

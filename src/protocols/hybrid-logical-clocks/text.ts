@@ -46,11 +46,11 @@ export const logEvents = {
   received: (node, receipt: Receipt) => {
     const { from, own, at, pt } = receipt;
     const [now, clock] = [print(receipt), formatTime(pt)];
-    const told = at === null ? "an unstamped message of" : `${print(at)} from`;
+    const description = at === null ? "an unstamped message of" : `${print(at)} from`;
     return {
       label: now,
       eli5: toChild(node, receipt),
-      expert: `${node} receives ${told} ${from} at pt = ${clock}, with its own clock at ${print(own)}: (l, c) = ${now}.`,
+      expert: `${node} receives ${description} ${from} at pt = ${clock}, with its own clock at ${print(own)}: (l, c) = ${now}.`,
       source: FIGURE,
       weight: "detail",
     };
@@ -212,7 +212,7 @@ export const verdicts = {
 
 // What the meters point out on the stage.
 
-export const remarks = {
+export const annotations = {
   lost: (client: string) => ({
     word: "lost",
     eli5: `What ${client} wrote is gone, although it had been told “done”.`,

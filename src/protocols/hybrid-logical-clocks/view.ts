@@ -206,11 +206,11 @@ export const clientRenderer = {
 /** What became of its last operation. */
 function outcomeOf({ last }: ClientContext): string | undefined {
   if (!last) return undefined;
-  const asked = describeOperation(last.operation);
-  if (last.outcome !== "ok") return `${asked}: no answer`;
+  const description = describeOperation(last.operation);
+  if (last.outcome !== "ok") return `${description}: no answer`;
   return last.operation.f === "read"
-    ? `${asked} = ${last.value === null ? "nothing" : formatValue(last.value)}`
-    : `${asked}: done`;
+    ? `${description} = ${last.value === null ? "nothing" : formatValue(last.value)}`
+    : `${description}: done`;
 }
 
 export const storeLegend = legendOf(

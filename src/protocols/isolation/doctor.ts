@@ -32,12 +32,12 @@ const WORK = ["sign-off", "sign-off", "sign-on", "sign-on", "admit", "admit", "c
 
 const due = (doctor: Doctor) => statementOf(doctor, hasDocuments(doctor));
 const mayCount = (doctor: Doctor) => ["Commit", "Replace"].includes(due(doctor)!.type);
-const stays = (doctor: Doctor) => doctor.task === "sign-off" && !writesOf(doctor);
+const staysOnCall = (doctor: Doctor) => doctor.task === "sign-off" && !writesOf(doctor);
 
 /** What it has written, or else what it has read. */
 function resultOf(doctor: Doctor): string {
   const values = writesOf(doctor) ?? rowsOf(doctor).map(({ value }) => value);
-  return stays(doctor) ? "stays on call" : Object.values(values).join(", then ");
+  return staysOnCall(doctor) ? "stays on call" : Object.values(values).join(", then ");
 }
 
 const { machine, action } = protocol<Statement | Rollback, typeof logEvents, Doctor, Answer>()({
@@ -110,7 +110,7 @@ const answered = { guard: "answers this", actions: recordAnswer } as const;
 const finish = action((node) => {
   const { callId, operation } = node.context;
   const value = resultOf(node.context);
-  if (stays(node.context)) node.log("stays", {});
+  if (staysOnCall(node.context)) node.log("stays", {});
   node.assign({ last: { operation: operation!, outcome: "ok", value } });
   node.return({ op: callId, outcome: "ok", value });
 });

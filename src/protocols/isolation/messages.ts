@@ -16,9 +16,9 @@ export type Result =
   | { readonly type: "Aborted" };
 
 /** The transaction that a message belongs to, and the number of its statement, from 1. */
-type Place = { readonly txn: Txn; readonly step: number };
+type StatementId = { readonly txn: Txn; readonly step: number };
 
-export type Statement = Request & Place;
-export type Answer = Result & Place;
+export type Statement = Request & StatementId;
+export type Answer = Result & StatementId;
 export type Rollback = { readonly type: "Rollback"; readonly by: NodeId };
 export type TransactionMessage = Statement | Rollback | Answer;

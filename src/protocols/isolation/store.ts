@@ -68,7 +68,8 @@ export function read(store: Store, txn: Transaction, key: Key, dirty: boolean): 
 export function update(store: Store, by: NodeId, ...next: readonly Transaction[]): Store {
   const all = [...store.transactions.filter((txn) => txn.committed || txn.by !== by), ...next];
   const oldest = Math.min(...all.map((txn) => (txn.committed ? Infinity : txn.snapshot)));
-  const isNeeded = (each: Version) => each.commit >= versionAt(store, each.key, oldest).commit;
+  const isNeeded = (version: Version) =>
+    version.commit >= versionAt(store, version.key, oldest).commit;
   const transactions = all.filter(({ committed }) => !committed || committed > oldest);
   return { commits: store.commits, versions: store.versions.filter(isNeeded), transactions };
 }

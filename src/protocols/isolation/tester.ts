@@ -10,13 +10,13 @@ import { INITIAL } from "./settings.ts";
 import { valuesOf } from "./store.ts";
 
 /** A connection: ann's, bob's, and a third that reads the result of an order and resets the rows. */
-type Turn = "a" | "b" | "reset";
+type Connection = "a" | "b" | "reset";
 
 /** All orders of `a` steps of ann and `b` steps of bob. */
-function ordersOf(a: number, b: number): readonly (readonly Turn[])[] {
+function ordersOf(a: number, b: number): readonly (readonly Connection[])[] {
   if (a < 0 || b < 0) return [];
   if (a + b === 0) return [[]];
-  const behind = (turn: Turn) => (rest: readonly Turn[]) => [turn, ...rest];
+  const behind = (connection: Connection) => (rest: readonly Connection[]) => [connection, ...rest];
   return [...ordersOf(a - 1, b).map(behind("a")), ...ordersOf(a, b - 1).map(behind("b"))];
 }
 /** Each transaction reads, writes and commits. */
@@ -25,9 +25,9 @@ export const ORDERS = ordersOf(3, 3);
 export interface Tester {
   /** The durable copy of the current transaction number, so that no number is used twice. */
   readonly op: number;
-  readonly sessions: Readonly<Record<Turn, Session>>;
+  readonly sessions: Readonly<Record<Connection, Session>>;
   /** The turns that are left of this order. */
-  readonly turns: readonly Turn[];
+  readonly turns: readonly Connection[];
   /** Of each order so far: whether the result is wrong. */
   readonly results: readonly boolean[];
 }
@@ -36,7 +36,7 @@ export interface Tester {
 function round(
   task: string,
   number: number,
-  order: readonly Turn[] = [],
+  order: readonly Connection[] = [],
 ): Pick<Tester, "sessions" | "turns"> {
   const a = { by: "ann", number, task, answers: [] };
   const sessions = { a, b: { ...a, by: "bob" }, reset: { ...a, by: "tester", task: "reset" } };
@@ -80,8 +80,11 @@ const sendStatement = action((node) => {
 
 /** Moves on to the next turn. After the last one, it records the result and starts the next interleaving. */
 const recordAnswer = action((node, answer: Answer) => {
-  const [turn, ...remaining] = node.context.turns;
-  const sessions = { ...node.context.sessions, [turn!]: after(current(node.context), answer) };
+  const [connection, ...remaining] = node.context.turns;
+  const sessions = {
+    ...node.context.sessions,
+    [connection!]: after(current(node.context), answer),
+  };
   const turns = remaining.filter((next) => statementOf(sessions[next]));
   if (turns.length > 0) return node.assign({ sessions, turns });
   const { task, number, answers } = sessions.a;

@@ -9,7 +9,7 @@ interface By {
   readonly by: NodeId;
 }
 
-export const tell = (values: Values): string =>
+export const formatValues = (values: Values): string =>
   Object.entries(values)
     .map(([key, value]) => `${key} ${value}`)
     .join(", ");
@@ -25,18 +25,18 @@ const CAHILL = "Cahill, Röhm & Fekete 2008";
 
 export const logEvents = {
   read: (_, { by, rows }: By & { readonly rows: Values }) => ({
-    eli5: `${by} looks at the list and reads “${tell(rows)}”.`,
-    expert: `${by}’s transaction reads ${tell(rows)}.`,
+    eli5: `${by} looks at the list and reads “${formatValues(rows)}”.`,
+    expert: `${by}’s transaction reads ${formatValues(rows)}.`,
     weight: "detail",
   }),
   wrote: (_, { by, writes }: By & { readonly writes: Values }) => ({
-    eli5: `${by} wants to write “${tell(writes)}”. It does not count yet.`,
-    expert: `${by}’s transaction writes ${tell(writes)}. It has not committed.`,
+    eli5: `${by} wants to write “${formatValues(writes)}”. It does not count yet.`,
+    expert: `${by}’s transaction writes ${formatValues(writes)}. It has not committed.`,
     weight: "detail",
   }),
   committed: (_, { by, writes }: By & { readonly writes: Values }) => ({
     eli5: `Now what ${by} has done counts.`,
-    expert: `${by}’s transaction commits${Object.keys(writes).length > 0 ? `: ${tell(writes)}` : ", having written nothing"}.`,
+    expert: `${by}’s transaction commits${Object.keys(writes).length > 0 ? `: ${formatValues(writes)}` : ", having written nothing"}.`,
     source: BERENSON,
   }),
   late: (_, { by }: By) => ({

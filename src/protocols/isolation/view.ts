@@ -12,7 +12,7 @@ import {
 } from "#sdk";
 import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
-import { help, logEvents, tell } from "./text.ts";
+import { help, logEvents, formatValues } from "./text.ts";
 import type { TransactionMessage } from "./messages.ts";
 import { DOCTORS, documentOf, hasDocuments } from "./settings.ts";
 import { running, valuesOf, versionAt, type Store } from "./store.ts";
@@ -32,13 +32,22 @@ const styles: MessageStyles<TransactionMessage> = {
   Write: {
     glyph: "diamond",
     tone: "client",
-    label: (m) => `write ${tell(m.values)}`,
+    label: (m) => `write ${formatValues(m.values)}`,
     legend: "write",
   },
   Commit: { glyph: "star", tone: "client", label: "commit", legend: "commit" },
   Rollback: { glyph: "cross", tone: "client", label: "roll back" },
-  Replace: { glyph: "diamond", tone: "client", label: ({ values }) => `replace ${tell(values)}` },
-  Rows: { glyph: "circle", tone: "leader", label: (m) => tell(valuesOf(m.rows)), legend: "rows" },
+  Replace: {
+    glyph: "diamond",
+    tone: "client",
+    label: ({ values }) => `replace ${formatValues(values)}`,
+  },
+  Rows: {
+    glyph: "circle",
+    tone: "leader",
+    label: (m) => formatValues(valuesOf(m.rows)),
+    legend: "rows",
+  },
   Written: { glyph: "bar", tone: "leader", label: "noted", legend: "noted" },
   Committed: { glyph: "star", tone: "leader", label: "committed", legend: "committed" },
   Aborted: { glyph: "cross", tone: "leader", label: "aborted", legend: "aborted" },
@@ -64,7 +73,7 @@ function cellsOf(db: Store & Pick<Database, "parameters">): readonly Cell[] {
     const readers = running(db).filter(({ snapshot }) => versionAt(db, key, snapshot) === version);
     const open = new Set(readers.flatMap(({ writes }) => writes[key] ?? []));
     const values = valuesOf([version, ...others.map((other) => versionAt(db, other))]);
-    const text = [tell(values), ...open].join("→");
+    const text = [formatValues(values), ...open].join("→");
     const title = `${text}: ${open.size > 0 ? "the last value is not committed" : "committed"}`;
     const color = version === versionAt(db, key) && { epoch: 1 };
     // With a value, even an empty one, the cells may take more room.

@@ -42,7 +42,7 @@ describe("the logical clock", () => {
         const events = play(all);
         const longest: number[] = [];
         for (const { past } of events)
-          longest.push(1 + Math.max(0, ...[...past].map((place) => longest[place]!)));
+          longest.push(1 + Math.max(0, ...[...past].map((index) => longest[index]!)));
         expect(events.map(({ clock }) => clock)).toEqual(longest);
       }),
     );

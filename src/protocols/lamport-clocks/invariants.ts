@@ -17,7 +17,7 @@ import { nameOf } from "./clock.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { keyOf, type ProcessMessage, type Update } from "./messages.ts";
 
-const noted = logEventIn<typeof logEvents>();
+const isLogEvent = logEventIn<typeof logEvents>();
 const { defineInvariant } = defineChecks<typeof logEvents, ProcessMessage>();
 
 // ── The clock condition ───────────────────────────────────────────────────────────────────────────────────────
@@ -40,11 +40,11 @@ function clockEvents({ events }: StepView): ClockEvent[] {
   let sent = false;
   for (const event of events) {
     if (event.node === null) continue;
-    const local = noted(event, "local");
+    const local = isLogEvent(event, "local");
     if (local) found.push({ node: event.node, event: event.id, ...local.data, sent: null });
     else if (event.type === "deliver") delivered = event;
     else if (event.type === "log" && delivered) {
-      const receipt = noted(event, "merged") ?? noted(event, "ticked");
+      const receipt = isLogEvent(event, "merged") ?? isLogEvent(event, "ticked");
       if (!receipt) continue;
       const { clock } = delivered.data.message as ProcessMessage;
       found.push({
@@ -62,7 +62,7 @@ function clockEvents({ events }: StepView): ClockEvent[] {
 }
 
 /** What is wrong with an event's stamp, given the event before it on its process: Lamport's C1 and C2. */
-function misstamped(event: ClockEvent, before: Stamp | undefined): Violation | null {
+function checkTimestamp(event: ClockEvent, before: Stamp | undefined): Violation | null {
   const { node, clock, sent } = event;
   if (before && clock <= before.clock)
     return violated({
@@ -91,7 +91,7 @@ export const clockCondition = defineInvariant<ReadonlyMap<NodeId, Stamp>>({
     if (events.length === 0) return before;
     const last = new Map(before);
     for (const event of events) {
-      const wrong = misstamped(event, last.get(event.node));
+      const wrong = checkTimestamp(event, last.get(event.node));
       if (wrong) return wrong;
       last.set(event.node, { clock: event.clock, event: event.event });
     }
@@ -126,12 +126,12 @@ export const sameOrder = defineInvariant<Lists>({
   on: {
     log: {
       applied({ agreed, from, counts }, { ts, origin, number }, { id, node }) {
-        const place = counts.get(node)!;
+        const position = counts.get(node)!;
         const update = { ts, origin, number, by: node, event: id };
-        const first = agreed[place - from] ?? update;
+        const first = agreed[position - from] ?? update;
         if (first.origin !== origin || first.number !== number)
-          return disagreement(first, update, place + 1);
-        const now = new Map(counts).set(node, place + 1);
+          return disagreement(first, update, position + 1);
+        const now = new Map(counts).set(node, position + 1);
         // What everybody has applied is settled.
         const settled = Math.min(...now.values());
         return {
@@ -144,10 +144,10 @@ export const sameOrder = defineInvariant<Lists>({
   },
 });
 
-function disagreement(first: Applied, second: Applied, place: number): Violation {
+function disagreement(first: Applied, second: Applied, position: number): Violation {
   const [one, other] = [nameOf(first), nameOf(second)];
   return violated({
-    ...verdicts.differentOrder(place, one, first.by, other, second.by),
+    ...verdicts.differentOrder(position, one, first.by, other, second.by),
     nodes: [first.by, second.by],
     events: [first.event, second.event].toSorted((a, b) => a - b),
   });
@@ -167,7 +167,7 @@ interface Causes {
   readonly applied: ReadonlyMap<NodeId, Counts>;
 }
 
-function raised(all: ReadonlyMap<NodeId, Counts>, node: NodeId, of: NodeId, to: number) {
+function withRaisedCount(all: ReadonlyMap<NodeId, Counts>, node: NodeId, of: NodeId, to: number) {
   const counts = new Map(all.get(node));
   if (to > (counts.get(of) ?? 0)) counts.set(of, to);
   return new Map(all).set(node, counts);
@@ -182,22 +182,22 @@ export const causesFirst = defineInvariant<Causes>({
       Multicast(state, { update: { origin, number } }, { node }) {
         // One that came too early is not taken; it comes again.
         if (number !== (state.got.get(node)?.get(origin) ?? 0) + 1) return state;
-        return { ...state, got: raised(state.got, node, origin, number) };
+        return { ...state, got: withRaisedCount(state.got, node, origin, number) };
       },
     },
     log: {
       made: (state, made, { node }) => ({
         ...state,
         knew: new Map(state.knew).set(keyOf(made), state.got.get(node) ?? new Map()),
-        got: raised(state.got, node, made.origin, made.number),
+        got: withRaisedCount(state.got, node, made.origin, made.number),
       }),
       applied(state, update, { id, node }, { nodes }) {
         const { origin, number } = update;
         const has = state.applied.get(node);
         for (const [cause, count] of state.knew.get(keyOf(update)) ?? [])
           if ((has?.get(cause) ?? 0) < count)
-            return upsideDown({ ...update, by: node, event: id }, cause, count);
-        const applied = raised(state.applied, node, origin, number);
+            return causalityViolation({ ...update, by: node, event: id }, cause, count);
+        const applied = withRaisedCount(state.applied, node, origin, number);
         const everywhere = nodes.every(
           ({ spec }) => (applied.get(spec.id)?.get(origin) ?? 0) >= number,
         );
@@ -208,7 +208,7 @@ export const causesFirst = defineInvariant<Causes>({
   },
 });
 
-function upsideDown(update: Applied, cause: NodeId, count: number): Violation {
+function causalityViolation(update: Applied, cause: NodeId, count: number): Violation {
   const { by, origin, event } = update;
   const name = nameOf(update);
   return violated({

@@ -22,16 +22,17 @@ import { nameOf, tick } from "./clock.ts";
 import type { Acknowledge, Letter, ProcessMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
-import { lastMade, multicastOf, overdue, standingOf, type ProcessContext } from "./state.ts";
+import { lastMade, multicastOf, overdue, deliveryStatus, type ProcessContext } from "./state.ts";
 
-const kit = listProtocol<ProcessContext, typeof logEvents, ProcessMessage | Letter>()({
+const builder = listProtocol<ProcessContext, typeof logEvents, ProcessMessage | Letter>()({
   guards: {
     "told: to nobody": (_, { to }: TimerEvent) => to === state.NOBODY,
     "told: to one process": (_, { to }: TimerEvent) => to !== undefined,
     "room in the queue": state.hasRoom,
     "the next of its origin": (process, { update }: ProcessMessage) =>
-      standingOf(process, update) === "next",
-    "got before": (process, { update }: ProcessMessage) => standingOf(process, update) === "copy",
+      deliveryStatus(process, update) === "next",
+    "got before": (process, { update }: ProcessMessage) =>
+      deliveryStatus(process, update) === "copy",
     "wait for all: all heard from": state.isFirst,
     "waits for somebody": state.isOutstanding,
     "waits for nobody": (process) => !state.isOutstanding(process),
@@ -43,9 +44,9 @@ const kit = listProtocol<ProcessContext, typeof logEvents, ProcessMessage | Lett
     resend: ({ config }) => config.resend,
   },
 });
-const { broadcast, assign, log, reply, restart, send, sendEach } = kit;
+const { broadcast, assign, log, reply, restart, send, sendEach } = builder;
 
-const persist = kit.persist(state.durablePart);
+const persist = builder.persist(state.durablePart);
 
 const acknowledgement = (
   { clock, got }: ProcessContext,
@@ -63,8 +64,8 @@ const receipt =
   };
 const logReceipt = [log("merged", receipt(true)), log("ticked", receipt(false))];
 
-const takeIn = [...logReceipt, assign(state.takeIn), persist];
-const takeInAndTick = [...logReceipt, assign(state.takeInAndTick), persist];
+const receive = [...logReceipt, assign(state.receive), persist];
+const receiveAndTick = [...logReceipt, assign(state.receiveAndTick), persist];
 
 const ticks = [assign(({ clock }) => ({ clock: tick(clock) })), persist];
 
@@ -83,7 +84,7 @@ const applyFirst = {
 } as const;
 
 /** A process. `config` of its node is `ProcessConfig`. */
-export const processNode = kit.machine({
+export const processNode = builder.machine({
   id: "process",
   context: ({ input }) => state.initialContext(input),
   entry: log("woke", ({ clock, applied }, { input }: Started) =>
@@ -92,12 +93,12 @@ export const processNode = kit.machine({
   initial: "settled",
   on: {
     // A knob that was turned counts from now on.
-    settings: { actions: kit.learnSettings({ workload: ["nextUpdate"] }) },
+    settings: { actions: builder.learnSettings({ workload: ["nextUpdate"] }) },
     Multicast: [
       {
         guard: "the next of its origin",
         actions: [
-          ...takeInAndTick,
+          ...receiveAndTick,
           broadcast((process, message: ProcessMessage) => ({
             to: process.peers,
             message: acknowledgement(process, message),
@@ -106,11 +107,11 @@ export const processNode = kit.machine({
       },
       {
         guard: "got before",
-        actions: [...takeInAndTick, reply(acknowledgement)],
+        actions: [...receiveAndTick, reply(acknowledgement)],
       },
-      { actions: takeIn },
+      { actions: receive },
     ],
-    Acknowledge: { actions: takeIn },
+    Acknowledge: { actions: receive },
     Letter: {
       actions: [
         ...logReceipt,
@@ -179,7 +180,7 @@ export const processNode = kit.machine({
                   message: multicastOf(process, update, tick(process.clock)),
                 })),
               ),
-              assign(state.goneAgain),
+              assign(state.afterResend),
               persist,
               restart("resend"),
             ],

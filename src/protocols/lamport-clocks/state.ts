@@ -58,7 +58,7 @@ export const NOBODY = "nobody";
 /** So many of the updates applied are kept to be looked at. */
 const LOG = 10;
 /** So many own updates may wait; a node that waits for others makes no more. */
-const ROOM = 4;
+const MAX_PENDING = 4;
 /** So many updates go again to one process at a time. */
 const BURST = 4;
 
@@ -94,7 +94,7 @@ export function durablePart(context: ProcessContext): Disk {
 
 /** Whether it may make another update: not while too many of its own wait. */
 export function hasRoom({ queue, id }: ProcessContext): boolean {
-  return queue.filter(({ origin }) => origin === id).length < ROOM;
+  return queue.filter(({ origin }) => origin === id).length < MAX_PENDING;
 }
 
 /** Makes an update: one event, and the sending of it. */
@@ -128,7 +128,7 @@ export function receiptOf({ clock, rules }: ProcessContext, stamp: number): numb
 }
 
 /** How an update stands to what has come of its origin: the next one, one that is known, or one before which something is missing. */
-export function standingOf({ got }: ProcessContext, { origin, number }: Update) {
+export function deliveryStatus({ got }: ProcessContext, { origin, number }: Update) {
   const known = got[origin] ?? 0;
   return number <= known ? "copy" : number === known + 1 ? "next" : "early";
 }
@@ -136,13 +136,13 @@ export function standingOf({ got }: ProcessContext, { origin, number }: Update) 
 /**
  * Takes a message in. An update that is new is queued; what the sender has, and up to where it has been heard, is learnt from any message.
  */
-export function takeIn(context: ProcessContext, message: Received<ProcessMessage>): Change {
+export function receive(context: ProcessContext, message: Received<ProcessMessage>): Change {
   const { from } = message;
   const { id, peers } = context;
   const receipt = receiptOf(context, message.clock);
   let { queue, got, heard } = context;
   const { update } = message;
-  if (message.type === "Multicast" && standingOf(context, update) === "next") {
+  if (message.type === "Multicast" && deliveryStatus(context, update) === "next") {
     got = { ...got, [update.origin]: update.number };
     queue = insert(queue, { ...update, at: message.monotonic });
   }
@@ -155,8 +155,8 @@ export function takeIn(context: ProcessContext, message: Received<ProcessMessage
 }
 
 /** The same, with an answer, which is an event of its own. */
-export function takeInAndTick(context: ProcessContext, message: Received<ProcessMessage>): Change {
-  const taken = takeIn(context, message);
+export function receiveAndTick(context: ProcessContext, message: Received<ProcessMessage>): Change {
+  const taken = receive(context, message);
   return { ...taken, clock: tick(taken.clock!) };
 }
 
@@ -212,7 +212,7 @@ export function overdue(
 }
 
 /** The clock after that, and when it was. Copies that go at once are one event. */
-export function goneAgain(context: ProcessContext, timer: StepInput): Change {
+export function afterResend(context: ProcessContext, timer: StepInput): Change {
   const gone = overdue(context, timer);
   const touched = (pending: Pending): Pending =>
     gone.some(({ update }) => isSame(update, pending))

@@ -119,9 +119,15 @@ export const verdicts = {
     eli5: `${sent.by} wrote ${sent.clock} on the letter, and ${node} has written down ${clock} for its arrival: it came before it was sent!`,
     expert: `C2 is broken: ${sent.by} sent at C = ${sent.clock}, and ${node} received at C = ${clock}. The effect is stamped before its cause.`,
   }),
-  differentOrder: (place: number, one: string, first: string, other: string, second: string) => ({
-    eli5: `Bead number ${place} is ${one} on the string of ${first} and ${other} on the string of ${second}.`,
-    expert: `${first} applied ${one} at place ${place}, ${second} applied ${other} there.`,
+  differentOrder: (
+    position: number,
+    one: string,
+    first: string,
+    other: string,
+    second: string,
+  ) => ({
+    eli5: `Bead number ${position} is ${one} on the string of ${first} and ${other} on the string of ${second}.`,
+    expert: `${first} applied ${one} at place ${position}, ${second} applied ${other} there.`,
   }),
   effectBeforeCause: (origin: string, count: number, cause: string, name: string, by: string) => ({
     eli5: `${origin} had seen bead number ${count} of ${cause} before it made ${name}. And yet ${by} threads ${name} first.`,

@@ -57,15 +57,15 @@ function cellsOf({ applied = 0, log = [], queue = [] }: Partial<ProcessDisk>): C
 }
 
 /** Everybody's updates have a colour of their own. */
-function cellOf(update: Update, place: number, settled: boolean): Cell {
+function cellOf(update: Update, index: number, settled: boolean): Cell {
   const name = nameOf(update);
   return {
     text: name,
     value: CHANGES[update.origin]!.text,
-    column: String(place),
+    column: String(index),
     epoch: update.origin.charCodeAt(0) % 8,
     settled,
-    title: settled ? `place ${place}: ${name}, applied` : `${name} waits in the queue`,
+    title: settled ? `place ${index}: ${name}, applied` : `${name} waits in the queue`,
   };
 }
 

@@ -29,7 +29,7 @@ interface Contest {
   readonly disturbed: Readonly<Record<string, Micros>>;
 }
 
-const between = (a: NodeId, b: NodeId): string => [a, b].toSorted().join(" ");
+const pairKey = (a: NodeId, b: NodeId): string => [a, b].toSorted().join(" ");
 
 const disturb = (contest: Contest, where: string, time: Micros): Contest => ({
   ...contest,
@@ -41,7 +41,7 @@ const touch = (
 ) => disturb(contest, node, time);
 
 /** Whether a message between the two is still on its way. */
-const isTalking = ({ packets }: World, a: NodeState, b: NodeState): boolean =>
+const hasMessageInFlight = ({ packets }: World, a: NodeState, b: NodeState): boolean =>
   [...packets.values()].some(
     ({ from, to }) => (from === a.index && to === b.index) || (from === b.index && to === a.index),
   );
@@ -57,7 +57,7 @@ export const strongestWins = defineInvariant<Contest>({
     restart: touch,
     pause: touch,
     resume: touch,
-    drop: (contest, { node, peer, time }) => disturb(contest, between(node, peer), time),
+    drop: (contest, { node, peer, time }) => disturb(contest, pairKey(node, peer), time),
     log: {
       called: (contest, _, { node, time }) => ({
         ...contest,
@@ -70,10 +70,10 @@ export const strongestWins = defineInvariant<Contest>({
           (other) =>
             strengthOf(other.spec.id) > strengthOf(node) &&
             other.status === "up" &&
-            [node, other.spec.id, between(node, other.spec.id)].every(
+            [node, other.spec.id, pairKey(node, other.spec.id)].every(
               (where) => (disturbed[where] ?? -1) < since,
             ) &&
-            !isTalking(world, winner, other),
+            !hasMessageInFlight(world, winner, other),
         );
         if (!passedOver) return { called, disturbed };
         const { id: other } = passedOver.spec;
@@ -93,11 +93,11 @@ export const strongestWins = defineInvariant<Contest>({
 /** Longer than a message may take for the timeouts to be right. */
 const LATE = 180 * MILLISECOND;
 
-const isWell = ({ status, slow, clock: { rate } }: NodeState): boolean =>
+const isHealthy = ({ status, slow, clock: { rate } }: NodeState): boolean =>
   status === "up" && slow === 0 && rate > 0.9 * TRUE_RATE && rate < 1.1 * TRUE_RATE;
 
 /** Whether the way from one to the other works; null where there is none. */
-function works({ network }: World, from: NodeState, to: NodeState): boolean | null {
+function linkWorks({ network }: World, from: NodeState, to: NodeState): boolean | null {
   const link = network.link(from.index, to.index);
   return (
     link &&
@@ -131,9 +131,9 @@ export function groupsIn(world: World): readonly (readonly NodeState[])[] {
       group.length >= least &&
       group.every(
         (one) =>
-          isWell(one) &&
+          isHealthy(one) &&
           !waiting.has(one.index) &&
-          group.every((other) => works(world, one, other) !== false),
+          group.every((other) => linkWorks(world, one, other) !== false),
       );
     if (isWhole) groups.push(group);
   }
@@ -174,12 +174,12 @@ export const oneLeader = defineInvariant<Calm>({
   on: { intervention: (_, { time }) => ({ since: null, checked: time }) },
   step(calm, step, world) {
     const { time } = world;
-    const rests = isAtRest(world);
-    if (time - calm.checked < SECOND / 2 && !rests) return calm;
-    const group = groupsIn(world).find((candidate) => !isLed(candidate));
+    const atRest = isAtRest(world);
+    if (time - calm.checked < SECOND / 2 && !atRest) return calm;
+    const group = groupsIn(world).find((members) => !isLed(members));
     if (!group) return { since: null, checked: time };
     const since = calm.since ?? time;
-    if (time - since <= longestIn(world) && !rests) return { since, checked: time };
+    if (time - since <= longestIn(world) && !atRest) return { since, checked: time };
     const names = group.map(({ spec }) => spec.id);
     const leaders = group
       .filter(({ stateName }) => stateName === "leader")

@@ -43,7 +43,7 @@ const isOver = ({ nodes, packets }: World): boolean =>
     ({ status, stateName }) =>
       status !== "up" || stateName === "leader" || stateName === "follower",
   ) && [...packets.values()].every(({ message }) => message.type === "Alive");
-const one = (count: Count): Count => ({ ...count, messages: count.messages + 1 });
+const countMessage = (count: Count): Count => ({ ...count, messages: count.messages + 1 });
 
 const SIZES = [2, 5, 10, 20, 40, 60, 80, 100];
 const curve = (f: (n: number) => number) => SIZES.map((n) => [n, Math.round(f(n))] as const);
@@ -62,9 +62,9 @@ const counting = (
         deposed: (count) => ({ ...count, deposed: count.deposed + 1 }),
       },
       send: {
-        Election: one,
-        OK: one,
-        Coordinator: (count, _, __, world) => (isRing(world) ? count : one(count)),
+        Election: countMessage,
+        OK: countMessage,
+        Coordinator: (count, _, __, world) => (isRing(world) ? count : countMessage(count)),
       },
     },
     step: (count, _, world) => (!count.over && isOver(world) ? { ...count, over: true } : count),

@@ -31,7 +31,7 @@ const { machine, assign, send, log } = listProtocol<Elector, typeof logEvents, E
   },
 });
 
-const stand = [
+const startElection = [
   log("called", () => ({})),
   send((node) => ({ to: next(node), message: { type: "Election", candidate: node.id } })),
 ];
@@ -44,13 +44,13 @@ const pass = send((node, { candidate }: Election) => ({
 /** For a node that has not taken part in this election yet. */
 const fresh = [
   { guard: "it is my own", target: "leader" },
-  { guard: "is smaller", target: "candidate", actions: [swallow, ...stand] },
+  { guard: "is smaller", target: "candidate", actions: [swallow, ...startElection] },
   { target: "relaying", actions: pass },
 ] as const;
 
 /** A node that has sent a candidacy, its own or a stronger one, need not answer a weaker one with its own. */
 const participant = {
-  after: { patience: { target: "candidate", reenter: true, actions: stand } },
+  after: { patience: { target: "candidate", reenter: true, actions: startElection } },
   on: {
     Election: [
       { guard: "it is my own", target: "leader" },
@@ -81,7 +81,10 @@ export const ring = machine({
     ],
   },
   states: {
-    starting: { after: { call: { target: "candidate", actions: stand } }, on: { Election: fresh } },
+    starting: {
+      after: { call: { target: "candidate", actions: startElection } },
+      on: { Election: fresh },
+    },
     follower: { on: { Election: fresh } },
     candidate: participant,
     relaying: participant,

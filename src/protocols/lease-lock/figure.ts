@@ -9,7 +9,7 @@ import {
   type VisualMetric,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { believes, HOLDER, serviceOf } from "./selectors.ts";
+import { believesItHoldsLock, HOLDER, serviceOf } from "./selectors.ts";
 
 interface Turn {
   readonly client: NodeId;
@@ -37,7 +37,7 @@ const SHORTEST = 4 * SECOND;
 /** And go on for so much of their length, so that what has just begun can be seen. */
 const AHEAD = 0.1;
 
-const noted = logEventIn<typeof logEvents>();
+const isLogEvent = logEventIn<typeof logEvents>();
 
 /** The turns with one that goes on or ends now. */
 function now(turns: readonly Turn[], client: NodeId | null, has: boolean, time: Micros) {
@@ -59,14 +59,14 @@ export const lockTurns: VisualMetric<Turns> = {
       believed = now(
         believed,
         node.spec.id,
-        node.status !== "crashed" && believes(node.stateName),
+        node.status !== "crashed" && believesItHoldsLock(node.stateName),
         time,
       );
     const holder = serviceOf(world)?.lease?.client ?? null;
     const before = lent.find(({ to }) => to === null)?.client ?? null;
     if (holder !== before) lent = now(now(lent, before, false, time), holder, true, time);
     for (const event of events) {
-      const wrote = noted(event, "wrote");
+      const wrote = isLogEvent(event, "wrote");
       if (wrote)
         written = [
           ...written,
@@ -114,13 +114,10 @@ export const lockTurns: VisualMetric<Turns> = {
 };
 
 /** A belief, and in another colour what of it is wrong because the lock is lent to somebody else. */
-function beliefsOf(turn: Turn, lent: readonly Turn[]): readonly (Omit<Turn, "client"> & Color)[] {
+function beliefsOf(turn: Turn, leases: readonly Turn[]): readonly (Omit<Turn, "client"> & Color)[] {
   const { from, to } = turn;
-  const other = lent.find(
-    (candidate) =>
-      candidate.client !== turn.client &&
-      candidate.from > from &&
-      candidate.from < (to ?? Infinity),
+  const other = leases.find(
+    (lease) => lease.client !== turn.client && lease.from > from && lease.from < (to ?? Infinity),
   );
   if (!other) return [{ from, to, tone: "leader" }];
   return [

@@ -64,4 +64,4 @@ export function leftAt({ until }: HolderContext, now: Micros): Micros {
 }
 
 /** It believes that it holds the lock no more. */
-export const EMPTY_HANDED = { token: null, until: null, read: null } as const;
+export const NO_LEASE = { token: null, until: null, read: null } as const;

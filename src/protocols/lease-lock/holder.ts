@@ -21,7 +21,7 @@ import type { HolderConfig, HolderContext } from "./holder-state.ts";
 import type { Contents, Grant, LeaseMessage, Refused, StorageAnswer } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
-const kit = listProtocol<HolderContext, typeof logEvents, LeaseMessage>()({
+const builder = listProtocol<HolderContext, typeof logEvents, LeaseMessage>()({
   guards: {
     "workload turned": (holder, { settings }: { readonly settings: Settings }) =>
       state.hasWork(settings) !== state.hasWork(holder),
@@ -53,12 +53,12 @@ const kit = listProtocol<HolderContext, typeof logEvents, LeaseMessage>()({
       Math.max(holder.config.askAgain, state.leftAt(holder, monotonic)),
   },
 });
-const { call, assign, learnSettings, log, persist } = kit;
+const { call, assign, learnSettings, log, persist } = builder;
 
 const send = (to: "lock" | "storage", message: (holder: HolderContext) => LeaseMessage) =>
-  kit.send((holder) => ({ to: holder.config[to], message: message(holder) }));
+  builder.send((holder) => ({ to: holder.config[to], message: message(holder) }));
 
-const returnUnwanted = kit.send(({ config }, { token }: Grant) => ({
+const returnUnwanted = builder.send(({ config }, { token }: Grant) => ({
   to: config.lock,
   message: { type: "Release", token },
 }));
@@ -69,15 +69,15 @@ const logTurn = (name: "holds" | "checked" | "done" | "lease-over" | "unanswered
     return { op, token, read, left: until === null ? null : state.leftAt(holder, monotonic) };
   });
 
-const settle = (outcome: Outcome, about?: { reason: string; answered?: boolean }) =>
-  kit.return(({ op, token, read }) => ({
+const settle = (outcome: Outcome, details?: { reason: string; answered?: boolean }) =>
+  builder.return(({ op, token, read }) => ({
     op,
     outcome,
     ...(outcome === "ok" ? { value: read! + 1 } : {}),
-    data: { token, ...about },
+    data: { token, ...details },
   }));
 
-const end = (last: Outcome) => assign(() => ({ ...state.EMPTY_HANDED, last }));
+const end = (last: Outcome) => assign(() => ({ ...state.NO_LEASE, last }));
 
 const fenced = {
   guard: "answers this",
@@ -100,7 +100,7 @@ const stopsInTime = {
 } as const;
 
 /** A client of the lock. `config` of its node is {@link HolderConfig}. */
-export const holderNode = kit.machine({
+export const holderNode = builder.machine({
   id: "holder",
   context: ({ input }) => ({
     id: input.id,
@@ -108,7 +108,7 @@ export const holderNode = kit.machine({
     parameters: input.settings.parameters,
     op: lastOp(input),
     asked: 0,
-    ...state.EMPTY_HANDED,
+    ...state.NO_LEASE,
     last: null,
   }),
   initial: "idle",
@@ -128,7 +128,7 @@ export const holderNode = kit.machine({
         nextTurn: {
           target: "waiting",
           actions: [
-            assign(({ op }) => ({ op: op + 1, ...state.EMPTY_HANDED })),
+            assign(({ op }) => ({ op: op + 1, ...state.NO_LEASE })),
             // Before it is used: a node that forgets a number might use it for another turn.
             persist(({ op }) => ({ op })),
             call(({ op }) => ({ op, operation: { f: "add" } })),

@@ -127,7 +127,7 @@ export const tokensGrow = defineInvariant<Granted>({
 /** A well service ends a lease so long after its term at the latest, in simulated µs. */
 const SLACK: Micros = 200 * MILLISECOND;
 /** Clocks within this of true time are held to it. */
-const NEARLY_TRUE = 0.1;
+const MAX_CLOCK_DRIFT = 0.1;
 
 interface Locked {
   /** Since when the service has been well with this very lease; null while it is not, or nobody has one. */
@@ -137,13 +137,13 @@ interface Locked {
   readonly granted: EventId;
 }
 
-function isWell(world: World): boolean {
+function isHealthy(world: World): boolean {
   const { status, slow, clock } = lockNode(world);
   return (
     status === "up" &&
     slow === 0 &&
     !world.holdTimers &&
-    Math.abs(clock.rate / TRUE_RATE - 1) <= NEARLY_TRUE
+    Math.abs(clock.rate / TRUE_RATE - 1) <= MAX_CLOCK_DRIFT
   );
 }
 
@@ -155,10 +155,11 @@ export const boundedWait = defineInvariant<Locked>({
   step(state, _, world) {
     const { since, token, granted } = state;
     const { lease = null, waiting = [] } = serviceOf(world) ?? {};
-    if (lease === null || !isWell(world)) return since === null ? state : { ...state, since: null };
+    if (lease === null || !isHealthy(world))
+      return since === null ? state : { ...state, since: null };
     if (since === null || token !== lease.token)
       return { ...state, since: world.time, token: lease.token };
-    const most = lease.term / (1 - NEARLY_TRUE) + SLACK;
+    const most = lease.term / (1 - MAX_CLOCK_DRIFT) + SLACK;
     const [first] = waiting;
     if (!first || world.time - since <= most) return state;
     return violated({

@@ -11,9 +11,9 @@ import {
   type NodeId,
   type TraceEvent,
 } from "#sdk";
-import { remarks, type logEvents } from "./text.ts";
+import { annotations, type logEvents } from "./text.ts";
 import type { Lease } from "./service-state.ts";
-import { believes } from "./selectors.ts";
+import { believesItHoldsLock } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -28,7 +28,7 @@ interface Tally {
   readonly longest: Micros | null;
   /** Who believes that it holds the lock. */
   readonly believers: ReadonlySet<NodeId>;
-  readonly remark: Annotation | null;
+  readonly annotation: Annotation | null;
 }
 
 function toggled<T>(set: ReadonlySet<T>, one: T, there: boolean): ReadonlySet<T> {
@@ -39,8 +39,8 @@ function toggled<T>(set: ReadonlySet<T>, one: T, there: boolean): ReadonlySet<T>
   return next;
 }
 
-function remarkOutlived(old: NodeId, lease: Lease, cause: EventId): Annotation {
-  return { node: old, ...remarks.outlived(lease, old), cause };
+function annotateOutlived(old: NodeId, lease: Lease, cause: EventId): Annotation {
+  return { node: old, ...annotations.outlived(lease, old), cause };
 }
 
 function believing(tally: Tally, node: NodeId, there: boolean): Tally {
@@ -54,8 +54,8 @@ function afterGrant(tally: Tally, lease: Lease, { id, time }: TraceEvent): Tally
   const longest = since === undefined ? tally.longest : Math.max(tally.longest ?? 0, time - since);
   const waiting = new Map(tally.waiting);
   waiting.delete(lease.client);
-  const remark = old === undefined ? tally.remark : remarkOutlived(old, lease, id);
-  return { ...tally, longest, waiting, remark };
+  const annotation = old === undefined ? tally.annotation : annotateOutlived(old, lease, id);
+  return { ...tally, longest, waiting, annotation };
 }
 
 /** Lambs written and lost, writes refused, believers at this moment, and the longest wait for the lock. */
@@ -68,7 +68,7 @@ export const lockTally = defineMetric<Tally>({
     waiting: new Map(),
     longest: null,
     believers: new Set(),
-    remark: null,
+    annotation: null,
   }),
   on: {
     call: (tally, { node, time }) => ({
@@ -76,7 +76,7 @@ export const lockTally = defineMetric<Tally>({
       waiting: new Map(tally.waiting).set(node, time),
     }),
     crash: (tally, { node }) => believing(tally, node, false),
-    stateName: (tally, { node, data }) => believing(tally, node, believes(data.to)),
+    stateName: (tally, { node, data }) => believing(tally, node, believesItHoldsLock(data.to)),
     log: {
       granted: afterGrant,
       wrote: (tally, { before, value = 0 }) => ({
@@ -97,5 +97,5 @@ export const lockTally = defineMetric<Tally>({
     metricValue("believers", "believe to hold it", believers.size, badAbove(1)),
     span("wait", "longest wait", longest),
   ],
-  annotate: ({ remark }, before) => (remark === before.remark ? null : remark),
+  annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
 });

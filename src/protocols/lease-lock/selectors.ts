@@ -21,6 +21,6 @@ export function serviceOf(world: World): ServiceContext | null {
 export const holdersIn = nodesOf(HOLDER).names;
 
 /** Whether a client is in a mode in which it believes that it holds the lock. */
-export function believes(mode: string): boolean {
-  return mode.startsWith("holding");
+export function believesItHoldsLock(stateName: string): boolean {
+  return stateName.startsWith("holding");
 }

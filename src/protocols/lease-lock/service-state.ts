@@ -64,9 +64,9 @@ export function isOfHolder({ lease }: ServiceContext, { client, op }: Waiting): 
 /** In the queue, at its end if it is new there. A client waits for one turn at a time: its latest. */
 export function enqueue(context: ServiceContext, one: Waiting): Partial<ServiceContext> {
   const { waiting } = context;
-  const place = waiting.findIndex(({ client }) => client === one.client);
-  if (place < 0) return { waiting: [...waiting, one] };
-  return waiting[place]!.op > one.op ? {} : { waiting: waiting.with(place, one) };
+  const index = waiting.findIndex(({ client }) => client === one.client);
+  if (index < 0) return { waiting: [...waiting, one] };
+  return waiting[index]!.op > one.op ? {} : { waiting: waiting.with(index, one) };
 }
 
 /** The first of the queue gets the lock, with a token that nobody had before. */

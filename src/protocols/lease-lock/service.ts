@@ -27,7 +27,7 @@ const requestIn = ({ from, op, asked }: Received<Acquire>): Waiting => ({
   asked,
 });
 
-const kit = listProtocol<ServiceContext, typeof logEvents, LeaseMessage>()({
+const builder = listProtocol<ServiceContext, typeof logEvents, LeaseMessage>()({
   guards: {
     "has a lease": ({ lease }) => lease !== null,
     "somebody waits": ({ waiting }) => waiting.length > 0,
@@ -47,7 +47,7 @@ const kit = listProtocol<ServiceContext, typeof logEvents, LeaseMessage>()({
     leaseTerm: ({ lease }, _, { monotonic }) => Math.max(1, (lease?.expires ?? 0) - monotonic),
   },
 });
-const { assign, learnSettings, log, reply, send } = kit;
+const { assign, learnSettings, log, reply, send } = builder;
 
 const enqueue = assign((service, request: Received<Acquire>) =>
   state.enqueue(service, requestIn(request)),
@@ -55,7 +55,7 @@ const enqueue = assign((service, request: Received<Acquire>) =>
 
 /** Written to disk; not while the rule is off. */
 const persist = (what: (service: ServiceContext) => EffectParams["persist"]) =>
-  kit.persist((service) => (service.rules[DURABLE_LEASE] === false ? null : what(service)));
+  builder.persist((service) => (service.rules[DURABLE_LEASE] === false ? null : what(service)));
 
 /** The lease of now as its holder is told of it. */
 function grantOf(service: ServiceContext, asked: Micros, now: Micros): Grant {
@@ -70,7 +70,7 @@ const end = (how: "released" | "expired") => [
 ];
 
 /** The lock service. */
-export const serviceNode = kit.machine({
+export const serviceNode = builder.machine({
   id: "service",
   context: ({ input }) => ({ ...state.initialContext(input.disk, input.settings) }),
   entry: log("started", ({ lastToken, lease }) => ({ lastToken, holder: lease?.client ?? null })),

@@ -12,7 +12,7 @@ import {
 import {
   serve,
   initialContext as initialStorageContext,
-  type Asked,
+  type IncomingRequest,
   type StorageContext,
 } from "./storage-state.ts";
 
@@ -47,12 +47,12 @@ function played(all: readonly Coming[], fenced: boolean) {
   );
   const taken: { readonly client: string; readonly op: number; readonly token: number }[] = [];
   for (const { client, write, token, op, value } of all) {
-    const asked: Asked = {
+    const incoming: IncomingRequest = {
       client,
       request: write ? { type: "Write", op, token, value } : { type: "Read", op, token },
     };
     const before = storage.newest;
-    const { changes, note } = serve(storage, asked);
+    const { changes, note } = serve(storage, incoming);
     storage = { ...storage, ...changes };
     if (note === "wrote") taken.push({ client, op, token });
     expect(storage.newest).toBeGreaterThanOrEqual(before);
@@ -89,18 +89,18 @@ describe("the lock service", () => {
 
   test("grants in the order in which clients first asked, with tokens one greater each", () => {
     fc.assert(
-      fc.property(fc.array(fc.constantFrom(...CLIENTS), { maxLength: 20 }), (asking) => {
+      fc.property(fc.array(fc.constantFrom(...CLIENTS), { maxLength: 20 }), (requesters) => {
         let one = service;
-        asking.forEach((client, i) => {
+        requesters.forEach((client, i) => {
           one = { ...one, ...enqueue(one, { client, op: 1, asked: i }) };
         });
-        const order = [...new Set(asking)];
+        const order = [...new Set(requesters)];
         expect(one.waiting.map(({ client }) => client)).toEqual(order);
         order.forEach((client, i) => {
           one = { ...one, ...grantNext(one, i * SECOND) };
           // What counts is the last copy: the lease cannot have begun before it arrived.
-          const asked = asking.lastIndexOf(client);
-          expect(one.lease).toMatchObject({ client, token: 33 + i, asked });
+          const lastRequest = requesters.lastIndexOf(client);
+          expect(one.lease).toMatchObject({ client, token: 33 + i, asked: lastRequest });
           expect(one.lease!.expires).toBe(i * SECOND + 3 * SECOND);
         });
       }),
@@ -120,13 +120,13 @@ describe("a holder", () => {
     const rate = fc.integer({ min: 950, max: 1050 }).map((value) => value / 1_000);
     const span = fc.integer({ min: 0, max: 10 * SECOND });
     fc.assert(
-      fc.property(rate, rate, span, span, (own, theirs, asks, way) => {
+      fc.property(rate, rate, span, span, (own, theirs, requestTime, way) => {
         // True times: it asks, the lease begins when the request has arrived, or later.
         const term = 3 * SECOND;
-        const ends = asks + way + term / theirs;
-        const asked = Math.round(asks * own);
+        const ends = requestTime + way + term / theirs;
+        const requestedAt = Math.round(requestTime * own);
         const until = believedUntil(
-          { type: "Grant", op: 1, token: 33, lease: term, asked },
+          { type: "Grant", op: 1, token: 33, lease: term, asked: requestedAt },
           config,
         )!;
         expect(until / own).toBeLessThanOrEqual(ends + 1);

@@ -29,7 +29,7 @@ export interface StorageDisk extends Disk {
 }
 
 /** A request and who sent it. */
-export interface Asked {
+export interface IncomingRequest {
   readonly client: NodeId;
   readonly request: StorageRequest;
 }
@@ -45,7 +45,7 @@ export interface StorageContext {
   readonly done: Readonly<Record<NodeId, number>>;
   /** The latest writes, the oldest first. */
   readonly writes: readonly Taken[];
-  readonly queue: readonly Asked[];
+  readonly queue: readonly IncomingRequest[];
 }
 
 /** How many writes it remembers, to be shown. */
@@ -71,7 +71,7 @@ export interface Served {
 }
 
 /** Serves one request, as things stand. */
-export function serve(context: StorageContext, { client, request }: Asked): Served {
+export function serve(context: StorageContext, { client, request }: IncomingRequest): Served {
   const { rules, value, newest, done, writes } = context;
   const { op, token } = request;
   const last = done[client] ?? 0;

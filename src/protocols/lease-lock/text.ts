@@ -226,7 +226,7 @@ export const verdicts = {
 
 // What the meters point out on the stage.
 
-export const remarks = {
+export const annotations = {
   outlived: (lease: { client: string; token: number }, old: string) => ({
     word: `lock is ${lease.client}’s`,
     eli5: `${named(old)} still believes to have the turn. It has been given to ${named(lease.client)}.`,

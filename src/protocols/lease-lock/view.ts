@@ -205,14 +205,14 @@ const holderStyles = {
 } satisfies Record<string, StateStyle>;
 
 /** A holder’s ring is what it believes to be left of its lease, for as long as it looks at the clock. */
-function ringOf(stateName: string, holder: HolderContext): Partial<NodeView> {
+function leaseRing(stateName: string, holder: HolderContext): Partial<NodeView> {
   const { token, until } = holder;
   if (token === null || until === null) return {};
   if (stateName === "holding.sending" || stateName === "holding.writing") return {};
   return { ring: "leaseOver", ringSpan: termOf(holder) };
 }
 
-function doing(stateName: string, { read, last }: HolderContext): string {
+function describeActivity(stateName: string, { read, last }: HolderContext): string {
   switch (stateName) {
     case "waiting":
       return "wants the lock";
@@ -241,8 +241,10 @@ export const holderRenderer = rendererOf<HolderContext, Pick<HolderContext, "op"
     const { token, until, read, op } = context;
     return {
       ...(token === null ? {} : { badge: tokenBadge(token) }),
-      ...(op === 0 && stateName === "idle" ? {} : { caption: doing(stateName, context) }),
-      ...ringOf(stateName, context),
+      ...(op === 0 && stateName === "idle"
+        ? {}
+        : { caption: describeActivity(stateName, context) }),
+      ...leaseRing(stateName, context),
       fields: [
         ...turnField(op),
         ...inMemory({

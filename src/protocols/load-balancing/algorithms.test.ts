@@ -1,6 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { ALGORITHMS, choose, FRESH_ROTA, type Field, type Rota } from "./algorithms.ts";
+import {
+  ALGORITHMS,
+  choose,
+  INITIAL_ROTATION,
+  type ServerPool,
+  type RotationState,
+} from "./algorithms.ts";
 
 /** Servers of which some are up, with what they have to do. */
 const fields = fc
@@ -12,40 +18,44 @@ const fields = fc
     },
   )
   .filter((servers) => servers.some(({ up }) => up))
-  .map((servers): Field => ({
-    places: servers.flatMap(({ up }, place) => (up ? [place] : [])),
+  .map((servers): ServerPool => ({
+    indexes: servers.flatMap(({ up }, index) => (up ? [index] : [])),
     active: servers.map(({ active }) => active),
-    weight: (place) => servers[place]!.weight,
+    weight: (index) => servers[index]!.weight,
   }));
 
 const lucks = fc.array(fc.integer({ min: 0, max: 0xffffffff }), { minLength: 1, maxLength: 60 });
 
 /** The places chosen one after the other. */
-function series(algorithm: (typeof ALGORITHMS)[number], field: Field, random: readonly number[]) {
-  let rota: Rota = FRESH_ROTA;
+function series(
+  algorithm: (typeof ALGORITHMS)[number],
+  pool: ServerPool,
+  random: readonly number[],
+) {
+  let rota: RotationState = INITIAL_ROTATION;
   return random.map((value) => {
-    const choice = choose(algorithm, field, rota, value);
+    const choice = choose(algorithm, pool, rota, value);
     rota = choice.rota;
-    return choice.place;
+    return choice.index;
   });
 }
 
 describe("algorithms", () => {
   test("every one chooses a server that is up", () => {
     fc.assert(
-      fc.property(fields, lucks, fc.constantFrom(...ALGORITHMS), (field, random, algorithm) => {
-        for (const place of series(algorithm, field, random)) expect(field.places).toContain(place);
+      fc.property(fields, lucks, fc.constantFrom(...ALGORITHMS), (pool, random, algorithm) => {
+        for (const index of series(algorithm, pool, random)) expect(pool.indexes).toContain(index);
       }),
     );
   });
 
   test("round robin gives everybody a turn before anybody has a second", () => {
     fc.assert(
-      fc.property(fields, (field) => {
-        const size = field.places.length;
+      fc.property(fields, (pool) => {
+        const size = pool.indexes.length;
         const chosen = series(
           "round-robin",
-          field,
+          pool,
           Array.from({ length: 3 * size }, () => 0),
         );
         for (let i = 0; i + size <= chosen.length; i++)
@@ -56,34 +66,34 @@ describe("algorithms", () => {
 
   test("least connections never chooses one that has more to do than another", () => {
     fc.assert(
-      fc.property(fields, lucks, (field, random) => {
-        const fewest = Math.min(...field.places.map((place) => field.active[place]!));
-        for (const place of series("least-connections", field, random))
-          expect(field.active[place]).toBe(fewest);
+      fc.property(fields, lucks, (pool, random) => {
+        const fewest = Math.min(...pool.indexes.map((index) => pool.active[index]!));
+        for (const index of series("least-connections", pool, random))
+          expect(pool.active[index]).toBe(fewest);
       }),
     );
   });
 
   test("two choices never choose the one server that has most to do, but for drawing it twice", () => {
-    const field: Field = { places: [0, 1, 2, 3], active: [0, 0, 0, 5], weight: () => 1 };
+    const pool: ServerPool = { indexes: [0, 1, 2, 3], active: [0, 0, 0, 5], weight: () => 1 };
     const draws = Array.from({ length: 4_000 }, (_, i) => Math.imul(i, 0x9e3779b1) >>> 0);
-    const worst = series("two-choices", field, draws).filter((place) => place === 3).length;
+    const worst = series("two-choices", pool, draws).filter((index) => index === 3).length;
     // A sixteenth; four standard deviations of 4,000 draws.
     expect(Math.abs(worst - 250)).toBeLessThan(4 * Math.sqrt(4_000 * (1 / 16) * (15 / 16)));
   });
 
   test("weights are kept to the request over every whole round", () => {
     fc.assert(
-      fc.property(fields, (field) => {
-        const total = field.places.reduce((sum, place) => sum + field.weight(place), 0);
+      fc.property(fields, (pool) => {
+        const total = pool.indexes.reduce((sum, index) => sum + pool.weight(index), 0);
         const chosen = series(
           "weighted",
-          field,
+          pool,
           Array.from({ length: 2 * total }, () => 0),
         );
-        for (const place of field.places) {
-          const times = chosen.slice(0, total).filter((value) => value === place).length;
-          expect(times).toBe(field.weight(place));
+        for (const index of pool.indexes) {
+          const times = chosen.slice(0, total).filter((value) => value === index).length;
+          expect(times).toBe(pool.weight(index));
         }
         expect(chosen.slice(total)).toEqual(chosen.slice(0, total));
       }),
@@ -92,11 +102,11 @@ describe("algorithms", () => {
 
   test("smooth: nginx's example of weights 5, 1, 1", () => {
     const weights = [5, 1, 1];
-    const field: Field = {
-      places: [0, 1, 2],
+    const pool: ServerPool = {
+      indexes: [0, 1, 2],
       active: [0, 0, 0],
-      weight: (place) => weights[place]!,
+      weight: (index) => weights[index]!,
     };
-    expect(series("weighted", field, [0, 0, 0, 0, 0, 0, 0])).toEqual([0, 0, 1, 0, 2, 0, 0]);
+    expect(series("weighted", pool, [0, 0, 0, 0, 0, 0, 0])).toEqual([0, 0, 1, 0, 2, 0, 0]);
   });
 });

@@ -15,70 +15,70 @@ export const ALGORITHMS = [
 export type Algorithm = (typeof ALGORITHMS)[number];
 
 /** The servers as the balancer knows them, each by its place in the balancer's list. */
-export interface Field {
+export interface ServerPool {
   /** Those that may be chosen, in order; at least one. */
-  readonly places: readonly number[];
+  readonly indexes: readonly number[];
   /** Requests that were sent to each server of the list and are not answered. */
   readonly active: readonly number[];
   /** How much a server is taken to be able to do, beside the others. */
-  readonly weight: (place: number) => number;
+  readonly weight: (index: number) => number;
 }
 
 /** What the algorithms remember from one choice to the next. */
-export interface Rota {
+export interface RotationState {
   /** Whose turn it was last, by place; -1 before the first. */
   readonly turn: number;
   /** Smooth weighted round robin: how much each server, by place, is owed. */
   readonly owed: readonly number[];
 }
 
-export const FRESH_ROTA: Rota = { turn: -1, owed: [] };
+export const INITIAL_ROTATION: RotationState = { turn: -1, owed: [] };
 
 export interface Choice {
-  readonly place: number;
-  readonly rota: Rota;
+  readonly index: number;
+  readonly rota: RotationState;
 }
 
 /** Chooses a server for the next request. */
 export function choose(
   algorithm: Algorithm,
-  field: Field,
-  rota: Rota,
+  pool: ServerPool,
+  rotation: RotationState,
   random: RandomValue,
 ): Choice {
-  const { places, active } = field;
+  const { indexes, active } = pool;
   switch (algorithm) {
     case "round-robin": {
-      const place = places.find((candidate) => candidate > rota.turn) ?? places[0]!;
-      return { place, rota: { ...rota, turn: place } };
+      const index = indexes.find((next) => next > rotation.turn) ?? indexes[0]!;
+      return { index, rota: { ...rotation, turn: index } };
     }
     case "random":
-      return { place: pick(random, places), rota };
+      return { index: pick(random, indexes), rota: rotation };
     case "least-connections": {
-      const fewest = Math.min(...places.map((place) => active[place]!));
-      const idlest = places.filter((place) => active[place] === fewest);
-      return { place: pick(random, idlest), rota };
+      const fewest = Math.min(...indexes.map((index) => active[index]!));
+      const idlest = indexes.filter((index) => active[index] === fewest);
+      return { index: pick(random, idlest), rota: rotation };
     }
     case "two-choices": {
       // Two independent draws, which may fall on the same server (Mitzenmacher 2001).
-      const [a, b] = [pick(drawAgain(random, 1), places), pick(drawAgain(random, 2), places)];
-      return { place: active[b]! < active[a]! ? b : a, rota };
+      const [a, b] = [pick(drawAgain(random, 1), indexes), pick(drawAgain(random, 2), indexes)];
+      return { index: active[b]! < active[a]! ? b : a, rota: rotation };
     }
     case "weighted":
-      return weighted(field, rota);
+      return weighted(pool, rotation);
   }
 }
 
 /** Smooth weighted round robin, as nginx has it: each is owed its weight, who is owed most is chosen and pays for all. */
-function weighted({ places, active, weight }: Field, rota: Rota): Choice {
-  const owed = active.map((_, place) => rota.owed[place] ?? 0);
+function weighted({ indexes, active, weight }: ServerPool, rotation: RotationState): Choice {
+  const owed = active.map((_, index) => rotation.owed[index] ?? 0);
   let total = 0;
-  let most = places[0]!;
-  for (const place of places) {
-    total += weight(place);
-    owed[place]! += weight(place);
-    if (owed[place]! > owed[most]!) most = place;
+  let most = indexes[0]!;
+  for (const index of indexes) {
+    total += weight(index);
+    owed[index]! += weight(index);
+    if (owed[index]! > owed[most]!) most = index;
   }
   owed[most]! -= total;
-  return { place: most, rota: { ...rota, owed } };
+  return { index: most, rota: { ...rotation, owed } };
 }

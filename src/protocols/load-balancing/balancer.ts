@@ -26,7 +26,7 @@ import type { BalancerMessage } from "./messages.ts";
 import {
   HEALTH_CHECK,
   initialContext,
-  placesUp,
+  healthyIndexes,
   REDISPATCH,
   REQUEST_TIMEOUT,
   weightOf,
@@ -52,21 +52,26 @@ function dispatch(node: BalancerNode, request: Dispatched, index: number): boole
   const balancer = node.context;
   const { servers, active, requests, round, parameters } = balancer;
   const { id, client } = request;
-  const places = placesUp(balancer);
-  if (places.length === 0) {
+  const indexes = healthyIndexes(balancer);
+  if (indexes.length === 0) {
     node.send(client, { type: "Refused", id });
     return false;
   }
   // Requests that arrive at the same instant share a random value, so mix in the ID.
   const random = drawAgain(node.random, index + 1_000 * numberIn(id));
-  const weight = (place: number) => weightOf(balancer, servers[place]!.id);
+  const weight = (i: number) => weightOf(balancer, servers[i]!.id);
   const algorithm = parameters["algorithm"] as Algorithm;
-  const { place, rota } = choose(algorithm, { places, active, weight }, balancer.rota, random);
-  const server = servers[place]!.id;
+  const { index: chosen, rota } = choose(
+    algorithm,
+    { indexes, active, weight },
+    balancer.rota,
+    random,
+  );
+  const server = servers[chosen]!.id;
   const attempt = request.attempt + 1;
   node.assign({
     rota,
-    active: active.with(place, active[place]! + 1),
+    active: active.with(chosen, active[chosen]! + 1),
     requests: [...requests, { ...request, server, attempt, round }],
   });
   node.send(server, { type: "Request", id, attempt });
@@ -78,8 +83,8 @@ function release(node: BalancerNode, ended: readonly Dispatched[]): void {
   const { servers, requests } = node.context;
   const active = [...node.context.active];
   for (const { server } of ended) {
-    const place = servers.findIndex(({ id }) => id === server);
-    active[place] = Math.max(0, active[place]! - 1);
+    const index = servers.findIndex(({ id }) => id === server);
+    active[index] = Math.max(0, active[index]! - 1);
   }
   node.assign({ requests: requests.filter((request) => !ended.includes(request)), active });
 }
@@ -118,8 +123,8 @@ function sendProbes(node: BalancerNode): void {
 const { machine, action } = protocol<BalancerMessage, typeof logEvents, BalancerContext>()({
   initialContext,
   guards: {
-    "a server is up": (balancer) => placesUp(balancer).length > 0,
-    "no server is up": (balancer) => placesUp(balancer).length === 0,
+    "a server is up": (balancer) => healthyIndexes(balancer).length > 0,
+    "no server is up": (balancer) => healthyIndexes(balancer).length === 0,
   },
   delays: { healthInterval: ({ config }) => config.interval },
 });
@@ -135,7 +140,7 @@ const route = action((node, { id, from }: Received<Request>) => {
 /** Forwards a response to the client, unless another server answered first or the request has timed out. */
 const forwardResponse = action((node, { id, attempt, from: server }: Received<Response>) => {
   const { requests, repeated } = node.context;
-  const request = requests.find((candidate) => candidate.id === id);
+  const request = requests.find((entry) => entry.id === id);
   if (!request) {
     node.log(repeated.includes(id) ? "answered-twice" : "answered-too-late", { server, id });
     return;

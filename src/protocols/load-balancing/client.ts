@@ -17,7 +17,7 @@ import type { logEvents } from "./text.ts";
 import { SERVER } from "./state.ts";
 
 /** Times in local µs. */
-export interface CrowdConfig {
+export interface ClientPoolConfig {
   readonly balancer: NodeId;
   /** Mean time of service of one request. */
   readonly service: Micros;
@@ -30,9 +30,9 @@ interface Waiting {
   readonly until: Micros;
 }
 
-export interface CrowdContext {
+export interface ClientPoolContext {
   readonly id: NodeId;
-  readonly config: CrowdConfig;
+  readonly config: ClientPoolConfig;
   readonly parameters: Readonly<Record<string, string>>;
   /** How many servers the load is for. */
   readonly servers: number;
@@ -53,31 +53,31 @@ export function loadIn(parameters: Readonly<Record<string, string>>): number {
 type Reply = Response | Refused;
 
 /** The request that a message is about, `c1.17`, as this client's number; 0 when it waits for no such. */
-function opIn({ id, waiting }: CrowdContext, reply: Reply): number {
+function opIn({ id, waiting }: ClientPoolContext, reply: Reply): number {
   const op = Number(reply.id.slice(id.length + 1));
-  return waiting.some((candidate) => candidate.op === op) ? op : 0;
+  return waiting.some((entry) => entry.op === op) ? op : 0;
 }
 
-type CrowdNode = ProtocolNode<BalancerMessage, typeof logEvents, CrowdContext>;
+type ClientPoolNode = ProtocolNode<BalancerMessage, typeof logEvents, ClientPoolContext>;
 
 /** Sets the one timer that all requests share to the deadline of the oldest request. */
-function startTimeout(node: CrowdNode): void {
+function startTimeout(node: ClientPoolNode): void {
   const oldest = node.context.waiting[0];
   if (oldest) node.setTimer("patience", Math.max(1, oldest.until - node.monotonic));
 }
 
-function stopWaiting(node: CrowdNode, op: number): void {
+function stopWaiting(node: ClientPoolNode, op: number): void {
   node.assign({ waiting: node.context.waiting.filter((request) => request.op !== op) });
 }
 
 const { machine, action, restartTimer } = protocol<
   BalancerMessage,
   typeof logEvents,
-  CrowdContext
+  ClientPoolContext
 >()({
   initialContext: ({ id, config, settings, members, monotonic }) => ({
     id,
-    config: config as CrowdConfig,
+    config: config as ClientPoolConfig,
     parameters: settings.parameters,
     servers: (members[SERVER] ?? []).length,
     // If the disk was wiped, numbering requests from the clock ensures that no ID is used twice.
@@ -89,7 +89,7 @@ const { machine, action, restartTimer } = protocol<
   }),
   durable: ["op"],
   guards: {
-    "is waited for": (crowd, reply: Reply) => opIn(crowd, reply) > 0,
+    "is waited for": (pool, reply: Reply) => opIn(pool, reply) > 0,
     "the first has waited for long enough": ({ waiting }, { monotonic }: NodeEvent) =>
       waiting.length > 0 && waiting[0]!.until <= monotonic,
     busy: ({ parameters }) => parameters["workload"] !== "off",
@@ -118,7 +118,7 @@ const receiveResponse = action((node, reply: Reply) => {
   node.return({ op, outcome: "ok" });
 });
 
-const receiveRefusal = action((node, reply: Reply) => {
+const receiveRejection = action((node, reply: Reply) => {
   const op = opIn(node.context, reply);
   stopWaiting(node, op);
   node.assign({ refused: node.context.refused + 1 });
@@ -138,13 +138,13 @@ const giveUp = action((node) => {
   startTimeout(node);
 });
 
-/** The clients. Their node's `config` is a {@link CrowdConfig}. */
-export const crowdNode = machine({
+/** The clients. Their node's `config` is a {@link ClientPoolConfig}. */
+export const clientPoolNode = machine({
   id: "clients",
   on: {
     command: { actions: sendRequest },
     Response: { guard: "is waited for", actions: receiveResponse },
-    Refused: { guard: "is waited for", actions: receiveRefusal },
+    Refused: { guard: "is waited for", actions: receiveRejection },
     patience: [
       { guard: "the first has waited for long enough", actions: giveUp },
       { actions: action(startTimeout) },

@@ -150,7 +150,7 @@ function lose(
 }
 
 /** The requests that die with a server: sent there, and neither they nor their answers on their way. */
-function diedWith(world: World, server: NodeId): string[] {
+function requestsLostWith(world: World, server: NodeId): string[] {
   const traveling = new Set(
     [...world.packets.values()].map(({ message }) => (message as Partial<Request>).id),
   );
@@ -165,7 +165,9 @@ function afterCrash(answers: Answers, event: Happened<"crash" | "error">, world:
   const { node } = event;
   // A node that forgets everything has promised nothing.
   if (node === balancerIn(world).spec.id) return { ...answers, lost: new Map() };
-  return isServer(world.node(node)) ? lose(answers, diedWith(world, node), node, event) : answers;
+  return isServer(world.node(node))
+    ? lose(answers, requestsLostWith(world, node), node, event)
+    : answers;
 }
 
 /** The balancer has sent it to a server again, or has answered it. */
@@ -194,7 +196,7 @@ const everyRequestAnswered = defineInvariant<Answers>({
       Request(answers, { id }, event, world) {
         if (event.data.reason !== "crashed") return answers;
         // Its former server may be lost long after another one has answered.
-        const request = balancerOf(world)?.requests.find((candidate) => candidate.id === id);
+        const request = balancerOf(world)?.requests.find((entry) => entry.id === id);
         return request?.server === event.peer && !request.answered
           ? lose(answers, [id], event.peer, event)
           : answers;

@@ -1,7 +1,7 @@
 /** A balanced service as lessons and tests put it together: so many servers, a balancer and the clients. */
 import type { Micros, NodeSpec, OperationSpec } from "#sdk";
 import { balancerNode } from "./balancer.ts";
-import { crowdNode, type CrowdConfig } from "./client.ts";
+import { clientPoolNode, type ClientPoolConfig } from "./client.ts";
 import { serverNode, type ServerConfig } from "./server.ts";
 import { BALANCER, CLIENTS, SERVER, type BalancerConfig } from "./state.ts";
 
@@ -17,7 +17,7 @@ export interface BalancedService {
 }
 
 const BALANCER_ID = "lb";
-const CROWD_ID = "c1";
+const CLIENT_POOL_ID = "c1";
 /** The server that the knobs slow down and weigh. */
 const SLOW_SERVER = "s1";
 
@@ -36,9 +36,9 @@ export function balancedNodes({
     timeout: Math.ceil(timeout / interval),
     weighed: SLOW_SERVER,
   };
-  const crowd: CrowdConfig = { balancer: BALANCER_ID, service, timeout };
+  const clientPool: ClientPoolConfig = { balancer: BALANCER_ID, service, timeout };
   return [
-    { id: CROWD_ID, kind: CLIENTS, behavior: crowdNode, config: crowd },
+    { id: CLIENT_POOL_ID, kind: CLIENTS, behavior: clientPoolNode, config: clientPool },
     { id: BALANCER_ID, kind: BALANCER, behavior: balancerNode, config: balancer },
     ...Array.from({ length: servers }, (_, i): NodeSpec => {
       return { id: `s${i + 1}`, kind: SERVER, behavior: serverNode, config: server };

@@ -43,7 +43,7 @@ function algorithmIn({ settings }: World): Algorithm {
 /** Percentiles are over so many of the last answers. */
 const SAMPLE = 300;
 /** A percentile of fewer says little. */
-const ENOUGH = 20;
+const MIN_SAMPLES = 20;
 
 interface Latencies {
   /** What measurements of before cannot be laid beside. */
@@ -100,7 +100,7 @@ export const latencyPercentiles = defineMetric<Latencies>({
   read({ taken, turns, dead }) {
     const sorted = ordered(taken[turns.at(-1)!.algorithm]);
     const half = percentile(sorted, 0.5);
-    const tail = sorted.length < ENOUGH ? null : percentile(sorted, 0.99);
+    const tail = sorted.length < MIN_SAMPLES ? null : percentile(sorted, 0.99);
     const bad = half !== null && tail !== null && tail > 10 * half;
     return [
       metricValue("p50", "median (p50)", half, { unit: "ms" }),
@@ -117,7 +117,7 @@ export const latencyPercentiles = defineMetric<Latencies>({
         "bars",
         ALGORITHMS.flatMap((algorithm, i) => {
           const sorted = ordered(taken[algorithm]);
-          return sorted.length < ENOUGH
+          return sorted.length < MIN_SAMPLES
             ? []
             : [[i, Math.round(percentile(sorted, portion)!)] as const];
         }),
@@ -189,15 +189,15 @@ function startQueues(world: World): Queues {
 }
 
 /** A server has so many requests from now on. */
-function changed(queues: Queues, place: number, length: number, time: Micros): Queues {
-  const level = queues.lengths[place]!;
+function changed(queues: Queues, index: number, length: number, time: Micros): Queues {
+  const level = queues.lengths[index]!;
   const more = length - level.value;
   const least = [...queues.least];
   for (let i = Math.min(level.value, length); i < Math.max(level.value, length); i++) {
     const servers = least[i] ?? { value: 0, at: time, area: 0 };
     least[i] = moved(servers, servers.value + Math.sign(more), time);
   }
-  const lengths = queues.lengths.with(place, moved(level, length, time));
+  const lengths = queues.lengths.with(index, moved(level, length, time));
   return { ...queues, lengths, least, came: queues.came + Math.max(0, more) };
 }
 
@@ -252,9 +252,9 @@ export const queueLengths = defineMetric<Queues>({
     // A server that has crashed is no node of a step: what it had is gone with a hand's action.
     const concerned = node === null ? serversIn(world) : isServer(node) ? [node] : [];
     for (const server of concerned) {
-      const place = placeOf(world, server.spec.id);
+      const index = serverIndex(world, server.spec.id);
       const length = queueAt(server);
-      if (length !== next.lengths[place]!.value) next = changed(next, place, length, world.time);
+      if (length !== next.lengths[index]!.value) next = changed(next, index, length, world.time);
     }
     return next;
   },
@@ -328,14 +328,14 @@ export const queueLengths = defineMetric<Queues>({
 });
 
 /** Servers keep their places as long as a run lasts. */
-const places = new WeakMap<World["nodes"][number]["spec"], number>();
+const indexCache = new WeakMap<World["nodes"][number]["spec"], number>();
 
-function placeOf(world: World, id: NodeId): number {
+function serverIndex(world: World, id: NodeId): number {
   const { spec } = world.node(id);
-  let place = places.get(spec);
-  if (place === undefined) {
-    place = serversIn(world).findIndex((server) => server.spec.id === id);
-    places.set(spec, place);
+  let index = indexCache.get(spec);
+  if (index === undefined) {
+    index = serversIn(world).findIndex((server) => server.spec.id === id);
+    indexCache.set(spec, index);
   }
-  return place;
+  return index;
 }

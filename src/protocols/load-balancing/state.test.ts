@@ -16,7 +16,7 @@ const boot: Boot = {
   random: 1,
 };
 
-const MOMENT = { now: 0, monotonic: 0, random: 1 };
+const STEP_INPUT = { now: 0, monotonic: 0, random: 1 };
 
 /** Boots a balancer. Its methods deliver one event each, and return what the balancer sent and logged. */
 function startBalancer() {
@@ -28,7 +28,7 @@ function startBalancer() {
   const context = () => contextOf<BalancerContext>({ state })!;
 
   function handle(event: { readonly type: string; readonly [field: string]: unknown }) {
-    const step = balancerNode.react(state, { ...event, ...MOMENT });
+    const step = balancerNode.react(state, { ...event, ...STEP_INPUT });
     state = step.state;
     return {
       sends: step.effects.flatMap(({ type, params }) => (type === "send" ? [params] : [])),

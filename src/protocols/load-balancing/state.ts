@@ -1,6 +1,6 @@
 /** The balancer's configuration and context, and the pure functions that read them. */
 import type { Boot, Micros, NodeId, Settings } from "#sdk";
-import { FRESH_ROTA, type Rota } from "./algorithms.ts";
+import { INITIAL_ROTATION, type RotationState } from "./algorithms.ts";
 
 /** Servers that do not answer are taken out. */
 export const HEALTH_CHECK = "health-check";
@@ -63,7 +63,7 @@ export interface BalancerContext extends Settings {
   readonly requests: readonly Dispatched[];
   /** The last requests that two servers have had and one has answered: the other may answer, too. */
   readonly repeated: readonly string[];
-  readonly rota: Rota;
+  readonly rota: RotationState;
   /** The round of probes under way. */
   readonly round: number;
   /** Whether that round was sent at all. */
@@ -72,7 +72,7 @@ export interface BalancerContext extends Settings {
 
 export function initialContext(input: Boot): BalancerContext {
   const { rules, parameters } = input.settings;
-  const servers = (input.members[SERVER] ?? []).map(freshStanding);
+  const servers = (input.members[SERVER] ?? []).map(initialHealth);
   return {
     id: input.id,
     config: input.config as BalancerConfig,
@@ -82,14 +82,14 @@ export function initialContext(input: Boot): BalancerContext {
     active: servers.map(() => 0),
     requests: [],
     repeated: [],
-    rota: FRESH_ROTA,
+    rota: INITIAL_ROTATION,
     round: 1,
     probing: rules[HEALTH_CHECK] !== false,
   };
 }
 
 /** A server is taken for up until it fails. */
-function freshStanding(id: NodeId): BackendHealth {
+function initialHealth(id: NodeId): BackendHealth {
   return { id, up: true, fails: 0, passes: 0, answered: 0, start: null };
 }
 
@@ -103,6 +103,6 @@ export function weightOf({ parameters, config }: BalancerContext, id: NodeId): n
 }
 
 /** The places of the servers that may be chosen. */
-export function placesUp(context: BalancerContext): readonly number[] {
-  return context.servers.flatMap((server, place) => (isUp(context, server) ? [place] : []));
+export function healthyIndexes(context: BalancerContext): readonly number[] {
+  return context.servers.flatMap((server, index) => (isUp(context, server) ? [index] : []));
 }

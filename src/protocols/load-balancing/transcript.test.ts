@@ -12,32 +12,59 @@ const scenario = balanced(
   { type: "fixed", value: 50_000 },
 );
 
-const ask = (at: number) => `at ${at}s client c1 request`;
+const requestAt = (at: number) => `at ${at}s client c1 request`;
 const QUIET = ["seed 3", "set workload off"];
 
 test.each<[string, readonly string[], number]>([
-  ["a request and its answer", [...QUIET, ask(1)], 3],
-  ["round robin goes round", [...QUIET, ask(0.2), ask(0.25), ask(0.3), ask(0.35)], 2],
+  ["a request and its answer", [...QUIET, requestAt(1)], 3],
+  [
+    "round robin goes round",
+    [...QUIET, requestAt(0.2), requestAt(0.25), requestAt(0.3), requestAt(0.35)],
+    2,
+  ],
   [
     "a dead server is taken out and what it had is dispatched again",
-    [...QUIET, ask(1.05), "at 1.12s crash s1", ask(1.9), ask(2.8), "at 3s restart s1"],
+    [
+      ...QUIET,
+      requestAt(1.05),
+      "at 1.12s crash s1",
+      requestAt(1.9),
+      requestAt(2.8),
+      "at 3s restart s1",
+    ],
     6,
   ],
   [
     "a restart between two probes is seen",
-    [...QUIET, ask(1.05), "at 1.12s crash s1", "at 1.2s restart s1"],
+    [...QUIET, requestAt(1.05), "at 1.12s crash s1", "at 1.2s restart s1"],
     4,
   ],
   [
     "a server that only dozed answers late",
-    [...QUIET, ask(1.05), "at 1.12s pause s1", "at 3.5s resume s1"],
+    [...QUIET, requestAt(1.05), "at 1.12s pause s1", "at 3.5s resume s1"],
     6,
   ],
-  ["nobody is up", [...QUIET, "at 0.5s partition c1 lb | s1 s2 s3", ask(2.5), "at 3s heal"], 5],
-  ["redispatch off", ["rule redispatch off", ...QUIET, ask(1.05), "at 1.12s crash s1", ask(4)], 5],
+  [
+    "nobody is up",
+    [...QUIET, "at 0.5s partition c1 lb | s1 s2 s3", requestAt(2.5), "at 3s heal"],
+    5,
+  ],
+  [
+    "redispatch off",
+    ["rule redispatch off", ...QUIET, requestAt(1.05), "at 1.12s crash s1", requestAt(4)],
+    5,
+  ],
   [
     "health check off",
-    ["rule health-check off", ...QUIET, "at 1s crash s1", ask(2), ask(3), ask(4), ask(5)],
+    [
+      "rule health-check off",
+      ...QUIET,
+      "at 1s crash s1",
+      requestAt(2),
+      requestAt(3),
+      requestAt(4),
+      requestAt(5),
+    ],
     6,
   ],
 ])("%s", async (name, lines, seconds) => {

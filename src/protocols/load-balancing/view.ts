@@ -16,7 +16,7 @@ import {
   type StateStyle,
 } from "#sdk";
 import type { Algorithm } from "./algorithms.ts";
-import type { CrowdContext } from "./client.ts";
+import type { ClientPoolContext } from "./client.ts";
 import { help, logEvents, rowHelp } from "./text.ts";
 import type { BalancerMessage } from "./messages.ts";
 import { ALGORITHM_NAMES } from "./metrics.ts";
@@ -72,20 +72,20 @@ const balancerRenderer = rendererOf<BalancerContext>({
       cells: servers.map((server, i) => cellOf(context, server, i)),
       fields: inMemory(
         { algorithm, "under way": requests.length, "round of probes": round },
-        ...servers.map((server, i) => standingRow(context, server, i)),
+        ...servers.map((server, i) => healthRow(context, server, i)),
       ),
     };
   },
 });
 
-function cellOf(context: BalancerContext, standing: BackendHealth, place: number): Cell {
-  const { id } = standing;
-  const active = context.active[place]!;
-  const up = isUp(context, standing);
+function cellOf(context: BalancerContext, health: BackendHealth, index: number): Cell {
+  const { id } = health;
+  const active = context.active[index]!;
+  const up = isUp(context, health);
   return {
     text: up ? String(active) : "–",
     column: id,
-    epoch: place,
+    epoch: index,
     settled: true,
     ...(up ? {} : { conflict: true }),
     title: up
@@ -94,12 +94,12 @@ function cellOf(context: BalancerContext, standing: BackendHealth, place: number
   };
 }
 
-function standingRow(context: BalancerContext, standing: BackendHealth, place: number): Row {
-  const { id, fails, passes } = standing;
-  const active = context.active[place]!;
+function healthRow(context: BalancerContext, health: BackendHealth, index: number): Row {
+  const { id, fails, passes } = health;
+  const active = context.active[index]!;
   return [
     id,
-    !isUp(context, standing)
+    !isUp(context, health)
       ? `out, ${plural(passes, "{n} probe", "{n} probes")} passed`
       : fails === 0
         ? plural(active, "{n} request", "{n} requests")
@@ -161,13 +161,13 @@ function jobCell({ id, attempt }: Job, inService: boolean): Cell {
 
 // ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-const crowd = {
+const clientPool = {
   asking: { role: "clients", tone: "client", shape: "rounded", legend: "clients" },
   quiet: { role: "clients", tone: "plain", shape: "rounded" },
 } satisfies Record<string, StateStyle>;
 
-const crowdRenderer = rendererOf<CrowdContext, Pick<CrowdContext, "op">>({
-  stateStyles: crowd,
+const clientPoolRenderer = rendererOf<ClientPoolContext, Pick<ClientPoolContext, "op">>({
+  stateStyles: clientPool,
   logEvents,
   help,
   message,
@@ -183,14 +183,14 @@ const crowdRenderer = rendererOf<CrowdContext, Pick<CrowdContext, "op">>({
 });
 
 export const balancingRenderers: Readonly<Record<string, NodeRenderer>> = {
-  [CLIENTS]: crowdRenderer,
+  [CLIENTS]: clientPoolRenderer,
   [BALANCER]: balancerRenderer,
   [SERVER]: serverRenderer,
 };
 
 const { Request: request, ...others } = messages;
 
-export const balancingLegend = legendOf([balancer, { busy, overloaded, idle }, crowd], {
+export const balancingLegend = legendOf([balancer, { busy, overloaded, idle }, clientPool], {
   request,
   again: queueView.furtherAttempt("Request, dispatched again"),
   ...others,

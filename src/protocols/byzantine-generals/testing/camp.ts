@@ -14,7 +14,7 @@ import { generalsRenderers } from "../view.ts";
 const schedule: Schedule = { first: SECOND, period: SECOND, round: 100 * MILLISECOND };
 
 /** @param latency of every link; 10 ms where it is left out */
-export function camp(
+export function generalsCluster(
   generals: number,
   latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
 ): LessonScenario {

@@ -7,7 +7,7 @@ import { callingNodes, callingTimers } from "../nodes.ts";
 import { BREAKER, JITTER, RETRY_BUDGET } from "../state.ts";
 import { callingRenderers } from "../view.ts";
 
-export const calling = lesson({
+export const callerLesson = lesson({
   id: "calling",
   nodes: callingNodes,
   links: (from, to) =>

@@ -25,7 +25,7 @@ const config: DynamoConfig = {
   handoff: 500 * MILLISECOND,
 };
 
-const silent: DynamoClientConfig = {
+const idleClientConfig: DynamoClientConfig = {
   servers: REPLICA,
   ring: RING,
   keys: ["x", "y"],
@@ -49,7 +49,7 @@ export function dynamoCluster(
   clientConfig: Partial<DynamoClientConfig> = {},
   latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
 ): LessonScenario {
-  const asking = { ...silent, ...clientConfig };
+  const mergedClientConfig = { ...idleClientConfig, ...clientConfig };
   return bareLesson({
     id: "cluster",
     nodes: [
@@ -63,7 +63,7 @@ export function dynamoCluster(
         id,
         kind: "client",
         behavior: dynamoClient,
-        config: asking,
+        config: mergedClientConfig,
       })),
     ],
     links: (from, to) => (from.kind === "client" && to.kind === "client" ? null : { latency }),

@@ -3,15 +3,15 @@ import { lesson, SECOND } from "#sdk";
 import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { everyoneHears, nothingForgotten } from "../invariants.ts";
 import { spreading } from "../metrics.ts";
-import { members, TOWN, WAYS } from "../nodes.ts";
+import { members, DEFAULT_CONFIG, LINK_CONDITIONS } from "../nodes.ts";
 import { ANTI_ENTROPY, MEMBER, STABLE_STORAGE } from "../state.ts";
 import { memberRenderer } from "../view.ts";
 
-export const town = (count: number, config = TOWN) =>
+export const gossipCluster = (count: number, config = DEFAULT_CONFIG) =>
   lesson({
     id: "town",
     nodes: members(count, config),
-    links: () => WAYS,
+    links: () => LINK_CONDITIONS,
     parameters: [
       bareParameter("mode", "push", "pull", "push-pull"),
       bareParameter("fan-out", "1", "2", "3", "4"),

@@ -12,7 +12,7 @@ import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { failoverClient, type FailoverClientConfig } from "../client.ts";
 import { disk, FENCING, type DiskConfig } from "../disk.ts";
 import { failoverInvariants } from "../invariants.ts";
-import { crowns, refusals } from "../metrics.ts";
+import { primaries, rejections } from "../metrics.ts";
 import { server } from "../server.ts";
 import { MAJORITY, type ServerConfig } from "../state.ts";
 import { failoverRenderers } from "../view.ts";
@@ -25,7 +25,7 @@ const serving: ServerConfig = {
   timeout: 1.5 * SECOND,
 };
 const holding: DiskConfig = { access: 10 * MILLISECOND };
-const silent: FailoverClientConfig = {
+const idleClientConfig: FailoverClientConfig = {
   servers: "server",
   workload: { type: "data", keys: ["x", "y"], reads: 0 },
   thinkLow: 1_000 * SECOND,
@@ -49,8 +49,8 @@ export function failoverCluster(
         config: serving,
       })),
       { id: "disk", kind: "disk", behavior: disk, config: holding },
-      { id: "c1", kind: "client", behavior: failoverClient, config: silent },
-      { id: "c2", kind: "client", behavior: failoverClient, config: silent },
+      { id: "c1", kind: "client", behavior: failoverClient, config: idleClientConfig },
+      { id: "c2", kind: "client", behavior: failoverClient, config: idleClientConfig },
     ],
     links: () => ({ latency, order: "fifo" }),
     keys: ["x", "y"],
@@ -59,7 +59,7 @@ export function failoverCluster(
     parameters: [bareParameter("silence", "1s"), workloadParameter],
     rules: [MAJORITY, FENCING].map(bareRule),
     monitors: failoverInvariants,
-    metrics: [crowns, refusals],
+    metrics: [primaries, rejections],
     layout: {},
     legend: [],
   });
