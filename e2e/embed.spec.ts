@@ -50,13 +50,13 @@ test.describe("a page that embeds the lab", () => {
     await expect(row).toContainText("crashed");
     expect((await state()).nodes.find(({ id }) => id === leader)!.status).toBe("crashed");
     await expect(page.locator("#hash")).toHaveText((await state()).hash);
-    await lab.button("Heal everything").click();
+    await lab.button("Heal all").click();
     await expect(row).not.toContainText("crashed");
     await lab.button("Play").click();
     await expect.poll(async () => (await state()).playing).toBe(true);
     await lab.button("Pause").click();
     await expect.poll(async () => (await state()).playing).toBe(false);
-    await lab.button("From the start").click();
+    await lab.button("Restart").click();
     await expect.poll(async () => (await state()).seed).toBe(7);
     expect(lab.complaints).toEqual([]);
   });

@@ -17,7 +17,7 @@ test("a panel that fails to load shows an error in its place, and loads with the
   await lab.tab("Space").click();
   const failure = page.getByRole("tabpanel", { name: /^Space/ }).getByRole("alert");
   await failure.getByRole("button", { name: "Try again" }).click();
-  await expect(failure).toContainText("still no connection");
+  await expect(failure).toContainText("still offline");
   await page.evaluate(() => window.netsplit.do("at 2s crash n1"));
   await lab.goTo(5);
   const { hash } = await lab.state();
@@ -37,7 +37,7 @@ for (const file of ["SceneLayout", "lesson", "scenario"])
     const lab = new Lab(page);
     await context.route(`**/assets/${file}-*.js`, (route) => route.abort());
     await page.goto("./#/quorum?scene=2.1");
-    await expect(page.getByRole("alert")).toContainText("could not be loaded");
+    await expect(page.getByRole("alert")).toContainText(/couldn’t load|could not be loaded/i);
     await context.unrouteAll();
     await lab.button("Try again").click();
     await expect(lab.node("c2")).toBeAttached();

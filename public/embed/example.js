@@ -1,4 +1,4 @@
-/** Drives the lab in the frame by messages alone, as any page may. */
+/** Controls the embedded lab using only `postMessage`, as any page can. */
 
 const frame = document.querySelector("iframe");
 const byId = (id) => document.getElementById(id);
@@ -6,8 +6,8 @@ const waiting = new Map();
 let last = 0;
 let playing = false;
 
-/** Asks the lab; rejects with its sentence. */
-function ask(call, ...args) {
+/** Sends a call to the lab and resolves to its result. Rejects with the lab's error message. */
+function request(call, ...args) {
   const id = ++last;
   frame.contentWindow.postMessage({ netsplit: 1, id, call, args }, "*");
   return new Promise((resolve, reject) => waiting.set(id, { resolve, reject }));
@@ -15,9 +15,9 @@ function ask(call, ...args) {
 
 addEventListener("message", ({ source, data }) => {
   if (source !== frame.contentWindow || data?.netsplit !== 1) return;
-  if (data.event === "ready") begin().catch(tell);
+  if (data.event === "ready") begin().catch(showStatus);
   else if (data.event === "frame" || data.event === "open") show(data.value);
-  else if (data.event === "alarm") tell({ message: data.value.sentence });
+  else if (data.event === "alarm") showStatus({ message: data.value.sentence });
   else if (waiting.has(data.id)) {
     const { resolve, reject } = waiting.get(data.id);
     waiting.delete(data.id);
@@ -27,17 +27,17 @@ addEventListener("message", ({ source, data }) => {
 });
 
 async function begin() {
-  await ask("on", "frame", "alarm", "open");
-  show(await ask("state"));
+  await request("on", "frame", "alarm", "open");
+  show(await request("state"));
   for (const button of document.querySelectorAll(".buttons button")) button.disabled = false;
-  tell({ message: "The lab is ready." });
+  showStatus({ message: "The lab is ready." });
 }
 
-function tell({ message }) {
+function showStatus({ message }) {
   byId("told").textContent = message;
 }
 
-/** Shows the state that the frame has told. */
+/** Displays the state that the iframe reported. */
 function show(state) {
   playing = state.playing;
   byId("toggle").textContent = playing ? "Pause" : "Play";
@@ -55,43 +55,43 @@ function show(state) {
   byId("nodes").replaceChildren(...rows);
 }
 
-/** Does what a button is for, and says how it went. */
+/** Runs an action when a button is clicked, and shows its result or error. */
 function onPress(id, act) {
   byId(id).addEventListener("click", () => {
     act().then(
-      (message) => message && tell({ message }),
-      (error) => tell(error),
+      (message) => message && showStatus({ message }),
+      (error) => showStatus(error),
     );
   });
 }
 
 onPress("crash", async () => {
-  const { nodes } = await ask("state");
+  const { nodes } = await request("state");
   const leader = nodes.find(({ role }) => role === "leader");
-  if (!leader) return "Nobody leads at this moment: wait for an election.";
-  await ask("do", `crash ${leader.id}`);
-  return `${leader.id} led, and is down. The others notice when their timers ring.`;
+  if (!leader) return "There’s no leader right now. Wait for an election.";
+  await request("do", `crash ${leader.id}`);
+  return `Crashed the leader, ${leader.id}. The other nodes will notice when their timers fire.`;
 });
 
 onPress("heal", async () => {
-  const { nodes } = await ask("state");
+  const { nodes } = await request("state");
   const down = nodes.filter(({ status }) => status === "crashed").map(({ id }) => `restart ${id}`);
-  await ask("do", ["heal", ...down].join("; "));
-  return "Links are whole, and everybody is up again.";
+  await request("do", ["heal", ...down].join("; "));
+  return "Healed all links and restarted all crashed nodes.";
 });
 
 onPress("toggle", async () => {
-  await ask(playing ? "pause" : "play");
-  show(await ask("state"));
+  await request(playing ? "pause" : "play");
+  show(await request("state"));
 });
 
 onPress("again", async () => {
-  await ask("open", "scenario raft-election\nseed 7");
-  return "The lesson runs from its start.";
+  await request("open", "scenario raft-election\nseed 7");
+  return "Restarted the lesson.";
 });
 
-for (const place of document.querySelectorAll("[data-base]")) {
-  place.textContent = new URL("../", location.href).href;
+for (const element of document.querySelectorAll("[data-base]")) {
+  element.textContent = new URL("../", location.href).href;
 }
 
 for (const button of document.querySelectorAll("[data-copies]")) {
@@ -99,7 +99,7 @@ for (const button of document.querySelectorAll("[data-copies]")) {
     const { textContent } = byId(button.dataset.copies);
     navigator.clipboard.writeText(textContent).then(
       () => (button.textContent = "Copied"),
-      () => (button.textContent = "Not allowed: select it"),
+      () => (button.textContent = "Couldn’t copy. Select the text."),
     );
   });
 }

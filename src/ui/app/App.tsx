@@ -8,9 +8,9 @@ import { Transport } from "../features/playback/PlaybackBar.tsx";
 import type { Page } from "../store/page.ts";
 import { Failure, Part } from "../components/LazyBoundary.tsx";
 import styles from "./App.module.css";
-import { DeskLayout } from "./DeskLayout.tsx";
+import { DesktopLayout } from "./DeskLayout.tsx";
 import { Overlays } from "./Overlays.tsx";
-import { Stages } from "./Stages.tsx";
+import { Canvases } from "./Stages.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
 
 const EmbedLayout = lazy(() =>
@@ -38,11 +38,11 @@ const GlossaryPage = lazy(() =>
 const ReferencePage = lazy(() =>
   import("./pages/ReferencePage.tsx").then((file) => ({ default: file.ReferencePage })),
 );
-const SheetPage = lazy(() =>
-  import("./pages/SheetPage.tsx").then((file) => ({ default: file.SheetPage })),
+const TeachingNotesPage = lazy(() =>
+  import("./pages/SheetPage.tsx").then((file) => ({ default: file.TeachingNotesPage })),
 );
 
-/** The page. */
+/** The root component. */
 export function App() {
   useAddress();
   const lab = useLab();
@@ -60,7 +60,7 @@ export function App() {
   );
 }
 
-/** What the address shows, on this screen. */
+/** Picks the layout for the current route and screen size. */
 function Layout() {
   const presenter = usePage((page) => page.presenter);
   const phone = useMedia(PHONE);
@@ -84,7 +84,7 @@ function Layout() {
           {place.type === "check" && <CheckPage />}
           {place.type === "glossary" && <GlossaryPage term={place.term} />}
           {place.type === "reference" && <ReferencePage {...place} />}
-          {place.type === "sheet" && <SheetPage lesson={place.lesson} />}
+          {place.type === "sheet" && <TeachingNotesPage lesson={place.lesson} />}
         </Part>
         <Overlays />
       </div>
@@ -96,7 +96,7 @@ function Layout() {
         failure={
           <div className={styles.app}>
             <Failure />
-            <Stages />
+            <Canvases />
             <Transport />
           </div>
         }
@@ -108,23 +108,23 @@ function Layout() {
   }
   return (
     <div className={styles.app}>
-      <a className="hidden" href="#stage" onClick={skipToStage}>
+      <a className="hidden" href="#stage" onClick={skipToCanvas}>
         Skip to the canvas
       </a>
       <Header phone={phone} />
-      <Part key={String(phone)}>{phone ? <PhoneLayout /> : <DeskLayout />}</Part>
+      <Part key={String(phone)}>{phone ? <PhoneLayout /> : <DesktopLayout />}</Part>
       <Overlays />
       <DropTarget />
     </div>
   );
 }
 
-function skipToStage(event: { preventDefault(): void }): void {
+function skipToCanvas(event: { preventDefault(): void }): void {
   event.preventDefault();
   document.getElementById("stage")?.focus();
 }
 
-/** Opens what the address names, again when it changes; the title follows what is open, and progress notes it. */
+/** Opens the URL hash whenever it changes, keeps the document title up to date, and records each lesson as opened. */
 function useAddress(): void {
   const lab = useLab();
   const [location] = useHashLocation();

@@ -6,7 +6,7 @@ import { Button } from "../components/Button.tsx";
 import { LevelSwitch } from "../features/explain/LevelSwitch.tsx";
 import styles from "./CheckPage.module.css";
 
-/** The page without a lesson: histories of people's own systems are judged. */
+/** The consistency checker page, where users check histories from their own systems. */
 export function CheckPage() {
   const lab = useLab();
   const theme = usePage((page) => page.theme);

@@ -3,39 +3,39 @@ import { useLab } from "../components/lab-context.ts";
 import type { Companion } from "../store/comparison-run.ts";
 import type { Target } from "../store/target.ts";
 import styles from "./App.module.css";
-import { showStage } from "./show-stage.ts";
+import { showCanvas } from "./show-stage.ts";
 
-/** The stage of the run beside. It can be looked at, not acted on: it follows the other one's script. */
-export function CompanionView({ companion }: { readonly companion: Companion }) {
+/** The comparison run's canvas. It is read-only, because that run follows the main run's script. */
+export function ComparisonCanvas({ companion }: { readonly companion: Companion }) {
   const lab = useLab();
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const element = place.current;
+    const element = container.current;
     if (!element) return;
-    const refuse = (): void =>
+    const reject = (): void =>
       lab.notifications.toast(
         lab.page.getState().manifest?.recording
           ? "To act on this run, choose “Open in the lab.”"
           : "This run follows the other one. Make your changes there.",
       );
-    const { quit } = showStage(
+    const { unmount } = showCanvas(
       element,
       lab,
       { live: companion.live, manifest: () => companion.manifest },
       {
-        act: refuse,
+        act: reject,
         select: (target) => lab.selection.select(inBoth(target)),
         point: (target) => lab.selection.point(inBoth(target)),
         hold: () => lab.transport.hold(),
-        menu: refuse,
+        menu: reject,
       },
     );
-    return quit;
+    return unmount;
   }, [lab, companion]);
-  return <div ref={place} className={styles.stage} />;
+  return <div ref={container} className={styles.canvas} />;
 }
 
-/** Messages and events have other numbers in another run; nodes and links are the same. */
+/** Keeps only the targets that both runs share. Nodes and links are the same, but message and event IDs differ. */
 function inBoth(target: Target | null): Target | null {
   return target?.type === "node" || target?.type === "link" ? target : null;
 }

@@ -11,7 +11,7 @@ import { showsToolColumn } from "../store/slices/panels.ts";
 import styles from "./App.module.css";
 import { ChallengeDock, ToolColumn } from "./instruments.tsx";
 import { RunBar } from "./RunBar.tsx";
-import { Stages } from "./Stages.tsx";
+import { Canvases } from "./Stages.tsx";
 import { useMedia } from "./use-media.ts";
 import { useRoomyCanvas } from "./use-roomy-canvas.ts";
 
@@ -23,7 +23,7 @@ const Drawer = lazy(() => import("./Drawer.tsx").then((file) => ({ default: file
 const PANE = { min: 260, max: 680 };
 
 /** The lab on a wide screen: the canvas, the playback bar below it, and the explanation on the right. “More tools” adds a column and a drawer. */
-export function DeskLayout() {
+export function DesktopLayout() {
   const projector = useMedia("(max-width: 1180px)");
   const small = useMedia("(max-width: 940px)");
   const moreTools = usePage((page) => page.moreTools);
@@ -39,7 +39,7 @@ export function DeskLayout() {
             <RunBar />
             <NewVersion />
             <Notice />
-            <Stages />
+            <Canvases />
             <ChallengeDock />
           </div>
           {hasColumn && (

@@ -5,7 +5,7 @@ import { Button } from "../components/Button.tsx";
 import { Splitter } from "../components/Splitter.tsx";
 import { Tabs } from "../components/Tabs.tsx";
 import styles from "./App.module.css";
-import { DrawerPart } from "./instruments.tsx";
+import { DrawerContent } from "./instruments.tsx";
 import { RunButtons } from "./RunButtons.tsx";
 import { useViews } from "../features/view-list.ts";
 
@@ -63,7 +63,7 @@ export function Drawer() {
             </div>
           }
         >
-          {open ? <DrawerPart tab={tab} /> : null}
+          {open ? <DrawerContent tab={tab} /> : null}
         </Tabs>
       </section>
     </>

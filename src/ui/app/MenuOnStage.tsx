@@ -6,8 +6,8 @@ export const StageMenu = lazyAhead(
   async () => (await import("../features/menu/StageMenu.tsx")).StageMenu,
 );
 
-/** The menu of something on the stage, while one is open. */
-export function MenuOnStage() {
+/** Renders the canvas's context menu while it is open. */
+export function LazyCanvasMenu() {
   const lab = useLab();
   const open = usePage((page) => page.menu !== null);
   return (

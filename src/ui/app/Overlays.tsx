@@ -42,7 +42,7 @@ const PrepareDialog = lazy(() =>
   import("../features/lecture/PrepareDialog.tsx").then((file) => ({ default: file.PrepareDialog })),
 );
 
-/** What lies over the page; each is fetched when it is first wanted. */
+/** Renders the open dialog. Each dialog's code loads on first use. */
 export function Overlays() {
   const lab = useLab();
   const overlay = usePage((page) => page.overlay);

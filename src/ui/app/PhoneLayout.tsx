@@ -14,9 +14,9 @@ import { Transport } from "../features/playback/PlaybackBar.tsx";
 import { useViews } from "../features/view-list.ts";
 import type { Sheet } from "../store/slices/panels.ts";
 import styles from "./App.module.css";
-import { ChallengeDock, DrawerPart, PanelPart } from "./instruments.tsx";
+import { ChallengeDock, DrawerContent, PanelContent } from "./instruments.tsx";
 import { RunBar } from "./RunBar.tsx";
-import { Stages } from "./Stages.tsx";
+import { Canvases } from "./Stages.tsx";
 
 const PhoneTools = lazy(() =>
   import("./PhoneTools.tsx").then((file) => ({ default: file.PhoneTools })),
@@ -41,7 +41,7 @@ export function PhoneLayout() {
         <RunBar narrow />
         <NewVersion />
         <Notice />
-        <Stages />
+        <Canvases />
         <HoldBar />
         <ChallengeDock />
         <div className={styles.playbackBar}>
@@ -69,7 +69,7 @@ function OpenSheet({ sheet }: { readonly sheet: Sheet }) {
   return (
     <Dialog title={title} from="sheet" onClose={() => lab.panels.showStage()}>
       {panel ? (
-        <PanelPart panel={panel.id} />
+        <PanelContent panel={panel.id} />
       ) : sheet === "hold" ? (
         <div className={styles.scroll}>
           <Part>
@@ -94,7 +94,7 @@ function Views() {
       value={tab}
       onChange={(drawer) => lab.page.setState({ drawer })}
     >
-      <DrawerPart tab={tab} />
+      <DrawerContent tab={tab} />
     </Tabs>
   );
 }

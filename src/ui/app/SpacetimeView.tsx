@@ -6,7 +6,7 @@ import type { Lab } from "../store/lab.ts";
 import type { Target } from "../store/target.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 
-/** The space–time diagram with its tools. The store sends it every frame; React only made its place. */
+/** The space-time diagram and its toolbar. The store sends it every frame, so React only provides its element. */
 export function SpacetimeView() {
   return <Spacetime mount={mount} most={MAX_NODES} />;
 }
@@ -19,7 +19,7 @@ function mount(element: HTMLElement, lab: Lab, heard: Heard): Diagram {
   const diagram = mountSpacetime(element, {
     select: (target) => lab.selection.select(target),
     point: (target) => lab.selection.point(target),
-    // As on the time line: a run that played goes on when its playhead is let go.
+    // As on the timeline, a run that was playing resumes when the user releases the playhead.
     seek: (time) => {
       wasPlaying ||= lab.transport.playing;
       lab.transport.pause();
@@ -51,17 +51,17 @@ function mount(element: HTMLElement, lab: Lab, heard: Heard): Diagram {
     setFollow: (on) => diagram.setFollow(on),
     svg: () => diagram.svg(),
     destroy: () => {
-      for (const item of quit) item();
+      for (const unsubscribe of quit) unsubscribe();
       playing();
       diagram.destroy();
     },
   };
 }
 
-/** Of a crowd, so many nodes have a line each. */
+/** The most nodes of a large cluster that the diagram shows. */
 const MAX_NODES = 40;
 
-/** The manifest that the diagram shows: of a crowd a part of its nodes. The same object while the part is the same. */
+/** Caches the reduced manifest of a large cluster, so that its identity changes only when the shown nodes do. */
 let shown: { readonly of: Manifest; readonly nodes: string; readonly manifest: Manifest } | null =
   null;
 

@@ -11,16 +11,16 @@ import { RecordingTag } from "../features/recording/RecordingTag.tsx";
 import { InHand } from "../features/controls/InHand.tsx";
 import { MANY_LINKS } from "../canvas/link-paths.ts";
 import styles from "./App.module.css";
-import { MenuOnStage } from "./MenuOnStage.tsx";
-import { StageView } from "./StageView.tsx";
+import { LazyCanvasMenu } from "./MenuOnStage.tsx";
+import { CanvasView } from "./StageView.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
 import { useRoomyCanvas } from "./use-roomy-canvas.ts";
 
 /** The room that {@link LabOverlay} takes at the canvas's edges, in CSS pixels. */
 const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 74, bottom: 44 } };
 
-/** The canvas and everything that lies over it. */
-export function StageBox({ legend = true }: { readonly legend?: boolean }) {
+/** The canvas and its overlays. */
+export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const loading = useInPhase("loading");
   const recording = useRecording();
   const roomy = useRoomyCanvas();
@@ -37,18 +37,18 @@ export function StageBox({ legend = true }: { readonly legend?: boolean }) {
         id="stage"
         aria-busy={loading}
         tabIndex={-1}
-        className={styles.stageBox}
+        className={styles.canvasBox}
         style={{ "--inset-bottom": `${insets?.bottom ?? 0}px` } as React.CSSProperties}
       >
         {!isLab && !(presenter && compared) && <Readings />}
         {recording && <RecordingTag recording={recording} />}
         {isLab && <LabOverlay legend={roomy} />}
-        <StageView insets={insets} />
+        <CanvasView insets={insets} />
         <InHand />
         {!isLab && legend && <Legend />}
         <Cover />
         <Toaster />
-        <MenuOnStage />
+        <LazyCanvasMenu />
       </div>
     </>
   );

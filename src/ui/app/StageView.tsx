@@ -5,28 +5,28 @@ import { clickAction } from "../store/clicks.ts";
 import { recordGesture } from "../store/gestures-used.ts";
 import type { Target } from "../store/target.ts";
 import styles from "./App.module.css";
-import { showStage } from "./show-stage.ts";
+import { showCanvas } from "./show-stage.ts";
 
 /**
  * Mounts the canvas. The store sends it every frame, so React only provides its element.
  *
  * @param insets room to keep free of nodes.
  */
-export function StageView({ insets }: { readonly insets?: Insets | undefined }) {
+export function CanvasView({ insets }: { readonly insets?: Insets | undefined }) {
   const lab = useLab();
   const hasInspector = usePage(
     ({ place, presenter, embed }) => place.type === "lesson" && !presenter && embed === null,
   );
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const mounted = useRef({ insets, redraw: (): void => undefined });
   useEffect(() => {
     mounted.current.insets = insets;
     mounted.current.redraw();
   }, [insets]);
   useEffect(() => {
-    const element = place.current;
+    const element = container.current;
     if (!element) return;
-    const { stage, redraw, quit } = showStage(
+    const { stage, redraw, unmount } = showCanvas(
       element,
       lab,
       {
@@ -52,11 +52,11 @@ export function StageView({ insets }: { readonly insets?: Insets | undefined }) 
       },
     );
     mounted.current.redraw = redraw;
-    const withdraw = lab.offerPicture(stage);
+    const unregister = lab.offerPicture(stage);
     return () => {
-      withdraw();
-      quit();
+      unregister();
+      unmount();
     };
   }, [lab, hasInspector]);
-  return <div ref={place} className={styles.stage} />;
+  return <div ref={container} className={styles.canvas} />;
 }

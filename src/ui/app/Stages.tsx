@@ -1,29 +1,29 @@
 import { lazy } from "react";
 import { useLab, usePage } from "../components/lab-context.ts";
 import { Failure, Part } from "../components/LazyBoundary.tsx";
-import { StageBox } from "./StageBox.tsx";
+import { CanvasBox } from "./StageBox.tsx";
 
-const TwoStages = lazy(() =>
-  import("./TwoStages.tsx").then((file) => ({ default: file.TwoStages })),
+const SideBySide = lazy(() =>
+  import("./TwoStages.tsx").then((file) => ({ default: file.SideBySide })),
 );
 
-/** The stage, alone or beside another run. */
-export function Stages() {
+/** Renders one canvas, or two during a comparison. */
+export function Canvases() {
   const lab = useLab();
   const compared = usePage((page) => page.compared);
   const { companion } = lab.comparison;
-  if (!compared || !companion) return <StageBox />;
+  if (!compared || !companion) return <CanvasBox />;
   return (
     <Part
-      fallback={<StageBox />}
+      fallback={<CanvasBox />}
       failure={
         <>
-          <StageBox />
+          <CanvasBox />
           <Failure onClose={() => lab.comparison.compare(null)} />
         </>
       }
     >
-      <TwoStages compared={compared} companion={companion} />
+      <SideBySide compared={compared} companion={companion} />
     </Part>
   );
 }

@@ -5,7 +5,7 @@ import { Button } from "../components/Button.tsx";
 import { Tabs } from "../components/Tabs.tsx";
 import { VerdictsLabel } from "../features/verdicts/VerdictsLabel.tsx";
 import styles from "./App.module.css";
-import { PanelPart } from "./instruments.tsx";
+import { PanelContent } from "./instruments.tsx";
 
 /** The column beside the canvas: every panel while “More tools” is open, and otherwise only the one that was asked for. */
 export function ToolColumn() {
@@ -28,7 +28,7 @@ export function ToolColumn() {
             <X aria-hidden="true" />
           </Button>
         </div>
-        <PanelPart panel={id} />
+        <PanelContent panel={id} />
       </>
     );
   return (
@@ -42,7 +42,7 @@ export function ToolColumn() {
       value={id}
       onChange={(next) => lab.panels.setPanel(next)}
     >
-      <PanelPart panel={id} />
+      <PanelContent panel={id} />
     </Tabs>
   );
 }

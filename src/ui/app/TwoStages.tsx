@@ -7,11 +7,11 @@ import { ReadingsOf } from "../features/overlays/Metrics.tsx";
 import type { Companion } from "../store/comparison-run.ts";
 import type { Compared } from "../store/slices/comparison.ts";
 import styles from "./App.module.css";
-import { CompanionView } from "./CompanionView.tsx";
-import { StageBox } from "./StageBox.tsx";
+import { ComparisonCanvas } from "./CompanionView.tsx";
+import { CanvasBox } from "./StageBox.tsx";
 
-/** Two runs side by side. A class sees a few large numbers, a reader the whole table. */
-export function TwoStages({
+/** Shows two runs side by side, with a few large metrics in a presentation and the full table otherwise. */
+export function SideBySide({
   compared,
   companion,
 }: {
@@ -19,7 +19,7 @@ export function TwoStages({
   readonly companion: Companion;
 }) {
   const presenter = usePage((page) => page.presenter);
-  // A recording has a legend of its own, and counts other things than its simulation.
+  // A recording has its own legend, and its metrics differ from those of its simulated counterpart.
   const recording = useRecording();
   const left = useRun((run) => run);
   const right = useStore(companion.shown);
@@ -28,14 +28,14 @@ export function TwoStages({
       <div className={styles.beside}>
         <section aria-label={compared.left} className={styles.side}>
           <h2>{compared.left}</h2>
-          <StageBox legend={recording !== undefined} />
+          <CanvasBox legend={recording !== undefined} />
           {presenter && !recording && <KeyNumbers run={left} />}
         </section>
         <section aria-label={compared.right} className={styles.side}>
           <h2>{compared.right}</h2>
-          <div className={styles.stageBox}>
+          <div className={styles.canvasBox}>
             {!presenter && <ReadingsOf metricValues={right.metricValues} />}
-            <CompanionView companion={companion} />
+            <ComparisonCanvas companion={companion} />
             {recording && <LegendOf legend={companion.manifest?.legend ?? []} />}
           </div>
           {presenter && !recording && <KeyNumbers run={right} />}

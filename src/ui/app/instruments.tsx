@@ -7,7 +7,7 @@ import styles from "./App.module.css";
 import { StageMenu } from "./MenuOnStage.tsx";
 
 /** Prefetches the context menu and the most used panels, so that they open without a delay. */
-export const fetchInstruments = async (): Promise<void> => {
+export const prefetchPanels = async (): Promise<void> => {
   await Promise.allSettled([StageMenu, ToolColumn, Faults, Inspect].map((part) => part.fetch()));
 };
 
@@ -62,7 +62,7 @@ const Dashboard = lazy(() =>
 );
 
 /** The contents of a panel, which load when it's first opened. */
-export function PanelPart({ panel }: { readonly panel: Panel }) {
+export function PanelContent({ panel }: { readonly panel: Panel }) {
   return (
     <Part key={panel}>
       {panel === "faults" && <Faults />}
@@ -88,7 +88,7 @@ export function ChallengeDock() {
 }
 
 /** What a tab of the drawer shows; the diagrams come when they are first opened. */
-export function DrawerPart({ tab }: { readonly tab: DrawerTab }) {
+export function DrawerContent({ tab }: { readonly tab: DrawerTab }) {
   if (tab === "events") {
     return (
       <Part>

@@ -4,7 +4,7 @@ import type { Lab } from "../store/lab.ts";
 import type { Target } from "../store/target.ts";
 import { LEVELS } from "../../worker/messages/level.ts";
 
-/** The page's keys. Lessons may give their presets the letters that are left. */
+/** The lab's keyboard shortcuts. Lessons can assign the remaining letters to their presets. */
 const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
   " ": (lab) => lab.transport.toggle(),
   ",": (lab) => void lab.transport.step(-1),
@@ -26,13 +26,13 @@ const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
   Escape: back,
 };
 
-/** Keys that need no run. */
+/** The shortcuts that also work outside the lab. */
 const EVERYWHERE: ReadonlySet<string> = new Set(["?", "e"]);
 
 export function listenToKeys(lab: Lab): void {
   watchClicks();
   window.addEventListener("keydown", (event) => {
-    // Anyone who reaches for Ctrl K should not wait for the palette.
+    // Prefetch the palette as soon as the modifier goes down, so that Ctrl+K opens it without a delay.
     if (event.key === "Control" || event.key === "Meta") Palette.fetch().catch(() => undefined);
     if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {
       event.preventDefault();
@@ -42,7 +42,7 @@ export function listenToKeys(lab: Lab): void {
     if (undoes(lab, event)) return;
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === "F5") return presentInFullScreen(lab, event);
-    // An overlay takes all keys, also while it is still being fetched.
+    // An overlay captures all keys, even while its code is still loading.
     if (isTyping(event.target) || document.querySelector("dialog[open]")) return;
     const { overlay, search } = lab.page.getState();
     if (overlay !== null) {
@@ -53,20 +53,22 @@ export function listenToKeys(lab: Lab): void {
       return;
     }
     const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-    if (key === " " && isOperated(event.target)) return;
-    // There is no run to act on beside the laboratory.
+    if (key === " " && isKeyboardActivated(event.target)) return;
+    // Pages other than the lab have no run to act on.
     const { place } = lab.page.getState();
     if (place.type !== "lesson" && !EVERYWHERE.has(key)) return;
-    const act = KEYS[key] ?? presetOf(lab, key);
-    if (!act) return;
-    // Escape first closes what the browser itself has opened: a popover, full screen.
+    const action = KEYS[key] ?? presetOf(lab, key);
+    if (!action) return;
+    // Let Escape close whatever the browser manages first, such as a popover or full screen.
     if (key !== "Escape") event.preventDefault();
     else if (document.querySelector(":popover-open[popover=auto]")) return;
-    act(lab);
+    action(lab);
   });
 }
 
-/** Ctrl Z, and either key for doing it again; in a field they belong to what is typed. */
+/**
+ * Handles Ctrl+Z, Ctrl+Shift+Z, and Ctrl+Y, except in text fields and dialogs. Returns whether it handled the event.
+ */
 function undoes(lab: Lab, event: KeyboardEvent): boolean {
   const key = event.key.toLowerCase();
   if (!(event.ctrlKey || event.metaKey) || event.altKey || (key !== "z" && key !== "y"))
@@ -81,7 +83,7 @@ function undoes(lab: Lab, event: KeyboardEvent): boolean {
 function presetOf(lab: Lab, key: string): ((lab: Lab) => void) | null {
   const preset = lab.page
     .getState()
-    .manifest?.presets.find((candidate) => candidate.key?.toLowerCase() === key);
+    .manifest?.presets.find((preset) => preset.key?.toLowerCase() === key);
   return preset ? () => void lab.interventions.preset(preset.id) : null;
 }
 
@@ -109,13 +111,13 @@ function cut(lab: Lab): void {
   );
 }
 
-/** A frame of another page is no lecture hall: its own page is presented. */
+/** Toggles presenter mode, which isn't available in an embedded page. */
 function present(lab: Lab): void {
   const { embed, presenter } = lab.page.getState();
   if (embed === null) lab.page.setState({ presenter: !presenter });
 }
 
-/** Clickers send F5 to begin. A reload in the middle of a lecture helps nobody. */
+/** Starts a full-screen presentation instead of reloading the page, because presentation clickers send F5 to start. */
 function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
   const { embed, place } = lab.page.getState();
   if (embed !== null || (place.type !== "lesson" && place.type !== "scenes")) return;
@@ -124,7 +126,10 @@ function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
   document.documentElement.requestFullscreen?.().catch(() => undefined);
 }
 
-/** One step out of whatever one is in, but never out of a presentation: clickers send Escape, too. */
+/**
+ * Handles Escape by resetting the tool or clearing the selection. It never ends a presentation, because clickers also
+ * send Escape.
+ */
 function back(lab: Lab): void {
   const { tool, selected, moreTools } = lab.page.getState();
   if (tool !== "point") return lab.tools.setTool("point");
@@ -132,7 +137,7 @@ function back(lab: Lab): void {
   if (!moreTools) lab.panels.setPanel(null);
 }
 
-/** Letters belong to the field they are typed into. */
+/** Returns whether the target is a form field that takes typed characters. */
 export function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.isContentEditable || target.matches("textarea, select")) return true;
@@ -141,8 +146,8 @@ export function isTyping(target: EventTarget | null): boolean {
   );
 }
 
-/** Space operates what the keyboard stands on; after a click it means play or pause, as everywhere. */
-export function isOperated(target: EventTarget | null): boolean {
+/** Returns whether Space should activate the focused control. If a click focused it, Space plays or pauses instead. */
+export function isKeyboardActivated(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
     target.matches("button, a, summary, input, [role=button]") &&
@@ -150,7 +155,10 @@ export function isOperated(target: EventTarget | null): boolean {
   );
 }
 
-/** What has the focus because it was clicked. `:focus-visible` cannot tell: the key itself makes it true. */
+/**
+ * The element that got focus from a click. `:focus-visible` can't detect this, because the key press itself makes it
+ * match.
+ */
 let clicked: EventTarget | null = null;
 
 function watchClicks(): void {
@@ -164,7 +172,7 @@ function watchClicks(): void {
     clicked = pointing ? event.target : null;
   });
   window.addEventListener("click", (event) => {
-    // A click on what had the focus already.
+    // Clicking an element that already has focus doesn't fire `focusin`.
     if (event.detail > 0 && document.activeElement?.contains(event.target as Node)) {
       clicked = document.activeElement;
     }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { emptyRun, type Run } from "../store/run.ts";
 import { Rows } from "../store/rows.ts";
 import type { TraceRow } from "../../worker/messages/frame.ts";
-import { lostSince } from "./losses.ts";
+import { droppedSince } from "./losses.ts";
 
 function row(id: number, more: Partial<TraceRow>): TraceRow {
   return {
@@ -20,9 +20,9 @@ function runOf(rows: readonly TraceRow[], event = rows.length): Run {
 }
 
 const messages = (run: Run, since: number) =>
-  lostSince(run, since).map(({ packet, at }) => [packet.id, at]);
+  droppedSince(run, since).map(({ packet, at }) => [packet.id, at]);
 
-test("what was lost in a beat stays in sight: nothing from before it, nothing that is still to come", () => {
+test("returns only the messages dropped between the start of the beat and the playhead", () => {
   const rows = [row(1, {}), row(2, { at: 0.3 }), row(3, { type: "deliver" }), row(4, {})];
   expect(messages(runOf(rows, 3), 100)).toEqual([[2, 0.3]]);
   expect(messages(runOf(rows), 100)).toEqual([
@@ -31,7 +31,7 @@ test("what was lost in a beat stays in sight: nothing from before it, nothing th
   ]);
 });
 
-test("a receiver that is down is seen to be down; many losses are noise", () => {
+test("omits messages that reached a crashed node, and shows none if there are too many", () => {
   expect(messages(runOf([row(1, { at: 1 }), row(2, {})]), 0)).toEqual([[2, 0.5]]);
   const many = Array.from({ length: 7 }, (_, i) => row(i + 1, {}));
   expect(messages(runOf(many), 0)).toEqual([]);

@@ -1,9 +1,11 @@
-/** Messages that were lost while a beat was played: where it rests they stay in sight. */
+/** Finds the messages that were dropped during a beat, so that they stay visible when the beat ends. */
 import type { DroppedMessage } from "../canvas/scene.ts";
 import type { Run } from "../store/run.ts";
 
-/** More than so many are noise, and no text speaks of them. */
-const MAX_LOSSES = 6;
+/**
+ * If a beat drops more messages than this, none are shown. They would be clutter, and the text doesn't discuss them.
+ */
+const MAX_DROPPED = 6;
 
 const NONE: readonly DroppedMessage[] = [];
 const known = new WeakMap<
@@ -12,10 +14,10 @@ const known = new WeakMap<
 >();
 
 /**
- * Those that were lost after `since`, in simulated µs, up to where the run stands. One that arrived at a node that is down is not among
- * them: that node is seen to be down.
+ * Returns the messages dropped between `since`, in simulated µs, and the playhead. Omits those that reached a crashed
+ * node, because the canvas already shows that the node is down.
  */
-export function lostSince(
+export function droppedSince(
   { rows, revision, event }: Run,
   since: number,
 ): readonly DroppedMessage[] {
@@ -40,6 +42,6 @@ export function lostSince(
           ]
         : [],
   );
-  known.set(rows, { key, lost: lost.length > MAX_LOSSES ? NONE : lost });
+  known.set(rows, { key, lost: lost.length > MAX_DROPPED ? NONE : lost });
   return known.get(rows)!.lost;
 }

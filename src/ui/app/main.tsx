@@ -9,11 +9,11 @@ import { watchInstall } from "../features/offline/install.ts";
 import { reopenPanels } from "../components/reload.ts";
 import { createLab } from "../store/lab.ts";
 import { App } from "./App.tsx";
-import { fetchInstruments } from "./instruments.tsx";
-import { keepAddress } from "./keep-address.ts";
+import { prefetchPanels } from "./instruments.tsx";
+import { syncUrl } from "./keep-address.ts";
 import { listenToKeys } from "./keyboard.ts";
-import { watchMissingParts } from "./missing-parts.ts";
-import { putPageObject } from "./page-object.ts";
+import { watchFailedImports } from "./missing-parts.ts";
+import { installPageObject } from "./page-object.ts";
 import { returnFocus } from "./return-focus.ts";
 import { followSystem, isDark, isReduced, whenIdle } from "./system.ts";
 import { watchTaps } from "./watch-taps.ts";
@@ -45,14 +45,14 @@ const lab = createLab({
   reducedMotion: isReduced(),
 });
 
-watchMissingParts(lab);
+watchFailedImports(lab);
 watchTaps(lab.taps);
 followSystem(lab);
 listenToKeys(lab);
-keepAddress(lab);
+syncUrl(lab);
 returnFocus();
 watchInstall(lab);
-putPageObject(lab, lab.opening.open({ address: location.hash }));
+installPageObject(lab, lab.opening.open({ address: location.hash }));
 reopenPanels(lab);
 if (window.parent !== window) {
   void import("./messages/answer.ts").then(({ answerEmbeddingPage }) =>
@@ -61,7 +61,7 @@ if (window.parent !== window) {
 }
 if (import.meta.env.PROD) {
   whenIdle(() => {
-    if (lab.page.getState().embed === null) void fetchInstruments();
+    if (lab.page.getState().embed === null) void prefetchPanels();
     void import("../features/offline/service-worker.ts").then(
       ({ keepForOffline }) => keepForOffline(lab),
       () => undefined,

@@ -6,10 +6,10 @@ import { wordingFor } from "../../worker/messages/level.ts";
 
 /** The page's state as plain data. */
 export interface PageState {
-  /** The open lesson; null while none is. */
+  /** The ID of the open lesson, or null if there is none. */
   readonly scenario: string | null;
   readonly seed: number;
-  /** Simulated µs at the playhead. */
+  /** The time at the playhead, in simulated µs. */
   readonly time: number;
   readonly nodes: readonly {
     readonly id: string;
@@ -22,16 +22,16 @@ export interface PageState {
   }[];
   /** The run hash at the playhead. Runs with the same observable behavior have the same hash. */
   readonly hash: string;
-  /** The last trace event at the playhead. */
+  /** The ID of the last trace event at the playhead. */
   readonly event: number;
   readonly playing: boolean;
 }
 
-/** What one may listen to, and the values that are sent. */
+/** The events that callers can subscribe to, and their payloads. */
 export interface PageEvents {
   /** The run at the playhead changed. */
   readonly frame: PageState;
-  /** The run stopped by itself. */
+  /** The run halted because of a violation or an error. */
   readonly alarm: {
     readonly kind: "violation" | "fault";
     readonly event: number;
@@ -42,34 +42,37 @@ export interface PageEvents {
 }
 
 /**
- * `window.netsplit`: the laboratory for lecturers' scripts, embedding pages and tests. Everything that it does to a
- * run goes through the same script lines as the page's own buttons.
+ * `window.netsplit`, the lab's API for lecturers' scripts, embedding pages, and tests. It changes a run through the
+ * same script lines as the page's own controls.
  */
 export interface PageObject {
-  /** Settles once the first lesson is open. */
+  /** Resolves when the first lesson is open. */
   readonly ready: Promise<void>;
   /**
-   * Runs script lines (`crash n1; at 5s heal`) at the playhead; lines that set what is chosen before the start (`set servers 3`)
-   * begin a new run. Rejects with the parser's sentence.
+   * Runs script lines, such as `crash n1; at 5s heal`, at the playhead. A line that sets a start-time parameter, such
+   * as `set servers 3`, starts a new run. Rejects with the parser's error message.
    */
   do(script: string): Promise<void>;
-  /** Opens a whole script (`scenario cap` is its first line); rejects with a sentence, and what was open stays open. */
+  /**
+   * Opens a whole script, whose first line is like `scenario cap`. If the script is invalid, rejects and keeps the
+   * current run open.
+   */
   open(script: string): Promise<void>;
   state(): PageState;
-  /** Client operations up to the playhead. */
+  /** Returns the client operations up to the playhead. */
   history(): Promise<readonly ClientOperation[]>;
   /**
-   * Looks for a run that breaks a promise under the settings on the stage, as the panel does (`{ seconds: 20, seed: 7 }`);
-   * what it finds is not opened. Rejects with a sentence.
+   * Searches for a counterexample under the current settings, as the panel does, but doesn't open the result. Takes
+   * options such as `{ seconds: 20, seed: 7 }`. Rejects if the search can't start.
    */
   search(options?: SearchOptions): Promise<SearchResult>;
-  /** Goes to a time in simulated µs. */
+  /** Moves the playhead to a time in simulated µs. */
   seek(micros: number): Promise<void>;
-  /** One queue entry or intervention on or back. */
+  /** Steps forward (1) or back (-1) by one queue entry or intervention. */
   step(by: 1 | -1): Promise<void>;
   play(): void;
   pause(): void;
-  /** Calls `f` from now on; returns what ends it. */
+  /** Subscribes to an event. Returns a function that unsubscribes. */
   on<E extends keyof PageEvents>(event: E, f: (value: PageEvents[E]) => void): () => void;
 }
 
@@ -79,7 +82,7 @@ declare global {
   }
 }
 
-export function putPageObject(lab: Lab, opened: Promise<unknown>): void {
+export function installPageObject(lab: Lab, opened: Promise<unknown>): void {
   window.netsplit = {
     ready: opened.then(() => undefined),
     async do(script) {

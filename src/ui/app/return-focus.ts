@@ -1,9 +1,9 @@
-/** So many elements that had the focus are remembered. */
+/** How many previously focused elements to remember. */
 const REMEMBERED = 30;
 
 /**
- * When what has the keyboard's focus leaves the page (a search ends, a card closes), the focus returns to where it was before.
- * Browsers would drop it to the top of the page.
+ * Restores keyboard focus to the previous element when the focused one is removed, such as when a search ends or a card
+ * closes. Browsers would otherwise reset it to the top of the page.
  */
 export function returnFocus(): void {
   let before: readonly HTMLElement[] = [];
@@ -14,7 +14,7 @@ export function returnFocus(): void {
   });
   new MutationObserver(() => {
     if (document.activeElement !== document.body || before.at(-1)?.isConnected !== false) return;
-    before = before.filter((item) => item.isConnected);
-    before.findLast((item) => item.offsetParent !== null)?.focus({ preventScroll: true });
+    before = before.filter((element) => element.isConnected);
+    before.findLast((element) => element.offsetParent !== null)?.focus({ preventScroll: true });
   }).observe(document.body, { childList: true, subtree: true });
 }

@@ -1,29 +1,33 @@
-/** The search for a bad run as `window.netsplit` offers it: asked once, answered once. Fetched when it is first asked for. */
+/** The promise-based counterexample search behind `window.netsplit.search`. This module loads on first use. */
 import type { StoreApi } from "zustand/vanilla";
 import type { Lab } from "../store/lab.ts";
 import { searchOf, type SearchChoices } from "../store/searching.ts";
 
-/** What one may choose; what is left out is as the lesson usually has it. */
+/** The search options. Any that are omitted keep their current values, initially the lesson's defaults. */
 export type SearchOptions = Partial<SearchChoices>;
 
-/** What a search came to; the terminal's `search --json` says it in the same words. */
+/** The result of a search, with the same field names as the CLI's `search --json`. */
 export interface SearchResult {
   readonly found: boolean;
-  /** The id of what is broken. */
+  /** The ID of the violated invariant. */
   readonly violated?: string;
-  /** A whole script that breaks it again. */
+  /** A complete script that reproduces the violation. */
   readonly script?: string;
   readonly explored: { readonly runs: number; readonly states: number; readonly seconds: number };
 }
 
-/** @throws Error with a sentence, when it cannot be searched. */
+/**
+ * Runs a search on the open lesson and resolves when it ends.
+ *
+ * @throws Error if the search can't start.
+ */
 export async function searchForPage(lab: Lab, options: SearchOptions): Promise<SearchResult> {
   if (lab.page.getState().manifest?.recording)
-    throw new Error("A recording cannot be searched for bad runs.");
+    throw new Error("Can’t search a recording for counterexamples.");
   const search = searchOf(lab);
   const { state } = search;
   if (state.getState().phase === "searching" || state.getState().phase === "stopping")
-    throw new Error("A search is going on already.");
+    throw new Error("A search is already running.");
   search.prepare();
   await until(state, ({ choices, refusal }) => choices !== null || refusal !== null);
   search.choose(options);
@@ -42,9 +46,9 @@ export async function searchForPage(lab: Lab, options: SearchOptions): Promise<S
 function until<T>(store: StoreApi<T>, holds: (state: T) => boolean): Promise<void> {
   return new Promise((resolve) => {
     if (holds(store.getState())) return resolve();
-    const quit = store.subscribe((state) => {
+    const unsubscribe = store.subscribe((state) => {
       if (!holds(state)) return;
-      quit();
+      unsubscribe();
       resolve();
     });
   });

@@ -3,23 +3,23 @@ import { accusedBy } from "../features/overlays/highlighted.ts";
 import { mountStage } from "../canvas/mount.ts";
 import type { Lit } from "../canvas/highlight.ts";
 import type { Insets, Scene, Stage, StageHandlers } from "../canvas/scene.ts";
-import { onStage } from "../store/linked-selection.ts";
+import { toCanvasTarget } from "../store/linked-selection.ts";
 import type { Lab } from "../store/lab.ts";
 import type { Staged } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { lostSince } from "./losses.ts";
-import { Casting } from "./staged.ts";
+import { droppedSince } from "./losses.ts";
+import { SceneFilter } from "./staged.ts";
 
-/** The run that a stage shows. */
-export interface Shown {
+/** The run that a canvas shows. */
+export interface CanvasSource {
   readonly live: StoreApi<Run>;
   manifest(): Manifest | null;
-  /** Room to keep free of nodes, for what lies over the canvas. */
+  /** Returns the margins to keep free of nodes, to leave room for overlays. */
   insets?(): Insets | undefined;
 }
 
-/** The parts of the page's state that a stage shows. */
+/** The parts of the page's state that the canvas shows. */
 const SHOWN = [
   "manifest",
   "selected",
@@ -32,73 +32,75 @@ const SHOWN = [
   "reducedMotion",
   "presenter",
   "staged",
-  "place",
 ] as const;
 
-/** Mounts a stage that follows a run from frame to frame, past React. Answers it, and what takes it away. */
-export function showStage(
+/**
+ * Mounts a canvas that follows a run frame by frame, bypassing React. Returns the canvas with functions to redraw and
+ * unmount it.
+ */
+export function showCanvas(
   element: HTMLElement,
   lab: Lab,
-  shown: Shown,
+  shown: CanvasSource,
   handlers: StageHandlers,
-): { readonly stage: Stage; readonly redraw: () => void; readonly quit: () => void } {
+): { readonly stage: Stage; readonly redraw: () => void; readonly unmount: () => void } {
   const { taps } = lab;
-  const stage = mountStage(element, handlers, taps);
-  const casting = new Casting();
+  const canvas = mountStage(element, handlers, taps);
+  const sceneFilter = new SceneFilter();
   let mounted = true;
   const update = (): void => {
-    const scene = mounted && sceneOf(lab, shown, casting);
-    if (scene) stage.update(scene);
+    const scene = mounted && sceneOf(lab, shown, sceneFilter);
+    if (scene) canvas.update(scene);
   };
   const draw = (): void => taps.after(update);
   draw();
-  const listening = [
+  const subscriptions = [
     shown.live.subscribe(draw),
     lab.page.subscribe((page, before) => {
-      if (SHOWN.some((key) => page[key] !== before[key])) draw();
+      if (page.place !== before.place || SHOWN.some((key) => page[key] !== before[key])) draw();
     }),
   ];
   const playing = lab.playback.store.subscribe(draw);
   return {
-    stage,
+    stage: canvas,
     redraw: draw,
-    quit() {
+    unmount() {
       mounted = false;
-      for (const item of listening) item();
+      for (const unsubscribe of subscriptions) unsubscribe();
       playing();
-      stage.destroy();
+      canvas.destroy();
     },
   };
 }
 
-function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
+function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene | null {
   const page = lab.page.getState();
   const run = shown.live.getState();
   const manifest = shown.manifest();
   if (!manifest || run.number === 0) return null;
-  const taught = page.place.type === "scenes";
-  // The scene's run is being opened.
-  if (taught && page.staged === null) return null;
-  const staged = taught ? page.staged : null;
+  const inLesson = page.place.type === "scenes";
+  // The scene's run is still loading.
+  if (inLesson && page.staged === null) return null;
+  const staged = inLesson ? page.staged : null;
   const since = staged?.since ?? null;
-  // An event that is chosen elsewhere is lit here too, but what hands act on stays what they chose here.
-  const lit = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
+  // An event that is selected in another view is highlighted here too, but it doesn't become the target of actions.
+  const highlighted = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
   const insets = shown.insets?.();
-  const actsDirectly = !taught && shown.live === lab.live && !manifest.recording;
+  const actsDirectly = !inLesson && shown.live === lab.live && !manifest.recording;
   return {
     manifest,
     nodes: run.nodes,
     network: run.network,
-    ...(staged ? casting.of(staged, manifest, run) : {}),
-    light: litBy(staged?.light ?? null),
+    ...(staged ? sceneFilter.of(staged, manifest, run) : {}),
+    light: toHighlight(staged?.light ?? null),
     rings: staged?.rings ?? "all",
-    ...drawnOn(run, staged),
+    ...canvasFigures(run, staged),
     time: run.time,
     packets: run.packets,
-    dropped: since === null || lab.transport.playing ? run.dropped : lostSince(run, since),
+    dropped: since === null || lab.transport.playing ? run.dropped : droppedSince(run, since),
     caption: run.caption,
     selected: page.selected,
-    pointed: shown.live === lab.live ? onStage(run, lit) : lit,
+    pointed: shown.live === lab.live ? toCanvasTarget(run, highlighted) : highlighted,
     highlighted: staged ? NONE : accusedBy(run),
     tool: page.tool === "point" && actsDirectly ? "direct" : page.tool,
     embedded: page.embed !== null,
@@ -115,21 +117,21 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
   };
 }
 
-/** Outlines and their names want room above the uppermost node. */
+/** Outlines and their labels need room above the topmost node. */
 const SCENE_INSETS = { top: 44, bottom: 0 };
 const PROJECTED_INSETS = { top: 16, bottom: 0 };
 
 const NONE: readonly never[] = [];
-/** What the scene's figures draw on the stage itself. */
-type OnStage = Pick<Scene, "outlines" | "arrows">;
+/** The parts of a scene's figures that are drawn on the canvas itself. */
+type CanvasFigures = Pick<Scene, "outlines" | "arrows">;
 
-const NOTHING: OnStage = { outlines: NONE, arrows: NONE };
-/** Kept while the run's figures are the same, so that nothing is drawn anew. */
-const drawn = new WeakMap<Run["figures"], Map<readonly string[], OnStage>>();
+const NOTHING: CanvasFigures = { outlines: NONE, arrows: NONE };
+/** Caches the shapes while the run's figures are unchanged, to avoid redrawing. */
+const drawn = new WeakMap<Run["figures"], Map<readonly string[], CanvasFigures>>();
 
-function drawnOn({ figures }: Run, staged: Staged | null): OnStage {
+function canvasFigures({ figures }: Run, staged: Staged | null): CanvasFigures {
   if (!staged) return NOTHING;
-  const known = drawn.get(figures) ?? new Map<readonly string[], OnStage>();
+  const known = drawn.get(figures) ?? new Map<readonly string[], CanvasFigures>();
   drawn.set(figures, known);
   const named = staged.figures.map((name) => figures[name]);
   const made = known.get(staged.figures) ?? {
@@ -140,17 +142,17 @@ function drawnOn({ figures }: Run, staged: Staged | null): OnStage {
   return made;
 }
 
-const lit = new WeakMap<object, Lit>();
+const highlightCache = new WeakMap<object, Lit>();
 
-function litBy(light: Staged["light"]): Lit | null {
+function toHighlight(light: Staged["light"]): Lit | null {
   if (light === null) return null;
-  const known = lit.get(light);
+  const known = highlightCache.get(light);
   if (known) return known;
   const made: Lit = {
     nodes: new Set(light.nodes),
     ways: new Set(light.ways),
     only: light.only,
   };
-  lit.set(light, made);
+  highlightCache.set(light, made);
   return made;
 }

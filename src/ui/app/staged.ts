@@ -1,37 +1,42 @@
-/** A lesson's scene on the stage: only the nodes that have a role, where the scene puts them. */
+/** Reduces a run to the nodes that a lesson's scene uses, at the positions that the scene specifies. */
 import type { Scene } from "../canvas/scene.ts";
 import type { Staged } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 
-type Cast = Pick<Scene, "manifest" | "nodes" | "network">;
+type FilteredScene = Pick<Scene, "manifest" | "nodes" | "network">;
 
-/** What is made of a run's parts for one scene, kept while the parts are the same. */
-export class Casting {
+/** Computes a scene's view of a run, and caches it while the inputs are unchanged. */
+export class SceneFilter {
   #ways: Staged["ways"] | null = null;
   #from: { readonly manifest: Manifest; readonly run: Pick<Run, "nodes" | "network"> } | null =
     null;
-  #cast: Cast | null = null;
+  #filtered: FilteredScene | null = null;
 
-  of({ places, ways }: Staged, manifest: Manifest, { nodes, network }: Run): Cast {
+  of({ places, ways }: Staged, manifest: Manifest, { nodes, network }: Run): FilteredScene {
     const before = this.#from;
     const same = this.#ways === ways && before?.manifest === manifest;
-    if (same && before.run.nodes === nodes && before.run.network === network) return this.#cast!;
-    const old = same ? this.#cast : null;
+    if (same && before.run.nodes === nodes && before.run.network === network)
+      return this.#filtered!;
+    const old = same ? this.#filtered : null;
     this.#ways = ways;
     this.#from = { manifest, run: { nodes, network } };
     const shown = new Set((places ?? manifest.nodes).map(({ id }) => id));
-    return (this.#cast = {
-      manifest: old?.manifest ?? castIn(manifest, places, ways),
+    return (this.#filtered = {
+      manifest: old?.manifest ?? filterManifest(manifest, places, ways),
       nodes: new Map([...nodes].filter(([id]) => shown.has(id))),
-      // How long messages take is the scene's own doing and says nothing.
+      // Hide the link conditions. A scene sets latencies only to control its timing, so they would be a distraction.
       network:
         old && before?.run.network === network ? old.network : { ...network, conditions: [] },
     });
   }
 }
 
-function castIn(manifest: Manifest, places: Staged["places"], ways: Staged["ways"]): Manifest {
+function filterManifest(
+  manifest: Manifest,
+  places: Staged["places"],
+  ways: Staged["ways"],
+): Manifest {
   if (places === null) return manifest;
   const nodes = places.flatMap(({ id, x, y }) => {
     const card = manifest.nodes.find((node) => node.id === id);

@@ -12,24 +12,27 @@ export function isReduced(): boolean {
   return window.matchMedia(REDUCED).matches;
 }
 
-/** A page that waits for its worker is idle, but not open yet. That may take so long on a slow phone, in wall ms. */
-const OPENS = 2_500;
+/**
+ * How long to wait after the page loads, in wall ms. A page looks idle while it waits for its worker, which can take
+ * this long on a slow phone.
+ */
+const STARTUP_DELAY = 2_500;
 
-/** Once the page is open and has nothing to do, as far as the browser tells. */
-export function whenIdle(act: () => void): void {
+/** Calls a function once the page has opened and the browser reports that it is idle. */
+export function whenIdle(callback: () => void): void {
   const idle = (): void => {
-    if ("requestIdleCallback" in window) window.requestIdleCallback(act, { timeout: 10_000 });
-    else act();
+    if ("requestIdleCallback" in window) window.requestIdleCallback(callback, { timeout: 10_000 });
+    else callback();
   };
-  const wait = (): void => void setTimeout(idle, OPENS);
+  const wait = (): void => void setTimeout(idle, STARTUP_DELAY);
   if (document.readyState === "complete") wait();
   else window.addEventListener("load", wait, { once: true });
 }
 
-/** Keeps the page in the colours and the motion that its reader's system, or its reader, wants. */
+/** Keeps the theme and the reduced-motion setting in sync with the user's and the operating system's preferences. */
 export function followSystem(lab: Lab): void {
   const color = (): void => {
-    // A frame is as its page wants it, whatever its reader has chosen elsewhere.
+    // An embedding page's theme overrides the user's saved choice.
     const { theme: chosen, embed } = lab.page.getState();
     const theme = window.matchMedia(FORCED).matches ? "auto" : (embed?.theme ?? chosen);
     lab.page.setState({ dark: theme === "auto" ? isDark() : theme === "dark" });

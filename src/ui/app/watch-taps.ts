@@ -1,12 +1,15 @@
 import type { Taps } from "../store/taps.ts";
 
-/** Tells the store of taps. A mouse's button and keys need no such care: their one event is the whole press. */
+/**
+ * Reports touch events to `taps`. The mouse and the keyboard need no such handling, because a press is a single event.
+ */
 export function watchTaps(taps: Taps): void {
-  // A quick tap never makes a button `:active` for a whole frame, so style sheets get a mark that lasts until the tap has its picture.
+  // A quick tap never makes a button `:active` for a full frame, so set an attribute for CSS that lasts until the
+  // response is painted.
   let touched: Element | null = null;
   const unmark = (): void => touched?.removeAttribute("data-touched");
   const press = ({ pointerType, target }: PointerEvent): void => {
-    // The next press must find everything done that the one before it asked for.
+    // Finish the work deferred by the previous press before handling this one.
     taps.end();
     unmark();
     touched =

@@ -2,10 +2,10 @@ import type { ButtonHTMLAttributes, ReactNode } from "react";
 import styles from "./Button.module.css";
 
 export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
-  /** `plain` has no outline; `act` is the one thing to do here. */
+  /** The button's style. `plain` has no outline, and `act` marks the primary action. */
   readonly look?: "outlined" | "plain" | "act" | "chip";
   readonly small?: boolean;
-  /** The key that does the same, shown beside the label. */
+  /** The keyboard shortcut, which is shown next to the label. */
   readonly shortcut?: string | undefined;
   readonly pressed?: boolean;
   readonly children?: ReactNode;

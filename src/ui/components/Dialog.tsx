@@ -10,22 +10,22 @@ interface DialogProps {
   readonly from?: "middle" | "side" | "top" | "sheet" | "wide";
 }
 
-/** The browser's own modal dialog: it keeps the focus, gives it back, and closes on Escape. */
+/** A native modal dialog, which traps focus, restores it on close, and closes on Escape. */
 export function Dialog({ title, onClose, children, from = "middle" }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = useId();
-  // It must be closed while it is still on the page: only then does the browser give the focus back.
+  // Close the dialog before it is unmounted, or the browser won't restore focus.
   useLayoutEffect(() => {
     const element = dialog.current;
     if (element && !element.open) {
       element.showModal();
-      // What is meant to be typed into first; else the dialog itself, so that it is read from its title.
+      // Focus the designated field, or else the dialog itself so that screen readers start at the title.
       (element.querySelector<HTMLElement>("[data-first]") ?? element).focus();
     }
     return () => element?.close();
   }, []);
   return (
-    // The backdrop's click is a convenience; Escape and the button do the same by keyboard.
+    // Clicking the backdrop is only a convenience. Keyboard users have Escape and the Close button.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/click-events-have-key-events
     <dialog
       ref={dialog}

@@ -1,19 +1,22 @@
 import { Component, Suspense, useState, type ReactNode } from "react";
 import { useLab } from "./lab-context.ts";
-import { hostAnswers, reloadIntoRun } from "./reload.ts";
+import { isServerReachable, reloadIntoRun } from "./reload.ts";
 import { Button } from "./Button.tsx";
 import styles from "./LazyBoundary.module.css";
 
-interface PartProps {
+interface LazyBoundaryProps {
   readonly children: ReactNode;
-  /** Stands in its place while it is fetched. */
+  /** Rendered while the children are loading. */
   readonly fallback?: ReactNode;
-  /** Stands in its place when it has failed, until the part gets another `key`. */
+  /** Rendered after a failure, until the boundary gets a new `key`. */
   readonly failure?: ReactNode;
 }
 
-/** A part of the page that is fetched when it is wanted. If it cannot be fetched or drawn it says so, and takes nothing else along. */
-export class Part extends Component<PartProps, { readonly failed: boolean }> {
+/**
+ * A suspense and error boundary for lazy components. If they fail to load or render, it shows an error and the rest of
+ * the page keeps working.
+ */
+export class Part extends Component<LazyBoundaryProps, { readonly failed: boolean }> {
   override state = { failed: false };
 
   static getDerivedStateFromError(): { readonly failed: boolean } {
@@ -28,29 +31,32 @@ export class Part extends Component<PartProps, { readonly failed: boolean }> {
 
 interface FailureProps {
   readonly sentence?: string;
-  /** Given, it floats over the page and can be closed: for what has no place of its own. */
+  /**
+   * If given, the message floats over the page and has a Close button. Use it for failures that have no place in the
+   * layout.
+   */
   readonly onClose?: () => void;
 }
 
 /**
- * Says that something is missing, and offers to try again. Browsers remember a module that has failed, and a new release has other
- * files, so trying again loads the page anew, into the same run. That happens only when the host answers.
+ * Reports that something failed to load and offers a retry. Browsers cache failed module imports, and a new release has
+ * different files, so a retry reloads the page into the same run. It reloads only if the server is reachable.
  */
 export function Failure({
-  sentence = "This part of the page could not be loaded.",
+  sentence = "Couldn’t load this part of the page.",
   onClose,
 }: FailureProps) {
   const lab = useLab();
   const [offline, setOffline] = useState(false);
   const tryAgain = async (): Promise<void> => {
     setOffline(false);
-    if (await hostAnswers()) await reloadIntoRun(lab);
+    if (await isServerReachable()) await reloadIntoRun(lab);
     else setOffline(true);
   };
   return (
     <div role="alert" className={styles.failure} data-floats={onClose !== undefined}>
       <p>
-        {sentence} {offline && "There is still no connection."}
+        {sentence} {offline && "You’re still offline."}
       </p>
       <Button look="act" onClick={() => void tryAgain()}>
         Try again

@@ -24,7 +24,7 @@ const GLYPHS: Readonly<Record<Glyph, string>> = {
   bar: "M2 6h12v4H2Z",
 };
 
-/** A role's outline or a message kind's glyph, as the stage draws them, in text size. */
+/** A text-sized icon of a role's shape or a message type's glyph, matching the canvas. */
 export function Mark({ tone, shape, glyph, isLeader }: MarkProps) {
   const color = `var(--${tone === "plain" ? "ink-3" : tone})`;
   return (

@@ -10,7 +10,7 @@ interface Choice<T extends string> {
 
 interface SegmentedProps<T extends string> {
   readonly name: string;
-  /** Shown before the choices; otherwise the name is for screen readers alone. */
+  /** Whether to show the name before the choices. Otherwise only screen readers get it. */
   readonly showName?: boolean;
   readonly choices: readonly Choice<T>[];
   readonly value: T;
@@ -20,7 +20,7 @@ interface SegmentedProps<T extends string> {
   readonly onChange: (value: T) => void;
 }
 
-/** One of a few, side by side: radio buttons underneath, so that arrow keys do what they should. */
+/** A segmented control. It is built from radio buttons, so the arrow keys work natively. */
 export function Segmented<T extends string>(props: SegmentedProps<T>) {
   const group = useId();
   const [shown, choose] = useEager(props.value);

@@ -3,16 +3,16 @@ import styles from "./Splitter.module.css";
 
 interface SplitterProps {
   readonly name: string;
-  /** `column` stands between left and right. */
+  /** `column` separates left from right, and `row` separates top from bottom. */
   readonly between: "column" | "row";
   readonly size: number;
   readonly min: number;
   readonly max: number;
-  /** The size of what lies after it, in px. */
+  /** Called with the new size of the region after the splitter, in CSS pixels. */
   readonly onSize: (size: number) => void;
 }
 
-/** Moves the border between two regions, by drag and by arrow keys. */
+/** A handle that resizes two regions by dragging or with the arrow keys. */
 export function Splitter({ name, between, size, min, max, onSize }: SplitterProps) {
   const set = (to: number): void => onSize(Math.round(Math.min(max, Math.max(min, to))));
   const onPointerDown = (event: PointerEvent<HTMLDivElement>): void => {

@@ -5,13 +5,13 @@ import styles from "./Switch.module.css";
 interface SwitchProps {
   readonly on: boolean;
   readonly children: ReactNode;
-  /** Off is a danger: a rule of the protocol that is not kept. */
+  /** Styles the off state as a warning, as for a protocol rule that is turned off. */
   readonly guards?: boolean;
   readonly describedBy?: string;
   readonly onChange: (on: boolean) => void;
 }
 
-/** On or off, with its label as its name. */
+/** An on/off switch whose children are its accessible name. */
 export function Switch({ on, children, guards = false, describedBy, onChange }: SwitchProps) {
   const [shown, choose] = useEager(on);
   return (
@@ -27,7 +27,7 @@ export function Switch({ on, children, guards = false, describedBy, onChange }: 
       }}
     >
       <span className={styles.track} aria-hidden="true">
-        <span className={styles.knob} />
+        <span className={styles.thumb} />
       </span>
       <span>{children}</span>
     </button>

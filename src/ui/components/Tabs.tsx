@@ -11,16 +11,16 @@ interface TabsProps<T extends string> {
   readonly tabs: readonly Tab<T>[];
   readonly value: T;
   readonly onChange: (tab: T) => void;
-  /** At the end of the row of tabs. */
+  /** Extra content at the end of the tab row. */
   readonly aside?: ReactNode;
-  /** What the chosen tab shows; null folds it away. */
+  /** The selected tab's content, or null to collapse the panel. */
   readonly children: ReactNode;
   readonly idPrefix: string;
   /** Lays the tabs out in rows of three, for a narrow column. */
   readonly grid?: boolean;
 }
 
-/** Tabs as the ARIA pattern has them: one stop for Tab, arrows move and choose. */
+/** Tabs that follow the ARIA pattern: the list is one tab stop, and the arrow keys move the selection. */
 export function Tabs<T extends string>(props: TabsProps<T>) {
   const list = useRef<HTMLDivElement>(null);
   const onKeyDown = (event: KeyboardEvent): void => {

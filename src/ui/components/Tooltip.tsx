@@ -2,14 +2,14 @@ import { useId, useLayoutEffect, useRef, useState, type ReactNode } from "react"
 import styles from "./Tooltip.module.css";
 import { positionPopover } from "./position-popover.ts";
 
-interface HintProps {
+interface TooltipProps {
   readonly text: ReactNode;
-  /** Gets the id that describes it, for `aria-describedby`. */
+  /** Renders the anchor. It receives the tooltip's ID, for `aria-describedby`. */
   readonly children: (describedBy: string) => ReactNode;
 }
 
-/** A few lines that appear beside what is pointed at or focused. */
-export function Hint({ text, children }: HintProps) {
+/** A tooltip that appears next to its anchor on hover or keyboard focus. */
+export function Hint({ text, children }: TooltipProps) {
   const id = useId();
   const anchor = useRef<HTMLSpanElement>(null);
   const bubble = useRef<HTMLDivElement>(null);

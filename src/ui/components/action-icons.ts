@@ -23,7 +23,7 @@ import {
 } from "lucide-react";
 import type { MenuAction } from "../store/menu-actions.ts";
 
-/** A picture for each sort of act. */
+/** The icon for each type of menu action. */
 export const ACTION_ICONS: Readonly<Record<MenuAction["type"], LucideIcon>> = {
   crash: Zap,
   restart: Power,

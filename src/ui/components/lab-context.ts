@@ -7,41 +7,41 @@ import type { Run } from "../store/run.ts";
 import { wordingFor, type Wording } from "../../worker/messages/level.ts";
 import type { RecordingFacts } from "../../worker/messages/manifest.ts";
 
-/** The laboratory that the panels around here show. */
+/** Provides the lab to the components below it. */
 export const LabContext = createContext<Lab | null>(null);
 
 export function useLab(): Lab {
   const lab = useContext(LabContext);
-  if (!lab) throw new Error("A panel stands outside a LabContext.");
+  if (!lab) throw new Error("useLab() must be called inside a LabContext.");
   return lab;
 }
 
-/** A part of the page's state. The selector must answer the same object while nothing changed. */
+/** Selects part of the page's state. The selector must return the same object as long as nothing has changed. */
 export function usePage<T>(select: (page: Page) => T): T {
   return useStore(useLab().page, select);
 }
 
-/** A part of the run as panels see it: a few times a second while it plays, at once when it is paused. */
+/** Selects part of the run. It updates a few times per second during playback, and immediately while paused. */
 export function useRun<T>(select: (run: Run) => T): T {
   return useStore(useLab().page, (page) => select(page.shown));
 }
 
-/** How far the page is with playing the lesson. */
+/** Returns the current playback phase. */
 export function usePhase(): Phase {
   return useStore(useLab().playback.store, (state) => state.phase);
 }
 
-/** Whether the page is in one of these phases. Unlike `usePhase`, it draws the panel anew only when the answer changes. */
+/** Returns whether playback is in one of these phases. Unlike `usePhase`, it rerenders only when the result changes. */
 export function useInPhase(...phases: readonly Phase[]): boolean {
   return useStore(useLab().playback.store, ({ phase }) => phases.includes(phase));
 }
 
-/** What is known of the open recording; undefined while a simulation is open. */
+/** Returns the open recording's metadata, or undefined if a simulation is open. */
 export function useRecording(): RecordingFacts | undefined {
   return usePage((page) => page.manifest?.recording);
 }
 
-/** Returns which of a sentence's two wordings the reader's level calls for. */
+/** Returns which of a message's two wordings matches the user's explanation level. */
 export function useWording(): Wording {
   return usePage((page) => wordingFor(page.level));
 }

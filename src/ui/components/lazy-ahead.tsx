@@ -1,15 +1,16 @@
 import { lazy, useState, type ComponentType } from "react";
 
 /**
- * A lazy component that can be fetched before it is wanted, and is then drawn at once. React's `lazy` suspends once even when the code is
- * there, and then keeps the fallback for 300 ms. It stands in a `Part` like any lazy one. `fetch` rejects when the code cannot be loaded.
+ * Creates a lazy component that can be prefetched and then renders immediately. React's `lazy` suspends once even if
+ * the code has loaded, and then shows the fallback for 300 ms. Wrap the result in a `LazyBoundary` like any lazy
+ * component. Its `fetch` method rejects if the code can't be loaded.
  */
 export function lazyAhead(load: () => Promise<ComponentType>) {
   let loaded: ComponentType | null = null;
   const fetch = async () => ({ default: (loaded = await load()) });
   const Lazy = lazy(fetch);
   function Ahead() {
-    // Another type of component would lose its state: the choice holds while it is mounted.
+    // Switching the component's type would reset its state, so keep the first choice while mounted.
     const [Chosen] = useState(() => loaded ?? Lazy);
     return <Chosen />;
   }

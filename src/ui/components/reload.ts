@@ -1,12 +1,12 @@
 import type { Lab } from "../store/lab.ts";
 import type { Page } from "../store/page.ts";
 
-/** So long the host may take to answer, in wall ms. */
+/** How long to wait for the server to respond, in wall ms. */
 const TIMEOUT = 5_000;
 
-/** Loads the page anew, a waiting version if there is one, and opens the present run again at the present moment. */
+/** Reloads the page, switching to a new version if one is waiting, and reopens the current run at the playhead. */
 export async function reloadIntoRun(lab: Lab): Promise<void> {
-  // A simulation that answers no more must not keep the page from being loaded again.
+  // A crashed simulation must not prevent the reload.
   const link = await lab.queries.link("lecturer").catch(() => null);
   const { place, embed, moreTools, panel, drawer, sheet } = lab.page.getState();
   const framed = embed ? `&embed=1&theme=${embed.theme}` : "";
@@ -16,26 +16,26 @@ export async function reloadIntoRun(lab: Lab): Promise<void> {
   location.reload();
 }
 
-/** After {@link reloadIntoRun}: the same tabs are open as before. */
+/** Reopens the panels and tabs that were open before {@link reloadIntoRun}. */
 export function reopenPanels(lab: Lab): void {
   lab.page.setState((history.state as { readonly panels?: Partial<Page> } | null)?.panels ?? {});
 }
 
 /**
- * Where a new version waits, its predecessor is dismissed: the page is then loaded from its host, and the new version
- * is kept from there on. To let the waiting one take over by `skipWaiting` is not safe: Chromium lets it wait, and the
- * reload with it, while the old one is still at work for this page.
+ * Unregisters the service worker if a new version is waiting, so that the page reloads from the server and caches the
+ * new version. `skipWaiting` isn't safe here: Chromium delays it, and the reload too, while the old worker is still
+ * busy with this page.
  */
 async function dismissServiceWorker(): Promise<void> {
   if (!("serviceWorker" in navigator)) return;
   const registration = await navigator.serviceWorker.getRegistration();
-  if (registration?.waiting && (await hostAnswers())) await registration.unregister();
+  if (registration?.waiting && (await isServerReachable())) await registration.unregister();
 }
 
-/** Whether the site can be reached. */
-export async function hostAnswers(): Promise<boolean> {
+/** Returns whether the site's server is reachable. */
+export async function isServerReachable(): Promise<boolean> {
   try {
-    // The service worker answers only GET: this reaches the host itself.
+    // The service worker handles only GET requests, so a HEAD request reaches the server.
     return (
       await fetch(location.pathname, {
         method: "HEAD",

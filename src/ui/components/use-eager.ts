@@ -1,11 +1,11 @@
 import { useEffect, useState } from "react";
 
-/** How long a hand's choice stands before the run has confirmed it, in ms. */
+/** How long to show the user's choice without confirmation from the run, in wall ms. */
 const TIMEOUT = 800;
 
 /**
- * Shows what a hand has just chosen at once, while the worker still works on it; what the run then says goes. A choice
- * that the run refuses falls back.
+ * Shows the user's choice optimistically while the worker processes it. The run's actual value takes over when it
+ * changes, and a rejected choice reverts after a timeout.
  */
 export function useEager<T>(actual: T): readonly [shown: T, choose: (value: T) => void] {
   const [chosen, setChosen] = useState<{ readonly value: T; readonly instead: T } | null>(null);
@@ -14,6 +14,6 @@ export function useEager<T>(actual: T): readonly [shown: T, choose: (value: T) =
     const timer = setTimeout(() => setChosen(null), TIMEOUT);
     return () => clearTimeout(timer);
   }, [chosen]);
-  const stands = chosen !== null && chosen.instead === actual;
-  return [stands ? chosen.value : actual, (value) => setChosen({ value, instead: actual })];
+  const isPending = chosen !== null && chosen.instead === actual;
+  return [isPending ? chosen.value : actual, (value) => setChosen({ value, instead: actual })];
 }

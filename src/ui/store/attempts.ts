@@ -5,7 +5,7 @@ import type { Simulation } from "./simulation.ts";
 
 /** Has the worker grade the run as an attempt at an exercise or a challenge. */
 export interface Attempts {
-  /** Starts grading, or stops it if `what` is null. Returns null, or the reason why the worker refused. */
+  /** Starts grading, or stops it if `what` is null. Returns null, or the reason why the worker rejected the request. */
   follow(what: Follow | null): Promise<Rejection | null>;
   /** Calls `callback` whenever the attempt's status changes. */
   onFollowed(callback: (standing: AttemptStatus) => void): void;

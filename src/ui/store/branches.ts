@@ -23,7 +23,7 @@ export function createBranches(
       await simulation.request({ type: "branch", id });
     },
 
-    /** Gives a lane a name; null or an empty one takes it away. */
+    /** Names a branch. Null or an empty string removes the name. */
     nameBranch(id: number, name: string | null): Promise<void> {
       return attempt({ type: "name-lane", id, name });
     },

@@ -5,6 +5,7 @@ import type { SearchRecord } from "../../worker/messages/manifest.ts";
 import type { Follow } from "../../worker/messages/index.ts";
 import { Challenges, type ChallengeDependencies } from "./challenges.ts";
 import type { Done } from "./progress.ts";
+import { initialNavigation, type NavigationSlice } from "./slices/navigation.ts";
 
 const records: readonly SearchRecord[] = [
   {
@@ -16,24 +17,24 @@ const records: readonly SearchRecord[] = [
   { rule: "retry", breaks: "safety", opens: ["rule retry off"], actions: [] },
 ];
 
-/** A page with a worker that says what the test wants. */
-class Bench {
+/** A fake lab whose worker replies are controlled by the test. */
+class FakeLab {
   readonly opened: string[] = [];
   readonly followed: (Follow | null)[] = [];
   readonly done: Done[] = [];
   playing = false;
-  /** Tells the page how the attempt stands. */
-  sendStanding: (standing: AttemptStatus) => void = () => expect.unreachable();
+  /** Sends the attempt's status to the page. */
+  sendStatus: (status: AttemptStatus) => void = () => expect.unreachable();
   readonly page = createStore<Record<string, unknown>>(() => ({
     lesson: "nowhere",
-    place: { type: "lesson" },
+    ...initialNavigation(),
     manifest: { records },
     opened: 1,
     attempt: null,
   }));
   readonly attempts = {
-    onFollowed: (callback: (standing: AttemptStatus) => void): void => {
-      this.sendStanding = callback;
+    onFollowed: (callback: (status: AttemptStatus) => void): void => {
+      this.sendStatus = callback;
     },
     follow: async (what: Follow | null): Promise<null> => {
       this.followed.push(what);
@@ -62,8 +63,8 @@ class Bench {
 const follows: Follow = { type: "record", rule: "quorum" };
 
 describe("a challenge", () => {
-  test("begins as the record does, and shows the record on demand", async () => {
-    const bench = new Bench();
+  test("starts from the search's setup, and plays the search's solution on request", async () => {
+    const bench = new FakeLab();
     await bench.challenges.begin("quorum");
     expect(bench.opened).toEqual(["scenario nowhere\nseed 3\nrule quorum off\n"]);
     expect(bench.followed).toEqual([follows]);
@@ -73,9 +74,9 @@ describe("a challenge", () => {
     expect(bench.playing).toBe(true);
   });
 
-  test("counts as done only where its run is an attempt at it; a star is for as few actions as the search's", async () => {
-    const bench = new Bench();
-    const standing = (unfit: string | null, actions: number): AttemptStatus => ({
+  test("counts only valid attempts, and awards a star for matching the search's action count", async () => {
+    const bench = new FakeLab();
+    const status = (unfit: string | null, actions: number): AttemptStatus => ({
       type: "record",
       unfit,
       actions,
@@ -83,11 +84,11 @@ describe("a challenge", () => {
       met: { actions },
     });
     await bench.challenges.begin("quorum");
-    bench.sendStanding(standing("it begins with seed 4", 1));
-    bench.sendStanding(standing(null, 0));
+    bench.sendStatus(status("it begins with seed 4", 1));
+    bench.sendStatus(status(null, 0));
     expect(bench.done).toEqual([]);
-    bench.sendStanding(standing(null, 2));
-    bench.sendStanding(standing(null, 1));
+    bench.sendStatus(status(null, 2));
+    bench.sendStatus(status(null, 1));
     const entry = { lesson: "nowhere", what: "challenge", id: "without-quorum" };
     expect(bench.done).toEqual([
       { ...entry, stars: 0 },
@@ -95,16 +96,19 @@ describe("a challenge", () => {
     ]);
   });
 
-  test("is not opened by a link where the promise breaks by itself", async () => {
-    const bench = new Bench();
-    await bench.challenges.checker("retry");
+  test("doesn't start from a link if the invariant is violated without any action", async () => {
+    const bench = new FakeLab();
+    await bench.challenges.gradeOpenRun("retry");
     expect(bench.page.getState()["attempt"]).toBeNull();
   });
 
-  test("goes on in another run of its lesson, and ends with another lesson or in the scenes", async () => {
-    for (const elsewhere of [{ lesson: "other" }, { place: { type: "scenes" } }]) {
-      const bench = new Bench();
-      await bench.challenges.checker("quorum");
+  test("continues in another run of its lesson, and ends in another lesson or in the scenes", async () => {
+    const inScenes: Partial<NavigationSlice> = {
+      place: { type: "scenes", lesson: "nowhere", at: null },
+    };
+    for (const elsewhere of [{ lesson: "other" }, inScenes]) {
+      const bench = new FakeLab();
+      await bench.challenges.gradeOpenRun("quorum");
       bench.page.setState({ opened: 9 });
       expect(bench.followed).toEqual([follows, follows]);
       bench.page.setState(elsewhere);

@@ -1,13 +1,13 @@
 /**
- * The laboratory's challenges: without one of the lesson's rules, break a promise with your own hands, in fewer actions than the
- * search has needed. The worker judges; here stands how far the attempt has come.
+ * The lab's challenges. With one of the lesson's rules turned off, the learner tries to violate an invariant in fewer
+ * actions than the search needed. The worker grades the attempt, and this module tracks its status.
  */
 import type { StoreApi } from "zustand/vanilla";
 import type { AttemptStatus } from "../../worker/messages/frame.ts";
 import type { SearchRecord } from "../../worker/messages/manifest.ts";
 import { linkToAttempt } from "./routes.ts";
 import type { Attempts } from "./attempts.ts";
-import type { Opening } from "./load-run.ts";
+import type { RunLoader } from "./load-run.ts";
 import { progress, type Progress } from "./progress.ts";
 import type { Queries } from "./queries.ts";
 import { asSentence } from "./rejection.ts";
@@ -23,13 +23,13 @@ export interface ChallengeDependencies {
   readonly page: StoreApi<ChallengeSlice & NavigationSlice & SessionSlice>;
   readonly attempts: Attempts;
   readonly notifications: NotificationActions;
-  readonly opening: Pick<Opening, "open">;
+  readonly opening: Pick<RunLoader, "open">;
   readonly panels: Pick<PanelActions, "showStage">;
   readonly queries: Pick<Queries, "link">;
   readonly transport: Pick<PlaybackControls, "play">;
 }
 
-/** What a challenge is called among a learner's achievements. */
+/** Returns the ID under which a rule's challenge is saved in the learner's progress. */
 export function achievementOf(rule: string): string {
   return `without-${rule}`;
 }
@@ -50,45 +50,52 @@ export class Challenges {
     });
   }
 
-  /** Begins an attempt in a run of its own. */
+  /** Starts an attempt in a new run. */
   async begin(rule: string): Promise<void> {
-    const record = this.#recordOf(rule);
+    const record = this.#findRecord(rule);
     const { attempt } = this.lab.page.getState();
     const hints = attempt?.rule === rule ? attempt.hints : 0;
-    if (record && (await this.#open(record.opens))) await this.#take(rule, hints);
+    if (record && (await this.#open(record.opens))) await this.#startAttempt(rule, hints);
   }
 
-  /** Takes the run that is open for an attempt, and has it judged as it was played. A promise that breaks by itself is no challenge. */
-  async checker(rule: string): Promise<void> {
-    if (this.#recordOf(rule)?.actions.length) await this.#take(rule, 0);
+  /**
+   * Grades the open run as an attempt. Does nothing if the invariant is violated without any action, because that isn't
+   * a challenge.
+   */
+  async gradeOpenRun(rule: string): Promise<void> {
+    if (this.#findRecord(rule)?.actions.length) await this.#startAttempt(rule, 0);
   }
 
-  /** One more hint. */
+  /** Reveals the next hint. */
   hint(): void {
     const { attempt } = this.lab.page.getState();
     if (attempt) this.lab.page.setState({ attempt: { ...attempt, hints: attempt.hints + 1 } });
   }
 
-  /** Ends the attempt. The run stays. */
+  /** Ends the attempt and leaves the run open. */
   leave(): void {
     this.lab.page.setState({ attempt: null });
     void this.lab.attempts.follow(null);
   }
 
-  /** Plays the search's run without a rule. An attempt that was under way is over. */
+  /** Ends any current attempt and plays the counterexample that the search found with this rule off. */
   async showRecord(rule: string): Promise<void> {
-    const record = this.#recordOf(rule);
+    const record = this.#findRecord(rule);
     if (!record) return;
     this.leave();
     if (await this.#open([...record.opens, ...record.actions])) this.lab.transport.play();
   }
 
-  /** The address of the attempt, from its `#` on; opening it judges the attempt anew. @throws Error with a sentence */
+  /**
+   * Returns the URL hash of the attempt. Opening it grades the attempt again.
+   *
+   * @throws Error with a message for the user.
+   */
   async link(rule: string): Promise<string> {
     return linkToAttempt(await this.lab.queries.link(), rule);
   }
 
-  #recordOf(rule: string): SearchRecord | undefined {
+  #findRecord(rule: string): SearchRecord | undefined {
     return this.lab.page.getState().manifest?.records.find((record) => record.rule === rule);
   }
 
@@ -105,7 +112,7 @@ export class Challenges {
     return refusal === null;
   }
 
-  async #take(rule: string, hints: number): Promise<void> {
+  async #startAttempt(rule: string, hints: number): Promise<void> {
     const { lesson } = this.lab.page.getState();
     this.lab.page.setState({ attempt: { lesson: lesson!, rule, hints, standing: null } });
     await this.#follow(rule);
@@ -127,11 +134,11 @@ export class Challenges {
   }
 }
 
-const known = new WeakMap<ChallengeDependencies, Challenges>();
+const instances = new WeakMap<ChallengeDependencies, Challenges>();
 
-/** The laboratory's one. */
+/** Returns the lab's `Challenges` instance, creating it on first use. */
 export function challengesOf(lab: ChallengeDependencies): Challenges {
-  const challenges = known.get(lab) ?? new Challenges(lab);
-  known.set(lab, challenges);
+  const challenges = instances.get(lab) ?? new Challenges(lab);
+  instances.set(lab, challenges);
   return challenges;
 }

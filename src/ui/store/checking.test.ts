@@ -18,7 +18,7 @@ describe("checking a history", () => {
   afterEach(() => void vi.useRealTimers());
 
   function setUp() {
-    const asked: CheckerRequest[] = [];
+    const requests: CheckerRequest[] = [];
     const workers: WorkerLike[] = [];
     let ended = 0;
     const check = new HistoryCheck(() => {
@@ -26,7 +26,7 @@ describe("checking a history", () => {
         onmessage: null,
         onerror: null,
         onmessageerror: null,
-        postMessage: (message) => void asked.push(message as CheckerRequest),
+        postMessage: (message) => void requests.push(message as CheckerRequest),
         terminate: () => void (ended += 1),
       };
       workers.push(worker);
@@ -34,20 +34,20 @@ describe("checking a history", () => {
     });
     const emit = (reply: CheckerReply): void =>
       workers.at(-1)?.onmessage?.({ data: reply } as MessageEvent);
-    return { check, asked, emit, now: () => check.state.getState(), ended: () => ended };
+    return { check, requests, emit, now: () => check.state.getState(), ended: () => ended };
   }
 
-  test("a text is read when the hand rests, once", () => {
-    const { check, asked, emit, now } = setUp();
+  test("parses the text once, after the user stops typing", () => {
+    const { check, requests, emit, now } = setUp();
     check.write("a");
     check.write("ab");
     vi.advanceTimersByTime(250);
-    expect(asked).toEqual([{ type: "read", text: "ab", reading: {} }]);
+    expect(requests).toEqual([{ type: "read", text: "ab", reading: {} }]);
     emit({ type: "read", ...UNDERSTOOD });
     expect(now()).toMatchObject({ busy: null, understood: { format: "Jepsen log" } });
   });
 
-  test("what is refused keeps the text, and says why", () => {
+  test("keeps a rejected text and reports the reason", () => {
     const { check, emit, now } = setUp();
     check.write("dear diary");
     vi.advanceTimersByTime(250);
@@ -59,8 +59,8 @@ describe("checking a history", () => {
     });
   });
 
-  test("stopping ends the worker, and the next judging has another", () => {
-    const { check, asked, emit, now, ended } = setUp();
+  test("terminates the worker on stop, and uses a new one for the next check", () => {
+    const { check, requests, emit, now, ended } = setUp();
     check.write("a");
     vi.advanceTimersByTime(250);
     emit({ type: "read", ...UNDERSTOOD });
@@ -72,10 +72,10 @@ describe("checking a history", () => {
     expect(ended()).toBe(before + 1);
     expect(now()).toMatchObject({ busy: null, stopped: true, result: null });
     check.check();
-    expect(asked.at(-1)).toMatchObject({ type: "check", text: "a" });
+    expect(requests.at(-1)).toMatchObject({ type: "check", text: "a" });
   });
 
-  test("a file that is too large is not read, and what was there stays", async () => {
+  test("rejects a file that is too large and keeps the current text", async () => {
     const { check, now } = setUp();
     check.write("mine");
     const file = { name: "huge.log", size: 60_000_000 } as File;

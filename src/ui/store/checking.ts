@@ -11,36 +11,39 @@ import type {
 import { Checker } from "./run-checker.ts";
 import type { WorkerLike } from "./port.ts";
 
-/** Larger files are not read, in bytes. */
-const LARGEST = 50 * 1_000 * 1_000;
-/** A longer text is kept, but not shown in a field: browsers are slow with it. In characters. */
-const SHOWABLE = 300_000;
-/** Typing may pause so long before what is typed is looked at, in wall ms. */
-const PAUSE = 250;
+/** The size limit for a history file, in bytes. */
+const MAX_FILE_BYTES = 50 * 1_000 * 1_000;
+/**
+ * The longest text to show in the text field, in characters. Longer text is kept but hidden, because it slows down the
+ * browser.
+ */
+const MAX_SHOWN_LENGTH = 300_000;
+/** How long to wait after the last keystroke before parsing the text, in wall ms. */
+const DEBOUNCE_DELAY = 250;
 
-/** A history from elsewhere and what is said of it. */
+/** The state of the consistency checker page: the user's history and the results of checking it. */
 export interface Checking {
   readonly text: string;
-  /** The file that it came from. */
+  /** The name of the file that the text came from, or null if it wasn't a file. */
   readonly name: string | null;
-  /** What the text was taken for; null when it is none, or while it is being read. */
+  /** How the text was parsed. Null if it isn't a valid history or is still being parsed. */
   readonly understood: Understood | null;
-  /** What was chosen by hand. */
+  /** The parse options that the user chose. */
   readonly reading: ParseOptions;
-  /** Null for the usual one. */
+  /** The consistency model to check against, or null for the default. */
   readonly question: Consistency | null;
   readonly refusal: Rejection | null;
-  /** `comparing`: the verdict is there, all else that can be asked is being asked. */
+  /** The current step. During `comparing`, the verdict is ready and the other consistency models are being checked. */
   readonly busy: "reading" | "judging" | "comparing" | null;
-  /** How many operations were placed at most, of how many. */
+  /** The most operations that the checker has managed to order so far, and the total. */
   readonly progress: { readonly placed: number; readonly of: number } | null;
   readonly result: Result | null;
   readonly lattice: readonly LatticeResult[] | null;
-  /** Whether the judging was ended by hand. */
+  /** Whether the user stopped the check. */
   readonly stopped: boolean;
 }
 
-const UNJUDGED = {
+const UNCHECKED = {
   refusal: null,
   busy: null,
   progress: null,
@@ -55,10 +58,10 @@ const EMPTY: Checking = {
   understood: null,
   reading: {},
   question: null,
-  ...UNJUDGED,
+  ...UNCHECKED,
 };
 
-/** The page on which histories from elsewhere are judged. Nothing of them leaves it. */
+/** Drives the consistency checker page, which checks the user's own histories. The data never leaves the browser. */
 export class HistoryCheck {
   readonly state: StoreApi<Checking> = createStore<Checking>(() => EMPTY);
   readonly #checker: Checker;
@@ -68,79 +71,85 @@ export class HistoryCheck {
     this.#checker = new Checker(makeChecker);
   }
 
-  /** Another text: typed, pasted or an example. It is read when the hand rests. */
+  /**
+   * Replaces the text with one that was typed, pasted, or picked from the examples. Parses it once the user stops
+   * typing.
+   */
   write(text: string, name: string | null = null): void {
-    this.#forget();
+    this.#cancel();
     this.state.setState({ ...EMPTY, text, name });
     if (text.trim() === "") return;
     this.state.setState({ busy: "reading" });
-    this.#timer = setTimeout(() => this.#read(), PAUSE);
+    this.#timer = setTimeout(() => this.#read(), DEBOUNCE_DELAY);
   }
 
-  /** Reads a file, also a gzipped one; one that is too large leaves everything as it is, but for a sentence. */
+  /** Reads a file, which may be gzipped. If the file is too large, shows an error and keeps the current text. */
   async open(file: File): Promise<void> {
-    if (file.size > LARGEST) {
+    if (file.size > MAX_FILE_BYTES) {
       const size = `${Math.ceil(file.size / 1_000_000)} MB`;
-      const sentence = `${file.name} is ${size}, which is over the ${LARGEST / 1_000_000} MB limit for histories.`;
+      const sentence = `${file.name} is ${size}, which is over the ${MAX_FILE_BYTES / 1_000_000} MB limit for histories.`;
       this.state.setState({ refusal: { line: 0, sentence } });
       return;
     }
     try {
-      const text = await textOf(file);
+      const text = await readText(file);
       if (text !== null) return this.write(text, file.name);
-      const sentence = `${file.name} is over the ${LARGEST / 1_000_000} MB limit when decompressed.`;
+      const sentence = `${file.name} is over the ${MAX_FILE_BYTES / 1_000_000} MB limit when decompressed.`;
       this.state.setState({ refusal: { line: 0, sentence } });
     } catch {
       this.state.setState({ refusal: { line: 0, sentence: `Couldn’t read ${file.name}.` } });
     }
   }
 
-  /** Reads the same text in another way. An initial value may be half typed: it is read with the next check. */
+  /**
+   * Parses the same text with different options. An initial value may be only partly typed, so it waits for the next
+   * check.
+   */
   choose(choice: ParseOptions): void {
     const { reading, question, busy } = this.state.getState();
-    this.#forget();
+    this.#cancel();
     this.state.setState({
-      ...UNJUDGED,
+      ...UNCHECKED,
       reading: { ...reading, ...choice },
       question: choice.model === undefined ? question : null,
     });
     if (choice.initial === undefined || busy === "reading") this.#read();
   }
 
-  /** Asks the same question again, reading the text as the verdict suggests. */
+  /** Repeats the check with the parse options that the verdict suggested. */
   follow(suggested: ParseOptions): void {
     this.state.setState(({ reading }) => ({ reading: { ...reading, ...suggested } }));
     this.check();
   }
 
   chooseQuestion(question: Consistency): void {
-    this.#forget();
-    this.state.setState({ question, ...UNJUDGED });
+    this.#cancel();
+    this.state.setState({ question, ...UNCHECKED });
   }
 
   check(): void {
-    this.#forget();
+    this.#cancel();
     const { text, reading, question } = this.state.getState();
-    this.state.setState({ ...UNJUDGED, busy: "judging" });
-    this.#checker.ask({ type: "check", text, reading, consistency: question }, (reply) =>
+    this.state.setState({ ...UNCHECKED, busy: "judging" });
+    this.#checker.request({ type: "check", text, reading, consistency: question }, (reply) =>
       this.#receive(reply),
     );
   }
 
-  /** Ends the judging; what has been found stays. */
+  /** Stops the check and keeps the results so far. */
   stop(): void {
     const { busy } = this.state.getState();
     if (busy === null) return;
-    this.#forget();
+    this.#cancel();
     this.state.setState({ busy: null, progress: null, stopped: busy !== "reading" });
   }
 
-  /** Ends everything, for good. */
+  /** Cancels any pending work and terminates the worker. */
   close(): void {
-    this.#forget();
+    this.#cancel();
   }
 
-  #forget(): void {
+  #cancel(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
     this.#checker.stop();
@@ -149,7 +158,7 @@ export class HistoryCheck {
   #read(): void {
     const { text, reading } = this.state.getState();
     this.state.setState({ busy: "reading" });
-    this.#checker.ask({ type: "read", text, reading }, (reply) => this.#receive(reply));
+    this.#checker.request({ type: "read", text, reading }, (reply) => this.#receive(reply));
   }
 
   #receive(reply: CheckerReply): void {
@@ -176,8 +185,8 @@ export class HistoryCheck {
   }
 }
 
-/** Null when it unpacks to too much. */
-async function textOf(file: File): Promise<string | null> {
+/** Reads a file as text, decompressing it if it is gzipped. Returns null if the decompressed text is too large. */
+async function readText(file: File): Promise<string | null> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   if (first !== 0x1f || second !== 0x8b) return file.text();
   const reader = file
@@ -186,7 +195,7 @@ async function textOf(file: File): Promise<string | null> {
     .pipeThrough(new TextDecoderStream())
     .getReader();
   let text = "";
-  while (text.length <= LARGEST) {
+  while (text.length <= MAX_FILE_BYTES) {
     const { done, value } = await reader.read();
     if (done) return text;
     text += value;
@@ -195,7 +204,7 @@ async function textOf(file: File): Promise<string | null> {
   return null;
 }
 
-/** Whether a text is short enough to be shown in a field. */
+/** Returns whether a text is short enough to show in the text field. */
 export function isShowable(text: string): boolean {
-  return text.length <= SHOWABLE;
+  return text.length <= MAX_SHOWN_LENGTH;
 }

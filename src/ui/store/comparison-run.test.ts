@@ -5,7 +5,7 @@ import type { Numbered, Reply, Request } from "../../worker/messages/index.ts";
 import { Companion } from "./comparison-run.ts";
 import type { WorkerLike } from "./port.ts";
 
-/** A worker whose run is wherever it was asked to go; it opens nothing until it is let. */
+/** A fake worker that moves to any requested time. It doesn't reply to `open` until the test calls `letOpen`. */
 function slowToOpen() {
   let time = 0;
   let open: (() => void) | null = null;
@@ -43,7 +43,7 @@ function slowToOpen() {
   return { worker, letOpen: () => open?.() };
 }
 
-test("a clock that goes on while a script opens is followed to where it is by then", async () => {
+test("catches up with a playhead that moved while the script was opening", async () => {
   const { worker, letOpen } = slowToOpen();
   const companion = new Companion(
     worker,

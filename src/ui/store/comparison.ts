@@ -3,23 +3,23 @@ import { Companion } from "./comparison-run.ts";
 import { unpack } from "./link.ts";
 import type { WorkerLike } from "./port.ts";
 import type { Run } from "./run.ts";
-import type { Beside, Compared, ComparisonSlice } from "./slices/comparison.ts";
+import type { ComparisonSource, Compared, ComparisonSlice } from "./slices/comparison.ts";
 import type { PanelsSlice } from "./slices/panels.ts";
 import type { SessionSlice } from "./slices/session.ts";
 
-/** A recording with its simulation beside it. */
+/** The comparison of a recording with its simulated counterpart. */
 export const BESIDE_TWIN: Compared = {
   beside: { changes: { twin: true } },
   left: "Real system",
   right: "Simulation",
 };
 
-/** What a comparison needs of the laboratory. */
-interface Side {
+/** The parts of the lab that a comparison uses. */
+interface ComparisonDependencies {
   readonly page: StoreApi<ComparisonSlice & PanelsSlice & SessionSlice>;
   readonly live: StoreApi<Run>;
   readonly makeWorker: () => WorkerLike;
-  /** Wall ms. */
+  /** Returns the wall time in ms. */
   readonly now: () => number;
   readonly branchScript: (id: number) => Promise<string>;
   readonly toast: (text: string, tone: "wrong") => void;
@@ -33,12 +33,12 @@ export interface ComparisonActions {
   compare(compared: Compared | null): void;
 }
 
-export function createComparisonActions(side: Side): ComparisonActions {
+export function createComparisonActions(lab: ComparisonDependencies): ComparisonActions {
   let comparison: Comparison | null = null;
-  side.page.subscribe(({ compared }, before) => {
+  lab.page.subscribe(({ compared }, before) => {
     if (compared === before.compared) return;
     comparison?.close();
-    comparison = compared && new Comparison(side, compared.beside);
+    comparison = compared && new Comparison(lab, compared.beside);
   });
   return {
     get companion() {
@@ -47,61 +47,61 @@ export function createComparisonActions(side: Side): ComparisonActions {
     compare(compared) {
       // Two canvases need the room that the tool column and the drawer take.
       const collapsed = { drawerOpen: false, moreTools: false, panel: null };
-      side.page.setState({ compared, ...(compared && collapsed) });
+      lab.page.setState({ compared, ...(compared && collapsed) });
     },
   };
 }
 
 /**
- * Keeps a second run beside the laboratory's, under the same clock. The second run's script follows from the first one's:
- * whatever a hand does, undoes or returns to there happens here too, under the other setting.
+ * Keeps the comparison run in sync with the lab's run. Its script is derived from the main run's, so every
+ * intervention, undo, and branch switch also applies to it, under the other setting.
  */
 class Comparison {
   readonly companion: Companion;
-  readonly #quit: () => void;
-  #steps = "";
-  #over = false;
+  readonly #unsubscribe: () => void;
+  #scriptKey = "";
+  #closed = false;
 
   constructor(
-    private readonly side: Side,
-    private readonly beside: Beside,
+    private readonly lab: ComparisonDependencies,
+    private readonly beside: ComparisonSource,
   ) {
-    this.companion = new Companion(side.makeWorker(), side.now, (why) => this.#fail(why));
-    const { lesson, opened, manifest } = side.page.getState();
+    this.companion = new Companion(lab.makeWorker(), lab.now, (why) => this.#fail(why));
+    const { lesson, opened, manifest } = lab.page.getState();
     const recording = manifest?.recording;
-    const quitPage = side.page.subscribe((page) => {
-      // Another lesson or run is open: there is nothing to compare with any more.
+    const unsubscribePage = lab.page.subscribe((page) => {
+      // End the comparison if a different lesson or recording was opened.
       const isOther = page.lesson !== lesson || page.manifest?.recording !== recording;
       if (page.opened !== opened && isOther) this.#end();
     });
-    const quitLive = side.live.subscribe((run) => {
-      if (this.#stepsOf(run) !== this.#steps) void this.#refresh();
+    const unsubscribeLive = lab.live.subscribe((run) => {
+      if (this.#computeScriptKey(run) !== this.#scriptKey) void this.#refresh();
       else void this.companion.follow(run.time);
     });
-    this.#quit = () => {
-      quitPage();
-      quitLive();
+    this.#unsubscribe = () => {
+      unsubscribePage();
+      unsubscribeLive();
     };
     void this.#refresh();
   }
 
   close(): void {
-    this.#over = true;
-    this.#quit();
+    this.#closed = true;
+    this.#unsubscribe();
     this.companion.close();
   }
 
   #fail(why: string): void {
-    if (this.#over) return;
-    this.side.toast(`Couldn’t show the second run: ${why}`, "wrong");
+    if (this.#closed) return;
+    this.lab.toast(`Couldn’t show the second run: ${why}`, "wrong");
     this.#end();
   }
 
   #end(): void {
-    if (!this.#over) this.side.page.setState({ compared: null });
+    if (!this.#closed) this.lab.page.setState({ compared: null });
   }
 
-  /** The lane whose script the second run plays. */
+  /** Returns the ID of the branch whose script the comparison run plays. */
   #branch(run: Run): number | undefined {
     const { beside } = this;
     return "branch" in beside
@@ -109,10 +109,10 @@ class Comparison {
       : run.branches.find((branch) => branch.current)?.id;
   }
 
-  /** All that the second run's script depends on. */
-  #stepsOf(run: Run): string {
-    const branch = run.branches.find((candidate) => candidate.id === this.#branch(run));
-    const { opened, seed } = this.side.page.getState();
+  /** Returns a key that changes whenever the comparison run's script would change. */
+  #computeScriptKey(run: Run): string {
+    const branch = run.branches.find((branch) => branch.id === this.#branch(run));
+    const { opened, seed } = this.lab.page.getState();
     return JSON.stringify([
       opened,
       seed,
@@ -122,18 +122,18 @@ class Comparison {
   }
 
   async #refresh(): Promise<void> {
-    const run = this.side.live.getState();
+    const run = this.lab.live.getState();
     const branch = this.#branch(run);
     if (branch === undefined) return this.#end();
-    this.#steps = this.#stepsOf(run);
+    this.#scriptKey = this.#computeScriptKey(run);
     try {
       const { beside } = this;
       const script = await ("packed" in beside
         ? unpack(beside.packed)
-        : this.side.branchScript(branch));
-      if (this.#over) return;
+        : this.lab.branchScript(branch));
+      if (this.#closed) return;
       const changes = "changes" in beside ? beside.changes : {};
-      const why = await this.companion.open(script, changes, this.side.live.getState().time);
+      const why = await this.companion.open(script, changes, this.lab.live.getState().time);
       if (why !== null) this.#fail(why);
     } catch (error) {
       this.#fail(error instanceof Error ? error.message : String(error));

@@ -6,7 +6,7 @@ import { linkToMoment } from "./deep-link.ts";
 
 const presets = [{ id: "figure-8", opens: ["seed 1", "set batch 1"] }, { id: "split" }];
 
-test("a moment is a script, and a set-up gives its lines to it", () => {
+test("converts a deep link to a script and expands its preset", () => {
   expect(scriptOfMoment("cap", "seed 7; at 3s crash n1 ; until 4s", presets)).toBe(
     "scenario cap\nseed 7\nat 3s crash n1\nuntil 4s\n",
   );
@@ -15,12 +15,12 @@ test("a moment is a script, and a set-up gives its lines to it", () => {
   );
 });
 
-test("a preset that acts on a run sets up none", () => {
+test("rejects a preset that is unknown or doesn't set up a run", () => {
   for (const id of ["split", "gone"])
     expect(() => scriptOfMoment("cap", `preset ${id}`, presets)).toThrow(`“${id}”`);
 });
 
-test("its link opens that script", async () => {
+test("builds a link that opens the script", async () => {
   const { lesson, run } = readAddress(await linkToMoment("cap", "seed 2; until 1s", presets));
   expect(lesson).toBe("cap");
   expect(await unpack(run!)).toBe("scenario cap\nseed 2\nuntil 1s\n");

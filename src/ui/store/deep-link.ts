@@ -2,7 +2,11 @@ import { scriptOfMoment, type SetUp } from "../../lessons/catalog/deep-link.ts";
 import { linkTo } from "./routes.ts";
 import { pack } from "./link.ts";
 
-/** The address that opens a moment, waiting there. @throws Error as {@link scriptOfMoment} */
+/**
+ * Returns the URL hash that opens a lesson paused at a deep link's position.
+ *
+ * @throws Error in the same cases as {@link scriptOfMoment}.
+ */
 export async function linkToMoment(
   lesson: string,
   moment: string,

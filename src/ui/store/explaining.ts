@@ -1,10 +1,14 @@
-/** Asks a worker of its own why the open run has broken a promise: the run itself is not disturbed. */
+/** Explains invariant violations in a separate worker, so that the open run isn't affected. */
 import type { Explanation, SearchReply } from "../../worker/messages/searching.ts";
-import type { Searched } from "./searching.ts";
+import type { SearchDependencies } from "./searching.ts";
 
-/** @throws Error with a sentence */
+/**
+ * Returns an explanation of why the open run violates the invariant that `monitor` checks.
+ *
+ * @throws Error with a message for the user.
+ */
 export async function explainBreak(
-  lab: Pick<Searched, "queries" | "searchers">,
+  lab: Pick<SearchDependencies, "queries" | "searchers">,
   monitor: string,
 ): Promise<Explanation> {
   const { text } = await lab.queries.record();

@@ -1,53 +1,62 @@
 /**
- * Files from elsewhere: scripts, recordings, traces, texts with a link in them. They come from strangers, so each is
- * measured before it is read, read as text, and never as anything but data.
+ * Opens files that the user provides: scripts, recordings, traces, and text that contains a link. The files are
+ * untrusted, so each one's size is checked before it is read, and its contents are only ever treated as data.
  */
 import { isOtlp, isRecordingFile } from "../../recordings/kinds.ts";
 import { readAddress } from "./routes.ts";
 import { LinkError, unpack } from "./link.ts";
 import { freshScript } from "./scripts.ts";
 
-/** Largest file that is read whole, in bytes. Of a trace only its first line counts, however long the rest is. */
+/**
+ * The largest file that is read in full, in bytes. A Netsplit trace can be larger, because only its first line is used.
+ */
 export const MAX_FILE = 5 * 1024 * 1024;
-/** As much of any file is read first, in bytes: a trace's header is in it. */
+/** How many bytes of a file are read first. This is enough for a trace's header. */
 const HEAD = 512 * 1024;
 
 const expected = (): string =>
   "Netsplit opens scripts (which start with a line like “scenario cap”), recordings, its own exported traces, ShiViz logs, OpenTelemetry spans in JSON, and text files that contain a Netsplit link.";
 
-/** Why a file was not opened, in one or two sentences. */
+/** Explains to the user why a file couldn't be opened. */
 export class FileError extends Error {
   override readonly name = "FileError";
 }
 
-/** What a file holds. */
-export interface Found {
+/** The script that was found in a file. */
+export interface ExtractedScript {
   readonly script: string;
-  /** What is different from what this page writes itself; null when nothing is. */
+  /** A warning if the file's format differs from the one that this version writes, otherwise null. */
   readonly note: string | null;
 }
 
-/** Finds the script in a file. @throws FileError */
-export async function scriptIn(file: Blob): Promise<Found> {
+/**
+ * Extracts the script from a file.
+ *
+ * @throws FileError if the file is empty, too large, damaged, or of an unsupported type.
+ */
+export async function scriptIn(file: Blob): Promise<ExtractedScript> {
   if (file.size === 0) throw new FileError(`This file is empty. ${expected()}`);
-  const head = withoutMark(await file.slice(0, HEAD).text());
+  const head = stripByteOrderMark(await file.slice(0, HEAD).text());
   if (/^\s*\{/.test(head) && !isRecordingFile(head) && !isOtlp(head)) return scriptOfTrace(head);
   if (file.size > MAX_FILE) {
     throw new FileError(
       `This file is ${megabytes(file.size)}, which is over the ${megabytes(MAX_FILE)} limit for scripts and links.`,
     );
   }
-  const text = file.size > HEAD ? withoutMark(await file.text()) : head;
+  const text = file.size > HEAD ? stripByteOrderMark(await file.text()) : head;
   if (isScript(text)) return { script: text, note: null };
-  const recording = await recordingIn(text);
+  const recording = await convertTrace(text);
   if (recording !== null) return { script: recording, note: null };
   const linked = await scriptOfLink(text);
   if (linked !== null) return { script: linked, note: null };
-  throw unknown();
+  throw unsupportedFileError();
 }
 
-/** Another program's trace as a recording that stands at its end; null when the text is none. */
-async function recordingIn(text: string): Promise<string | null> {
+/**
+ * Converts another program's trace to a recording that is positioned at its end. Returns null if the text isn't a
+ * trace.
+ */
+async function convertTrace(text: string): Promise<string | null> {
   const { recordingOfTrace, RecordingError } = await import("../../recordings/traces.ts");
   try {
     return recordingOfTrace(text);
@@ -57,12 +66,12 @@ async function recordingIn(text: string): Promise<string | null> {
   }
 }
 
-function unknown(): FileError {
+function unsupportedFileError(): FileError {
   return new FileError(`This file type isn’t supported. ${expected()}`);
 }
 
-/** The script in a trace's header, its first line: `{"netsplit":"trace","version":1,"script":"…"}`. */
-function scriptOfTrace(head: string): Found {
+/** Extracts the script from a trace's first line: `{"netsplit":"trace","version":1,"script":"…"}`. */
+function scriptOfTrace(head: string): ExtractedScript {
   const [line = ""] = head.trimStart().split(/\r?\n/, 1);
   let header: unknown;
   try {
@@ -73,7 +82,7 @@ function scriptOfTrace(head: string): Found {
     );
   }
   const { netsplit, version, script } = header as Record<string, unknown>;
-  if (netsplit !== "trace") throw unknown();
+  if (netsplit !== "trace") throw unsupportedFileError();
   if (typeof script !== "string" || !isScript(script)) {
     throw new FileError("This trace can’t be replayed because its first line has no script.");
   }
@@ -85,17 +94,17 @@ function scriptOfTrace(head: string): Found {
   };
 }
 
-/** Whether the first line that says something names a scenario, or begins a recording. */
+/** Returns whether the text is a recording, or starts with a `scenario` line after any comments and blank lines. */
 function isScript(text: string): boolean {
   const first = /^\s*(?:#[^\n]*\n\s*)*(\S+)/.exec(text);
   return first?.[1] === "scenario" || isRecordingFile(text);
 }
 
 const LINK = /#\/[\w-]+\?[^\s"'<>)\]]+/g;
-/** More links than this are not looked at. */
+/** The most links to examine in one file. */
 const MAX_LINKS = 20;
 
-/** The script of the first link in a text that names a run or a seed; null when there is none. */
+/** Returns the script of the first link in the text that has a run or a seed, or null if there is none. */
 async function scriptOfLink(text: string): Promise<string | null> {
   const links = text.match(LINK)?.slice(0, MAX_LINKS) ?? [];
   for (const link of links) {
@@ -115,8 +124,8 @@ async function unpacked(run: string): Promise<string> {
   }
 }
 
-/** Without the mark that some editors put before a text. */
-function withoutMark(text: string): string {
+/** Removes the byte order mark that some editors put at the start of a file. */
+function stripByteOrderMark(text: string): string {
   return text.replace(/^\uFEFF/, "");
 }
 
@@ -124,7 +133,7 @@ function megabytes(bytes: number): string {
   return `${(bytes / (1024 * 1024)).toFixed(bytes % (1024 * 1024) === 0 ? 0 : 1)} MB`;
 }
 
-/** How a run's script is called when it is saved. */
+/** Returns the file name for a saved script. */
 export function scriptName(lesson: string, seed: number): string {
   return `${lesson}-seed${seed}.netsplit`;
 }

@@ -1,4 +1,4 @@
-/** Everything that waits for a hand, or will when it arrives: messages on held links, and held timers. Pure. */
+/** Lists the messages on held links and the held timers, which wait for the user to deliver or fire them. */
 import { isInReach, type PacketFrame, type TimerFrame } from "../../worker/messages/frame.ts";
 import { isHeld } from "./menu-actions.ts";
 import type { Run } from "./run.ts";
@@ -18,12 +18,16 @@ export type Deliverable =
       readonly timer: TimerFrame;
     };
 
-/** Whether anything is held at all. */
+/** Returns whether any link or timer is on hold. */
 export function isAnythingHeld({ network }: Run): boolean {
   return network.holdAll || network.holdTimers || network.held.length > 0;
 }
 
-/** In the order in which they would come by themselves. @param about only those that this node has a part in. */
+/**
+ * Returns the held messages and timers, in the order in which they would normally arrive or fire.
+ *
+ * @param about limits the list to the items that involve this node, unless it is null.
+ */
 export function deliverablesOf(run: Run, about: string | null): readonly Deliverable[] {
   const found: Deliverable[] = [];
   for (const packet of run.packets.values()) {

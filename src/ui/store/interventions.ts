@@ -1,9 +1,9 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { ChaosLevel } from "../../worker/messages/index.ts";
-import type { Opening } from "./load-run.ts";
+import type { RunLoader } from "./load-run.ts";
 import type { Queries } from "./queries.ts";
-import { asSentence, refusalIn, withoutLine, type Rejection } from "./rejection.ts";
+import { asSentence, getRejection, withoutLine, type Rejection } from "./rejection.ts";
 import { freshScript, healAll } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 import type { ExplanationActions } from "./slices/explanations.ts";
@@ -14,8 +14,8 @@ import type { SessionSlice } from "./slices/session.ts";
 export type Interventions = ReturnType<typeof createInterventions>;
 
 /**
- * The only ways to act on a run: lines of script, the lesson's presets, random trouble. Some of them begin a new run,
- * because they change what it consists of.
+ * Creates the actions that intervene in a run: script lines, the lesson's presets, and chaos mode. An action that
+ * changes the run's initial configuration starts a new run.
  */
 export function createInterventions(
   simulation: Simulation,
@@ -23,24 +23,24 @@ export function createInterventions(
   { toast }: Pick<NotificationActions, "toast">,
   { findBadRun }: Pick<ExplanationActions, "findBadRun">,
   { link, record }: Pick<Queries, "link" | "record">,
-  { open }: Pick<Opening, "open">,
+  { open }: Pick<RunLoader, "open">,
 ) {
   /**
-   * Opens a run in the place of the present one. What was done there stays with the run before, to which the browser's
-   * way back leads.
+   * Replaces the current run with a new one. The old run keeps its interventions, and the browser's Back button returns
+   * to it.
    */
   const startNewRun = async (script: string, name: string): Promise<Rejection | null> => {
     const { replacedRuns } = page.getState();
     const [before, current] = await Promise.all([link().catch(() => undefined), record()]);
     const refusal = await open({ script, before });
-    // Nobody wrote the lines of this script.
+    // The script was generated, so a line number would mean nothing to the user.
     if (refusal) return { why: withoutLine(refusal), line: 0 };
     page.setState({ replacedRuns: [...replacedRuns, { change: name, script: current.text }] });
     toast(`Started a new run (${name}). Undo takes you back.`);
     return null;
   };
 
-  /** The same lesson and seed from the start, with other choices of what the run consists of. */
+  /** Restarts the same lesson and seed with new values for parameters that are fixed at the start. */
   const startWith = (
     manifest: Manifest,
     chosen: Readonly<Record<string, string>>,
@@ -58,15 +58,15 @@ export function createInterventions(
   };
 
   /**
-   * Does what the lines say, at the playhead. Lines that choose what a run consists of begin a new one. Returns null, or
-   * why nothing was done.
+   * Runs script lines at the playhead. A line that sets a start-time parameter starts a new run. Returns null, or the
+   * reason why the lines were rejected.
    */
   const act = async (text: string): Promise<Rejection | null> => {
     const reply = await simulation.request({ type: "act", text });
     const { manifest } = page.getState();
     return reply.type === "restart" && manifest
       ? startWith(manifest, reply.parameters)
-      : refusalIn(reply);
+      : getRejection(reply);
   };
 
   const succeeded = (refusal: Rejection | null): boolean => {
@@ -74,7 +74,7 @@ export function createInterventions(
     return refusal === null;
   };
 
-  /** Like {@link act}, and shows a refusal on the page. */
+  /** Like {@link act}, but shows a rejection in a toast. Returns whether the lines were accepted. */
   const tryTo = async (text: string): Promise<boolean> => succeeded(await act(text));
 
   /** Sets the level of chaos mode. The faults that it injects are recorded in the script like the user's own. */
@@ -126,23 +126,23 @@ export function createInterventions(
 
     async preset(id: string): Promise<void> {
       const { manifest, seed } = page.getState();
-      const preset = manifest?.presets.find((candidate) => candidate.id === id);
+      const preset = manifest?.presets.find((preset) => preset.id === id);
       if (!manifest || !preset?.opens) {
         succeeded(await simulation.attempt({ type: "preset", id }));
         return;
       }
-      // A seed among the preset's own lines counts instead of the present one.
+      // If the preset has its own `seed` line, it overrides the current seed.
       const lines = [`scenario ${manifest.scenario}`, `seed ${seed}`, ...preset.opens, ""];
       succeeded(await startNewRun(lines.join("\n"), preset.label));
     },
 
-    /** Opens the simulation that stands beside the open recording, by itself and from its start. */
+    /** Opens the current recording's simulated counterpart on its own, from the start. */
     async openTwin(): Promise<void> {
       const [{ text }, before] = await Promise.all([record(), link()]);
       succeeded(await open({ script: text, changes: { twin: true }, before }));
     },
 
-    /** Searches for a bad run with this rule off and all others on: that shows what the rule is for. */
+    /** Searches for a counterexample with only this rule turned off, to show why the rule is needed. */
     async findOutWhy(rule: string): Promise<void> {
       const { rules } = simulation.live.getState().settings;
       const lines = Object.entries(rules)

@@ -3,7 +3,7 @@ import { createAttempts, type Attempts } from "./attempts.ts";
 import { createComparisonActions, type ComparisonActions } from "./comparison.ts";
 import { createInterventions, type Interventions } from "./interventions.ts";
 import { createBranches, type Branches } from "./branches.ts";
-import { createOpening, type Opening } from "./load-run.ts";
+import { createRunLoader, type RunLoader } from "./load-run.ts";
 import { firstPage, type Page } from "./page.ts";
 import type { Playback } from "./playback.ts";
 import { createPlayer, type Display } from "./player.ts";
@@ -19,41 +19,41 @@ import { createPanelActions, type PanelActions } from "./slices/panels.ts";
 import { createSelectionActions, type SelectionActions } from "./slices/selection.ts";
 import { createToolActions, type ToolActions } from "./slices/tools.ts";
 import { Taps } from "./taps.ts";
-import { createTransport, type PlaybackControls } from "./playback-controls.ts";
+import { createPlaybackControls, type PlaybackControls } from "./playback-controls.ts";
 
-/** What the page brings along from the browser. */
+/** The browser facilities that the lab depends on. Tests supply fakes. */
 export interface Environment {
   readonly makeWorker: () => WorkerLike;
-  /** Makes a worker that judges histories. */
+  /** Creates a worker that checks histories. */
   readonly makeChecker: () => WorkerLike;
-  /** Makes a worker that looks for bad runs. */
+  /** Creates a worker that searches for counterexamples. */
   readonly makeSearcher: () => WorkerLike;
-  /** How many things the machine can do at once. */
+  /** The number of logical CPU cores. */
   readonly cores: number;
   readonly display: Display;
-  /** Wall ms. */
+  /** Returns the wall time in ms. */
   readonly now: () => number;
   /**
-   * Writes the address of what is open into the browser's address bar, from its `#` on. `before` replaces the address
-   * there was, to which the way back leads.
+   * Navigates to a URL hash. If `before` is given, it first replaces the current history entry, which is where the Back
+   * button will lead.
    */
   readonly showAddress: (hash: string, before?: string) => void;
   readonly dark: boolean;
   readonly reducedMotion: boolean;
 }
 
-/** What can be taken away of the picture on the stage. */
+/** The canvas's current image, for exporting. */
 export interface Picture {
   readonly canvas: HTMLCanvasElement;
-  /** A standalone SVG document. */
+  /** Renders the image as a standalone SVG document. */
   svg(): Promise<string>;
 }
 
 /** The lab: the page's state, and one member for each feature's actions. */
 export interface Lab {
-  /** What panels show; it changes a few times a second. */
+  /** The state that panels show. It changes a few times per second. */
   readonly page: StoreApi<Page>;
-  /** The run after every frame, for what draws. */
+  /** The run's state, updated on every frame, for views that draw it. */
   readonly live: StoreApi<Run>;
   readonly playback: Playback;
   readonly taps: Taps;
@@ -65,7 +65,7 @@ export interface Lab {
   readonly interventions: Interventions;
   readonly branches: Branches;
   readonly notifications: NotificationActions;
-  readonly opening: Opening;
+  readonly opening: RunLoader;
   readonly overlays: OverlayActions;
   readonly panels: PanelActions;
   readonly queries: Queries;
@@ -73,34 +73,35 @@ export interface Lab {
   readonly tools: ToolActions;
   readonly transport: PlaybackControls;
 
-  /** The stage's picture, while there is one. */
+  /** The image of the mounted canvas, or null if no canvas is mounted. */
   readonly picture: Picture | null;
-  /** Makes a stage's picture available. Returns what ends that. */
+  /** Registers a canvas's image for export. Returns a function that unregisters it. */
   offerPicture(picture: Picture): () => void;
   makeChecker(): WorkerLike;
-  /** A second laboratory, with a run of its own that no address names. */
+  /** Creates an independent lab whose run doesn't affect the URL. */
   another(): Lab;
-  /** What it takes to look for bad runs: so many workers, and what makes one. */
+  /** The number of cores available for a counterexample search, and a factory for its workers. */
   readonly searchers: { readonly cores: number; make(): WorkerLike };
 }
 
-export function createLab(around: Environment): Lab {
-  const page = createStore<Page>(() => firstPage(around.dark, around.reducedMotion));
-  const taps = new Taps((callback) => around.display.request(callback));
-  const simulation = new Simulation(page, around.makeWorker, around.now, taps);
+export function createLab(environment: Environment): Lab {
+  const page = createStore<Page>(() => firstPage(environment.dark, environment.reducedMotion));
+  const taps = new Taps((callback) => environment.display.request(callback));
+  const simulation = new Simulation(page, environment.makeWorker, environment.now, taps);
   const { live, playback } = simulation;
   const notifications = createNotificationActions(page);
   const panels = createPanelActions(page);
   const selection = createSelectionActions(page, panels);
   const explanations = createExplanationActions(page, panels, selection);
-  const transport = createTransport(simulation, page, selection);
+  const transport = createPlaybackControls(simulation, page, selection);
   const queries = createQueries(simulation, page);
-  const opening = createOpening({
+  const opening = createRunLoader({
     simulation,
     page,
     transport,
-    showAddress: around.showAddress,
-    checkAttempt: async (rule) => (await import("./challenges.ts")).challengesOf(lab).checker(rule),
+    showAddress: environment.showAddress,
+    checkAttempt: async (rule) =>
+      (await import("./challenges.ts")).challengesOf(lab).gradeOpenRun(rule),
   });
   const interventions = createInterventions(
     simulation,
@@ -113,8 +114,8 @@ export function createLab(around: Environment): Lab {
   const comparison = createComparisonActions({
     page,
     live,
-    makeWorker: around.makeWorker,
-    now: around.now,
+    makeWorker: environment.makeWorker,
+    now: environment.now,
     branchScript: queries.branchScript,
     toast: (text, tone) => notifications.toast(text, tone),
   });
@@ -123,7 +124,7 @@ export function createLab(around: Environment): Lab {
   const hasEnded = (): boolean =>
     live.getState().time >= (page.getState().manifest?.recording?.duration ?? Infinity);
   const player = createPlayer({
-    display: around.display,
+    display: environment.display,
     time: () => live.getState().time,
     speed: () => page.getState().speed,
     reducedMotion: () => page.getState().reducedMotion,
@@ -138,7 +139,7 @@ export function createLab(around: Environment): Lab {
   playback.store.subscribe(({ phase }) => {
     if (phase !== "playing") return player.stop();
     if (!hasEnded()) return player.start();
-    // A recording that has ended plays again from its start.
+    // A recording that has reached its end restarts from the beginning.
     void transport.seek(0).then(() => simulation.playing && player.start());
   });
 
@@ -170,9 +171,9 @@ export function createLab(around: Environment): Lab {
         if (picture === offered) picture = null;
       };
     },
-    makeChecker: around.makeChecker,
-    another: () => createLab({ ...around, showAddress: () => undefined }),
-    searchers: { cores: around.cores, make: around.makeSearcher },
+    makeChecker: environment.makeChecker,
+    another: () => createLab({ ...environment, showAddress: () => undefined }),
+    searchers: { cores: environment.cores, make: environment.makeSearcher },
   };
   return lab;
 }

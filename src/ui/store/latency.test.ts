@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { writeLatency } from "./latency.ts";
 
-test("a latency is written as scripts have it", () => {
+test("formats a latency in script syntax", () => {
   for (const [text, middle, jitter] of [
     ["80ms", 80_000, 0],
     ["20ms..40ms", 30_000, 10_000],
     ["1500us..2500us", 2_000, 500],
-    // A range never begins below nothing.
+    // A range never starts below zero.
     ["0ms..40ms", 10_000, 30_000],
   ] as const)
     expect(writeLatency({ middle, jitter, tail: false })).toBe(text);

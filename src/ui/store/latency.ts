@@ -1,14 +1,14 @@
-/** A latency as people set it: how long on the whole, and how much more or less. Pure; µs. */
+/** Formats latencies and durations, given in µs, in the syntax of the script language. */
 import type { Delay } from "../../worker/messages/frame.ts";
 
-/** As scripts write it: `80ms`, `20ms..40ms`, `20ms+10ms`; a range never begins below 0. */
+/** Formats a latency for a script: `80ms`, `20ms..40ms`, or `20ms+10ms`. A range never starts below 0. */
 export function writeLatency({ middle, jitter, tail }: Delay): string {
   if (jitter === 0) return duration(middle);
   if (tail) return `${duration(middle)}+${duration(jitter)}`;
   return `${duration(Math.max(0, middle - jitter))}..${duration(middle + jitter)}`;
 }
 
-/** As scripts write it: `42ms`, `1500us`. */
+/** Formats a duration for a script, such as `42ms` or `1500us`. */
 export function duration(micros: number): string {
   return micros % 1_000 === 0 ? `${micros / 1_000}ms` : `${micros}us`;
 }

@@ -1,12 +1,12 @@
-/** What a lecturer prepares, alike for a lesson's scenes and for a run in the laboratory: captions, and the link to it all. */
+/** Manages a lecturer's captions and the link that contains them, both in lessons and in the lab. */
 import { MAX_CAPTIONS } from "./presentation.ts";
 import type { Queries } from "./queries.ts";
-import { readingOf, type ReadingDependencies } from "./lesson-player.ts";
+import { readingOf, type LessonPlayerDependencies } from "./lesson-player.ts";
 import type { NotificationActions } from "./slices/notifications.ts";
 import type { Captions } from "./slices/presenter.ts";
 
 /** The parts of the lab that a lecture uses. */
-interface LectureDependencies extends ReadingDependencies {
+interface LectureDependencies extends LessonPlayerDependencies {
   readonly notifications: NotificationActions;
   readonly queries: Pick<Queries, "link">;
 }
@@ -14,28 +14,31 @@ interface LectureDependencies extends ReadingDependencies {
 const inScenes = (lab: LectureDependencies): boolean => lab.page.getState().place.type === "scenes";
 
 /**
- * The hash of what is on the screen. A link for the class leaves out how it is presented.
+ * Returns the URL hash of what is on the screen. A link for the class omits the presentation settings.
  *
- * @throws Error with a sentence
+ * @throws Error with a message for the user.
  */
 export async function linkToScreen(
   lab: LectureDependencies,
   audience: "lecturer" | "class",
 ): Promise<string> {
-  const reading = readingOf(lab);
-  // What was done by hand in a turn is a run of its own.
-  const manual = audience === "class" && reading.state.getState().turn !== null;
-  return inScenes(lab) && !manual ? reading.link(audience) : lab.queries.link(audience);
+  const player = readingOf(lab);
+  // An exercise contains the user's own interventions, so link to the run instead of the scene.
+  const manual = audience === "class" && player.state.getState().turn !== null;
+  return inScenes(lab) && !manual ? player.link(audience) : lab.queries.link(audience);
 }
 
-/** The lecturer's own caption at the present beat or moment; null at a lesson's end. An empty text takes it away. */
+/**
+ * Returns the lecturer's caption for the current beat or time, with a setter, or null at the end of a lesson. Setting
+ * an empty text removes the caption.
+ */
 export function ownCaption(
   lab: LectureDependencies,
 ): { readonly text: string; set(text: string): void } | null {
-  const reading = readingOf(lab);
-  const at = inScenes(lab) ? reading.beat : String(lab.live.getState().time);
+  const player = readingOf(lab);
+  const at = inScenes(lab) ? player.beat : String(lab.live.getState().time);
   if (at === null) return null;
-  const { captions } = (inScenes(lab) ? reading.state : lab.page).getState();
+  const { captions } = (inScenes(lab) ? player.state : lab.page).getState();
   const { [at]: text = "", ...others } = captions;
   return {
     text,
@@ -46,7 +49,7 @@ export function ownCaption(
           "wrong",
         );
       const changed: Captions = next.trim() === "" ? others : { ...others, [at]: next.trim() };
-      if (inScenes(lab)) reading.state.setState({ captions: changed });
+      if (inScenes(lab)) player.state.setState({ captions: changed });
       else lab.page.setState({ captions: changed });
     },
   };

@@ -60,8 +60,8 @@ vi.mock("../../lessons/catalog/lesson-scenes.ts", () => ({
   scenesOf: (id: string) => (id === "split-brain" ? () => Promise.resolve(lesson) : null),
 }));
 
-/** A worker that only knows which script is open, and where its playhead is. */
-class Bench implements WorkerLike {
+/** A fake worker that tracks only the open script and the playhead. */
+class FakeWorker implements WorkerLike {
   onmessage: WorkerLike["onmessage"] = null;
   onerror: WorkerLike["onerror"] = null;
   onmessageerror: WorkerLike["onmessageerror"] = null;
@@ -73,8 +73,8 @@ class Bench implements WorkerLike {
     this.lab = bareLab(this);
   }
 
-  /** Which run stands on the stage, and where, in simulated s. */
-  get stands(): readonly [string, number] {
+  /** The open script and the playhead's time, in simulated seconds. */
+  get position(): readonly [string, number] {
     return [this.#script, this.#time / S];
   }
 
@@ -102,47 +102,47 @@ class Bench implements WorkerLike {
   terminate(): void {}
 }
 
-let bench: Bench;
+let worker: FakeWorker;
 
 async function enter(at: string | null): Promise<void> {
-  await bench.lab.opening.open({
+  await worker.lab.opening.open({
     address: at === null ? "#/split-brain" : `#/split-brain?scene=${at}`,
   });
-  await readingOf(bench.lab).enter("split-brain", at);
+  await readingOf(worker.lab).enter("split-brain", at);
 }
 
 beforeEach(() => {
-  bench = new Bench();
+  worker = new FakeWorker();
 });
 
-test("a beat with a run of its own opens it, forwards, backwards and again", async () => {
+test("opens a beat's own run when moving forward, moving back, or replaying", async () => {
   await enter(null);
-  const reading = readingOf(bench.lab);
-  expect(bench.stands).toEqual([OWN, 2]);
-  await reading.next();
-  expect(bench.stands).toEqual([OTHER, 3]);
-  await reading.back();
-  expect(bench.stands).toEqual([OWN, 2]);
-  await reading.next();
-  await reading.again();
-  expect(bench.stands).toEqual([OTHER, 3]);
-  await reading.goTo(1);
-  expect(bench.stands).toEqual([OWN, 2]);
-  await reading.back();
-  expect(bench.stands).toEqual([OTHER, 4]);
+  const player = readingOf(worker.lab);
+  expect(worker.position).toEqual([OWN, 2]);
+  await player.next();
+  expect(worker.position).toEqual([OTHER, 3]);
+  await player.back();
+  expect(worker.position).toEqual([OWN, 2]);
+  await player.next();
+  await player.again();
+  expect(worker.position).toEqual([OTHER, 3]);
+  await player.goTo(1);
+  expect(worker.position).toEqual([OWN, 2]);
+  await player.back();
+  expect(worker.position).toEqual([OTHER, 4]);
 });
 
-test("a link to a beat opens the run that it plays", async () => {
+test("a link to a beat opens that beat's run", async () => {
   await enter("1.2");
-  expect(bench.stands).toEqual([OTHER, 3]);
+  expect(worker.position).toEqual([OTHER, 3]);
   await enter("1.3");
-  expect(bench.stands).toEqual([OTHER, 4]);
+  expect(worker.position).toEqual([OTHER, 4]);
   await enter("1.1");
-  expect(bench.stands).toEqual([OWN, 2]);
+  expect(worker.position).toEqual([OWN, 2]);
 });
 
-test("the way back from another lesson's laboratory leads to the beat that was left", async () => {
-  const { lab } = bench;
+test("returning from another lesson's lab leads to the beat that the user left", async () => {
+  const { lab } = worker;
   const page = () => lab.page.getState();
   await enter("1.2");
   expect(page().lesson).toBe("split-brain");
@@ -153,11 +153,11 @@ test("the way back from another lesson's laboratory leads to the beat that was l
   expect(wayToScenes(page().lesson, page().left)).toBe("#/split-brain?scene=1.2");
   await enter("1.2");
   expect(page().lesson).toBe("split-brain");
-  expect(bench.stands).toEqual([OTHER, 3]);
+  expect(worker.position).toEqual([OTHER, 3]);
 });
 
-test("opening another lesson in the laboratory leaves the scenes", async () => {
-  const { lab } = bench;
+test("opening another lesson in the lab clears the link back to the scenes", async () => {
+  const { lab } = worker;
   await enter("1.2");
   await lab.opening.open({ laboratory: true });
   await lab.opening.open({ lesson: "gossip" });
@@ -165,8 +165,8 @@ test("opening another lesson in the laboratory leaves the scenes", async () => {
   expect(wayToScenes(open, left)).toBeNull();
 });
 
-test("in one’s own turn the run is slow while there is something to do, and does not keep one waiting", async () => {
-  const { lab } = bench;
+test("an exercise plays slowly while there is something to do, and then speeds up", async () => {
+  const { lab } = worker;
   await enter("2.1");
   await readingOf(lab).takeTurn();
   const speeds: number[] = [];

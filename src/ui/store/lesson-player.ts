@@ -1,4 +1,6 @@
-/** Where a reader is in a lesson's scenes, and what leads on. The run waits for the reader, never the other way round. */
+/**
+ * Tracks the learner's position in a lesson and moves between its beats. The run advances only when the learner does.
+ */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import {
   scenesOf,
@@ -11,7 +13,7 @@ import { stopsOf, stretchesOf, type SceneSegment } from "../../worker/messages/s
 import { linkToScene } from "./routes.ts";
 import type { Attempts } from "./attempts.ts";
 import type { Interventions } from "./interventions.ts";
-import type { Opening } from "./load-run.ts";
+import type { RunLoader } from "./load-run.ts";
 import { readPresentation, withPresentation } from "./presentation.ts";
 import { progress } from "./progress.ts";
 import { asSentence } from "./rejection.ts";
@@ -24,54 +26,54 @@ import type { Captions, PresenterSlice } from "./slices/presenter.ts";
 import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { ToolActions, ToolsSlice } from "./slices/tools.ts";
-import type { TransportSlice } from "./slices/transport.ts";
+import type { PlaybackSlice } from "./slices/transport.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 
-/** So long a beat halts where it says so, in wall ms. */
-const HALT = 900;
+/** How long a beat's `halt` move pauses, in wall ms. */
+const HALT_DURATION = 900;
 const SLOWER = 0.5;
 
-export interface ReadingState extends Position {
+export interface LessonPlayerState extends Position {
   readonly id: string | null;
   readonly lesson: SceneLesson | null;
-  /** A beat is being played. */
+  /** Whether a beat is playing. */
   readonly moving: boolean;
-  /** The run stands where the caption says. */
+  /** Whether the run has reached the state that the caption describes. */
   readonly settled: boolean;
-  /** The answer chosen for the question that stands here; `shown`: it was asked for, not chosen. */
+  /** The answer to the current question. `shown` is true if the learner revealed the answer instead of choosing it. */
   readonly answer: { readonly option: number; readonly shown: boolean } | null;
-  /** A presentation shows only the beats of the lecture's play list. */
+  /** Whether a presentation shows only the beats on the lecture's playlist. */
   readonly playList: boolean;
-  /** A lecturer's own, which stand in place of the lesson's while it is presented. */
+  /** The lecturer's captions, which replace the lesson's during a presentation. */
   readonly captions: Captions;
-  /** The reader's own turn is under way. */
+  /** The exercise in progress, or null if there is none. */
   readonly turn: {
     readonly standing: AttemptStatus | null;
-    /** Counts how often it was begun. */
+    /** How many times the exercise has been started. */
     readonly attempt: number;
-    /** Where its run opens, in simulated µs. */
+    /** The time at which the exercise's run opens, in simulated µs. */
     readonly began: number;
   } | null;
 }
 
-/** So much before an action one stands after going back: a hop, in simulated µs. */
-const EARLIER = 100_000;
+/** How far “Rewind” goes back before the learner's last action: about one network hop, in simulated µs. */
+const REWIND_MARGIN = 100_000;
 
-/** How fast a turn's run plays while there is something to do, in simulated seconds a wall second. */
-const TURN_PACE = 0.25;
-/** How fast it plays while one only waits for what comes of it. */
+/** An exercise's speed while the learner may need to act, in simulated seconds per wall second. */
+const EXERCISE_PACE = 0.25;
+/** An exercise's speed while the learner is only waiting for the outcome. */
 const WAITING_PACE = 1;
-/** So long after an action one still looks at what it does, in simulated µs. */
-const LOOKING = 1_000_000;
+/** How long playback stays slow after an action so that the learner can see its effect, in simulated µs. */
+const WATCH_DURATION = 1_000_000;
 
-/** Tools that stand beside the text, not on the stage. */
-const BESIDE_STAGE: ReadonlySet<string> = new Set(["client", "lie", "rule", "set"]);
+/** The tools whose controls are next to the text instead of on the canvas. */
+const OFF_CANVAS_TOOLS: ReadonlySet<string> = new Set(["client", "lie", "rule", "set"]);
 
-/** A run of a scene, played to its end beforehand. */
+/** A scene's run, which has already been simulated to its end. */
 interface OpenRun {
   readonly scene: LessonScene;
-  readonly stretch: SceneSegment;
-  /** When its moves end. */
+  readonly segment: SceneSegment;
+  /** The end time of each move in simulated µs, grouped by part. */
   readonly stops: readonly (readonly number[])[];
   readonly ways: ReadonlySet<string>;
 }
@@ -84,21 +86,21 @@ type State = AppearanceSlice &
   SceneSlice &
   SelectionSlice &
   ToolsSlice &
-  TransportSlice;
+  PlaybackSlice;
 
 /** The parts of the lab that a lesson's scenes use. */
-export interface ReadingDependencies {
+export interface LessonPlayerDependencies {
   readonly page: StoreApi<State>;
   readonly live: StoreApi<Run>;
   readonly attempts: Attempts;
   readonly interventions: Pick<Interventions, "tryTo">;
-  readonly opening: Pick<Opening, "open" | "address">;
+  readonly opening: Pick<RunLoader, "open" | "address">;
   readonly tools: Pick<ToolActions, "setTool">;
   readonly transport: Pick<PlaybackControls, "play" | "playTo" | "pause" | "seek" | "toggle">;
 }
 
 export class LessonPlayer {
-  readonly state: StoreApi<ReadingState> = createStore<ReadingState>(() => ({
+  readonly state: StoreApi<LessonPlayerState> = createStore<LessonPlayerState>(() => ({
     id: null,
     lesson: null,
     scene: 0,
@@ -111,10 +113,10 @@ export class LessonPlayer {
     captions: {},
   }));
   #open: OpenRun | null = null;
-  /** Counts what is played: what was begun before the latest one stops by itself. */
-  #turn = 0;
+  /** Increases with every navigation, so that an older asynchronous playback can tell that it should stop. */
+  #generation = 0;
 
-  constructor(private readonly lab: ReadingDependencies) {
+  constructor(private readonly lab: LessonPlayerDependencies) {
     lab.attempts.onFollowed((standing) => {
       const { turn: own } = this.state.getState();
       if (standing.type === "task" && own) this.state.setState({ turn: { ...own, standing } });
@@ -125,7 +127,7 @@ export class LessonPlayer {
     lab.live.subscribe(({ time }) => this.#setPace(time));
   }
 
-  /** Opens a lesson, at a place such as `2.3` or at its beginning. */
+  /** Opens a lesson at a position such as `2.3`, or at the beginning if `at` is null. */
   async enter(id: string, at: string | null): Promise<void> {
     const fetch = scenesOf(id);
     if (!fetch) return;
@@ -134,19 +136,19 @@ export class LessonPlayer {
     const known = this.state.getState().id === id;
     const { left } = this.lab.page.getState();
     this.lab.page.setState({ left: null, ...(level && { level }) });
-    // What a lecturer has prepared outlasts a visit to the laboratory.
+    // Keep the lecturer's playlist and captions across a visit to the lab.
     this.state.setState({
       id,
       lesson,
       ...((present || !known) && { playList, captions }),
     });
-    // Anyone who comes back from the laboratory finds the beat as it was.
+    // When the learner returns from the lab, restore the beat without replaying it.
     if (known && left?.lesson === id && left.at === at) return this.restore();
     const position = positionOf(lesson, at ?? "");
-    await this.#stand(position ?? { scene: 0, part: 0 }, "play");
+    await this.#moveTo(position ?? { scene: 0, part: 0 }, "play");
   }
 
-  /** The hash of where the reader is. A lecturer's also says how it is presented. */
+  /** Returns the URL hash of the current position. A lecturer's link also includes the presentation settings. */
   link(audience: "lecturer" | "class"): string {
     const { id, lesson, scene, part, playList, captions } = this.state.getState();
     if (id === null || !lesson) return this.lab.opening.address;
@@ -162,13 +164,13 @@ export class LessonPlayer {
     return state.lesson && beatAt(state.lesson, state);
   }
 
-  /** What stands under the stage: in a presentation the lecturer's own caption, where there is one. */
+  /** The caption below the canvas. In a presentation, the lecturer's caption takes precedence. */
   get caption(): string {
     const { lesson, scene, part, captions } = this.state.getState();
     const parts = lesson?.scenes[scene]?.parts.slice(0, part + 1);
     if (!parts) return "Lesson complete";
     const own = this.lab.page.getState().presenter ? captions[this.beat!] : undefined;
-    return own ?? parts.findLast((candidate) => candidate.type === "beat")?.caption ?? "";
+    return own ?? parts.findLast((entry) => entry.type === "beat")?.caption ?? "";
   }
 
   get part(): ScenePart | null {
@@ -176,18 +178,18 @@ export class LessonPlayer {
     return lesson?.scenes[scene]?.parts[part] ?? null;
   }
 
-  /** What hands may do in the reader's own turn; null at any other time. */
+  /** The tools that the current exercise allows, or null outside an exercise. */
   get tools(): readonly string[] | null {
     const { lesson, scene, turn } = this.state.getState();
     return (turn && lesson?.scenes[scene]?.turn?.tools) ?? null;
   }
 
-  /** Goes on: to the end of what is being played, to the answer, to the next part. */
+  /** Skips to the end of the playing beat, reveals an unanswered question's answer, or else moves to the next part. */
   async next(): Promise<void> {
     const { lesson, moving, answer, scene, part } = this.state.getState();
     if (!lesson || scene >= lesson.scenes.length) return;
     const here = this.part;
-    if (moving) return this.#stand({ scene, part }, "end");
+    if (moving) return this.#moveTo({ scene, part }, "end");
     if (here?.type === "question" && answer === null) return this.reveal();
     if (part === lesson.scenes[scene]!.parts.length - 1) this.#finish(scene);
     return this.#step(1);
@@ -197,10 +199,10 @@ export class LessonPlayer {
     const state = this.state.getState();
     const playList = state.playList && this.lab.page.getState().presenter;
     const position = state.lesson && stepFrom(state.lesson, state, by, playList);
-    if (position) await this.#stand(position, by === 1 ? "play" : "end");
+    if (position) await this.#moveTo(position, by === 1 ? "play" : "end");
   }
 
-  /** Remembers that a scene was seen to its end, and so the lesson when it was the last that was missing. */
+  /** Records a scene as completed, and the lesson too if all of its scenes are now complete. */
   #finish(scene: number): void {
     const { id, lesson } = this.state.getState();
     if (id === null || !lesson) return;
@@ -213,19 +215,19 @@ export class LessonPlayer {
     return this.#step(-1);
   }
 
-  /** Plays the beat again, at half its pace. From a question: the beat before it. */
+  /** Replays the current beat at half speed. On a question, replays the beat before it. */
   async again(): Promise<void> {
     const { lesson, scene, part } = this.state.getState();
     const { parts = [] } = lesson?.scenes[scene] ?? {};
     for (let i = part; i >= 0; i--) {
-      const each = parts[i];
-      if (each?.type === "beat" && each.moves.length > 0)
-        return this.#stand({ scene, part: i }, "slower");
+      const current = parts[i];
+      if (current?.type === "beat" && current.moves.length > 0)
+        return this.#moveTo({ scene, part: i }, "slower");
     }
   }
 
   goTo(scene: number): Promise<void> {
-    return this.#stand({ scene, part: 0 }, "play");
+    return this.#moveTo({ scene, part: 0 }, "play");
   }
 
   choose(option: number): void {
@@ -236,7 +238,7 @@ export class LessonPlayer {
       this.state.setState({ answer: { option, shown: false } });
   }
 
-  /** Shows the right answer. */
+  /** Reveals the correct answer. */
   reveal(): void {
     const here = this.part;
     if (here?.type !== "question") return;
@@ -245,21 +247,21 @@ export class LessonPlayer {
     });
   }
 
-  /** Back from whatever was done by hand: the scene stands as it stood. */
+  /** Discards the user's interventions and returns to the end of the current part. */
   async restore(): Promise<void> {
     this.#open = null;
     const { scene, part } = this.state.getState();
-    await this.#stand({ scene, part }, "end");
+    await this.#moveTo({ scene, part }, "end");
   }
 
-  /** Opens the scene's task, paused, for the reader's own hands. */
+  /** Starts the scene's exercise with the run paused. */
   async takeTurn(): Promise<void> {
     const { lab } = this;
     const { lesson, scene } = this.state.getState();
     const task = lesson?.scenes[scene]?.turn;
     const { staged } = lab.page.getState();
     if (!task || !staged) return;
-    this.#turn++;
+    this.#generation++;
     this.#open = null;
     lab.transport.pause();
     lab.page.setState({ selected: null });
@@ -267,8 +269,8 @@ export class LessonPlayer {
     if (refusal) return lab.page.setState({ notice: asSentence(refusal) });
     await lab.attempts.follow({ type: "task", task });
     const { shows } = lesson!.scenes[scene]!;
-    // Hands that press something need the stage: what the scene shows in its place stands beside it.
-    const beside = task.tools.some((tool) => !BESIDE_STAGE.has(tool.split(" ")[0]!));
+    // Tools that work by clicking need the canvas, so a figure that normally replaces it moves to the side.
+    const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
     lab.page.setState({
       staged: {
         ...staged,
@@ -277,7 +279,7 @@ export class LessonPlayer {
         shows: beside ? null : shows,
         figures: task.figures ?? (beside && shows !== null ? [shows] : []),
       },
-      speed: task.pace ?? TURN_PACE,
+      speed: task.pace ?? EXERCISE_PACE,
       tool: task.tools.some((tool) => tool === "partition" || tool === "stall |")
         ? "partition"
         : "point",
@@ -288,17 +290,17 @@ export class LessonPlayer {
     this.state.setState({ turn: { standing: null, attempt, began }, moving: false });
   }
 
-  /** In one's own turn: slow while there is something to do or to look at. */
+  /** Sets an exercise's speed: slow while there is something to do or watch, and faster afterward. */
   #setPace(time: number): void {
     const { lesson, scene, turn } = this.state.getState();
     const task = turn && lesson?.scenes[scene]?.turn;
     if (!task || task.pace !== null) return;
-    const busy = Math.max(task.acts, this.lastAction ?? 0) + LOOKING;
-    const speed = time < busy ? TURN_PACE : WAITING_PACE;
+    const busy = Math.max(task.acts, this.lastAction ?? 0) + WATCH_DURATION;
+    const speed = time < busy ? EXERCISE_PACE : WAITING_PACE;
     if (this.lab.page.getState().speed !== speed) this.lab.page.setState({ speed });
   }
 
-  /** When the last thing was done by hand in one's own turn, in simulated µs; null when nothing was. */
+  /** The time of the learner's last intervention in the exercise, in simulated µs, or null if there is none. */
   get lastAction(): number | null {
     const { turn } = this.state.getState();
     const { rows, event } = this.lab.live.getState();
@@ -306,16 +308,16 @@ export class LessonPlayer {
     return turn && done && done.time >= turn.began ? done.time : null;
   }
 
-  /** Back to a moment before the last thing that was done, to do it earlier, or something else. */
+  /** Rewinds to just before the learner's last action, so that they can act earlier or try something else. */
   async goBack(): Promise<void> {
     const { turn } = this.state.getState();
     const { lastAction } = this;
     if (!turn || lastAction === null) return this.takeTurn();
     this.lab.transport.pause();
-    await this.lab.transport.seek(Math.max(turn.began, lastAction - EARLIER));
+    await this.lab.transport.seek(Math.max(turn.began, lastAction - REWIND_MARGIN));
   }
 
-  /** In one's own turn: plays or pauses, or goes back when the time is up. */
+  /** Plays or pauses the exercise, or rewinds it if its time is up. */
   async toggleTurn(): Promise<void> {
     const { lesson, scene } = this.state.getState();
     const ends = lesson?.scenes[scene]?.turn?.ends ?? Infinity;
@@ -323,7 +325,7 @@ export class LessonPlayer {
     else this.lab.transport.toggle();
   }
 
-  /** Plays the turn with its solution. */
+  /** Restarts the exercise and plays its solution. */
   async showHow(): Promise<void> {
     const { lesson, scene } = this.state.getState();
     const { solution = [] } = lesson?.scenes[scene]?.turn ?? {};
@@ -331,68 +333,68 @@ export class LessonPlayer {
     if (await this.lab.interventions.tryTo(solution.join("; "))) this.lab.transport.play();
   }
 
-  /** Nothing that was begun goes on. */
+  /** Stops playback and ends any exercise in progress. */
   leave(): void {
-    this.#turn++;
+    this.#generation++;
     this.#open = null;
     this.lab.transport.pause();
     if (this.state.getState().turn) void this.lab.attempts.follow(null);
     this.state.setState({ moving: false, turn: null });
   }
 
-  async #stand(position: Position, how: "play" | "slower" | "end"): Promise<void> {
-    const turn = ++this.#turn;
+  async #moveTo(position: Position, how: "play" | "slower" | "end"): Promise<void> {
+    const generation = ++this.#generation;
     const { lesson } = this.state.getState();
     const scene = lesson?.scenes[position.scene];
     if (this.state.getState().turn) await this.lab.attempts.follow(null);
     this.lab.tools.setTool("point");
     this.state.setState({ ...position, answer: null, turn: null, moving: false, settled: false });
-    if (turn !== this.#turn) return;
+    if (generation !== this.#generation) return;
     const last = lesson?.scenes.at(-1);
     if (scene) await this.#play(scene, position.part, how);
-    // A link to the lesson's end finds the stage empty.
+    // A link to the end of the lesson has no run open yet, so show the end of the last scene.
     else if (last && !this.#open) await this.#play(last, last.parts.length - 1, "end");
-    if (turn === this.#turn) this.state.setState({ moving: false, settled: true });
+    if (generation === this.#generation) this.state.setState({ moving: false, settled: true });
   }
 
   async #play(scene: LessonScene, index: number, how: "play" | "slower" | "end"): Promise<void> {
-    const turn = this.#turn;
-    const run = await this.#runOf(scene, index);
-    if (run === null || turn !== this.#turn) return;
-    const { stops, stretch } = run;
+    const generation = this.#generation;
+    const run = await this.#openRun(scene, index);
+    if (run === null || generation !== this.#generation) return;
+    const { stops, segment } = run;
     const part = scene.parts[index]!;
-    const place = index - stretch.first;
-    const before = stops.slice(0, place).flat().at(-1) ?? stretch.opens;
-    const own = stops[place]!;
-    const played = stops.findLastIndex((ends, i) => i <= place && ends.length > 0);
-    const since = stops.slice(0, Math.max(0, played)).flat().at(-1) ?? stretch.opens;
+    const offset = index - segment.first;
+    const before = stops.slice(0, offset).flat().at(-1) ?? segment.opens;
+    const own = stops[offset]!;
+    const played = stops.findLastIndex((ends, i) => i <= offset && ends.length > 0);
+    const since = stops.slice(0, Math.max(0, played)).flat().at(-1) ?? segment.opens;
     this.#show(scene, index, run, since);
     const plays = how !== "end" && own.length > 0 && !this.lab.page.getState().reducedMotion;
     await this.lab.transport.seek(plays ? before : (own.at(-1) ?? before));
-    if (!plays || part.type !== "beat" || turn !== this.#turn) return;
+    if (!plays || part.type !== "beat" || generation !== this.#generation) return;
     this.state.setState({ moving: true });
     let at = 0;
     for (const move of part.moves) {
-      if ("halt" in move) await new Promise((resolve) => setTimeout(resolve, HALT));
+      if ("halt" in move) await new Promise((resolve) => setTimeout(resolve, HALT_DURATION));
       else {
         const pace = (move.pace ?? scene.pace) * (how === "slower" ? SLOWER : 1);
         const arrived = await this.lab.transport.playTo(own[at++]!, pace);
-        // A hand has stopped it: the caption is true only where the beat ends.
-        if (!arrived && turn === this.#turn) return this.#play(scene, index, "end");
+        // The user interrupted playback. Jump to the end of the beat, because that is what the caption describes.
+        if (!arrived && generation === this.#generation) return this.#play(scene, index, "end");
       }
-      if (turn !== this.#turn) return;
+      if (generation !== this.#generation) return;
     }
   }
 
-  /** Lights what this part speaks of; a question leaves the light as it is. */
+  /** Sets up the canvas for a part, including its highlights. A question keeps the highlights of the beat before it. */
   #show(
     { stage, parts, figures, shows, rings }: LessonScene,
     part: number,
     run: OpenRun,
     since: number,
   ): void {
-    const { opens } = run.stretch;
-    const beat = parts.slice(0, part + 1).findLast((candidate) => candidate.type === "beat");
+    const { opens } = run.segment;
+    const beat = parts.slice(0, part + 1).findLast((entry) => entry.type === "beat");
     this.lab.page.setState({
       staged: {
         places: stage,
@@ -407,19 +409,22 @@ export class LessonPlayer {
     });
   }
 
-  /** Opens the run in which this part plays, unless it stands there untouched, and learns when its moves end. */
-  async #runOf(scene: LessonScene, part: number): Promise<OpenRun | null> {
+  /**
+   * Opens the run that a part belongs to and computes when its moves end. Reuses the open run if the user hasn't
+   * changed it.
+   */
+  async #openRun(scene: LessonScene, part: number): Promise<OpenRun | null> {
     const { lab } = this;
-    const stretch = stretchesOf(scene).findLast(({ first }) => first <= part)!;
+    const segment = stretchesOf(scene).findLast(({ first }) => first <= part)!;
     const open = this.#open;
-    const stands = open?.scene === scene && open.stretch.first === stretch.first;
-    if (stands && lab.live.getState().undo.undo === null) return open;
+    const isOpen = open?.scene === scene && open.segment.first === segment.first;
+    if (isOpen && lab.live.getState().undo.undo === null) return open;
     lab.page.setState({ staged: null });
-    const turn = this.#turn;
+    const generation = this.#generation;
     this.#open = null;
-    const refusal = await lab.opening.open({ script: stretch.script, quiet: true });
-    // A run that another one has followed may have been cut short.
-    if (turn !== this.#turn) return null;
+    const refusal = await lab.opening.open({ script: segment.script, quiet: true });
+    // If another run was opened in the meantime, this one may be incomplete.
+    if (generation !== this.#generation) return null;
     if (refusal) {
       lab.page.setState({ missing: asSentence(refusal) });
       return null;
@@ -428,18 +433,18 @@ export class LessonPlayer {
     const sent = rows.filter(({ type }) => type === "send");
     return (this.#open = {
       scene,
-      stretch,
-      stops: stopsOf(stretch, rows),
+      segment,
+      stops: stopsOf(segment, rows),
       ways: new Set(sent.map(({ node, peer }) => `${node}>${peer}`)),
     });
   }
 }
 
-const readings = new WeakMap<ReadingDependencies, LessonPlayer>();
+const players = new WeakMap<LessonPlayerDependencies, LessonPlayer>();
 
-/** The laboratory's one. */
-export function readingOf(lab: ReadingDependencies): LessonPlayer {
-  const known = readings.get(lab) ?? new LessonPlayer(lab);
-  readings.set(lab, known);
+/** Returns the lab's `LessonPlayer`, creating it on first use. */
+export function readingOf(lab: LessonPlayerDependencies): LessonPlayer {
+  const known = players.get(lab) ?? new LessonPlayer(lab);
+  players.set(lab, known);
   return known;
 }

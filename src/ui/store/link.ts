@@ -1,19 +1,19 @@
 /**
- * A run inside an address: its script, deflated, in the letters that addresses may carry.
- * Opened links come from strangers, so both sizes are bounded before and while they are unpacked.
+ * Encodes a run's script for a URL, with deflate and base64url. Links are untrusted, so decoding limits both the
+ * compressed size and the decompressed size.
  */
 
-/** Longest `run=` that is looked at, in characters. */
+/** The longest `run=` value that is accepted, in characters. */
 export const MAX_LINK = 64 * 1024;
-/** Longest text that one unpacks to, in bytes. */
+/** The largest decompressed script that is accepted, in bytes. */
 export const MAX_TEXT = 256 * 1024;
 
-/** What is wrong with a link, in one sentence. */
+/** Explains to the user why a link can't be opened. */
 export class LinkError extends Error {
   override readonly name = "LinkError";
 }
 
-/** The text as a `run=` carries it. */
+/** Compresses and encodes a text for a link's `run=` parameter. */
 export async function pack(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
@@ -22,12 +22,16 @@ export async function pack(text: string): Promise<string> {
   return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
 }
 
-/** Whether a text, packed so, can be read back from a link. */
+/** Returns whether a text and its packed form are both within the limits that {@link unpack} enforces. */
 export function fitsLink(text: string, packed: string): boolean {
   return packed.length <= MAX_LINK && new Blob([text]).size <= MAX_TEXT;
 }
 
-/** Reads back what {@link pack} wrote. @throws LinkError */
+/**
+ * Decodes the output of {@link pack}.
+ *
+ * @throws LinkError if the link is damaged or too large.
+ */
 export async function unpack(packed: string): Promise<string> {
   if (packed.length > MAX_LINK) {
     throw new LinkError("This link is too long to be a Netsplit link.");
@@ -51,7 +55,7 @@ export async function unpack(packed: string): Promise<string> {
   } catch {
     throw damaged();
   }
-  // Stops the unpacking; whatever that answers is of no interest any more.
+  // Stop decompressing. An error from canceling doesn't matter at this point.
   reader.cancel().catch(() => undefined);
   throw new LinkError("The run in this link is too large to open.");
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { PacketFrame, TraceRow } from "../../worker/messages/frame.ts";
-import { isAbout, nodeOf, onStage } from "./linked-selection.ts";
+import { isAbout, nodeOf, toCanvasTarget } from "./linked-selection.ts";
 import { emptyRun, type Run } from "./run.ts";
 
 const row: TraceRow = {
@@ -24,25 +24,31 @@ function runWith(packets: number[]): Run {
   return { ...run, packets: new Map(flying) };
 }
 
-describe("an event that is pointed at", () => {
-  test("shows on the stage as its message while that is on its way, else as its node", () => {
-    expect(onStage(runWith([7]), { type: "event", id: 4 })).toEqual({ type: "message", id: 7 });
-    expect(onStage(runWith([]), { type: "event", id: 4 })).toEqual({ type: "node", id: "n2" });
+describe("a hovered event", () => {
+  test("maps to its message while that is in flight, and otherwise to its node", () => {
+    expect(toCanvasTarget(runWith([7]), { type: "event", id: 4 })).toEqual({
+      type: "message",
+      id: 7,
+    });
+    expect(toCanvasTarget(runWith([]), { type: "event", id: 4 })).toEqual({
+      type: "node",
+      id: "n2",
+    });
   });
 
-  test("shows as nothing where it happened nowhere, or in another future", () => {
-    expect(onStage(runWith([]), { type: "event", id: 5 })).toBeNull();
-    expect(onStage(runWith([]), { type: "event", id: 99 })).toBeNull();
+  test("maps to nothing if it has no node or belongs to another branch", () => {
+    expect(toCanvasTarget(runWith([]), { type: "event", id: 5 })).toBeNull();
+    expect(toCanvasTarget(runWith([]), { type: "event", id: 99 })).toBeNull();
   });
 });
 
-test("what is on the stage already stays what it is", () => {
+test("a target that is already on the canvas maps to itself", () => {
   const target = { type: "link", from: "n1", to: "n2" } as const;
-  expect(onStage(runWith([]), target)).toBe(target);
-  expect(onStage(runWith([]), null)).toBeNull();
+  expect(toCanvasTarget(runWith([]), target)).toBe(target);
+  expect(toCanvasTarget(runWith([]), null)).toBeNull();
 });
 
-test("a row is about its event, its message, its node and its link", () => {
+test("a row matches its event, message, node, and link", () => {
   for (const target of [
     { type: "event", id: 4 },
     { type: "message", id: 7 },
@@ -61,7 +67,7 @@ test("a row is about its event, its message, its node and its link", () => {
     expect(isAbout(row, target)).toBe(false);
 });
 
-test("a node is meant by its name, or by an event that happened there", () => {
+test("finds the node of a node target or an event target", () => {
   expect(nodeOf(runWith([]), { type: "node", id: "n3" })).toBe("n3");
   expect(nodeOf(runWith([]), { type: "event", id: 4 })).toBe("n2");
   expect(nodeOf(runWith([]), { type: "event", id: 5 })).toBeNull();

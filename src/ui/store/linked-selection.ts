@@ -1,9 +1,9 @@
-/** How one thing that is pointed at shows in the other views. Pure. */
+/** Pure functions that map a target that is hovered or selected in one view to its counterpart in the other views. */
 import type { TraceRow } from "../../worker/messages/frame.ts";
 import type { Run } from "./run.ts";
 import type { Target } from "./target.ts";
 
-/** Whether a row of the trace is what is meant, or about it. */
+/** Returns whether a trace row is the target or involves it. */
 export function isAbout(row: TraceRow, target: Target | null): boolean {
   switch (target?.type) {
     case "event":
@@ -23,8 +23,11 @@ export function isAbout(row: TraceRow, target: Target | null): boolean {
   }
 }
 
-/** What an event shows as on the stage: its message while that is on its way, else the node where it happened. */
-export function onStage(run: Run, target: Target | null): Target | null {
+/**
+ * Maps an event to its target on the canvas: its message if that is still in flight, or else the node where it
+ * happened. Other targets are returned unchanged.
+ */
+export function toCanvasTarget(run: Run, target: Target | null): Target | null {
   if (target?.type !== "event") return target;
   const row = run.rows.find(target.id);
   if (!row) return null;
@@ -32,7 +35,7 @@ export function onStage(run: Run, target: Target | null): Target | null {
   return row.node === null ? null : { type: "node", id: row.node };
 }
 
-/** The node that is meant: itself, or where an event happened. */
+/** Returns the ID of the target node, or of the node where the target event happened. Otherwise returns null. */
 export function nodeOf(run: Run, target: Target | null): string | null {
   if (target?.type === "node") return target.id;
   return target?.type === "event" ? (run.rows.find(target.id)?.node ?? null) : null;

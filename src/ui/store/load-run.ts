@@ -5,7 +5,7 @@ import { linkTo, linkToLaboratory, placeOf, readAddress, type Address } from "./
 import { BESIDE_TWIN } from "./comparison.ts";
 import { fitsLink, LinkError, pack, unpack } from "./link.ts";
 import { readPresentation } from "./presentation.ts";
-import { asSentence, refusalIn, withLine, type Rejection } from "./rejection.ts";
+import { asSentence, getRejection, withLine, type Rejection } from "./rejection.ts";
 import { freshScript } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
@@ -21,42 +21,48 @@ import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { SessionSlice } from "./slices/session.ts";
 import type { ToolsSlice } from "./slices/tools.ts";
-import type { TransportSlice } from "./slices/transport.ts";
+import type { PlaybackSlice } from "./slices/transport.ts";
 import { nearestSpeed } from "./speed.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 
-/** What can be opened. */
+/** The things that the lab can open. */
 export type Openable =
-  /** What an address names, unless it is open already: a lesson, a shared run, or a page beside the laboratory. */
+  /** A URL hash for a lesson, a shared run, or a standalone page. Nothing happens if it is already open. */
   | { readonly address: string }
-  /** A lesson from its start, under its own settings. */
+  /** A lesson from the start, with its default settings. */
   | { readonly lesson: string; readonly seed?: number }
-  /** The open lesson from its start, under the present settings. */
+  /** The current lesson from the start, with the current settings. */
   | { readonly seed: number }
-  /** The laboratory of the lesson that is open in scenes, with the run as it stands. */
+  /** The current lesson's lab, continuing the scene's run. */
   | { readonly laboratory: true }
   | OpenableScript;
 
-/** A script from a file, a scene, an embedding page. If it is refused, what is open stays. */
+/** A script from a file, a scene, or an embedding page. If it is rejected, the current run stays open. */
 export interface OpenableScript {
   readonly script: string;
-  /** Leaves out where the script ends, so that the run plays from its start. */
+  /** Ignores the script's end time, so that the run plays from the start. */
   readonly from?: "start";
   readonly changes?: ScriptChanges;
-  /** The run belongs to a lesson's scene: the address stays, and nothing plays by itself. */
+  /** Opens the run without changing the URL or starting playback, as a lesson's scene requires. */
   readonly quiet?: true;
-  /** It plays on from its end, where it would otherwise wait. */
+  /** Keeps playing after the script's end time instead of pausing there. */
   readonly plays?: boolean;
-  /** Replaces the address that the browser's way back leads to. */
+  /** The URL hash that the browser's Back button should return to. */
   readonly before?: string | undefined;
 }
 
-export interface Opening {
-  /** The address of what is open, from its `#` on. */
+export interface RunLoader {
+  /** The URL hash of what is currently open, including the `#`. */
   readonly address: string;
-  /** Opens something. Returns null, or why it was refused; a refused lesson or link also leaves a notice on the page. */
+  /**
+   * Opens a run or a page. Returns null, or the reason why it was rejected. A rejected lesson or link also shows a
+   * notice.
+   */
   open(what: Openable): Promise<Rejection | null>;
-  /** The address follows a reader from beat to beat; the browser's way back leads out of the lesson. */
+  /**
+   * Updates the URL without adding a history entry, so that Back leaves the lesson instead of stepping through its
+   * beats.
+   */
   replaceAddress(hash: string): void;
 }
 
@@ -74,31 +80,31 @@ type State = AppearanceSlice &
   SelectionSlice &
   SessionSlice &
   ToolsSlice &
-  TransportSlice;
+  PlaybackSlice;
 
 interface Environment {
   readonly simulation: Simulation;
   readonly page: StoreApi<State>;
   readonly transport: Pick<PlaybackControls, "play" | "pause" | "seek">;
   readonly showAddress: (hash: string, before?: string) => void;
-  /** Judges the open run as an attempt to break a promise without this rule. */
+  /** Grades the open run as an attempt to violate an invariant with this rule off. */
   readonly checkAttempt: (rule: string) => Promise<void>;
 }
 
-/** The lesson that opens when none is asked for. */
-const FIRST = "cap";
-const FROM_START = "The lesson opens from its start.";
+/** The lesson to open if the URL doesn't name one. */
+const DEFAULT_LESSON = "cap";
+const FROM_START = "Starting the lesson from the beginning.";
 
-export function createOpening({
+export function createRunLoader({
   simulation,
   page,
   transport: { play, pause, seek },
   showAddress,
   checkAttempt,
-}: Environment): Opening {
-  /** The address opened last, as the router writes it. */
+}: Environment): RunLoader {
+  /** The most recently opened URL hash, in the router's format. */
   let address: string | null = null;
-  /** Counts what is opened: the answer to an earlier request comes too late to matter. */
+  /** Increases with every open request, so that a late reply to an earlier one can be ignored. */
   let latest = 0;
 
   async function openAddress(hash: string): Promise<Rejection | null> {
@@ -109,7 +115,7 @@ export function createOpening({
     const { present, level, compared, captions } = readPresentation(hash);
     if (place.type === "scenes") {
       if (routed === address && before.place.type === "scenes") return null;
-      // Its scenes open their runs by themselves.
+      // The lesson player opens each scene's run itself.
       pause();
       address = routed;
       const { lesson } = place;
@@ -128,7 +134,7 @@ export function createOpening({
     if (place.type !== "lesson") pause();
     if (JSON.stringify(place) !== JSON.stringify(before.place))
       page.setState({ place, overlay: null, presenter: false });
-    if (place.type !== "lesson") return openBehind();
+    if (place.type !== "lesson") return openBackgroundLesson();
     if (routed === address) return null;
     address = routed;
     page.setState({ embed: target.embed ? { theme: target.theme ?? "auto" } : null });
@@ -136,42 +142,47 @@ export function createOpening({
     if (level) page.setState({ level });
     const refusal = await openTarget(target);
     if (address !== routed) return refusal;
-    // The pace of the last beat is too slow for a whole run, and an exercise's tool stays behind.
-    if (before.place.type === "scenes") page.setState({ speed: ownSpeed(), tool: "point" });
-    const twinned = target.recording !== null && page.getState().manifest?.recording?.differences;
+    // Reset the speed and the tool. A beat's speed is too slow for a whole run, and an exercise's tool no longer
+    // applies.
+    if (before.place.type === "scenes") page.setState({ speed: defaultSpeed(), tool: "point" });
+    const hasCounterpart =
+      target.recording !== null && page.getState().manifest?.recording?.differences;
     if (!refusal && !target.embed)
       page.setState({
-        compared: twinned ? BESIDE_TWIN : compared,
+        compared: hasCounterpart ? BESIDE_TWIN : compared,
         captions,
-        ...((compared ?? twinned) && { drawerOpen: false }),
+        ...((compared ?? hasCounterpart) && { drawerOpen: false }),
       });
     // A presentation waits for the first click.
     if (target.play === false || (present && target.play === null)) pause();
     else if (target.play && !page.getState().reducedMotion) {
-      // A run that is shared to be played is to be seen from its beginning.
+      // A shared run with autoplay starts from the beginning.
       if (target.run !== null) await seek(0);
       play();
     }
     return refusal;
   }
 
-  /** Opens the lesson that a page beside the laboratory is about: its own, where it has one; the first one where none is open yet. */
-  async function openBehind(): Promise<Rejection | null> {
+  /**
+   * Loads a lesson in the background for a standalone page: the lesson that the page is about, or the default lesson if
+   * the home page has none open yet.
+   */
+  async function openBackgroundLesson(): Promise<Rejection | null> {
     const { place, lesson, manifest } = page.getState();
-    const first = place.type === "home" && lesson === null ? FIRST : lesson;
+    const first = place.type === "home" && lesson === null ? DEFAULT_LESSON : lesson;
     const wanted = "lesson" in place ? place.lesson : first;
-    // A lesson's pages tell of its simulation, not of a recording.
+    // A lesson's pages describe its simulation, so an open recording doesn't count.
     const isOpen = wanted === lesson && !("lesson" in place && manifest?.recording);
     if (isOpen || wanted === null || lessonOf(wanted) === null) return null;
-    // Going to the lesson then opens it anew.
+    // Clear the address so that navigating to the lesson opens it again.
     address = null;
     return openLesson(wanted);
   }
 
   async function openTarget({ lesson, recording, run, seed, without, embed }: Address) {
-    const named = lesson ?? FIRST;
+    const named = lesson ?? DEFAULT_LESSON;
     if (recording !== null)
-      return openShared(named, `scenario ${named}\nrecording ${recording}\n`, playIfSeen);
+      return openShared(named, `scenario ${named}\nrecording ${recording}\n`, playIfVisible);
     // A link with a seed names a particular run, so nothing is added to it.
     if (run === null && seed === null && !embed) return openLab(named);
     if (run === null) return openLesson(named, seed ?? 1);
@@ -181,13 +192,13 @@ export function createOpening({
       return refusal;
     } catch (error) {
       await openLesson(named, seed ?? 1);
-      const why = error instanceof LinkError ? error.message : "This link could not be opened.";
+      const why = error instanceof LinkError ? error.message : "Couldn’t open this link.";
       page.setState({ notice: `${why} ${FROM_START}` });
       return { why, line: 0 };
     }
   }
 
-  /** Opens a link's run, which waits where it was shared. If it is refused, its lesson opens from the start. */
+  /** Opens a shared run, paused where it was shared. If the run is rejected, opens its lesson from the start. */
   async function openShared(
     lesson: string,
     script: string,
@@ -195,19 +206,22 @@ export function createOpening({
   ): Promise<Rejection | null> {
     const refusal = await load(lesson, script, opened);
     if (!refusal) return null;
-    await openLesson(lessonOf(lesson) ? lesson : FIRST);
-    page.setState({ notice: `This run could not be played: ${withLine(refusal)} ${FROM_START}` });
+    await openLesson(lessonOf(lesson) ? lesson : DEFAULT_LESSON);
+    page.setState({ notice: `Couldn’t play this run: ${withLine(refusal)} ${FROM_START}` });
     return refusal;
   }
 
-  /** Opens a lesson from its start; it plays at once where it is seen, unless less motion is wanted. */
+  /**
+   * Opens a lesson from the start. It plays automatically if the lab is visible, unless the user prefers reduced
+   * motion.
+   */
   async function openLesson(
     lesson: string,
     seed = 1,
     script = freshScript(lesson, seed, null, null),
     withTraffic = false,
   ): Promise<Rejection | null> {
-    const refusal = await load(lesson, script, playIfSeen, withTraffic);
+    const refusal = await load(lesson, script, playIfVisible, withTraffic);
     if (refusal) {
       const why = withLine(refusal);
       simulation.playback.send({ type: "REFUSED", why });
@@ -228,37 +242,41 @@ export function createOpening({
     const own = (staged && manifest?.scenario) ?? lesson!;
     const hash = linkToLaboratory(own);
     const left = { type: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
-    const turn = ++latest;
+    const generation = ++latest;
     address = asRouted(hash);
-    page.setState({ ...laboratoryOf(own), left, presenter: false, selected: null, tool: "point" });
+    page.setState({ ...labState(own), left, presenter: false, selected: null, tool: "point" });
     showAddress(hash);
     const reply = await simulation.request({ type: "record" });
-    if (turn !== latest) return null;
+    if (generation !== latest) return null;
     const refusal = await openLab(
       own,
       staged && reply.type === "recording" ? reply.text : undefined,
     );
-    if (address === asRouted(hash)) page.setState({ left, speed: ownSpeed(), overTcp: false });
+    if (address === asRouted(hash)) page.setState({ left, speed: defaultSpeed(), overTcp: false });
     return refusal;
   }
 
-  function ownSpeed(): number {
+  function defaultSpeed(): number {
     return nearestSpeed(page.getState().manifest?.pace ?? 1);
   }
 
-  function playIfSeen(): void {
+  function playIfVisible(): void {
     const { place, reducedMotion } = page.getState();
     if (place.type === "lesson" && !reducedMotion) play();
   }
 
-  /** Shows that a lesson is being loaded, and loads it. @param opened is called unless something else was opened since. */
+  /**
+   * Enters the loading state and opens a script.
+   *
+   * @param opened is called on success, unless something else has been opened in the meantime.
+   */
   async function load(
     lesson: string,
     script: string,
     opened?: () => void,
     withTraffic = false,
   ): Promise<Rejection | null> {
-    const turn = ++latest;
+    const generation = ++latest;
     simulation.playback.send({ type: "OPEN" });
     page.setState({
       lesson,
@@ -275,7 +293,7 @@ export function createOpening({
       script,
       ...(withTraffic && { withTraffic }),
     });
-    if (turn !== latest) return null;
+    if (generation !== latest) return null;
     if (!refusal) opened?.();
     return refusal;
   }
@@ -289,7 +307,7 @@ export function createOpening({
     plays = false,
   }: OpenableScript): Promise<Rejection | null> {
     const { playing } = simulation;
-    const turn = ++latest;
+    const generation = ++latest;
     if (page.getState().manifest === null) simulation.playback.send({ type: "OPEN" });
     else pause();
     const reply = await simulation.request({
@@ -299,24 +317,23 @@ export function createOpening({
       ...(changes && { changes }),
     });
     if (reply.type !== "opened") {
-      const refusal = refusalIn(reply) ?? { why: "the script could not be opened", line: 0 };
+      const refusal = getRejection(reply) ?? { why: "couldn’t open the script", line: 0 };
       simulation.playback.send({ type: "REFUSED", why: asSentence(refusal) });
-      if (playing && turn === latest) play();
+      if (playing && generation === latest) play();
       return refusal;
     }
     page.setState({ chaosLevel: 0 });
     if (quiet) return null;
-    if (turn !== latest) return null;
+    if (generation !== latest) return null;
     const { embed, place, reducedMotion, presenter } = page.getState();
-    if (embed === null && place.type === "scenes")
-      page.setState(laboratoryOf(reply.manifest.scenario));
+    if (embed === null && place.type === "scenes") page.setState(labState(reply.manifest.scenario));
     // Playback starts before the link is compressed, so that a late start can't override the user's pause or seek.
     // A presentation waits for the first click.
     if (plays || (reply.until === null && !reducedMotion && !presenter)) play();
     if (embed !== null) return null;
     // The URL is updated so that reloading and the Back button lead where the user expects.
     const packed = await pack(reply.script);
-    if (turn !== latest) return null;
+    if (generation !== latest) return null;
     const hash = linkTo(reply.manifest.scenario, fitsLink(reply.script, packed) ? packed : null);
     address = asRouted(hash);
     showAddress(hash, before);
@@ -346,12 +363,14 @@ export function createOpening({
   };
 }
 
-/** The page in the laboratory of a lesson: that of the run, also where another lesson's scenes play it. */
-function laboratoryOf(lesson: string): Pick<State, "place" | "lesson" | "card"> {
+/**
+ * Returns the page state for a lesson's lab. Pass the run's own lesson, even if another lesson's scene was playing it.
+ */
+function labState(lesson: string): Pick<State, "place" | "lesson" | "card"> {
   return { place: { type: "lesson" }, lesson, card: lessonOf(lesson) };
 }
 
-/** A hash as the router writes it. */
+/** Converts a URL hash to the router's format, with a leading slash and no `#`. */
 function asRouted(hash: string): string {
   return hash.replace(/^#?\/?/, "/");
 }

@@ -47,10 +47,10 @@ function run(more: Partial<Run> = {}, network: Partial<Run["network"]> = {}): Ru
 const nodes = (...all: NodeFrame[]) => new Map(all.map((one) => [one.id, one]));
 const packets = (...all: PacketFrame[]) => new Map(all.map((one) => [one.id, one]));
 const lines = (...args: Parameters<typeof actionsFor>) =>
-  actionsFor(...args).map((act) => act.line);
+  actionsFor(...args).map((action) => action.line);
 
-describe("what hands can do", () => {
-  test("to a node that is up, paused and down", () => {
+describe("menu actions", () => {
+  test("depend on whether a node is up, paused, or crashed", () => {
     const n1 = { type: "node", id: "n1" } as const;
     expect(lines(n1, run(), manifest)).toEqual([
       "crash n1",
@@ -70,20 +70,20 @@ describe("what hands can do", () => {
     expect(lines(n1, down, manifest).slice(0, 2)).toEqual(["restart n1", "restart n1 wiped"]);
   });
 
-  test("to a possible traitor only", () => {
-    const card = { id: "lies", label: "lies", help: "", kinds: ["server"] };
-    const open = { ...manifest, byzantineBehaviors: [card] };
+  test("include Byzantine behaviors only for nodes that support them", () => {
+    const behavior = { id: "lies", label: "lies", help: "", kinds: ["server"] };
+    const open = { ...manifest, byzantineBehaviors: [behavior] };
     const n1 = { type: "node", id: "n1" } as const;
     expect(lines(n1, run(), open)).toContain("traitor n1 lies");
-    // A menu stands by itself: the label says what “lies” makes of it.
+    // A menu item has no other context, so the label must say that “lies” is a Byzantine behavior.
     expect(actionsFor(n1, run(), open).map(({ label }) => label)).toContain("Make Byzantine: lies");
     const lying = run({ nodes: nodes(node("n1", { traitor: "lies" })) });
     expect(lines(n1, lying, open)).toContain("traitor n1 honest");
-    const others = { ...manifest, byzantineBehaviors: [{ ...card, kinds: ["client"] }] };
+    const others = { ...manifest, byzantineBehaviors: [{ ...behavior, kinds: ["client"] }] };
     expect(lines(n1, run(), others).join()).not.toContain("traitor");
   });
 
-  test("to a link, each way and both", () => {
+  test("cover the whole link and each direction", () => {
     const link = { type: "link", from: "n1", to: "n2" } as const;
     const half = run({}, { cut: [{ from: "n2", to: "n1" }] });
     expect(lines(link, half, manifest)).toEqual([
@@ -95,7 +95,7 @@ describe("what hands can do", () => {
     ]);
   });
 
-  test("to a message: overtaking only whom there is, and only where order is free", () => {
+  test("include reordering only if a message is ahead and the link isn't FIFO", () => {
     const all = packets(packet(1, { arrives: 800 }), packet(2, { arrives: 900 }), packet(3));
     const target = { type: "message", id: 3 } as const;
     expect(lines(target, run({ packets: all }), manifest)).toContain("delay m3 -101us");
@@ -121,7 +121,7 @@ describe("what hands can do", () => {
   });
 });
 
-test("held things stand in the order in which they would come, those of one node where asked", () => {
+test("lists held messages and timers in the order they are due", () => {
   const held = run(
     { packets: packets(packet(1), packet(2, { arrives: 300, from: "n2", to: "n1" })) },
     { holdAll: true, holdTimers: true },
@@ -132,8 +132,8 @@ test("held things stand in the order in which they would come, those of one node
     "n2 alarm",
     "m1",
   ]);
-  const door = run({ packets: packets(packet(1, { waits: "node" })) }, { holdAll: true });
-  expect(deliverablesOf(door, null)).toEqual([]);
+  const atReceiver = run({ packets: packets(packet(1, { waits: "node" })) }, { holdAll: true });
+  expect(deliverablesOf(atReceiver, null)).toEqual([]);
   const one = run(
     { packets: packets(packet(1), packet(2, { from: "n2", to: "n1" })) },
     { held: [{ from: "n1", to: "n2" }] },
@@ -141,11 +141,11 @@ test("held things stand in the order in which they would come, those of one node
   expect(deliverablesOf(one, null).map((deliverable) => deliverable.key)).toEqual(["m1"]);
 });
 
-test("all is made well with the lines that are needed, and no others", () => {
+test("clears all faults with only the lines that are needed", () => {
   expect(makeWell(run())).toBeNull();
   const delay = { middle: 1_000, jitter: 0, tail: false };
   const usual = { latency: "1ms", delay, loss: 0, duplication: 0, order: "any" } as const;
-  const ill = run(
+  const faulty = run(
     {
       nodes: nodes(
         node("n1", { status: "crashed" }),
@@ -162,7 +162,7 @@ test("all is made well with the lines that are needed, and no others", () => {
       conditions: [{ from: "n1", to: "n2", ...usual, loss: 0.2, usual }],
     },
   );
-  expect(makeWell(ill)).toBe(
+  expect(makeWell(faulty)).toBe(
     "heal; restart n1; resume n2; release timers; loss n1>n2 0%; slow n2 0ms; drift n2 1; clock n2 0ms",
   );
 });

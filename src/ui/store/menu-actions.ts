@@ -1,4 +1,7 @@
-/** What hands can do to one thing, in the order of a menu. Inspector, menu and palette offer the same. Pure. */
+/**
+ * An action that the user can perform on a node, link, or message. The inspector, context menu, and palette share
+ * these.
+ */
 import { isInReach, type PacketFrame } from "../../worker/messages/frame.ts";
 import { linked, type Manifest } from "../../worker/messages/manifest.ts";
 import type { Run } from "./run.ts";
@@ -30,19 +33,19 @@ export interface MenuAction {
     | "overtake"
     | "back";
   readonly label: string;
-  /** Script lines. */
+  /** The script lines that perform the action. */
   readonly line: string;
   readonly help?: string;
 }
 
-/** What a stall is, wherever one is offered. */
+/** The help text for stalling a link. */
 export const STALL = "As in TCP, messages wait at the sender and arrive after the link heals";
 
 /** The help text for holding messages. */
 export const HOLD = "Held messages wait at the end of the link until you deliver them";
 
-/** How slow a node becomes by one press, in ms. */
-const SLOW = 50;
+/** The processing time that “Slow down” gives a node, in ms. */
+const SLOW_DOWN_MS = 50;
 
 export function actionsFor(target: Target, run: Run, manifest: Manifest): readonly MenuAction[] {
   if (manifest.recording) return [];
@@ -63,7 +66,7 @@ export function actionsFor(target: Target, run: Run, manifest: Manifest): readon
 function nodeActions(id: string, run: Run, manifest: Manifest): readonly MenuAction[] {
   const node = run.nodes.get(id);
   if (!node) return [];
-  const others = manifest.nodes.map((card) => card.id).filter((other) => other !== id);
+  const others = manifest.nodes.map((info) => info.id).filter((other) => other !== id);
   const alone = partitionLine([[id], others]);
   const isolate: MenuAction[] = alone
     ? [
@@ -102,8 +105,8 @@ function nodeActions(id: string, run: Run, manifest: Manifest): readonly MenuAct
       ? {
           type: "slow",
           label: "Slow down",
-          line: `slow ${id} ${SLOW}ms`,
-          help: `The node takes ${SLOW} ms to process each message or timer`,
+          line: `slow ${id} ${SLOW_DOWN_MS}ms`,
+          help: `The node takes ${SLOW_DOWN_MS} ms to process each message or timer`,
         }
       : { type: "slow", label: "Restore speed", line: `slow ${id} 0ms` },
     ...isolate,
@@ -120,7 +123,7 @@ function nodeActions(id: string, run: Run, manifest: Manifest): readonly MenuAct
           line: `fire ${id} ${label} to ${to}`,
         })),
     ),
-    ...(node.status === "up" ? chancesOf(id, manifest) : []).map(
+    ...(node.status === "up" ? randomTimersFor(id, manifest) : []).map(
       ({ timer, action }): MenuAction => {
         const label = action.charAt(0).toUpperCase() + action.slice(1);
         return { type: "fire", label, line: `fire ${id} ${timer}` };
@@ -129,7 +132,7 @@ function nodeActions(id: string, run: Run, manifest: Manifest): readonly MenuAct
   ];
 }
 
-/** Stalls by their labels and lines, where the lesson offers them. */
+/** Converts `[label, line]` pairs to stall actions. Returns none if the lesson doesn't offer stalls. */
 function stallActions(
   { stalls }: Manifest,
   all: readonly (readonly [string, string])[],
@@ -137,9 +140,9 @@ function stallActions(
   return stalls ? all.map(([label, line]) => ({ type: "stall", label, line, help: STALL })) : [];
 }
 
-function chancesOf(id: string, { nodes, chances }: Manifest): Manifest["chances"] {
-  const kind = nodes.find((card) => card.id === id)?.kind;
-  return chances.filter((chance) => chance.kind === kind);
+function randomTimersFor(id: string, { nodes, chances }: Manifest): Manifest["chances"] {
+  const kind = nodes.find((info) => info.id === id)?.kind;
+  return chances.filter((timer) => timer.kind === kind);
 }
 
 function byzantineActions(
@@ -147,58 +150,58 @@ function byzantineActions(
   traitor: string | null,
   manifest: Manifest,
 ): readonly MenuAction[] {
-  const kind = manifest.nodes.find((card) => card.id === id)?.kind ?? "";
+  const kind = manifest.nodes.find((info) => info.id === id)?.kind ?? "";
   const open = manifest.byzantineBehaviors.filter((byzantineBehavior) =>
     byzantineBehavior.kinds.includes(kind),
   );
-  const acts = open
+  const actions = open
     .filter((info) => info.id !== traitor)
     .map((info): MenuAction => {
       const line = `traitor ${id} ${info.id}`;
       return { type: "traitor", label: `Make Byzantine: ${info.label}`, line, help: info.help };
     });
   return traitor === null
-    ? acts
-    : [{ type: "traitor", label: "Make honest", line: `traitor ${id} honest` }, ...acts];
+    ? actions
+    : [{ type: "traitor", label: "Make honest", line: `traitor ${id} honest` }, ...actions];
 }
 
 function linkActions(a: string, b: string, run: Run, manifest: Manifest): readonly MenuAction[] {
   const exists = (from: string, to: string): boolean => linked(manifest, from, to);
-  const ways = (
+  const directions = (
     [
       [a, b],
       [b, a],
     ] as const
   ).filter(([from, to]) => exists(from, to));
-  const both = ways.length === 2;
-  const whole = ways.every(([from, to]) => isCut(run, from, to));
-  const name = both ? `${a}-${b}` : ways.map(([from, to]) => `${from}>${to}`).join("");
-  const acts: MenuAction[] = [
+  const both = directions.length === 2;
+  const whole = directions.every(([from, to]) => isCut(run, from, to));
+  const name = both ? `${a}-${b}` : directions.map(([from, to]) => `${from}>${to}`).join("");
+  const actions: MenuAction[] = [
     whole
       ? { type: "heal", label: "Heal link", line: `heal ${name}` }
       : { type: "cut", label: "Cut link", line: `cut ${name}` },
   ];
-  for (const [from, to] of both ? ways : []) {
+  for (const [from, to] of both ? directions : []) {
     const cut = isCut(run, from, to);
     const kind = cut ? "heal" : "cut";
-    acts.push({
+    actions.push({
       type: kind,
       label: cut ? `Heal ${from} → ${to}` : `Cut ${from} → ${to}`,
       line: `${kind} ${from}>${to}`,
     });
   }
-  const open = both ? ways.filter(([from, to]) => !isCut(run, from, to)) : [];
-  acts.push(
+  const open = both ? directions.filter(([from, to]) => !isCut(run, from, to)) : [];
+  actions.push(
     ...stallActions(manifest, whole ? [] : [["Stall link", `stall ${name}`]]),
     ...stallActions(
       manifest,
       open.map(([from, to]) => [`Stall ${from} → ${to}`, `stall ${from}>${to}`]),
     ),
   );
-  for (const [from, to] of ways) {
+  for (const [from, to] of directions) {
     const held = isHeld(run, from, to);
     const kind = held ? "release" : "hold";
-    acts.push({
+    actions.push({
       type: kind,
       label: held ? `Release ${from} → ${to}` : `Hold ${from} → ${to}`,
       line: `${kind} ${from}>${to}`,
@@ -206,20 +209,20 @@ function linkActions(a: string, b: string, run: Run, manifest: Manifest): readon
     });
   }
   const reset = resetOf(run, a, b);
-  if (reset !== null) acts.push({ type: "reset", label: "Reset to default", line: reset });
-  return acts;
+  if (reset !== null) actions.push({ type: "reset", label: "Reset to default", line: reset });
+  return actions;
 }
 
-/** Whether what comes this way waits for a hand. */
+/** Returns whether messages in this direction are held for the user to deliver. */
 export function isHeld({ network }: Run, from: string, to: string): boolean {
-  return network.holdAll || network.held.some((item) => item.from === from && item.to === to);
+  return network.holdAll || network.held.some((link) => link.from === from && link.to === to);
 }
 
-/** The lines that make both directions between two nodes as the lesson has them; null where they are so. */
+/** Returns the lines that reset both directions of a link to the lesson's defaults, or null if neither has changed. */
 export function resetOf(run: Run, a: string, b: string): string | null {
   const lines = run.network.conditions
     .filter(({ from, to }) => (from === a && to === b) || (from === b && to === a))
-    .flatMap((one) => resetLines(one) ?? []);
+    .flatMap((condition) => resetLines(condition) ?? []);
   return lines.length === 0 ? null : lines.join("; ");
 }
 
@@ -236,13 +239,16 @@ function messageActions(packet: PacketFrame, run: Run): readonly MenuAction[] {
   ];
 }
 
-/** The line that lets a message arrive just before the one ahead of it; null where none is, or the link keeps order. */
+/**
+ * Returns the line that makes a message arrive just before the one ahead of it. Returns null if there is no such
+ * message, the message is already waiting, or the link is FIFO.
+ */
 function overtakeLine(
   { id, from, to, arrives, waits }: PacketFrame,
   { packets, network }: Run,
 ): { readonly line: string; readonly help: string } | null {
   const fifo = network.conditions.some(
-    (one) => one.from === from && one.to === to && one.order === "fifo",
+    (condition) => condition.from === from && condition.to === to && condition.order === "fifo",
   );
   if (waits !== null || fifo) return null;
   const ahead = [...packets.values()]

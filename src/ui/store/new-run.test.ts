@@ -42,13 +42,13 @@ const manifestOf = (servers: number): Manifest => ({
   records: [],
 });
 
-/** The page with a worker that keeps a script and believes everything but eleven servers. */
-class Bench implements WorkerLike {
+/** A lab with a fake worker that stores the script and accepts everything except 11 servers. */
+class FakeWorker implements WorkerLike {
   onmessage: WorkerLike["onmessage"] = null;
   onerror: WorkerLike["onerror"] = null;
   onmessageerror: WorkerLike["onmessageerror"] = null;
-  readonly asked: Request[] = [];
-  /** Each address shown, and what stands before it now. */
+  readonly requests: Request[] = [];
+  /** Each URL hash that was shown, with the hash that Back leads to. */
   readonly addresses: { readonly hash: string; readonly before: string | undefined }[] = [];
   readonly lab: Lab;
   #script = "";
@@ -60,16 +60,16 @@ class Bench implements WorkerLike {
 
   postMessage(message: unknown): void {
     const request = message as Numbered<Request>;
-    this.asked.push(request);
+    this.requests.push(request);
     const reply: Numbered<Reply> = { ...this.#answer(request), request: request.request };
     queueMicrotask(() => this.onmessage?.({ data: reply } as MessageEvent));
   }
 
   terminate(): void {}
 
-  /** What has been opened. */
+  /** The scripts that have been opened. */
   get opened(): string[] {
-    return this.asked.flatMap((request) =>
+    return this.requests.flatMap((request) =>
       request.type === "open" ? [request.script.trim()] : [],
     );
   }
@@ -147,23 +147,23 @@ class Bench implements WorkerLike {
   }
 }
 
-async function opened(): Promise<Bench> {
-  const bench = new Bench();
-  await bench.lab.opening.open({ lesson: "raft-election", seed: 7 });
-  return bench;
+async function opened(): Promise<FakeWorker> {
+  const worker = new FakeWorker();
+  await worker.lab.opening.open({ lesson: "raft-election", seed: 7 });
+  return worker;
 }
 
 const runIn = (hash: string): Promise<string> => unpack(/run=(.*)$/.exec(hash)![1]!);
 
-describe("a knob that is chosen before the start", () => {
-  test("starts the run anew with seed and settings kept, and a way back to the one before", async () => {
-    const bench = await opened();
-    const { lab } = bench;
+describe("a start-time parameter", () => {
+  test("starts a new run with the same seed and settings, and links back to the old run", async () => {
+    const worker = await opened();
+    const { lab } = worker;
     await lab.interventions.act("rule pre-vote off");
     await lab.interventions.act("crash n5");
     lab.selection.select({ type: "node", id: "n5" });
     expect(await lab.interventions.act("set servers 3")).toBeNull();
-    expect(bench.opened.at(-1)).toBe(
+    expect(worker.opened.at(-1)).toBe(
       "scenario raft-election\nseed 7\nset servers 3\nrule pre-vote off",
     );
     expect(lab.page.getState().manifest?.nodes).toHaveLength(3);
@@ -171,64 +171,64 @@ describe("a knob that is chosen before the start", () => {
     expect(lab.page.getState().toast?.text).toBe(
       "Started a new run (Servers: 3). Undo takes you back.",
     );
-    const [{ hash, before } = { hash: "", before: "" }] = bench.addresses;
+    const [{ hash, before } = { hash: "", before: "" }] = worker.addresses;
     expect(await runIn(hash)).toContain("set servers 3");
     expect(await runIn(before!)).toContain("at 1s crash n5");
     expect(lab.opening.address).toBe(hash);
-    // The choices add up, whether or not hands have done anything since.
+    // The choices accumulate, whether or not the user has intervened in between.
     await lab.interventions.act("set start figure-7");
-    expect(bench.opened.at(-1)).toContain("set servers 3\nset start figure-7\nrule pre-vote off");
+    expect(worker.opened.at(-1)).toContain("set servers 3\nset start figure-7\nrule pre-vote off");
     expect(lab.page.getState().toast?.text).toBe(
       "Started a new run (Start: figure-7). Undo takes you back.",
     );
   });
 
-  test("what is selected stays where it still stands", async () => {
+  test("keeps the selection if the nodes are unchanged", async () => {
     const { lab } = await opened();
     lab.selection.select({ type: "node", id: "n2" });
     await lab.interventions.act("set start figure-7");
     expect(lab.page.getState().selected).toEqual({ type: "node", id: "n2" });
   });
 
-  test("a refused choice leaves what is open as it is, and says why without a line number", async () => {
-    const bench = await opened();
-    expect(await bench.lab.interventions.act("set servers 11")).toEqual({
+  test("keeps the current run if the value is rejected, and reports it without a line number", async () => {
+    const worker = await opened();
+    expect(await worker.lab.interventions.act("set servers 11")).toEqual({
       why: "There is no value “11”",
       line: 0,
     });
-    expect(bench.addresses).toEqual([]);
-    expect(bench.lab.page.getState().manifest?.nodes).toHaveLength(5);
+    expect(worker.addresses).toEqual([]);
+    expect(worker.lab.page.getState().manifest?.nodes).toHaveLength(5);
   });
 
-  test("other lines act on the run as ever", async () => {
-    const bench = await opened();
+  test("doesn't affect other lines, which still apply to the current run", async () => {
+    const worker = await opened();
     for (const line of ["set workload off", "crash n1; set workload on"]) {
-      await bench.lab.interventions.act(line);
-      expect(bench.asked.at(-1)).toMatchObject({ type: "act", text: line });
+      await worker.lab.interventions.act(line);
+      expect(worker.requests.at(-1)).toMatchObject({ type: "act", text: line });
     }
-    expect(bench.opened).toHaveLength(1);
+    expect(worker.opened).toHaveLength(1);
   });
 });
 
-describe("a run that the lesson sets up", () => {
-  test("takes the open one's place, from the lesson's own settings and with its seed", async () => {
-    const bench = await opened();
-    const { lab } = bench;
+describe("a lesson's preset", () => {
+  test("replaces the current run, using the default settings and the current seed", async () => {
+    const worker = await opened();
+    const { lab } = worker;
     await lab.interventions.act("rule pre-vote off");
     await lab.interventions.preset("figure-7");
-    expect(bench.opened.at(-1)).toBe(
+    expect(worker.opened.at(-1)).toBe(
       "scenario raft-election\nseed 7\nset start figure-7\nuntil 1s",
     );
-    expect(await runIn(bench.addresses[0]!.before!)).toContain("rule pre-vote off");
+    expect(await runIn(worker.addresses[0]!.before!)).toContain("rule pre-vote off");
     expect(lab.page.getState().toast?.text).toMatch(/^Started a new run \(Figure 7\)/);
     await lab.interventions.preset("lucky");
-    expect(bench.opened.at(-1)).toBe("scenario raft-election\nseed 7\nseed 99");
+    expect(worker.opened.at(-1)).toBe("scenario raft-election\nseed 7\nseed 99");
   });
 
-  test("a trouble acts on the run as ever", async () => {
-    const bench = await opened();
-    await bench.lab.interventions.preset("split-vote");
-    expect(bench.asked.at(-1)).toMatchObject({ type: "preset", id: "split-vote" });
-    expect(bench.opened).toHaveLength(1);
+  test("applies to the current run if it is a fault preset", async () => {
+    const worker = await opened();
+    await worker.lab.interventions.preset("split-vote");
+    expect(worker.requests.at(-1)).toMatchObject({ type: "preset", id: "split-vote" });
+    expect(worker.opened).toHaveLength(1);
   });
 });

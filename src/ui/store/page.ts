@@ -17,7 +17,7 @@ import { initialScene, type SceneSlice } from "./slices/scene.ts";
 import { initialSelection, type SelectionSlice } from "./slices/selection.ts";
 import { initialSession, type SessionSlice } from "./slices/session.ts";
 import { initialTools, type ToolsSlice } from "./slices/tools.ts";
-import { initialTransport, type TransportSlice } from "./slices/transport.ts";
+import { initialPlayback, type PlaybackSlice } from "./slices/transport.ts";
 
 /** Everything that the page's panels show. It changes a few times a second at most. */
 export type Page = AppearanceSlice &
@@ -35,7 +35,7 @@ export type Page = AppearanceSlice &
   SelectionSlice &
   SessionSlice &
   ToolsSlice &
-  TransportSlice;
+  PlaybackSlice;
 
 export function firstPage(dark: boolean, reducedMotion: boolean): Page {
   return {
@@ -54,6 +54,6 @@ export function firstPage(dark: boolean, reducedMotion: boolean): Page {
     ...initialSelection(),
     ...initialSession(),
     ...initialTools(),
-    ...initialTransport(),
+    ...initialPlayback(),
   };
 }

@@ -35,8 +35,8 @@ const all = manifestOf(...ids);
 const script = (id: string, ...args: Parameters<typeof splitsOf>): string | undefined =>
   splitsOf(...args).find((split) => split.id === id)?.script;
 
-describe("ready-made splits", () => {
-  test("are about the leader, or the chosen node, or the first", () => {
+describe("partition presets", () => {
+  test("target the chosen node, or else the leader, or else the first server", () => {
     expect(script("isolate", all, runOf("n3"), null, null)).toBe(
       "partition n3 | n1 n2 n4 n5 c1 c2",
     );
@@ -44,21 +44,21 @@ describe("ready-made splits", () => {
     expect(script("isolate", all, runOf(null), null, null)).toMatch(/^partition n1 \|/);
   });
 
-  test("leave clients on both sides, and one node that hears both", () => {
+  test("put clients on both sides, and let a bridge node reach both", () => {
     expect(script("split-brain", all, runOf(null), null, null)).toBe(
       "partition n1 n2 c1 | n3 n4 n5 c2",
     );
     expect(script("bridge", all, runOf(null), "n3", null)).toBe("partition n1 n2 c1 | n4 n5 c2");
   });
 
-  test("make a ring of the servers alone", () => {
+  test("build the ring from servers only", () => {
     expect(script("ring", all, runOf(null), null, null)).toBe(
       "cut n1-n3; cut n1-n4; cut n2-n4; cut n2-n5; cut n3-n5",
     );
     expect(script("ring", manifestOf("n1", "n2", "n3"), runOf(null), null, null)).toBeUndefined();
   });
 
-  test("part any pair, and make one node deaf", () => {
+  test("cut a single pair, or all of a node's incoming links", () => {
     expect(script("all-but-one", all, runOf(null), "n2", "n4")).toBe("cut n2-n4");
     expect(script("all-but-one", all, runOf(null), "c1", "c2")).toBe("cut c1-n1");
     expect(script("deaf", manifestOf("n1", "n2", "c1"), runOf(null), "n2", null)).toBe(
@@ -66,13 +66,13 @@ describe("ready-made splits", () => {
     );
   });
 
-  test("heal first what is cut, so that the name says all", () => {
+  test("heal existing cuts first, so that the result matches the label", () => {
     const run = runOf(null);
     const cut = { ...run, network: { ...run.network, cut: [{ from: "n1", to: "n2" }] } };
     expect(script("all-but-one", all, cut, "n2", "n4")).toBe("heal; cut n2-n4");
   });
 
-  test("are none where there is one node", () => {
+  test("are empty for a single node", () => {
     expect(splitsOf(manifestOf("n1"), runOf(null), null, null)).toEqual([]);
   });
 });

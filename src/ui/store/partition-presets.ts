@@ -1,21 +1,23 @@
-/** Ready-made ways to part a network, for any lesson: made from its nodes, its links and who leads now. Pure. */
+/** Builds partition presets for any lesson from its nodes, its links, and its current leader. */
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Run } from "./run.ts";
 import { partitionLine } from "./scripts.ts";
 
-/** A named way to part the network. */
-export interface Split {
+/** A named way to partition the network. */
+export interface PartitionPreset {
   readonly id: string;
   readonly label: string;
   readonly help: string;
-  /** Lines that do it; they heal first where something is cut, so that the name says all. */
+  /**
+   * The script lines that apply the preset. They first heal any existing cuts, so that the result matches the label.
+   */
   readonly script: string;
 }
 
-/** More lines than this would flood the script. */
+/** The most cuts in one preset. More would flood the script. */
 const MAX_CUTS = 200;
 
-/** The node that leads: one with a crown or in the leader's colour; null where nobody does. */
+/** Returns the first live node that is marked as a leader or has the leader's color, or null if there is none. */
 export function leaderOf(run: Run): string | null {
   const up = [...run.nodes.values()].filter((node) => node.status !== "crashed");
   const leader = up.find(({ view }) => view.isLeader === true || view.tone === "leader");
@@ -23,16 +25,18 @@ export function leaderOf(run: Run): string | null {
 }
 
 /**
- * The splits that this network allows.
- * @param centre the node that some of them are about; the leader, or the first server, when it is null.
- * @param other the node that cannot hear the centre in “all but one”; the next server when it is null.
+ * Returns the partition presets that apply to this network.
+ *
+ * @param center the node that some presets target. Null means the leader, or else the first server.
+ * @param other the node that the single-link preset cuts off from `center`. Null means the first node linked to
+ * `center`, preferring servers.
  */
 export function splitsOf(
   manifest: Manifest,
   run: Run,
   center: string | null,
   other: string | null,
-): readonly Split[] {
+): readonly PartitionPreset[] {
   const all = manifest.nodes.map((node) => node.id);
   const servers = manifest.nodes.filter((node) => node.kind !== "client").map((node) => node.id);
   const hub = center ?? leaderOf(run) ?? servers[0];
@@ -53,10 +57,15 @@ export function splitsOf(
   const without = (side: readonly string[]): string[] => side.filter((id) => id !== bridge);
 
   const broken = run.network.cut.length > 0 || run.network.partition !== null;
-  const split = (id: string, label: string, help: string, lines: string | null): Split | null =>
+  const split = (
+    id: string,
+    label: string,
+    help: string,
+    lines: string | null,
+  ): PartitionPreset | null =>
     lines === null ? null : { id, label, help, script: broken ? `heal; ${lines}` : lines };
 
-  const found: (Split | null)[] = [
+  const found: (PartitionPreset | null)[] = [
     split(
       "isolate",
       `Isolate ${hub}`,
@@ -96,10 +105,10 @@ export function splitsOf(
       cuts(all.filter((id) => has(id, hub)).map((id) => `cut ${id}>${hub}`)),
     ),
   ];
-  return found.filter((candidate) => candidate !== null);
+  return found.filter((preset) => preset !== null);
 }
 
-/** Whether a direction exists, asked many times. */
+/** Returns a constant-time test for whether a directed link exists. */
 function directions({ links }: Manifest): (from: string, to: string) => boolean {
   if (links === "all") return (from, to) => from !== to;
   const listed = new Set(links.map(({ from, to }) => `${from}>${to}`));
@@ -125,7 +134,9 @@ function ringCuts(
   return lines;
 }
 
-/** Servers from left to right in two halves, the smaller one first; clients in turn on either side. */
+/**
+ * Splits the nodes into a left and a right half. With odd counts, the left half gets fewer servers and more clients.
+ */
 function halves(manifest: Manifest): [string[], string[]] {
   const across = [...manifest.nodes].sort((a, b) => a.place.x - b.place.x);
   const servers = across.filter((node) => node.kind !== "client");

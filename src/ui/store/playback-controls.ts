@@ -2,27 +2,27 @@ import type { StoreApi } from "zustand/vanilla";
 import type { Simulation } from "./simulation.ts";
 import type { SelectionActions } from "./slices/selection.ts";
 import type { SessionSlice } from "./slices/session.ts";
-import type { TransportSlice } from "./slices/transport.ts";
+import type { PlaybackSlice } from "./slices/transport.ts";
 import { nearestSpeed, nextSpeed } from "./speed.ts";
 
-/** A part of the run that is played by itself. */
+/** A pending `playTo` call: where to pause, and the callback that settles its promise. */
 interface TimeRange {
   readonly to: number;
   readonly done: (arrived: boolean) => void;
 }
 
-export type PlaybackControls = ReturnType<typeof createTransport>;
+export type PlaybackControls = ReturnType<typeof createPlaybackControls>;
 
-/** Moves the playhead: plays, pauses, and goes to another moment. */
-export function createTransport(
+/** Creates the actions that move the playhead: play, pause, step, and seek. */
+export function createPlaybackControls(
   simulation: Simulation,
-  page: StoreApi<SessionSlice & TransportSlice>,
+  page: StoreApi<SessionSlice & PlaybackSlice>,
   { select }: Pick<SelectionActions, "select">,
 ) {
   const { playback, live } = simulation;
   let seekTo: number | null = null;
   let seeking: Promise<void> | null = null;
-  let stretch: TimeRange | null = null;
+  let pendingRange: TimeRange | null = null;
 
   const play = (): void => playback.send({ type: "PLAY" });
 
@@ -31,19 +31,19 @@ export function createTransport(
   });
 
   const finish = (arrived: boolean): void => {
-    const { done } = stretch ?? {};
-    stretch = null;
+    const { done } = pendingRange ?? {};
+    pendingRange = null;
     done?.(arrived);
   };
 
   const pause = (): void => {
     const { playing } = simulation;
     playback.send({ type: "PAUSE" });
-    // While a crowd plays, its hash is left out of the frames; a whole frame brings it.
+    // Frames omit a large cluster's hash during playback. Seeking requests a full frame, which includes it.
     if (playing && page.getState().manifest?.links === "all") void seek(live.getState().time);
   };
 
-  /** Goes to a simulated time in µs. While one is being sought, only the latest one asked for follows. */
+  /** Seeks to a time in simulated µs. If several calls arrive during a seek, only the latest one is carried out. */
   const seek = (to: number): Promise<void> => {
     if (seeking && page.getState().progress) simulation.stop();
     seekTo = Math.max(0, Math.round(to));
@@ -65,37 +65,37 @@ export function createTransport(
     play,
     pause,
     seek,
-    /** Ends a long way through the run where it has got to. */
+    /** Interrupts a long seek and leaves the playhead at the time that it has reached. */
     stop: (): void => simulation.stop(),
 
     get playing(): boolean {
       return simulation.playing;
     },
 
-    /** Where the stretch that is being played ends; null while none is. */
+    /** The end time of the pending `playTo` call in simulated µs, or null if there is none. */
     get end(): number | null {
-      return stretch?.to ?? null;
+      return pendingRange?.to ?? null;
     },
 
     /**
-     * Plays up to a simulated time, at so many simulated seconds a wall second, and pauses there. Settles with whether it got
-     * there: anything else that is done meanwhile ends it.
+     * Plays until `to`, in simulated µs, and pauses there. `speed` is in simulated seconds per wall second. Resolves to
+     * true on arrival, or to false if something interrupts playback.
      */
     playTo(to: number, speed: number): Promise<boolean> {
       finish(false);
       if (live.getState().time >= to) return Promise.resolve(true);
       page.setState({ speed });
       return new Promise((done) => {
-        stretch = { to, done };
+        pendingRange = { to, done };
         play();
       });
     },
 
-    /** Ends the stretch that is being played where it was to end. */
+    /** Pauses and resolves the pending `playTo` call if the playhead has reached its end time. */
     arrive(): void {
-      if (stretch === null || live.getState().time < stretch.to) return;
-      const { done } = stretch;
-      stretch = null;
+      if (pendingRange === null || live.getState().time < pendingRange.to) return;
+      const { done } = pendingRange;
+      pendingRange = null;
       pause();
       done(true);
     },
@@ -117,7 +117,7 @@ export function createTransport(
       await simulation.request({ type: "step", by });
     },
 
-    /** Goes to just after an event and selects it. */
+    /** Moves the playhead to just after an event and selects the event. */
     async visit(event: number): Promise<void> {
       pause();
       select({ type: "event", id: event });

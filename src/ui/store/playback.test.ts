@@ -8,7 +8,7 @@ function after(...events: PlaybackEvent["type"][]) {
 }
 
 describe("playback", () => {
-  test("a lesson loads, and then waits to be played", () => {
+  test("a lesson is paused after it loads", () => {
     expect(after("OPEN").phase).toBe("loading");
     expect(after("OPEN", "OPENED").phase).toBe("paused");
     expect(after("OPEN", "OPENED", "TOGGLE").phase).toBe("playing");
@@ -20,21 +20,21 @@ describe("playback", () => {
     expect(after("OPEN", "PLAY").phase).toBe("loading");
   });
 
-  test("an alarm halts it, played or stepped", () => {
+  test("an alarm halts the run, whether it is playing or stepping", () => {
     expect(after("OPEN", "OPENED", "PLAY", "ALARM").phase).toBe("halted");
     expect(after("OPEN", "OPENED", "ALARM").phase).toBe("halted");
   });
 
-  test("from a halt it goes on when told to, and is calm once the playhead is elsewhere", () => {
+  test("a halted run resumes on play, and becomes paused when the playhead moves", () => {
     expect(after("OPEN", "OPENED", "ALARM", "PLAY").phase).toBe("playing");
     expect(after("OPEN", "OPENED", "ALARM", "CALM").phase).toBe("paused");
   });
 
-  test("frames without an alarm do not stop it", () => {
+  test("frames without an alarm don't stop playback", () => {
     expect(after("OPEN", "OPENED", "PLAY", "CALM").phase).toBe("playing");
   });
 
-  test("a broken worker ends everything but opening again, and why is kept", () => {
+  test("after a worker crash, it keeps the reason and can only open a lesson", () => {
     const failed = after("OPEN", "OPENED", "PLAY", "FAIL");
     expect(failed.phase).toBe("failed");
     expect(failed.why).toBe("it broke");
@@ -44,7 +44,7 @@ describe("playback", () => {
     expect(again.why).toBeNull();
   });
 
-  test("a lesson that cannot be opened fails with its sentence", () => {
+  test("a lesson that can't be opened fails with its error message", () => {
     expect(after("OPEN", "REFUSED").why).toBe("it broke");
   });
 });

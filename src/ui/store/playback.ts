@@ -1,32 +1,35 @@
 /**
- * How a lesson is played: it loads, plays and pauses, halts by itself at an alarm and goes on only when asked to. From
- * everywhere another lesson can be opened, and a broken worker ends everything but that. Six states and a table: a
- * library of statecharts would be a fourteenth of what the page loads first.
+ * The phases of playback. A run loads, plays, and pauses. It halts on a violation or an error, and continues only when
+ * the user asks. A lesson can be opened in any phase, which is also the only way to recover from a worker crash.
+ *
+ * This is a plain transition table because a statechart library would take up about 7% of the first load.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
 
 export type Phase = "empty" | "loading" | "paused" | "playing" | "halted" | "failed";
 
 export type PlaybackEvent =
-  /** A lesson is asked for. */
+  /** A lesson was requested. */
   | { readonly type: "OPEN" }
   | { readonly type: "OPENED" }
-  /** It could not be opened. */
+  /** The lesson couldn't be opened. */
   | { readonly type: "REFUSED"; readonly why: string }
   | { readonly type: "PLAY" }
   | { readonly type: "PAUSE" }
   | { readonly type: "TOGGLE" }
-  /** The run stopped by itself: a promise broke, or a machine threw. */
+  /** The run stopped because an invariant was violated or a node threw an error. */
   | { readonly type: "ALARM" }
-  /** The playhead stands elsewhere than at the alarm. */
+  /** The playhead is not at a violation or an error. */
   | { readonly type: "CALM" }
-  /** The worker broke. */
+  /** The worker crashed. */
   | { readonly type: "FAIL"; readonly why: string };
 
-type Turns = { readonly [event in PlaybackEvent["type"]]?: Phase };
+type Transitions = { readonly [event in PlaybackEvent["type"]]?: Phase };
 
-/** What leads where; an event that a phase does not know changes nothing. */
-const TURNS: Readonly<Record<Phase, Turns>> = {
+/**
+ * The transition table. An event is ignored if it is listed neither for the current phase nor as a global transition.
+ */
+const TRANSITIONS: Readonly<Record<Phase, Transitions>> = {
   empty: {},
   loading: { OPENED: "paused", REFUSED: "failed" },
   paused: { PLAY: "playing", TOGGLE: "playing", ALARM: "halted" },
@@ -34,15 +37,15 @@ const TURNS: Readonly<Record<Phase, Turns>> = {
   halted: { PLAY: "playing", TOGGLE: "playing", CALM: "paused" },
   failed: {},
 };
-const FROM_EVERYWHERE: Turns = { OPEN: "loading", FAIL: "failed" };
+const GLOBAL_TRANSITIONS: Transitions = { OPEN: "loading", FAIL: "failed" };
 
 export interface PlaybackState {
   readonly phase: Phase;
-  /** The sentence that says why the page has failed. */
+  /** The error message if the phase is `failed`, otherwise null. */
   readonly why: string | null;
 }
 
-/** The playback of one page. Anyone who listens is woken when something has changed. */
+/** The playback state machine. Subscribe to `store` to be notified of changes. */
 export class Playback {
   readonly store: StoreApi<PlaybackState> = createStore(() => ({ phase: "empty", why: null }));
 
@@ -51,7 +54,7 @@ export class Playback {
   }
 
   send(event: PlaybackEvent): void {
-    const phase = TURNS[this.phase][event.type] ?? FROM_EVERYWHERE[event.type];
+    const phase = TRANSITIONS[this.phase][event.type] ?? GLOBAL_TRANSITIONS[event.type];
     if (phase === undefined) return;
     const why = event.type === "FAIL" || event.type === "REFUSED" ? event.why : null;
     this.store.setState({ phase, why });

@@ -3,7 +3,7 @@ import { createPlayer } from "./player.ts";
 
 function setUp(reducedMotion = false) {
   let draw: ((wall: number) => void) | null = null;
-  const asked: number[] = [];
+  const requests: number[] = [];
   let answer = (): void => undefined;
   const player = createPlayer({
     display: {
@@ -21,7 +21,7 @@ function setUp(reducedMotion = false) {
     speed: () => 2,
     reducedMotion: () => reducedMotion,
     advance: (to) => {
-      asked.push(to);
+      requests.push(to);
       return new Promise((resolve) => {
         answer = resolve;
       });
@@ -29,7 +29,7 @@ function setUp(reducedMotion = false) {
   });
   return {
     player,
-    asked,
+    requests,
     at: (wall: number): void => draw?.(wall),
     answer: async (): Promise<void> => {
       answer();
@@ -41,48 +41,48 @@ function setUp(reducedMotion = false) {
 
 describe("the player", () => {
   test("turns wall time into simulated time at its speed", () => {
-    const { player, asked, at } = setUp();
+    const { player, requests, at } = setUp();
     player.start();
     at(1_000);
     at(1_016);
-    expect(asked).toEqual([32_000]);
+    expect(requests).toEqual([32_000]);
   });
 
-  test("asks for nothing while an answer is out", async () => {
-    const { player, asked, at, answer } = setUp();
+  test("sends no request while a reply is pending", async () => {
+    const { player, requests, at, answer } = setUp();
     player.start();
     at(0);
     at(16);
     at(32);
-    expect(asked).toHaveLength(1);
+    expect(requests).toHaveLength(1);
     await answer();
     at(48);
-    expect(asked).toHaveLength(2);
+    expect(requests).toHaveLength(2);
   });
 
-  test("never leaps, however late a frame comes", () => {
-    const { player, asked, at } = setUp();
+  test("limits the step size when an animation frame is late", () => {
+    const { player, requests, at } = setUp();
     player.start();
     at(0);
     at(60_000);
-    expect(asked).toEqual([100_000]);
+    expect(requests).toEqual([100_000]);
   });
 
-  test("stopped, does nothing", () => {
+  test("schedules nothing after it is stopped", () => {
     const { player, idle } = setUp();
     player.start();
     player.stop();
     expect(idle()).toBe(true);
   });
 
-  test("with reduced motion goes in calm steps", () => {
-    const { player, asked, at } = setUp(true);
+  test("advances in discrete steps with reduced motion", () => {
+    const { player, requests, at } = setUp(true);
     player.start();
     at(0);
     at(100);
     at(240);
-    expect(asked).toEqual([]);
+    expect(requests).toEqual([]);
     at(260);
-    expect(asked).toEqual([500_000]);
+    expect(requests).toEqual([500_000]);
   });
 });

@@ -1,4 +1,4 @@
-/** The display's clock, as the player needs it; tests bring their own. */
+/** The browser's animation frame scheduler. Tests supply a fake. */
 export interface Display {
   request(draw: (wall: number) => void): number;
   cancel(handle: number): void;
@@ -6,16 +6,16 @@ export interface Display {
 
 export interface PlayerInput {
   readonly display: Display;
-  /** Simulated µs at the playhead. */
+  /** Returns the time at the playhead, in simulated µs. */
   time(): number;
-  /** Simulated seconds a wall second. */
+  /** Returns the speed, in simulated seconds per wall second. */
   speed(): number;
-  /** Where it stops by itself, in simulated µs; null for nowhere. */
+  /** Returns the time at which playback must stop, in simulated µs, or null if there is no limit. */
   end(): number | null;
   reducedMotion(): boolean;
-  /** Whether this frame of the display belongs to something else. */
+  /** Returns whether to skip this animation frame because other work has priority. */
   waits(): boolean;
-  /** Asks the worker to play on to a time; settles when its frame is in. */
+  /** Asks the worker to advance to a time in simulated µs. Resolves when the resulting frame arrives. */
   advance(to: number): Promise<void>;
 }
 
@@ -24,14 +24,14 @@ export interface Player {
   stop(): void;
 }
 
-/** A frame that came late may not make the run leap: longest wall ms played at once. */
+/** The most wall ms to play in one step, so that a late animation frame doesn't make the run jump. */
 const MAX_STEP_DURATION = 50;
-/** With reduced motion the run advances in steps of this many wall ms. */
-const CALM_STEP = 250;
+/** With reduced motion, the run advances in steps of this many wall ms. */
+const REDUCED_MOTION_STEP = 250;
 
 /**
- * Turns wall time into simulated time while the run plays, one `advance` at a time: the display's frames ask, and
- * nobody asks while an answer is out. Stopped, it does nothing at all.
+ * Creates the loop that converts wall time to simulated time during playback. Each animation frame calls `advance`,
+ * unless the previous call is still pending. A stopped player schedules no work.
  */
 export function createPlayer(input: PlayerInput): Player {
   let handle: number | null = null;
@@ -41,7 +41,7 @@ export function createPlayer(input: PlayerInput): Player {
   const draw = (wall: number): void => {
     handle = input.display.request(draw);
     before ??= wall;
-    const step = input.reducedMotion() ? CALM_STEP : MAX_STEP_DURATION;
+    const step = input.reducedMotion() ? REDUCED_MOTION_STEP : MAX_STEP_DURATION;
     const passed = wall - before;
     if (waiting || input.waits()) return;
     if (passed <= 0 || (input.reducedMotion() && passed < step)) return;

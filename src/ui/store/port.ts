@@ -1,6 +1,6 @@
 import type { Numbered, Progress, Reply, Request, Stop } from "../../worker/messages/index.ts";
 
-/** As much of a `Worker` as the page needs; tests stand in for it. */
+/** The subset of `Worker` that the page uses. Tests supply fakes. */
 export interface WorkerLike {
   postMessage(message: unknown): void;
   terminate(): void;
@@ -11,42 +11,45 @@ export interface WorkerLike {
 
 /** The connection to the worker. Replies come in the order of the requests. */
 export interface Port {
-  ask(request: Request): Promise<Reply>;
-  /** Cuts short what takes long among the requests so far. */
+  request(request: Request): Promise<Reply>;
+  /** Interrupts any long-running requests that have been sent so far. */
   stop(): void;
-  /** How many requests are not answered yet. */
+  /** The number of requests that are waiting for a reply. */
   readonly outstanding: number;
-  /** The worker has stopped working; it answers no more. */
+  /** Whether the worker has crashed or been closed. */
   readonly broken: boolean;
   close(): void;
 }
 
 /**
- * Numbers requests and matches replies. `receive` gets every reply in the order of arrival, before the one who asked
- * does: frames are differences and none may be passed over. `fail` is called once, with a sentence, when the worker broke.
+ * Connects to a worker, numbering the requests and matching the replies to them.
+ *
+ * @param receive gets every reply in order, before the request's promise resolves. Frames are deltas, so none can be
+ * skipped.
+ * @param fail is called once, with an error message, if the worker crashes.
  */
 export function openPort(
   worker: WorkerLike,
   receive: (reply: Reply) => void,
-  fail: (sentence: string) => void,
+  fail: (message: string) => void,
   onProgress?: (progress: Progress) => void,
 ): Port {
   let last = 0;
   let broken = false;
   const waiting = new Map<number, (reply: Reply) => void>();
 
-  const refuseAll = (why: string): void => {
+  const rejectAll = (why: string): void => {
     for (const answer of waiting.values()) answer({ type: "refused", why, line: 0 });
     waiting.clear();
   };
 
-  const breakDown = (why: string): void => {
+  const onCrash = (why: string): void => {
     if (broken) return;
     broken = true;
     worker.terminate();
-    const sentence = `The simulation has stopped working (${why}).`;
-    refuseAll(sentence);
-    fail(sentence);
+    const message = `The simulation stopped working (${why}).`;
+    rejectAll(message);
+    fail(message);
   };
 
   worker.onmessage = (event) => {
@@ -60,14 +63,14 @@ export function openPort(
   };
   worker.onerror = (event) => {
     event.preventDefault?.();
-    breakDown(event.message || "it could not be loaded");
+    onCrash(event.message || "it failed to load");
   };
-  worker.onmessageerror = () => breakDown("an answer could not be read");
+  worker.onmessageerror = () => onCrash("its response was unreadable");
 
   return {
-    ask(request) {
+    request(request) {
       if (broken) {
-        const why = "The simulation has stopped working.";
+        const why = "The simulation stopped working.";
         return Promise.resolve({ type: "refused", why, line: 0 });
       }
       last += 1;
@@ -90,7 +93,7 @@ export function openPort(
     close() {
       broken = true;
       worker.terminate();
-      refuseAll("The simulation was closed.");
+      rejectAll("The simulation was closed.");
     },
   };
 }

@@ -1,4 +1,4 @@
-/** What the page remembers of its reader, in this browser only. A browser that forbids it is no error. */
+/** Stores the user's preferences in `localStorage`. If the browser blocks storage, the defaults apply. */
 const PREFIX = "netsplit.";
 
 export function remembered<T extends string>(name: string, known: readonly T[], otherwise: T): T {
@@ -14,6 +14,6 @@ export function remember(name: string, value: string): void {
   try {
     localStorage.setItem(PREFIX + name, value);
   } catch {
-    // Private windows and full disks: it is then not remembered.
+    // Storage can fail in a private window or when it is full. The preference then isn't saved.
   }
 }

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { readAddress } from "./routes.ts";
-import type { Beside } from "./slices/comparison.ts";
+import type { ComparisonSource } from "./slices/comparison.ts";
 import { MAX_CAPTION_LENGTH, MAX_CAPTIONS } from "./presentation.ts";
 import { LEVELS } from "../../worker/messages/level.ts";
 import { readPresentation, withPresentation } from "./presentation.ts";
 
-test("a link carries a presentation, whatever its captions say", () => {
+test("presentation settings round-trip through a link with any captions", () => {
   const text = fc.string({ minLength: 1 });
-  const beside = fc.constantFrom<Beside>(
+  const beside = fc.constantFrom<ComparisonSource>(
     { changes: { parameters: { share: "51%" } } },
     { changes: { rules: { "pre-vote": false } } },
     { changes: { seed: 8 } },
@@ -31,7 +31,7 @@ test("a link carries a presentation, whatever its captions say", () => {
   );
 });
 
-test("what a stranger's link carries is bounded, and is never a line of script", () => {
+test("an untrusted link has size limits and can't inject script lines", () => {
   const many = Array.from({ length: 500 }, (_, i) => `caption.${i}=${"x".repeat(999)}`);
   const read = readPresentation(`#/cap?level=x&beside=set:mode:AP%0Auntil+9s&${many.join("&")}`);
   expect(read).toMatchObject({ level: null, compared: null });

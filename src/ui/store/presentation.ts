@@ -1,46 +1,47 @@
 /**
- * How a link says that its run or scene is presented: `&present=1&level=expert&beside=set:mode:AP&left=CP&right=AP&caption.2.1=Why?`.
- * Links come from strangers: what is not understood is left out, and all texts are bounded.
+ * The presentation settings in a link, such as
+ * `&present=1&level=expert&beside=set:mode:AP&left=CP&right=AP&caption.2.1=Why?`. Links are untrusted, so unrecognized
+ * values are ignored and every text has a length limit.
  */
 import { LEVELS, type Level } from "../../worker/messages/level.ts";
-import type { Beside, Compared } from "./slices/comparison.ts";
+import type { ComparisonSource, Compared } from "./slices/comparison.ts";
 import type { Captions } from "./slices/presenter.ts";
 
 export interface Presentation {
   readonly present: boolean;
-  /** Null: as the reader has chosen. */
+  /** The explanation level, or null to keep the user's choice. */
   readonly level: Level | null;
-  /** Only the beats of the lecture's play list are shown. */
+  /** Whether to show only the beats on the lecture's playlist. */
   readonly playList: boolean;
   readonly compared: Compared | null;
   readonly captions: Captions;
 }
 
-/** In characters: what fits on two lines of a wall. */
+/** The longest caption, in characters. This fits on two lines of a projector screen. */
 export const MAX_CAPTION_LENGTH = 140;
 export const MAX_CAPTIONS = 60;
 const MAX_LABEL_LENGTH = 80;
 
 export function readPresentation(hash: string): Presentation {
-  const words = new URLSearchParams(/\?.*/s.exec(hash)?.[0]);
-  const label = (name: string): string => words.get(name)?.slice(0, MAX_LABEL_LENGTH) || name;
-  const beside = readBeside(words.get("beside") ?? "");
-  const captions = [...words].flatMap(([name, text]) => {
+  const params = new URLSearchParams(/\?.*/s.exec(hash)?.[0]);
+  const label = (name: string): string => params.get(name)?.slice(0, MAX_LABEL_LENGTH) || name;
+  const beside = readBeside(params.get("beside") ?? "");
+  const captions = [...params].flatMap(([name, text]) => {
     const at = /^caption\.(\d[\d.]{0,15})$/.exec(name)?.[1];
     return at === undefined || text === ""
       ? []
       : [[at, text.slice(0, MAX_CAPTION_LENGTH)] as const];
   });
   return {
-    present: words.get("present") === "1",
-    level: LEVELS.find((level) => level === words.get("level")) ?? null,
-    playList: words.get("playlist") === "1",
+    present: params.get("present") === "1",
+    level: LEVELS.find((level) => level === params.get("level")) ?? null,
+    playList: params.get("playlist") === "1",
     compared: beside && { beside, left: label("left"), right: label("right") },
     captions: Object.fromEntries(captions.slice(0, MAX_CAPTIONS)),
   };
 }
 
-function readBeside(text: string): Beside | null {
+function readBeside(text: string): ComparisonSource | null {
   const [, kind, name = "", value = ""] = /^(\w+):([\w-]+)(?::([^\s;#]+))?$/.exec(text) ?? [];
   if (kind === "run") return { packed: name };
   if (kind === "twin") return { changes: { twin: true } };
@@ -50,21 +51,24 @@ function readBeside(text: string): Beside | null {
   return kind === "rule" ? { changes: { rules: { [name]: value === "on" } } } : null;
 }
 
-/** A link to a run or a scene, presented in this way. Another lane can stand beside it only as a packed script. */
+/**
+ * Adds presentation settings to the link of a run or a scene. To compare with another branch, pass it as a packed
+ * script.
+ */
 export function withPresentation(hash: string, presentation: Partial<Presentation>): string {
   const { present, level, playList, compared, captions = {} } = presentation;
-  const words = new URLSearchParams({
+  const params = new URLSearchParams({
     ...(present && { present: "1" }),
     ...(level && { level }),
     ...(playList && { playlist: "1" }),
     ...(compared && { ...compared, beside: formatBeside(compared.beside) }),
   });
-  for (const [at, text] of Object.entries(captions)) words.set(`caption.${at}`, text);
-  const query = words.toString().replaceAll("%3A", ":");
+  for (const [at, text] of Object.entries(captions)) params.set(`caption.${at}`, text);
+  const query = params.toString().replaceAll("%3A", ":");
   return query === "" ? hash : `${hash}${hash.includes("?") ? "&" : "?"}${query}`;
 }
 
-function formatBeside(beside: Beside): string {
+function formatBeside(beside: ComparisonSource): string {
   if (!("changes" in beside)) return "packed" in beside ? `run:${beside.packed}` : "";
   if (beside.changes.twin) return "twin:1";
   const { scenario, seed, parameters = {}, rules = {} } = beside.changes;

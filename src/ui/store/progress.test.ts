@@ -3,14 +3,14 @@ import { describe, expect, it } from "vitest";
 import { formatProgress, ProgressFileError, readProgress } from "./progress-file.ts";
 import {
   ACHIEVEMENTS,
-  merged,
+  mergeProgress,
   MAX_DONE,
   Progress,
   type Done,
   type ProgressStorage,
 } from "./progress.ts";
 
-function shelf(): ProgressStorage & { readonly items: Map<string, string> } {
+function fakeStorage(): ProgressStorage & { readonly items: Map<string, string> } {
   const items = new Map<string, string>();
   return {
     items,
@@ -35,13 +35,13 @@ const entry: fc.Arbitrary<Done> = fc
 const entries = fc.array(entry, { maxLength: 30 });
 
 describe("progress", () => {
-  it("survives being kept and being written to a file and read back", () => {
+  it("round-trips through storage and through a file", () => {
     fc.assert(
       fc.property(entries, (list) => {
-        const kept = shelf();
-        const one = new Progress(kept);
+        const storage = fakeStorage();
+        const one = new Progress(storage);
         for (const done of list) one.done(done);
-        expect(new Progress(kept).list.getState()).toEqual(one.list.getState());
+        expect(new Progress(storage).list.getState()).toEqual(one.list.getState());
         const two = new Progress(null);
         two.add(readProgress(formatProgress(one.list.getState())));
         expect(two.list.getState()).toEqual(one.list.getState());
@@ -52,36 +52,36 @@ describe("progress", () => {
   it("merges without losing an entry or a star, and merging again changes nothing", () => {
     fc.assert(
       fc.property(entries, entries, (a, b) => {
-        const both = merged(a, b);
+        const both = mergeProgress(a, b);
         for (const done of [...a, ...b]) {
           const found = both.find(
             (one) => one.lesson === done.lesson && one.what === done.what && one.id === done.id,
           );
           expect(found?.stars ?? -1).toBeGreaterThanOrEqual(done.stars ?? -1);
         }
-        expect(merged(both, a, b)).toEqual(both);
+        expect(mergeProgress(both, a, b)).toEqual(both);
       }),
     );
   });
 
-  it("tells only of what is new", () => {
-    const progress = new Progress(shelf());
-    const told: number[] = [];
-    progress.subscribe((list) => told.push(list.length));
+  it("notifies subscribers only of changes", () => {
+    const progress = new Progress(fakeStorage());
+    const notified: number[] = [];
+    progress.subscribe((list) => notified.push(list.length));
     const done: Done = { lesson: "cap", what: "challenge", id: "stale-read", stars: 2 };
     progress.done(done);
     progress.done(done);
     progress.done({ ...done, stars: 1 });
     progress.done({ ...done, stars: 3 });
-    expect(told).toEqual([1, 1]);
+    expect(notified).toEqual([1, 1]);
     expect(progress.of("cap", "challenge")).toEqual([{ ...done, stars: 3 }]);
     expect(progress.has("cap", "challenge", "stale-read")).toBe(true);
     expect(progress.has("cap", "tour", "stale-read")).toBe(false);
   });
 
-  it("keeps what another tab has noted meanwhile", () => {
-    const kept = shelf();
-    const [here, there] = [new Progress(kept), new Progress(kept)];
+  it("keeps entries that another tab has added", () => {
+    const storage = fakeStorage();
+    const [here, there] = [new Progress(storage), new Progress(storage)];
     here.done({ lesson: "cap", what: "opened", id: "cap" });
     there.done({ lesson: "raft-reads", what: "opened", id: "raft-reads" });
     expect(there.list.getState()).toHaveLength(2);
@@ -89,9 +89,9 @@ describe("progress", () => {
     expect(here.list.getState()).toHaveLength(2);
   });
 
-  it("is bounded, and forgets everything when asked to", () => {
-    const kept = shelf();
-    const progress = new Progress(kept);
+  it("is bounded, and can be reset", () => {
+    const storage = fakeStorage();
+    const progress = new Progress(storage);
     progress.add(
       Array.from({ length: MAX_DONE + 5 }, (_, i) => ({
         lesson: "cap",
@@ -102,21 +102,21 @@ describe("progress", () => {
     expect(progress.list.getState()).toHaveLength(MAX_DONE);
     progress.reset();
     expect(progress.list.getState()).toEqual([]);
-    expect(kept.items.size).toBe(0);
+    expect(storage.items.size).toBe(0);
   });
 
-  it("passes over what is damaged on the shelf, and works where nothing can be kept", () => {
+  it("ignores corrupt stored data, and works without storage", () => {
     for (const text of ["{", "[]", "null", '{"version":2,"done":[]}', '{"version":1,"done":7}']) {
-      const kept = shelf();
-      kept.items.set("netsplit.progress", text);
-      expect(new Progress(kept).list.getState()).toEqual([]);
+      const storage = fakeStorage();
+      storage.items.set("netsplit.progress", text);
+      expect(new Progress(storage).list.getState()).toEqual([]);
     }
-    const kept = shelf();
-    kept.items.set(
+    const storage = fakeStorage();
+    storage.items.set(
       "netsplit.progress",
       '{"version":1,"done":[{"lesson":"cap","what":"opened","id":"cap"},{"lesson":"<b>"},null]}',
     );
-    expect(new Progress(kept).list.getState()).toHaveLength(1);
+    expect(new Progress(storage).list.getState()).toHaveLength(1);
     const forbidden: ProgressStorage = {
       getItem: () => {
         throw new Error("forbidden");
@@ -136,7 +136,7 @@ describe("progress", () => {
   });
 });
 
-describe("a progress file from elsewhere", () => {
+describe("an imported progress file", () => {
   it("keeps its format when it is imported and exported again", () => {
     const text = `{"netsplit":"progress","version":1,"done":[
     {"lesson":"cap","what":"opened","id":"cap"},
@@ -148,7 +148,7 @@ describe("a progress file from elsewhere", () => {
     {"lesson":"cap","what":"lesson","id":"cap"}
 ]}
 `;
-    const progress = new Progress(shelf());
+    const progress = new Progress(fakeStorage());
     progress.add(readProgress(text));
     expect(formatProgress(progress.list.getState())).toBe(text);
   });
@@ -179,12 +179,12 @@ describe("a progress file from elsewhere", () => {
       /the limit is 4000/,
     ],
     [" ".repeat(1_000_001), /too large/],
-  ])("is refused in one sentence: %.60s", (text, why) => {
+  ])("is rejected with a clear message: %.60s", (text, why) => {
     expect(() => readProgress(text)).toThrow(ProgressFileError);
     expect(() => readProgress(text)).toThrow(why);
   });
 
-  it("never throws anything else, and never takes in what is no entry", () => {
+  it("throws only ProgressFileError for arbitrary input", () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         expect(() => readProgress(text)).toThrow(ProgressFileError);
@@ -193,34 +193,34 @@ describe("a progress file from elsewhere", () => {
   });
 });
 
-describe("progress is never destroyed", () => {
+describe("stored progress", () => {
   const scene = (number: string): Done => ({ lesson: "cap", what: "scene", id: number });
 
-  it("by an older version: it keeps its own beside a newer one's", () => {
-    const kept = shelf();
-    kept.setItem("netsplit.progress", '{"version":2,"lessons":{}}');
-    new Progress(kept).done(scene("1"));
-    expect(kept.getItem("netsplit.progress")).toBe('{"version":2,"lessons":{}}');
-    expect(new Progress(kept).list.getState()).toEqual([scene("1")]);
+  it("is saved under a separate key if a newer version uses the main one", () => {
+    const storage = fakeStorage();
+    storage.setItem("netsplit.progress", '{"version":2,"lessons":{}}');
+    new Progress(storage).done(scene("1"));
+    expect(storage.getItem("netsplit.progress")).toBe('{"version":2,"lessons":{}}');
+    expect(new Progress(storage).list.getState()).toEqual([scene("1")]);
   });
 
-  it("by not being understood", () => {
-    const kept = shelf();
+  it("keeps entries and fields that this version doesn't recognize", () => {
+    const storage = fakeStorage();
     const done = [
       { lesson: "cap", what: "exam", id: "1" },
       { ...scene("1"), seconds: 40 },
     ];
-    kept.setItem("netsplit.progress", JSON.stringify({ version: 1, done }));
-    new Progress(kept).done(scene("2"));
-    expect(JSON.parse(kept.getItem("netsplit.progress")!).done).toEqual([...done, scene("2")]);
+    storage.setItem("netsplit.progress", JSON.stringify({ version: 1, done }));
+    new Progress(storage).done(scene("2"));
+    expect(JSON.parse(storage.getItem("netsplit.progress")!).done).toEqual([...done, scene("2")]);
   });
 
-  it("but what one tab forgets, another does not bring back", () => {
-    const kept = shelf();
-    const other = new Progress(kept);
+  it("isn't restored by another tab after a reset", () => {
+    const storage = fakeStorage();
+    const other = new Progress(storage);
     other.done(scene("1"));
-    new Progress(kept).reset();
+    new Progress(storage).reset();
     other.done(scene("2"));
-    expect(new Progress(kept).list.getState()).toEqual([scene("2")]);
+    expect(new Progress(storage).list.getState()).toEqual([scene("2")]);
   });
 });

@@ -1,10 +1,12 @@
 /**
- * What a learner has done, kept in this browser only. A flat list of entries, each at most once: bounded, easily merged,
- * and the same on disk, in a file and in memory.
+ * Stores the learner's progress in this browser. Progress is a flat, bounded list of unique entries, which is easy to
+ * merge and has the same form in storage, in files, and in memory.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
 
-/** `tour` and `prediction` are of earlier versions: they are kept, and count for nothing. */
+/**
+ * The kinds of progress entries. `tour` and `prediction` come from earlier versions and are preserved but not counted.
+ */
 export const ACHIEVEMENTS = [
   "opened",
   "tour",
@@ -16,18 +18,20 @@ export const ACHIEVEMENTS = [
 ] as const;
 export type Achievement = (typeof ACHIEVEMENTS)[number];
 
-/** One thing that was done in a lesson. */
+/** One achievement in a lesson. */
 export interface Done {
-  /** The lesson's id. It may be one that this version does not have: a file from elsewhere keeps it. */
+  /**
+   * The lesson's ID. Entries for lessons that this version doesn't have, such as from an imported file, are preserved.
+   */
   readonly lesson: string;
   readonly what: Achievement;
-  /** Which challenge; a scene's number, also for its turn; the lesson's own id for `opened` and `lesson`. */
+  /** The challenge's ID, the scene's number for `scene` and `turn`, or the lesson's ID for `opened` and `lesson`. */
   readonly id: string;
-  /** How well, 0 to 3; none where that is no question. The best of several attempts counts. */
+  /** The best score over all attempts, from 0 to 3. Absent for achievements that aren't scored. */
   readonly stars?: number;
 }
 
-/** The part of `localStorage` that is used. */
+/** The subset of `localStorage` that progress uses. */
 export interface ProgressStorage {
   getItem(key: string): string | null;
   setItem(key: string, value: string): void;
@@ -35,11 +39,11 @@ export interface ProgressStorage {
 }
 
 export const PROGRESS_VERSION = 1;
-/** More than seventy lessons can hold many times over; a file with more is refused. */
+/** The most entries to keep, far more than 70 lessons can produce. A file with more is rejected. */
 export const MAX_DONE = 4_000;
 export const STARS = 3;
 const KEY = "netsplit.progress";
-/** Where this version keeps its own while a newer one has taken the usual place. */
+/** The fallback storage key, used when a newer version's data occupies the main key. */
 const OWN_KEY = `${KEY}.${PROGRESS_VERSION}`;
 export const PROGRESS_ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
 
@@ -55,8 +59,10 @@ function isValidEntry(value: unknown): value is Done {
   );
 }
 
-/** The same entries, each once and with its best stars, in the order in which they were first done. */
-export function merged(...lists: readonly (readonly Done[])[]): readonly Done[] {
+/**
+ * Merges lists into one without duplicates. Each entry keeps its best score and the position where it first appeared.
+ */
+export function mergeProgress(...lists: readonly (readonly Done[])[]): readonly Done[] {
   const best = new Map<string, Done>();
   for (const { lesson, what, id, stars } of lists.flat()) {
     const key = `${lesson} ${what} ${id}`;
@@ -66,48 +72,48 @@ export function merged(...lists: readonly (readonly Done[])[]): readonly Done[] 
   return [...best.values()].slice(0, MAX_DONE);
 }
 
-/** A learner's progress: read it from `list`, which changes only when something new was done. */
+/** The learner's progress. Read it from `list`, which updates only when the entries change. */
 export class Progress {
   readonly list: StoreApi<readonly Done[]>;
-  readonly #shelf: ProgressStorage | null;
-  /** What could not be written, and lasts as long as the page. */
+  readonly #storage: ProgressStorage | null;
+  /** The entries that couldn't be written to storage. They last until the page is closed. */
   #unsaved: readonly Done[] = [];
 
-  /** @param shelf where it is kept; null where nothing can be kept: it then lasts as long as the page. */
-  constructor(shelf: ProgressStorage | null) {
-    this.#shelf = shelf;
-    this.list = createStore<readonly Done[]>(() => this.#kept());
+  /** @param storage where progress is saved. If it is null, progress lasts only until the page is closed. */
+  constructor(storage: ProgressStorage | null) {
+    this.#storage = storage;
+    this.list = createStore<readonly Done[]>(() => this.#load());
   }
 
-  /** Notes that something was done. Doing it again changes nothing, unless it was done better. */
+  /** Records an achievement. Repeating one has no effect unless the score is higher. */
   done(entry: Done): void {
     if (isValidEntry(entry)) this.add([entry]);
   }
 
-  /** Merges entries into what there is. */
+  /** Merges entries into the saved progress. */
   add(entries: readonly Done[]): void {
-    // Storage is the truth: another tab may have noted or forgotten something meanwhile.
-    const kept = this.#kept();
-    const list = merged(kept, entries);
-    const news = list.filter((entry, i) => JSON.stringify(entry) !== JSON.stringify(kept[i]));
-    if (news.length > 0) this.#append(news);
+    // Read from storage first, because another tab may have added or reset entries.
+    const kept = this.#load();
+    const list = mergeProgress(kept, entries);
+    const changed = list.filter((entry, i) => JSON.stringify(entry) !== JSON.stringify(kept[i]));
+    if (changed.length > 0) this.#append(changed);
     this.refresh();
   }
 
-  /** Forgets everything. */
+  /** Deletes all progress. */
   reset(): void {
     try {
-      for (const key of [KEY, OWN_KEY]) this.#shelf?.removeItem(key);
+      for (const key of [KEY, OWN_KEY]) this.#storage?.removeItem(key);
     } catch {
-      // As when keeping: a browser that forbids it is no error.
+      // The browser may block storage, which isn't an error.
     }
     this.#unsaved = [];
     this.list.setState([], true);
   }
 
-  /** Takes over what another tab has kept. */
+  /** Reloads the list from storage, to pick up changes from other tabs. */
   refresh(): void {
-    const list = this.#kept();
+    const list = this.#load();
     if (JSON.stringify(list) !== JSON.stringify(this.list.getState()))
       this.list.setState(list, true);
   }
@@ -116,7 +122,7 @@ export class Progress {
     return this.of(lesson, what).some((entry) => entry.id === id);
   }
 
-  /** What was done in a lesson; of one kind, when asked for one. */
+  /** Returns a lesson's entries, optionally only those of one kind. */
   of(lesson: string, what?: Achievement): readonly Done[] {
     return doneIn(this.list.getState(), lesson, what);
   }
@@ -125,28 +131,28 @@ export class Progress {
     return this.list.subscribe(listener);
   }
 
-  /** Only ever adds: entries and fields that this version does not know stay as they are. */
+  /** Appends entries to storage, preserving any entries and fields that this version doesn't recognize. */
   #append(entries: readonly Done[]): void {
     const key = this.#stored(KEY) ? KEY : OWN_KEY;
     const stored = this.#stored(key) ?? NOTHING;
     const done = [...stored.done, ...entries];
     try {
-      if (this.#shelf) return this.#shelf.setItem(key, JSON.stringify({ ...stored, done }));
+      if (this.#storage) return this.#storage.setItem(key, JSON.stringify({ ...stored, done }));
     } catch {
-      // Private windows and full disks.
+      // Storage can fail in a private window or when it is full.
     }
-    this.#unsaved = merged(this.#unsaved, entries);
+    this.#unsaved = mergeProgress(this.#unsaved, entries);
   }
 
-  #kept(): readonly Done[] {
+  #load(): readonly Done[] {
     const done = [KEY, OWN_KEY].flatMap((key) => this.#stored(key)?.done ?? []);
-    return merged(done.filter(isValidEntry), this.#unsaved);
+    return mergeProgress(done.filter(isValidEntry), this.#unsaved);
   }
 
-  /** Null when it is a newer version's. */
+  /** Reads the data under a key. Returns null if a newer version wrote it. */
   #stored(key: string): Stored | null {
     try {
-      const stored = JSON.parse(this.#shelf?.getItem(key) ?? "{}") as Stored;
+      const stored = JSON.parse(this.#storage?.getItem(key) ?? "{}") as Stored;
       if (stored.version > PROGRESS_VERSION) return null;
       return stored.version === PROGRESS_VERSION && Array.isArray(stored.done) ? stored : NOTHING;
     } catch {
@@ -162,16 +168,16 @@ interface Stored {
 
 const NOTHING: Stored = { version: PROGRESS_VERSION, done: [] };
 
-/** What of a list was done in a lesson; of one kind, when asked for one. */
+/** Filters a list to one lesson's entries, optionally only those of one kind. */
 export function doneIn(list: readonly Done[], lesson: string, what?: Achievement): readonly Done[] {
   return list.filter((entry) => entry.lesson === lesson && (!what || entry.what === what));
 }
 
-/** This browser's. */
-export const progress = new Progress(shelf());
+/** The progress that is saved in this browser. */
+export const progress = new Progress(getStorage());
 if (typeof window !== "undefined") window.addEventListener("storage", () => progress.refresh());
 
-function shelf(): ProgressStorage | null {
+function getStorage(): ProgressStorage | null {
   try {
     return typeof localStorage === "undefined" ? null : localStorage;
   } catch {

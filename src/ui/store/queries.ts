@@ -5,7 +5,7 @@ import type { ClientOperation, Reply, Request, TraceFormat } from "../../worker/
 import { linkTo } from "./routes.ts";
 import { fitsLink, pack } from "./link.ts";
 import { withPresentation } from "./presentation.ts";
-import { asSentence, refusalIn } from "./rejection.ts";
+import { asSentence, getRejection } from "./rejection.ts";
 import type { Simulation } from "./simulation.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
 import type { ComparisonSlice } from "./slices/comparison.ts";
@@ -19,23 +19,35 @@ type State = AppearanceSlice & ComparisonSlice & PresenterSlice & SessionSlice;
 
 type ReplyOf<K extends Reply["type"]> = Extract<Reply, { readonly type: K }>;
 
-/** Reads from the run what its frames do not carry: recordings, exports, histories. It changes nothing. */
+/** Creates read-only queries for the data that frames don't include, such as scripts, exports, and histories. */
 export function createQueries(simulation: Simulation, page: StoreApi<State>) {
-  /** @throws Error with a sentence */
+  /**
+   * Sends a request and returns its reply.
+   *
+   * @throws Error with a message for the user, if the reply isn't of the expected type.
+   */
   const read = async <K extends Reply["type"]>(request: Request, is: K): Promise<ReplyOf<K>> => {
     const reply = await simulation.request(request);
     if (reply.type === is) return reply as ReplyOf<K>;
-    const refusal = refusalIn(reply);
+    const refusal = getRejection(reply);
     throw new Error(refusal ? asSentence(refusal) : "The simulation sent an unexpected response.");
   };
 
-  /** The recording up to the playhead: its text, and packed for a link. @throws Error with a sentence */
+  /**
+   * Returns the run's script up to the playhead, as text and packed for a link.
+   *
+   * @throws Error with a message for the user.
+   */
   const record = async (): Promise<{ readonly text: string; readonly packed: string }> => {
     const { text } = await read({ type: "record" }, "recording");
     return { text, packed: await pack(text) };
   };
 
-  /** The script of a whole lane, with what is still to come in it. @throws Error with a sentence */
+  /**
+   * Returns a branch's whole script, including the interventions after the playhead.
+   *
+   * @throws Error with a message for the user.
+   */
   const branchScript = async (id: number): Promise<string> =>
     (await read({ type: "lane-script", id }, "recording")).text;
 
@@ -44,8 +56,10 @@ export function createQueries(simulation: Simulation, page: StoreApi<State>) {
     branchScript,
 
     /**
-     * The address of the run at the playhead, from its `#` on, with the run beside it. A lecturer's also carries what is still to come,
-     * and how it is presented. @throws Error with a sentence
+     * Returns the URL hash of the run at the playhead, including any comparison. A lecturer's link also includes later
+     * interventions and the presentation settings.
+     *
+     * @throws Error with a message for the user.
      */
     async link(audience: "lecturer" | "class" = "class"): Promise<string> {
       const { manifest, presenter: present, level, captions } = page.getState();
@@ -68,23 +82,31 @@ export function createQueries(simulation: Simulation, page: StoreApi<State>) {
       });
     },
 
-    /** The trace up to the playhead, written for another program. @throws Error with a sentence */
+    /**
+     * Exports the trace up to the playhead in the given format.
+     *
+     * @throws Error with a message for the user.
+     */
     async exportRun(as: TraceFormat): Promise<string> {
       return (await read({ type: "export", as }, "export")).text;
     },
 
-    /** All nodes as they were one step before the playhead; none at the beginning. */
+    /** Returns the state of every node one step before the playhead, or an empty list at the start of the run. */
     async before(): Promise<readonly NodeFrame[]> {
       const reply = await simulation.request({ type: "before" });
       return reply.type === "before" ? reply.nodes : [];
     },
 
-    /** Client operations up to the playhead. @throws Error with a sentence */
+    /**
+     * Returns the client operations up to the playhead.
+     *
+     * @throws Error with a message for the user.
+     */
     async history(): Promise<readonly ClientOperation[]> {
       return (await read({ type: "history" }, "history")).operations;
     },
 
-    /** What the meters have measured up to the playhead, as curves. */
+    /** Returns the metrics' time series up to the playhead. */
     async plots(): Promise<readonly Plot[]> {
       const reply = await simulation.request({ type: "plots" });
       return reply.type === "plots" ? reply.plots : [];

@@ -1,34 +1,34 @@
 import type { Reply } from "../../worker/messages/index.ts";
 
-/** Why nothing was done, and how the page says it. */
+/** The reason why a request was rejected. */
 export interface Rejection {
-  /** What is wrong, without the line: `there is no node “n9”`. */
+  /** The problem, without a line number, such as `there is no node “n9”`. */
   readonly why: string;
-  /** The line of the script that is wrong, from 1 on; 0 when it is not about one. */
+  /** The 1-based number of the invalid script line, or 0 if the problem isn't tied to a line. */
   readonly line: number;
 }
 
-/** Why the worker did nothing; null when it did something. */
-export function refusalIn(reply: Reply): Rejection | null {
+/** Returns the rejection in a worker's reply, or null if the request succeeded. */
+export function getRejection(reply: Reply): Rejection | null {
   return reply.type === "refused" ? reply : null;
 }
 
-/** For a program that sent the script: `line 1: there is no node “n9”`. */
+/** Formats a rejection for a program that sent the script, such as `line 1: there is no node “n9”`. */
 export function withLine({ why, line }: Rejection): string {
   return line > 0 ? `line ${line}: ${why}` : why;
 }
 
-/** For a person who wrote the script: one line needs no number. */
+/** Formats a rejection for the user who wrote the script. Omits the line number if it is 1. */
 export function asSentence(refusal: Rejection): string {
   return capitalized(refusal.line === 1 ? refusal.why : withLine(refusal));
 }
 
-/** For a person who wrote none of the lines. */
+/** Formats a rejection without its line number, for a script that the user didn't write. */
 export function withoutLine({ why }: Rejection): string {
   return capitalized(why);
 }
 
-/** What was thrown, as a sentence. */
+/** Returns a caught error's message, capitalized for display. */
 export function errorText(error: unknown): string {
   return capitalized(error instanceof Error ? error.message : String(error));
 }

@@ -12,8 +12,8 @@ import {
   wayToScenes,
 } from "./routes.ts";
 
-describe("addresses", () => {
-  test("name a lesson, a run and a seed", () => {
+describe("URL hashes", () => {
+  test("specify a lesson, a run, and a seed", () => {
     expect(readAddress("#/raft-election?run=abc_-")).toMatchObject({
       lesson: "raft-election",
       run: "abc_-",
@@ -26,11 +26,11 @@ describe("addresses", () => {
     expect(readAddress("/cap?seed=7")).toMatchObject({ lesson: "cap", run: null, seed: 7 });
   });
 
-  test("without a lesson are the beginning", () => {
+  test("have no lesson if the path is empty", () => {
     for (const hash of ["", "#", "#/", "/"]) expect(readAddress(hash).lesson).toBeNull();
   });
 
-  test("with nonsense in them are read as far as they make sense", () => {
+  test("ignore unknown parameters and invalid values", () => {
     expect(readAddress("#/cap/?seed=-1&x=%&embed=yes&theme=pink&play=2")).toEqual({
       lesson: "cap",
       laboratory: false,
@@ -45,7 +45,7 @@ describe("addresses", () => {
     });
   });
 
-  test("say how a frame of another page wants it", () => {
+  test("carry the embedding options", () => {
     expect(readAddress("#/cap?embed=1&theme=dark&play=0")).toMatchObject({
       embed: true,
       theme: "dark",
@@ -54,12 +54,12 @@ describe("addresses", () => {
     expect(readAddress("#/cap?run=abc&embed=1&play=1")).toMatchObject({ run: "abc", play: true });
   });
 
-  test("are read as they are written", () => {
+  test("round-trip through linkTo", () => {
     expect(readAddress(linkTo("cap", "xyz")).run).toBe("xyz");
     expect(readAddress(linkTo("cap", null)).lesson).toBe("cap");
   });
 
-  test("of a lesson in scenes lead to a beat, or to its laboratory", () => {
+  test("lead to a lesson's beat or to its lab", () => {
     const scenes = { type: "scenes", lesson: "quorum" } as const;
     expect(placeOf(readAddress(linkTo("quorum", null)))).toEqual({ ...scenes, at: null });
     expect(placeOf(readAddress(linkToScene("quorum", "2.1")))).toEqual({ ...scenes, at: "2.1" });
@@ -68,16 +68,16 @@ describe("addresses", () => {
     expect(wayToScenes("quorum", null)).toBe("#/quorum");
     const left = { ...scenes, at: "2.1" };
     expect(wayToScenes("quorum", left)).toBe("#/quorum?scene=2.1");
-    // Its run played in another lesson's laboratory.
+    // The scene's run used another lesson's lab.
     expect(wayToScenes("cap", left)).toBe("#/quorum?scene=2.1");
   });
 
-  test("of tours and challenges that are gone lead to the lesson's scenes", () => {
+  test("of removed tours and challenges lead to the lesson's scenes", () => {
     for (const hash of ["#/quorum?tour=1", "#/quorum?run=xyz&challenge=merge"])
       expect(placeOf(readAddress(hash))).toEqual({ type: "scenes", lesson: "quorum", at: null });
   });
 
-  test("lead to a page beside the laboratory", () => {
+  test("lead to the standalone pages", () => {
     const place = (hash: string) => placeOf(readAddress(hash));
     for (const hash of ["", "#/", "#"]) expect(place(hash)).toEqual({ type: "home" });
     expect(place("#/check")).toEqual({ type: "check" });

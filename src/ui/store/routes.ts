@@ -1,13 +1,13 @@
 import { scenesOf } from "../../lessons/catalog/lesson-scenes.ts";
 
-/** What stands in a lesson's place where people judge histories of their own: `#/check`. */
+/** The path of the consistency checker: `#/check`. */
 export const CHECK = "check";
 
-/** What the words mean: `#/glossary`, and one of them: `#/glossary/quorum`. */
+/** The path of the glossary, `#/glossary`, and of a single term, `#/glossary/quorum`. */
 export const GLOSSARY = "glossary";
-/** A lesson's sheet for teachers: `#/cap/sheet`. */
+/** The path of a lesson's teaching notes: `#/cap/sheet`. */
 const SHEET = "sheet";
-/** The long text about a lesson, for experts: `#/cap/reference`, and one of its sections: `#/cap/reference/the-model`. */
+/** The path of a lesson's deep dive, `#/cap/reference`, and of one section, `#/cap/reference/the-model`. */
 const REFERENCE = "reference";
 /** A lesson's lab: `#/quorum/lab`. Older links say `#/quorum/laboratory`. */
 const LAB = "lab";
@@ -15,11 +15,11 @@ const LAB_SUFFIX = /\/lab(oratory)?$/;
 /** A lesson's recording of a real system: `#/raft-election/recordings/etcd-leader-cut`. */
 const RECORDINGS = "recordings";
 
-/** What of the page an address shows. */
+/** The view that a URL shows. */
 export type Route =
-  /** The laboratory, with the lesson that is open. */
+  /** The lab of the open lesson. */
   | { readonly type: "lesson" }
-  /** A lesson's scenes. `at`: where one comes in, as `2.3`; null for the beginning. */
+  /** A lesson's scenes. `at` is the starting position, such as `2.3`, or null for the beginning. */
   | { readonly type: "scenes"; readonly lesson: string; readonly at: string | null }
   | { readonly type: "home" }
   | { readonly type: "check" }
@@ -27,7 +27,7 @@ export type Route =
   | { readonly type: "sheet"; readonly lesson: string }
   | { readonly type: "reference"; readonly lesson: string; readonly section: string | null };
 
-/** The place that an address names. Frames of other pages show lessons only. */
+/** Returns the route for a parsed URL. An embedded page always shows the lab. */
 export function placeOf(address: Address): Route {
   const { lesson, run, seed, embed, laboratory } = address;
   if (embed || laboratory || address.recording !== null) return { type: "lesson" };
@@ -38,69 +38,69 @@ export function placeOf(address: Address): Route {
   if (second === SHEET && more.length === 0) return { type: "sheet", lesson: first };
   if (second === REFERENCE && more.length < 2)
     return { type: "reference", lesson: first, section: more[0] ?? null };
-  // A link with a run is about that run.
+  // A link with a run or a seed opens the lab instead of the scenes.
   if (run === null && seed === null && scenesOf(lesson))
     return { type: "scenes", lesson, at: address.scene };
   return { type: "lesson" };
 }
 
-/** What stands behind the `#` of the page's address: `#/raft-election?run=…`. */
+/** The parsed form of a URL hash, such as `#/raft-election?run=…`. */
 export interface Address {
-  /** The lesson; null for the page's beginning. */
+  /** The lesson's ID or another page's path, or null for the home page. */
   readonly lesson: string | null;
-  /** Its laboratory is asked for, not its scenes. */
+  /** Whether the URL requests the lesson's lab instead of its scenes. */
   readonly laboratory: boolean;
-  /** The name of one of its recordings. */
+  /** The name of one of the lesson's recordings. */
   readonly recording: string | null;
-  /** Where in its scenes: `2.3`. */
+  /** A position in the lesson's scenes, such as `2.3`. */
   readonly scene: string | null;
   /** A packed run. */
   readonly run: string | null;
-  /** The run is an attempt to break a promise without this rule, to be judged by playing it. */
+  /** If the run is a challenge attempt, the rule that is turned off. The attempt is graded by replaying it. */
   readonly without: string | null;
-  /** A seed to begin with. */
+  /** The seed for a new run. */
   readonly seed: number | null;
-  /** In a frame of another page: stage, caption and transport alone. */
+  /** Whether the page is embedded in an iframe, which shows only the canvas, the caption, and the playback bar. */
   readonly embed: boolean;
-  /** The colours asked for; null for those that the reader's system wants. */
+  /** The requested theme, or null to follow the operating system. */
   readonly theme: "light" | "dark" | null;
-  /** Whether it starts by itself; null for what the page does otherwise. */
+  /** Whether to start playing automatically, or null for the default behavior. */
   readonly play: boolean | null;
 }
 
-/** Reads a hash, with or without its `#`. What it does not know it leaves alone. */
+/** Parses a URL hash, with or without its `#`. Ignores unknown parameters and invalid values. */
 export function readAddress(hash: string): Address {
   const [path = "", query = ""] = hash.replace(/^#?\/?/, "").split("?", 2);
-  const words = new URLSearchParams(query);
+  const params = new URLSearchParams(query);
   const [own = "", recording = null] = path.replace(/\/+$/, "").split(`/${RECORDINGS}/`, 2);
   const lesson = own.replace(LAB_SUFFIX, "");
-  const challenge = words.get("challenge");
+  const challenge = params.get("challenge");
   const [, without = null] = /^without-(.+)$/.exec(challenge ?? "") ?? [];
-  // The challenges of earlier versions have become turns of the lesson's scenes: their links lead there.
+  // Challenges from earlier versions are now exercises, so their links lead to the lesson's scenes.
   const gone = challenge !== null && without === null;
-  const seed = gone ? null : words.get("seed");
-  const theme = words.get("theme");
-  const play = words.get("play");
+  const seed = gone ? null : params.get("seed");
+  const theme = params.get("theme");
+  const play = params.get("play");
   return {
     lesson: lesson === "" ? null : lesson,
     laboratory: lesson !== own,
     recording,
-    scene: words.get("scene"),
-    run: gone ? null : words.get("run"),
+    scene: params.get("scene"),
+    run: gone ? null : params.get("run"),
     without,
     seed: seed !== null && /^\d{1,15}$/.test(seed) ? Number(seed) : null,
-    embed: words.get("embed") === "1",
+    embed: params.get("embed") === "1",
     theme: theme === "light" || theme === "dark" ? theme : null,
     play: play === "1" ? true : play === "0" ? false : null,
   };
 }
 
-/** The hash of a run's link. */
+/** Returns the URL hash for a packed run, or for the lesson itself if `packed` is null. */
 export function linkTo(lesson: string, packed: string | null): string {
   return packed === null ? `#/${lesson}` : `#/${lesson}?run=${packed}`;
 }
 
-/** A run's link as an attempt to break a promise without a rule. */
+/** Marks a run's link as an attempt at the challenge for a rule. */
 export function linkToAttempt(link: string, rule: string): string {
   return `${link}&challenge=without-${rule}`;
 }
@@ -109,7 +109,7 @@ export function linkToTerm(term: string): string {
   return `#/${GLOSSARY}/${term}`;
 }
 
-/** The laboratory of a lesson, whatever it opens with. */
+/** Returns the URL hash of a lesson's lab. */
 export function linkToLaboratory(lesson: string): string {
   return `#/${lesson}/${LAB}`;
 }
@@ -118,12 +118,15 @@ export function linkToRecording(lesson: string, name: string): string {
   return `#/${lesson}/${RECORDINGS}/${name}`;
 }
 
-/** A place in a lesson's scenes. */
+/** Returns the URL hash of a position in a lesson's scenes. */
 export function linkToScene(lesson: string, at: string | null): string {
   return at === null ? `#/${lesson}` : `#/${lesson}?scene=${at}`;
 }
 
-/** The way from the laboratory to the beat that was left, or else to the scenes of its lesson; null where it has none. */
+/**
+ * Returns the link from the lab back to the beat that the user left, or else to the start of the lesson. Returns null
+ * if the lesson has no scenes.
+ */
 export function wayToScenes(
   lesson: string | null,
   left: Extract<Route, { type: "scenes" }> | null,

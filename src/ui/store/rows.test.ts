@@ -21,7 +21,7 @@ function row(id: number, cause = 0, weight: TraceRow["weight"] = "event"): Trace
 const ids = (rows: readonly TraceRow[]): number[] => rows.map((other) => other.id);
 
 describe("rows", () => {
-  test("a fork drops what it leaves behind, with the details too", () => {
+  test("a fork removes the later rows, including the details", () => {
     const rows = new Rows();
     rows.replace(0, [row(1), row(2, 1, "detail"), row(3, 2), row(4, 3)]);
     rows.replace(3, [row(3, 1), row(4, 1, "detail"), row(5, 3)]);
@@ -30,7 +30,7 @@ describe("rows", () => {
     expect(rows.find(3)?.cause).toBe(1);
   });
 
-  test("of a run left on for hours the oldest rows go, and what is kept still finds its way", () => {
+  test("a long run discards its oldest rows, and lookups in the rest still work", () => {
     const rows = new Rows(100);
     for (let id = 1; id <= 1_000; id++)
       rows.replace(id, [row(id, id - 1, id % 2 === 0 ? "detail" : "event")]);
@@ -43,7 +43,7 @@ describe("rows", () => {
     expect(rows.all.at(-1)!.id).toBe(950);
   });
 
-  test("a lane from the beginning replaces everything", () => {
+  test("a branch from the start replaces every row", () => {
     const rows = new Rows();
     rows.replace(0, [row(1), row(2)]);
     rows.replace(0, [row(1)]);
@@ -51,27 +51,27 @@ describe("rows", () => {
     expect(rows.find(2)).toBeNull();
   });
 
-  test("every change is told", () => {
+  test("every change increases the revision", () => {
     const rows = new Rows();
     const before = rows.revision;
     rows.replace(0, []);
     expect(rows.revision).toBeGreaterThan(before);
   });
 
-  test("ids need not be without gaps", () => {
+  test("IDs can have gaps", () => {
     const rows = [row(2), row(5), row(9)];
     expect([0, 2, 3, 9, 10].map((id) => firstFrom(rows, id))).toEqual([0, 0, 1, 2, 3]);
   });
 });
 
 describe("the chain of causes", () => {
-  test("leads back to what had no cause", () => {
+  test("leads back to the root cause", () => {
     const rows = new Rows();
     rows.replace(0, [row(1), row(2, 1), row(3, 1), row(4, 3, "detail"), row(5, 4)]);
     expect(ids(rows.chain(5))).toEqual([5, 4, 3, 1]);
   });
 
-  test("ends where a cause is not known, or would lead in a circle", () => {
+  test("ends at an unknown cause or a cycle", () => {
     const rows = new Rows();
     rows.replace(0, [row(3, 1), row(4, 4), row(5, 6)]);
     expect(ids(rows.chain(3))).toEqual([3]);

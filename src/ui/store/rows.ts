@@ -1,34 +1,33 @@
 import type { TraceRow } from "../../worker/messages/frame.ts";
 
-/** How many rows a page keeps by default: an hour of a lesson. */
-const KEPT = 200_000;
+/** The default number of rows to keep, enough for about an hour of a typical run. */
+const DEFAULT_LIMIT = 200_000;
 
 /**
- * The trace as the page keeps it, in the order of ids. Mutable, because a long run has 100,000 rows and a frame adds
- * a handful: what shows it watches `revision`. Of a run that is left on for hours the oldest rows are let go.
+ * The page's copy of the trace, sorted by ID. It is mutable because a long run has 100,000 rows and each frame adds
+ * only a few, so views watch `revision` to detect changes. The oldest rows are discarded when a run goes on for hours.
  */
 export class Rows {
-  /** Goes up with every change. */
+  /** A counter that increases with every change. */
   revision = 0;
   readonly #all: TraceRow[] = [];
   readonly #notable: TraceRow[] = [];
-  readonly #kept: number;
+  readonly #limit: number;
 
-  constructor(kept = KEPT) {
-    this.#kept = kept;
+  constructor(limit = DEFAULT_LIMIT) {
+    this.#limit = limit;
   }
 
-  /** Every row. */
   get all(): readonly TraceRow[] {
     return this.#all;
   }
 
-  /** The rows without the details. */
+  /** The rows whose weight isn't `detail`. */
   get notable(): readonly TraceRow[] {
     return this.#notable;
   }
 
-  /** Drops every row with an id of `from` or more (a fork leaves them behind), then appends. */
+  /** Removes every row whose ID is `from` or higher, as a fork requires, and then appends `added`. */
   replace(from: number, added: readonly TraceRow[]): void {
     this.#all.length = firstFrom(this.#all, from);
     this.#notable.length = firstFrom(this.#notable, from);
@@ -36,14 +35,14 @@ export class Rows {
       this.#all.push(row);
       if (row.weight !== "detail") this.#notable.push(row);
     }
-    this.#forget();
+    this.#trim();
     this.revision += 1;
   }
 
-  /** Lets the oldest go, a good many at a time. */
-  #forget(): void {
-    if (this.#all.length <= this.#kept * 1.1) return;
-    this.#all.splice(0, this.#all.length - this.#kept);
+  /** Discards the oldest rows in a batch once the limit is exceeded by 10%. */
+  #trim(): void {
+    if (this.#all.length <= this.#limit * 1.1) return;
+    this.#all.splice(0, this.#all.length - this.#limit);
     this.#notable.splice(0, firstFrom(this.#notable, this.#all[0]!.id));
   }
 
@@ -52,20 +51,20 @@ export class Rows {
     return row?.id === id ? row : null;
   }
 
-  /** The row and everything that led to it, the row itself first, back to what had no cause. */
+  /** Returns a row followed by its chain of causes, back to the first row that has no known cause. */
   chain(id: number): readonly TraceRow[] {
     const links: TraceRow[] = [];
     let row = this.find(id);
     while (row) {
       links.push(row);
-      // A cause always comes before its effect; a row that says otherwise ends the walk.
+      // A cause always precedes its effect. Stop at a row that violates this, to avoid a cycle.
       row = row.cause > 0 && row.cause < row.id ? this.find(row.cause) : null;
     }
     return links;
   }
 }
 
-/** The index of the first row with at least this id. */
+/** Returns the index of the first row whose ID is at least `id`, by binary search. */
 export function firstFrom(rows: readonly TraceRow[], id: number): number {
   let low = 0;
   let high = rows.length;

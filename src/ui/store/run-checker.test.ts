@@ -6,16 +6,16 @@ import { firstPage } from "./page.ts";
 import type { WorkerLike } from "./port.ts";
 import { emptyRun } from "./run.ts";
 
-/** A worker that answers when it is told to. */
-class Bench implements WorkerLike {
+/** A fake worker whose replies are sent by the test. */
+class FakeWorker implements WorkerLike {
   onmessage: WorkerLike["onmessage"] = null;
   onerror: WorkerLike["onerror"] = null;
   onmessageerror: WorkerLike["onmessageerror"] = null;
   over = false;
-  readonly asked: CheckerRequest[] = [];
+  readonly requests: CheckerRequest[] = [];
 
   postMessage(message: unknown): void {
-    this.asked.push(message as CheckerRequest);
+    this.requests.push(message as CheckerRequest);
   }
 
   terminate(): void {
@@ -30,70 +30,70 @@ class Bench implements WorkerLike {
 const READ: CheckerRequest = { type: "read", text: "", reading: {} };
 const REFUSED: CheckerReply = { type: "refused", line: 3, sentence: "no" };
 
-describe("the line to a judge", () => {
-  test("a judge that has answered is asked again; one that is busy is given up", () => {
-    const benches: Bench[] = [];
+describe("the checker connection", () => {
+  test("reuses an idle worker and replaces a busy one", () => {
+    const workers: FakeWorker[] = [];
     const checker = new Checker(() => {
-      benches.push(new Bench());
-      return benches.at(-1)!;
+      workers.push(new FakeWorker());
+      return workers.at(-1)!;
     });
-    const heard: CheckerReply[] = [];
-    checker.ask(READ, (reply) => heard.push(reply));
-    benches[0]!.emit(REFUSED);
-    checker.ask(READ, (reply) => heard.push(reply));
-    expect(benches).toHaveLength(1);
-    checker.ask(READ, (reply) => heard.push(reply));
-    expect(benches).toHaveLength(2);
-    expect(benches[0]!.over).toBe(true);
-    benches[0]!.emit(REFUSED);
-    expect(heard).toHaveLength(1);
+    const replies: CheckerReply[] = [];
+    checker.request(READ, (reply) => replies.push(reply));
+    workers[0]!.emit(REFUSED);
+    checker.request(READ, (reply) => replies.push(reply));
+    expect(workers).toHaveLength(1);
+    checker.request(READ, (reply) => replies.push(reply));
+    expect(workers).toHaveLength(2);
+    expect(workers[0]!.over).toBe(true);
+    workers[0]!.emit(REFUSED);
+    expect(replies).toHaveLength(1);
   });
 
-  test("one that was stopped is heard no more", () => {
-    const bench = new Bench();
-    const checker = new Checker(() => bench);
-    const heard: CheckerReply[] = [];
-    checker.ask(READ, (reply) => heard.push(reply));
+  test("ignores replies from a stopped worker", () => {
+    const worker = new FakeWorker();
+    const checker = new Checker(() => worker);
+    const replies: CheckerReply[] = [];
+    checker.request(READ, (reply) => replies.push(reply));
     checker.stop();
-    bench.emit(REFUSED);
-    expect(bench.over).toBe(true);
-    expect(heard).toEqual([]);
+    worker.emit(REFUSED);
+    expect(worker.over).toBe(true);
+    expect(replies).toEqual([]);
   });
 
-  test("one that breaks says so in a sentence", () => {
-    const bench = new Bench();
-    const heard: CheckerReply[] = [];
-    new Checker(() => bench).ask(READ, (reply) => heard.push(reply));
-    bench.onerror?.({ message: "out of memory" } as ErrorEvent);
-    expect(heard).toEqual([
+  test("reports a worker crash with an error message", () => {
+    const worker = new FakeWorker();
+    const replies: CheckerReply[] = [];
+    new Checker(() => worker).request(READ, (reply) => replies.push(reply));
+    worker.onerror?.({ message: "out of memory" } as ErrorEvent);
+    expect(replies).toEqual([
       { type: "refused", line: 0, sentence: "The checker stopped working (out of memory)." },
     ]);
   });
 });
 
-describe("the judge of a run", () => {
+describe("the run checker", () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
   function setUp() {
-    const bench = new Bench();
+    const worker = new FakeWorker();
     const live = createStore(() => emptyRun());
     const lab = {
       page: createStore(() => firstPage(false, false)),
       live,
       transport: { playing: false },
       queries: { history: () => Promise.resolve([]) },
-      makeChecker: () => bench,
+      makeChecker: () => worker,
     };
     const settled = async (): Promise<void> => void (await vi.advanceTimersByTimeAsync(0));
     return {
-      ...{ lab, bench, checker: new RunChecker(lab), settled },
+      ...{ lab, worker, checker: new RunChecker(lab), settled },
       returns: async (count: number): Promise<void> => {
         live.setState({ counters: { returns: count } });
         await settled();
       },
       reply: (completed: number): void =>
-        bench.emit({
+        worker.emit({
           type: "standing",
           completed,
           lattice: [],
@@ -102,52 +102,52 @@ describe("the judge of a run", () => {
     };
   }
 
-  test("asks nothing while nobody watches", async () => {
-    const { bench, returns } = setUp();
+  test("sends no requests while no view is watching", async () => {
+    const { worker, returns } = setUp();
     await returns(1);
-    expect(bench.asked).toEqual([]);
+    expect(worker.requests).toEqual([]);
   });
 
-  test("a run that stands still is judged at once, and only when something has completed", async () => {
-    const { bench, checker, returns, reply, settled } = setUp();
+  test("checks a paused run immediately, but only after an operation completes", async () => {
+    const { worker, checker, returns, reply, settled } = setUp();
     checker.watch();
     await settled();
     reply(0);
-    expect(bench.asked).toHaveLength(1);
+    expect(worker.requests).toHaveLength(1);
     await returns(0);
-    expect(bench.asked).toHaveLength(1);
+    expect(worker.requests).toHaveLength(1);
     await returns(1);
     reply(1);
-    expect(bench.asked).toHaveLength(2);
+    expect(worker.requests).toHaveLength(2);
     expect(checker.checked.getState().standing?.completed).toBe(1);
   });
 
-  test("a run that plays is judged now and then, in the end as it is then", async () => {
-    const { lab, bench, checker, returns, reply, settled } = setUp();
+  test("checks a playing run periodically, and ends with its latest state", async () => {
+    const { lab, worker, checker, returns, reply, settled } = setUp();
     lab.transport.playing = true;
     checker.watch();
     await settled();
     reply(0);
     await returns(1);
     await returns(2);
-    expect(bench.asked).toHaveLength(1);
+    expect(worker.requests).toHaveLength(1);
     await vi.advanceTimersByTimeAsync(500);
-    expect(bench.asked).toHaveLength(2);
+    expect(worker.requests).toHaveLength(2);
     await returns(3);
-    expect(bench.asked).toHaveLength(2);
+    expect(worker.requests).toHaveLength(2);
     reply(2);
     await vi.advanceTimersByTimeAsync(500);
-    expect(bench.asked).toHaveLength(3);
+    expect(worker.requests).toHaveLength(3);
   });
 
-  test("leaving ends the judging, and coming back begins it anew", async () => {
-    const { bench, checker, settled } = setUp();
+  test("cancels the check when the last view leaves, and restarts it when one returns", async () => {
+    const { worker, checker, settled } = setUp();
     const leave = checker.watch();
     await settled();
     leave();
-    expect(bench.over).toBe(true);
+    expect(worker.over).toBe(true);
     checker.watch();
     await settled();
-    expect(bench.asked).toHaveLength(2);
+    expect(worker.requests).toHaveLength(2);
   });
 });

@@ -10,22 +10,22 @@ import type { Run } from "./run.ts";
 import type { SessionSlice } from "./slices/session.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 
-/** A line to a judge's worker, which is made when it is first needed. */
+/** A connection to the checker's worker, which is created on first use. */
 export class Checker {
   #worker: WorkerLike | null = null;
   #onReply: ((reply: CheckerReply) => void) | null = null;
 
   constructor(private readonly makeWorker: () => WorkerLike) {}
 
-  /** Asks; what it was still busy with is given up. `onReply` gets every reply to this request, and to no other. */
-  ask(request: CheckerRequest, onReply: (reply: CheckerReply) => void): void {
+  /** Sends a request and cancels any request in progress. `onReply` gets only the replies to this request. */
+  request(request: CheckerRequest, onReply: (reply: CheckerReply) => void): void {
     if (this.#onReply !== null) this.stop();
     this.#worker ??= this.#connect();
     this.#onReply = onReply;
     this.#worker.postMessage(request);
   }
 
-  /** Ends whatever it is busy with. */
+  /** Terminates the worker, which cancels any request in progress. */
   stop(): void {
     this.#worker?.terminate();
     this.#worker = null;
@@ -37,35 +37,40 @@ export class Checker {
     const receive = (reply: CheckerReply): void => {
       if (this.#worker !== worker) return;
       const onReply = this.#onReply;
-      if (LAST.has(reply.type)) this.#onReply = null;
+      if (FINAL_REPLIES.has(reply.type)) this.#onReply = null;
       onReply?.(reply);
     };
-    const breakDown = (why: string): void => {
+    const onCrash = (why: string): void => {
       receive({ type: "refused", line: 0, sentence: `The checker stopped working (${why}).` });
       if (this.#worker === worker) this.stop();
     };
     worker.onmessage = ({ data }) => receive(data as CheckerReply);
     worker.onerror = (event) => {
       event.preventDefault?.();
-      breakDown(event.message || "it could not be loaded");
+      onCrash(event.message || "it failed to load");
     };
-    worker.onmessageerror = () => breakDown("an answer could not be read");
+    worker.onmessageerror = () => onCrash("its response was unreadable");
     return worker;
   }
 }
 
-/** After one of these there are no more replies to a request. */
-const LAST: ReadonlySet<CheckerReply["type"]> = new Set(["standing", "read", "lattice", "refused"]);
+/** The reply types that end a request. */
+const FINAL_REPLIES: ReadonlySet<CheckerReply["type"]> = new Set([
+  "standing",
+  "read",
+  "lattice",
+  "refused",
+]);
 
-/** What is known of the run's history. */
+/** The result of checking the run's history. */
 export interface Checked {
-  /** Null before anything has been judged. */
+  /** The latest result, or null if nothing has been checked yet. */
   readonly standing: HistoryStatus | null;
-  /** Why there is no judgement; null while there may be one. */
+  /** The error message if the check failed, otherwise null. */
   readonly failed: string | null;
 }
 
-/** What judging a run needs of the laboratory. */
+/** The parts of the lab that `RunChecker` uses. */
 interface CheckerHost {
   readonly page: StoreApi<SessionSlice>;
   readonly live: StoreApi<Run>;
@@ -74,21 +79,21 @@ interface CheckerHost {
   makeChecker(): WorkerLike;
 }
 
-/** While the run plays it is judged so often at most, in wall ms. */
-const PAUSE = 500;
+/** The minimum time between checks during playback, in wall ms. */
+const CHECK_INTERVAL = 500;
 const NOTHING: Checked = { standing: null, failed: null };
 
 /**
- * Judges the run's history as its operations complete, as long as somebody watches: at once when it stands still, now
- * and then while it plays, and never more than one history at a time.
+ * Checks the run's history as operations complete, as long as a view is watching. It checks immediately while the run
+ * is paused and periodically while it plays, and never runs two checks at the same time.
  */
 export class RunChecker {
   readonly checked: StoreApi<Checked> = createStore<Checked>(() => NOTHING);
   readonly #checker: Checker;
   #watchers = 0;
-  #quit: (() => void) | null = null;
-  /** What has been judged, or is being judged. */
-  #asked = "";
+  #unsubscribe: (() => void) | null = null;
+  /** The key of the history that was checked last or is being checked. */
+  #checkedKey = "";
   #busy = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
@@ -96,67 +101,70 @@ export class RunChecker {
     this.#checker = new Checker(() => lab.makeChecker());
   }
 
-  /** Somebody looks at what is judged. Answers what ends that. */
+  /** Registers a view that shows the results. Returns a function that unregisters it. */
   watch(): () => void {
     this.#watchers += 1;
     if (this.#watchers === 1) {
-      this.#quit = this.lab.live.subscribe(() => this.#heed());
-      this.#heed();
+      this.#unsubscribe = this.lab.live.subscribe(() => this.#checkIfChanged());
+      this.#checkIfChanged();
     }
     let over = false;
     return () => {
       if (over) return;
       over = true;
       this.#watchers -= 1;
-      if (this.#watchers === 0) this.#rest();
+      if (this.#watchers === 0) this.#suspend();
     };
   }
 
-  #rest(): void {
-    this.#quit?.();
-    this.#quit = null;
+  #suspend(): void {
+    this.#unsubscribe?.();
+    this.#unsubscribe = null;
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
     if (!this.#busy) return;
     this.#checker.stop();
     this.#busy = false;
-    this.#asked = "";
+    this.#checkedKey = "";
   }
 
-  /** Judges anew when other operations have completed than those that were judged last. */
-  #heed(): void {
+  /** Starts a new check if the completed operations have changed since the last one. */
+  #checkIfChanged(): void {
     if (this.#busy || this.#timer !== null || this.#watchers === 0) return;
-    if (this.#key() !== this.#asked) void this.#ask();
+    if (this.#key() !== this.#checkedKey) void this.#check();
   }
 
-  async #ask(): Promise<void> {
+  async #check(): Promise<void> {
     const key = this.#key();
     this.#busy = true;
-    this.#asked = key;
+    this.#checkedKey = key;
     const operations = await this.lab.queries.history().catch((error: Error) => error);
-    // Nobody has watched meanwhile, or somebody again: what follows is theirs.
-    if (!this.#busy || this.#asked !== key) return;
+    // The last watcher left while the history was loading, and a newer check may have started since.
+    if (!this.#busy || this.#checkedKey !== key) return;
     const receive = (reply: CheckerReply): void => {
       if (reply.type === "standing") this.checked.setState({ standing: reply, failed: null });
       else if (reply.type === "refused")
         this.checked.setState({ standing: null, failed: reply.sentence });
       this.#busy = false;
-      if (!this.lab.transport.playing) return this.#heed();
+      if (!this.lab.transport.playing) return this.#checkIfChanged();
       this.#timer = setTimeout(() => {
         this.#timer = null;
-        this.#heed();
-      }, PAUSE);
+        this.#checkIfChanged();
+      }, CHECK_INTERVAL);
     };
     const model = this.lab.page.getState().manifest?.recording?.model;
     if (operations instanceof Error)
       receive({ type: "refused", line: 0, sentence: operations.message });
-    else this.#checker.ask({ type: "lattice", operations, ...(model && { model }) }, receive);
+    else this.#checker.request({ type: "lattice", operations, ...(model && { model }) }, receive);
   }
 
-  /** The same for as long as the same operations have returned: which run, which of its futures, how many returns. */
+  /**
+   * Returns a key for the completed operations, made of the run, the branch, and the number of operations that
+   * returned.
+   */
   #key(): string {
     const { branches, counters } = this.lab.live.getState();
-    const branch = branches.find((candidate) => candidate.current)?.id ?? 0;
+    const branch = branches.find((branch) => branch.current)?.id ?? 0;
     return [this.lab.page.getState().opened, branch, counters["returns"] ?? 0].join(" ");
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { PacketFrame, Frame } from "../../worker/messages/frame.ts";
-import { emptyRun, fold } from "./run.ts";
+import { emptyRun, applyFrame } from "./run.ts";
 
 function packet(id: number): PacketFrame {
   return {
@@ -46,19 +46,19 @@ function frame(changes: Partial<Frame>): Frame {
 }
 
 describe("folding frames", () => {
-  test("what a frame leaves alone stays the very same", () => {
-    const run = fold(emptyRun(), frame({ whole: true, packets: [packet(1)] }), 0);
-    const next = fold(run, frame({ number: 2 }), 16);
+  test("parts that a frame doesn't change keep their identity", () => {
+    const run = applyFrame(emptyRun(), frame({ whole: true, packets: [packet(1)] }), 0);
+    const next = applyFrame(run, frame({ number: 2 }), 16);
     expect(next.packets).toBe(run.packets);
     expect(next.nodes).toBe(run.nodes);
     expect(next.network).toBe(run.network);
     expect(next.dropped).toBe(run.dropped);
   });
 
-  test("messages set out, arrive, or die where they were lost", () => {
-    let run = fold(emptyRun(), frame({ packets: [packet(1), packet(2)] }), 0);
+  test("messages are sent, delivered, or dropped at the point where they were lost", () => {
+    let run = applyFrame(emptyRun(), frame({ packets: [packet(1), packet(2)] }), 0);
     const lost = { reason: "cut", at: 0.4 } as const;
-    run = fold(
+    run = applyFrame(
       run,
       frame({
         landed: [
@@ -75,31 +75,31 @@ describe("folding frames", () => {
   test("a message may be sent and lost within one frame", () => {
     const lost = { reason: "lost", at: 0.9 } as const;
     const both = frame({ packets: [packet(3)], landed: [{ id: 3, time: 5, lost }] });
-    const run = fold(emptyRun(), both, 0);
+    const run = applyFrame(emptyRun(), both, 0);
     expect(run.packets.size).toBe(0);
     expect(run.dropped).toHaveLength(1);
   });
 
-  test("the fallen are forgotten after a while, and at once after a leap", () => {
+  test("dropped messages expire after a delay, or immediately after a seek", () => {
     const lost = { reason: "lost", at: 0.9 } as const;
     const both = frame({ packets: [packet(3)], landed: [{ id: 3, time: 5, lost }] });
-    const run = fold(emptyRun(), both, 0);
-    expect(fold(run, frame({}), 500).dropped).toHaveLength(1);
-    expect(fold(run, frame({}), 5_000).dropped).toHaveLength(0);
-    expect(fold(run, frame({ whole: true }), 1).dropped).toHaveLength(0);
+    const run = applyFrame(emptyRun(), both, 0);
+    expect(applyFrame(run, frame({}), 500).dropped).toHaveLength(1);
+    expect(applyFrame(run, frame({}), 5_000).dropped).toHaveLength(0);
+    expect(applyFrame(run, frame({ whole: true }), 1).dropped).toHaveLength(0);
   });
 
-  test("a leap keeps nothing that was drawn before", () => {
-    const run = fold(emptyRun(), frame({ packets: [packet(1)] }), 0);
-    expect([...fold(run, frame({ whole: true, packets: [packet(9)] }), 1).packets.keys()]).toEqual([
-      9,
-    ]);
+  test("a full frame replaces all earlier messages", () => {
+    const run = applyFrame(emptyRun(), frame({ packets: [packet(1)] }), 0);
+    expect([
+      ...applyFrame(run, frame({ whole: true, packets: [packet(9)] }), 1).packets.keys(),
+    ]).toEqual([9]);
   });
 
-  test("an alarm lasts for its own frame", () => {
+  test("a break reason lasts for only one frame", () => {
     const breakReason = { type: "violation", event: 4, eli5: "s", expert: "e" } as const;
-    const run = fold(emptyRun(), frame({ breakReason }), 0);
+    const run = applyFrame(emptyRun(), frame({ breakReason }), 0);
     expect(run.breakReason).toBe(breakReason);
-    expect(fold(run, frame({}), 1).breakReason).toBeNull();
+    expect(applyFrame(run, frame({}), 1).breakReason).toBeNull();
   });
 });

@@ -10,18 +10,18 @@ import type {
 } from "../../worker/messages/frame.ts";
 import { Rows } from "./rows.ts";
 
-/** A message that was lost, kept a moment so that one sees it die where it was lost. */
+/** A dropped message, which is kept briefly so that the canvas can show where it was lost. */
 export interface DroppedMessage {
   readonly packet: PacketFrame;
   readonly reason: string;
   readonly at: number;
-  /** Simulated µs of the loss. */
+  /** When the message was dropped, in simulated µs. */
   readonly time: number;
-  /** Wall ms when the page learned of it. */
+  /** When the page learned of the drop, in wall ms. */
   readonly seen: number;
 }
 
-/** The run at the playhead, whole: what the frames add up to. */
+/** The run's full state at the playhead, accumulated from the worker's frames. */
 export interface Run {
   readonly number: number;
   /** Simulated µs. */
@@ -47,10 +47,10 @@ export interface Run {
   readonly counters: Readonly<Record<string, number>>;
 }
 
-/** How long a lost message stays to be seen, in wall ms. */
-const MOURNING = 1_400;
+/** How long a dropped message stays visible, in wall ms. */
+const DROP_VISIBLE_DURATION = 1_400;
 
-/** A run of which nothing is known yet. */
+/** Returns the state of a run before its first frame. */
 export function emptyRun(): Run {
   return {
     number: 0,
@@ -84,8 +84,11 @@ export function emptyRun(): Run {
   };
 }
 
-/** The run after a frame. Parts that the frame leaves alone stay the very same objects. */
-export function fold(run: Run, frame: Frame, wall: number): Run {
+/**
+ * Applies a frame to a run. Parts that the frame doesn't change keep their identity. `wall` is the current time in wall
+ * ms.
+ */
+export function applyFrame(run: Run, frame: Frame, wall: number): Run {
   if (frame.rows) run.rows.replace(frame.rows.from, frame.rows.added);
   return {
     number: frame.number,
@@ -119,7 +122,9 @@ function nodesAfter(run: Run, frame: Frame): Run["nodes"] {
 }
 
 function packetsAfter(run: Run, frame: Frame, wall: number): Pick<Run, "packets" | "dropped"> {
-  const kept = frame.whole ? [] : run.dropped.filter((message) => wall - message.seen < MOURNING);
+  const kept = frame.whole
+    ? []
+    : run.dropped.filter((message) => wall - message.seen < DROP_VISIBLE_DURATION);
   const same = kept.length === run.dropped.length ? run.dropped : kept;
   if (!frame.whole && frame.packets.length === 0 && frame.landed.length === 0) {
     return { packets: run.packets, dropped: same };

@@ -1,7 +1,11 @@
-/** What a table or a diagram shows of a crowd: as many as one can look through, and the one that is chosen. */
+/** Picks a readable subset of a large cluster's nodes for tables and diagrams. */
 import { isLargeCluster } from "../../worker/messages/manifest.ts";
 
-/** @param chosen the node that is shown whatever its place, or null. */
+/**
+ * Returns `most` nodes of a large cluster, or all nodes of any other cluster.
+ *
+ * @param chosen the ID of a node that must be included, or null.
+ */
 export function fewOf<T extends { readonly id: string }>(
   all: readonly T[],
   most: number,

@@ -9,7 +9,7 @@ const lesson = {
   scenes: [scene("beat", "question", "beat"), scene("beat", "beat", "question", "question")],
 } as unknown as SceneLesson;
 
-test("each beat and each question has an address that leads back to it", () => {
+test("every beat and question has a position that round-trips", () => {
   const places = lesson.scenes.flatMap(({ parts }, at) =>
     parts.map((_, part) => ({ scene: at, part })),
   );
@@ -18,7 +18,7 @@ test("each beat and each question has an address that leads back to it", () => {
   expect(texts.map((text) => positionOf(lesson, text!))).toEqual(places);
 });
 
-test("a scene alone is its beginning, and what is not there is nowhere", () => {
+test("a bare scene number means the scene's start, and an unknown scene is null", () => {
   expect(positionOf(lesson, "2")).toEqual({ scene: 1, part: 0 });
   expect(positionOf(lesson, "7.1")).toBeNull();
   expect(positionOf(lesson, "")).toBeNull();

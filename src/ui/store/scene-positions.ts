@@ -1,15 +1,15 @@
-/** Places in a lesson's scenes, as addresses name them. */
+/** A position in a lesson's scenes. */
 import type { SceneLesson } from "../../lessons/catalog/lesson-scenes.ts";
 
 export interface Position {
-  /** Counted from 0; behind the last one stands what is to be remembered. */
+  /** The 0-based scene index. The index after the last scene is the lesson's closing summary. */
   readonly scene: number;
   readonly part: number;
 }
 
 /**
- * A place in a lesson as links and lectures write it: `2.3` is the third beat of the second scene, `2.3q` the question behind it. Behind
- * the last scene is `end`.
+ * Formats a position for links and lectures. `2.3` is the third beat of the second scene, `2.3q` is the question after
+ * it, and `end` follows the last scene.
  */
 export function placeText({ scenes }: SceneLesson, { scene, part }: Position): string {
   const parts = scenes[scene]?.parts;
@@ -23,13 +23,16 @@ export function placeText({ scenes }: SceneLesson, { scene, part }: Position): s
 const QUESTION = "q";
 const END = "end";
 
-/** The beat whose caption stands at a position, as `2.3`; null at the lesson's end. */
+/** Returns the beat whose caption is shown at a position, such as `2.3`, or null at the end of the lesson. */
 export function beatAt(lesson: SceneLesson, position: Position): string | null {
   const place = placeText(lesson, position);
   return place === END ? null : place.replaceAll(QUESTION, "");
 }
 
-/** The position after (1) or before (-1) another; null where there is none. A question is on the play list when its beat is. */
+/**
+ * Returns the next (1) or previous (-1) position, or null if there is none. A question is on the playlist if its beat
+ * is.
+ */
 export function stepFrom(
   lesson: SceneLesson,
   from: Position,
@@ -48,7 +51,7 @@ export function stepFrom(
   return beyond.at(by === 1 ? 0 : -1) ?? null;
 }
 
-/** Where a place is; null when the lesson has none like it. */
+/** Parses a position. Returns null if the scene doesn't exist, and the scene's start if the part doesn't. */
 export function positionOf(lesson: SceneLesson, text: string): Position | null {
   if (text === END) return { scene: lesson.scenes.length, part: 0 };
   const scene = lesson.scenes.findIndex((_, i) => i === Number.parseInt(text) - 1);

@@ -14,7 +14,7 @@ const cutRun = (...cut: { from: string; to: string }[]): Run => {
   return { ...run, network: { ...run.network, cut } };
 };
 
-describe("lines that buttons write", () => {
+describe("script lines for the page's controls", () => {
   test("a link is healed only when it is cut both ways", () => {
     const one = { from: "n1", to: "n2" };
     const other = { from: "n2", to: "n1" };
@@ -23,12 +23,12 @@ describe("lines that buttons write", () => {
     expect(cutOrHeal(cutRun(one, other), "n1", "n2")).toBe("heal n1-n2");
   });
 
-  test("a partition has two peopled sides at least", () => {
+  test("a partition needs at least two nonempty sides", () => {
     expect(partitionLine([["n1"], []])).toBeNull();
     expect(partitionLine([["n1", "n2"], [], ["n3"]])).toBe("partition n1 n2 | n3");
   });
 
-  test("a client's operation has as many words as it takes", () => {
+  test("a client line has only the arguments that its operation takes", () => {
     const given = { client: "c1", key: "x", value: "1", via: null };
     const read = { f: "read", label: "Read", arguments: ["key"] } as const;
     const write = { f: "write", label: "Write", arguments: ["key", "value"] } as const;
@@ -42,11 +42,11 @@ describe("lines that buttons write", () => {
     expect(requests.map((request, i) => clientLine(request, [write, read][i]!))).toEqual(lines);
   });
 
-  test("a fresh run names only what differs", () => {
+  test("a new run's script includes only nondefault settings", () => {
     expect(freshScript("cap", 3, null, null)).toBe("scenario cap\nseed 3\n");
   });
 
-  test("moments are read with their unit", () => {
+  test("times are parsed with their unit", () => {
     expect(readMoment("3s")).toBe(3_000_000);
     expect(readMoment("2.5ms")).toBe(2_500);
     expect(readMoment("3")).toBeNull();

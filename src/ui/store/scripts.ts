@@ -1,9 +1,9 @@
-/** The script lines that the page's own buttons write. Everything a hand does goes through such a line. */
+/** Builds the script lines for the page's controls. Every user intervention is expressed as a script line. */
 import type { ConditionsFrame, NodeFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Run } from "./run.ts";
 
-/** A run's beginning: the lesson, a seed, and settings that differ from the lesson's own. */
+/** Returns the script for a new run: the lesson, the seed, and any settings that differ from the defaults. */
 export function freshScript(
   lesson: string,
   seed: number,
@@ -22,17 +22,17 @@ export function freshScript(
   return `${lines.join("\n")}\n`;
 }
 
-/** Crashes a node that is up and restarts one that is down. */
+/** Returns the line that restarts a crashed node or crashes any other node. */
 export function crashOrRestart(run: Run, node: string): string {
   return `${run.nodes.get(node)?.status === "crashed" ? "restart" : "crash"} ${node}`;
 }
 
-/** Whether this direction delivers nothing now. */
+/** Returns whether this direction of a link is currently cut. */
 export function isCut(run: Run, from: string, to: string): boolean {
-  return run.network.cut.some((item) => item.from === from && item.to === to);
+  return run.network.cut.some((link) => link.from === from && link.to === to);
 }
 
-/** Whether this direction keeps what it cannot deliver. */
+/** Returns whether this direction of a link is stalled, so that it queues messages instead of dropping them. */
 export function isStalled({ network }: Run, from: string, to: string): boolean {
   return (
     network.stalls?.directions.some(
@@ -41,35 +41,37 @@ export function isStalled({ network }: Run, from: string, to: string): boolean {
   );
 }
 
-/** The same lines, with stalls in the place of cuts and partitions if they are to happen over TCP. */
+/** Replaces the cuts and partitions in `lines` with stalls if TCP mode is on. */
 export function overTcpIf(overTcp: boolean, lines: string): string {
   return overTcp ? lines.replaceAll(/(^|; )(cut|partition) /g, "$1stall ") : lines;
 }
 
-/** Cuts a link, or heals it where it is cut both ways. */
+/** Returns the line that cuts a link, or heals it if both directions are already cut. */
 export function cutOrHeal(run: Run, from: string, to: string): string {
   const both = isCut(run, from, to) && isCut(run, to, from);
   return `${both ? "heal" : "cut"} ${from}-${to}`;
 }
 
-/** `partition n1 n2 | n3`; null unless at least two sides have somebody. */
+/** Returns a line such as `partition n1 n2 | n3`, or null if fewer than two sides have nodes. */
 export function partitionLine(sides: readonly (readonly string[])[]): string | null {
-  const peopled = sides.filter((side) => side.length > 0);
-  if (peopled.length < 2) return null;
-  return `partition ${peopled.map((side) => side.join(" ")).join(" | ")}`;
+  const nonEmpty = sides.filter((side) => side.length > 0);
+  if (nonEmpty.length < 2) return null;
+  return `partition ${nonEmpty.map((side) => side.join(" ")).join(" | ")}`;
 }
 
-/** Whether nothing happens but by hand: every message and every timer waits. */
+/** Returns whether manual delivery is on, which holds every message and timer. */
 export function isHolding({ network }: Run): boolean {
   return network.holdAll && network.holdTimers;
 }
 
-/** Everything waits for a hand, or goes on by itself again. */
+/** Returns the lines that turn manual delivery on or off. */
 export function holdOrRelease(run: Run): string {
   return isHolding(run) ? "release all; release timers" : "hold all; hold timers";
 }
 
-/** What makes one direction as the lesson has it; null where no hand has changed it. */
+/**
+ * Returns the lines that reset one direction of a link to the lesson's defaults, or null if the user hasn't changed it.
+ */
 export function resetLines({ from, to, usual, ...is }: ConditionsFrame): string | null {
   if (!usual) return null;
   const link = `${from}>${to}`;
@@ -83,12 +85,12 @@ export function resetLines({ from, to, usual, ...is }: ConditionsFrame): string 
     .join("; ");
 }
 
-/** A share as scripts write it: `12.5%`. */
-export function percent(share: number): string {
-  return `${+(share * 100).toFixed(4)}%`;
+/** Formats a fraction as a percentage for a script, such as `12.5%`. */
+export function percent(fraction: number): string {
+  return `${+(fraction * 100).toFixed(4)}%`;
 }
 
-/** How far a node's own clock is from true time now, in µs. */
+/** Returns the offset of a node's local clock from true time at `time`, in µs. */
 export function clockOffset({ clock }: NodeFrame, time: number): number {
   const { local, since, rate } = clock;
   return local + Math.round(((time - since) * rate) / 1_000_000) - time;
@@ -102,7 +104,7 @@ export function healAll({ network, nodes }: Run): string | null {
   return lines.length === 0 ? null : lines.join("; ");
 }
 
-/** The lines that undo every fault there is, and only those; null where all is well. */
+/** Returns the lines that clear every active fault, or null if there are none. */
 export function makeWell(run: Run): string | null {
   const { network, nodes, time } = run;
   const lines = healAll(run)?.split("; ") ?? [];
@@ -119,26 +121,26 @@ export function makeWell(run: Run): string | null {
   return lines.length === 0 ? null : lines.join("; ");
 }
 
-/** What a client is to ask. */
+/** An operation for a client to perform. */
 export interface ClientRequest {
   readonly client: string;
   readonly f: string;
   readonly key: string;
   readonly value: string;
-  /** Whom it asks first; null: as it likes. */
+  /** The node to contact first, or null to let the client choose. */
   readonly via: string | null;
 }
 
 type Operations = Manifest["operations"];
 
-/** `client c1 write x 1`, with as many words as the operation takes. */
+/** Returns a line such as `client c1 write x 1`, with only the arguments that the operation takes. */
 export function clientLine(request: ClientRequest, operation: Operations[number]): string {
   const words = operation.arguments.map((name) => request[name]);
   const via = request.via === null ? [] : ["via", request.via];
   return ["client", request.client, operation.f, ...words, ...via].join(" ");
 }
 
-/** What lines such as `at 1s client c1 write x Oslo via n1` let clients ask. */
+/** Parses the client requests in lines such as `at 1s client c1 write x Oslo via n1`, and skips all other lines. */
 export function clientRequests(
   lines: readonly string[],
   operations: Operations,
@@ -155,7 +157,7 @@ export function clientRequests(
 
 const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1_000, s: 1_000_000, min: 60_000_000 };
 
-/** Reads `3s` or `250ms` as simulated µs; null when it is no time. */
+/** Parses a time such as `3s` or `250ms` into simulated µs. Returns null if the text is invalid. */
 export function readMoment(text: string): number | null {
   const match = /^(\d+(?:\.\d+)?)(us|ms|s|min)$/.exec(text.trim());
   return match ? Math.round(Number(match[1]) * UNITS[match[2]!]!) : null;

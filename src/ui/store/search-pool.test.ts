@@ -4,16 +4,16 @@ import type { Explored, SearchCall, SearchReply, Told } from "../../worker/messa
 import type { WorkerLike } from "./port.ts";
 import { createSearchPool } from "./search-pool.ts";
 
-/** A worker that answers when it is told to. */
-class Bench implements WorkerLike {
+/** A fake worker whose replies are sent by the test. */
+class FakeWorker implements WorkerLike {
   onmessage: WorkerLike["onmessage"] = null;
   onerror: WorkerLike["onerror"] = null;
   onmessageerror: WorkerLike["onmessageerror"] = null;
   over = false;
-  readonly asked: SearchCall[] = [];
+  readonly requests: SearchCall[] = [];
 
   postMessage(message: unknown): void {
-    this.asked.push(message as SearchCall);
+    this.requests.push(message as SearchCall);
   }
   terminate(): void {
     this.over = true;
@@ -25,7 +25,7 @@ class Bench implements WorkerLike {
     this.onerror?.({ message } as ErrorEvent);
   }
   get stopped(): boolean {
-    return this.asked.at(-1)?.type === "stop";
+    return this.requests.at(-1)?.type === "stop";
   }
 }
 
@@ -42,10 +42,10 @@ const progress = (runs: number): SearchReply => ({
   type: "progress",
   progress: { phase: "walks", explored: explored(runs), best: null },
 });
-const told = (interventions: number) => ({ interventions }) as Told;
+const counterexample = (interventions: number) => ({ interventions }) as Told;
 
-function pool(workers: number, enough: (found: Told) => boolean = () => true) {
-  const benches: Bench[] = [];
+function pool(count: number, enough: (found: Told) => boolean = () => true) {
+  const workers: FakeWorker[] = [];
   const events = {
     onFound: vi.fn<PoolListener<Told>["onFound"]>(enough),
     onCrashed: vi.fn<PoolListener<Told>["onCrashed"]>(),
@@ -53,8 +53,8 @@ function pool(workers: number, enough: (found: Told) => boolean = () => true) {
     onRejected: vi.fn<PoolListener<Told>["onRejected"]>(),
   };
   const made = createSearchPool(() => {
-    benches.push(new Bench());
-    return benches.at(-1)!;
+    workers.push(new FakeWorker());
+    return workers.at(-1)!;
   }, events);
   const order = {
     type: "search",
@@ -66,101 +66,101 @@ function pool(workers: number, enough: (found: Told) => boolean = () => true) {
   } as const;
   const allowance = {} as Extract<SearchCall, { type: "search" }>["allowance"];
   made.start(
-    Array.from({ length: workers }, (_, index) => ({
+    Array.from({ length: count }, (_, index) => ({
       ...order,
       allowance,
-      share: { index, of: workers },
+      share: { index, of: count },
     })),
   );
-  return { pool: made, benches, events };
+  return { pool: made, workers: workers, events };
 }
 
-describe("several searches at once", () => {
+describe("the search pool", () => {
   beforeEach(() => vi.useFakeTimers());
   afterEach(() => vi.useRealTimers());
 
-  test("what each has explored adds up", () => {
-    const { pool: all, benches } = pool(3);
-    benches.forEach((bench, i) => bench.emit(progress(i + 1)));
-    benches[0]!.emit(progress(10));
+  test("sums the progress of all workers", () => {
+    const { pool: all, workers } = pool(3);
+    workers.forEach((worker, i) => worker.emit(progress(i + 1)));
+    workers[0]!.emit(progress(10));
     expect(all.progress.explored).toEqual(explored(15));
   });
 
-  test("one that dies is told once, what it had explored stays, the others go on", () => {
-    const { pool: all, benches, events } = pool(3);
-    benches.forEach((bench) => bench.emit(progress(4)));
-    benches[1]!.die("out of memory");
+  test("reports a crash once, keeps that worker's progress, and lets the others continue", () => {
+    const { pool: all, workers, events } = pool(3);
+    workers.forEach((worker) => worker.emit(progress(4)));
+    workers[1]!.die("out of memory");
     expect(events.onCrashed.mock.calls).toEqual([["out of memory", 1]]);
     expect(all.searching).toBe(2);
     expect(all.progress.explored.runs).toBe(12);
-    benches[0]!.emit({ type: "found", found: told(3), explored: explored(5) });
-    benches[2]!.emit({ type: "nothing", explored: explored(6) });
+    workers[0]!.emit({ type: "found", found: counterexample(3), explored: explored(5) });
+    workers[2]!.emit({ type: "nothing", explored: explored(6) });
     expect(events.onFinished).toHaveBeenCalledTimes(1);
     expect(all.progress.explored.runs).toBe(15);
   });
 
-  test("when all have died it is over, and the count is kept", () => {
-    const { pool: all, benches, events } = pool(2);
-    benches[0]!.emit(progress(7));
-    benches.forEach((bench) => bench.die("gone"));
+  test("finishes and keeps the totals when every worker has crashed", () => {
+    const { pool: all, workers, events } = pool(2);
+    workers[0]!.emit(progress(7));
+    workers.forEach((worker) => worker.die("gone"));
     expect(events.onCrashed).toHaveBeenCalledTimes(2);
     expect(events.onFinished).toHaveBeenCalledTimes(1);
     expect(all.progress.explored.runs).toBe(7);
   });
 
-  test("the first that finds something ends the search of the others; a second find is not told", () => {
-    const { benches, events } = pool(2);
-    benches[1]!.emit({ type: "found", found: told(3), explored: explored(1) });
-    expect(benches[0]!.stopped).toBe(true);
+  test("stops the other workers after the first result", () => {
+    const { workers, events } = pool(2);
+    workers[1]!.emit({ type: "found", found: counterexample(3), explored: explored(1) });
+    expect(workers[0]!.stopped).toBe(true);
     expect(events.onFinished).not.toHaveBeenCalled();
-    benches[0]!.emit({ type: "nothing", explored: explored(2) });
+    workers[0]!.emit({ type: "nothing", explored: explored(2) });
     expect(events.onFinished).toHaveBeenCalledTimes(1);
-    expect(benches.every((bench) => bench.over)).toBe(true);
+    expect(workers.every((worker) => worker.over)).toBe(true);
   });
 
-  test("what is not good enough sends its finder to runs that nobody has looked at", () => {
-    const { pool: all, benches, events } = pool(2, ({ interventions }) => interventions < 4);
-    benches[0]!.emit({ type: "found", found: told(9), explored: explored(3) });
-    expect(benches[0]!.asked).toHaveLength(2);
-    expect(benches[0]!.asked[1]).toMatchObject({ type: "search", seed: 7, share: { index: 0 } });
-    expect(benches[1]!.asked).toHaveLength(1);
-    benches[0]!.emit(progress(2));
+  test("restarts a worker with a new seed if its result isn't good enough", () => {
+    const { pool: all, workers, events } = pool(2, ({ interventions }) => interventions < 4);
+    workers[0]!.emit({ type: "found", found: counterexample(9), explored: explored(3) });
+    expect(workers[0]!.requests).toHaveLength(2);
+    expect(workers[0]!.requests[1]).toMatchObject({ type: "search", seed: 7, share: { index: 0 } });
+    expect(workers[1]!.requests).toHaveLength(1);
+    workers[0]!.emit(progress(2));
     expect(all.progress.explored.runs).toBe(5);
-    benches[0]!.emit({ type: "found", found: told(2), explored: explored(4) });
+    workers[0]!.emit({ type: "found", found: counterexample(2), explored: explored(4) });
     expect(events.onFound).toHaveBeenCalledTimes(2);
-    expect(benches[1]!.stopped).toBe(true);
+    expect(workers[1]!.stopped).toBe(true);
     expect(all.progress.explored.runs).toBe(7);
   });
 
-  test("one that has tried everything is done; the others, under other seeds, go on", () => {
-    const { pool: all, benches, events } = pool(2);
-    benches[1]!.emit({ type: "nothing", explored: explored(1, { complete: true }) });
-    expect(benches[0]!.stopped).toBe(false);
+  test("lets workers with other seeds continue after one exhausts its search", () => {
+    const { pool: all, workers, events } = pool(2);
+    workers[1]!.emit({ type: "nothing", explored: explored(1, { complete: true }) });
+    expect(workers[0]!.stopped).toBe(false);
     expect(all.progress.explored.complete).toBe(true);
-    benches[0]!.emit({ type: "nothing", explored: explored(1) });
+    workers[0]!.emit({ type: "nothing", explored: explored(1) });
     expect(events.onFinished).toHaveBeenCalledTimes(1);
   });
 
-  test("who does not heed a stop is ended after a while, and what it told before counts", () => {
-    const { pool: all, benches, events } = pool(2);
-    benches.forEach((bench) => bench.emit(progress(5)));
+  test("terminates a worker that ignores a stop request, and keeps its reported progress", () => {
+    const { pool: all, workers, events } = pool(2);
+    workers.forEach((worker) => worker.emit(progress(5)));
     all.stop();
-    benches[0]!.emit({ type: "nothing", explored: explored(6) });
+    workers[0]!.emit({ type: "nothing", explored: explored(6) });
     expect(events.onFinished).not.toHaveBeenCalled();
     vi.advanceTimersByTime(10_000);
     expect(events.onFinished).toHaveBeenCalledTimes(1);
-    expect(benches[1]!.over).toBe(true);
+    expect(workers[1]!.over).toBe(true);
     expect(all.progress.explored.runs).toBe(11);
   });
 
-  test("an order that is refused ends everything with its sentence, and nothing is told after it", () => {
-    const { benches, events } = pool(3);
-    benches[0]!.emit({ type: "refused", why: "no" });
-    benches[1]!.emit({ type: "refused", why: "no" });
-    benches[2]!.die("late");
+  test("ends the search on the first rejection and reports nothing afterward", () => {
+    const { workers, events } = pool(3);
+    workers[0]!.emit({ type: "refused", why: "no" });
+    workers[1]!.emit({ type: "refused", why: "no" });
+    workers[2]!.die("late");
     expect(events.onRejected.mock.calls).toEqual([["no"]]);
     expect(events.onCrashed).not.toHaveBeenCalled();
     expect(events.onFinished).not.toHaveBeenCalled();
-    expect(benches.every((bench) => bench.over)).toBe(true);
+    expect(workers.every((worker) => worker.over)).toBe(true);
   });
 });

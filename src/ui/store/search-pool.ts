@@ -23,9 +23,9 @@ export function createSearchPool(
     };
     worker.onerror = (event) => {
       event.preventDefault?.();
-      emit({ type: "crashed", message: event.message || "it could not be loaded" });
+      emit({ type: "crashed", message: event.message || "it failed to load" });
     };
-    worker.onmessageerror = () => emit({ type: "crashed", message: "an answer could not be read" });
+    worker.onmessageerror = () => emit({ type: "crashed", message: "its response was unreadable" });
     return {
       search: (request) => worker.postMessage(request),
       stop: () => worker.postMessage({ type: "stop" } satisfies SearchCall),

@@ -11,15 +11,15 @@ import type {
 import { firstPage, type Page } from "./page.ts";
 import type { WorkerLike } from "./port.ts";
 import { emptyRun, type Run } from "./run.ts";
-import { BadRunSearch, poolSize, type Searched } from "./searching.ts";
+import { BadRunSearch, poolSize, type SearchDependencies } from "./searching.ts";
 
-class Bench implements WorkerLike {
+class FakeWorker implements WorkerLike {
   onmessage: WorkerLike["onmessage"] = null;
   onerror: WorkerLike["onerror"] = null;
   onmessageerror: WorkerLike["onmessageerror"] = null;
-  readonly asked: SearchCall[] = [];
+  readonly requests: SearchCall[] = [];
   postMessage(message: unknown): void {
-    this.asked.push(message as SearchCall);
+    this.requests.push(message as SearchCall);
   }
   terminate(): void {}
   send(reply: SearchReply): void {
@@ -52,20 +52,20 @@ const NOTHING: SearchReply = { type: "nothing", explored: EXPLORED };
 
 function found(interventions: number): SearchReply {
   const script = `scenario cap\nseed ${8 + interventions}\nat 1s crash n1\nuntil 2s\nhash v2-0123456789abcdef\n`;
-  const told = {
+  const counterexample = {
     script,
     interventions,
     at: 2_000_000,
     eli5: "Oops.",
     expert: "It broke.",
   } as Told;
-  return { type: "found", found: told, explored: EXPLORED };
+  return { type: "found", found: counterexample, explored: EXPLORED };
 }
 
-/** The lesson open in a laboratory that writes down what is asked of it. */
-function laboratory(cores: number) {
-  const benches: Bench[] = [];
-  const did: string[] = [];
+/** Creates a fake lab that has a lesson open and logs the calls made to it. */
+function fakeLab(cores: number) {
+  const workers: FakeWorker[] = [];
+  const calls: string[] = [];
   const page = createStore<Page>(() => ({
     ...firstPage(true, false),
     opened: 1,
@@ -83,14 +83,14 @@ function laboratory(cores: number) {
     branches: [{ id: 1, current: true, interventions: [] }] as unknown as Run["branches"],
   }));
   let playing = false;
-  const lab: Searched = {
+  const lab: SearchDependencies = {
     page,
     live,
     searchers: {
       cores,
       make: () => {
-        benches.push(new Bench());
-        return benches.at(-1)!;
+        workers.push(new FakeWorker());
+        return workers.at(-1)!;
       },
     },
     queries: {
@@ -101,7 +101,7 @@ function laboratory(cores: number) {
       open: (what) => {
         if (!("script" in what)) throw new Error(JSON.stringify(what));
         const from = what.from ? ` from ${what.from}` : "";
-        did.push(`open${from} ${what.script.replaceAll("\n", "; ")}`);
+        calls.push(`open${from} ${what.script.replaceAll("\n", "; ")}`);
         page.setState({ opened: page.getState().opened + 1 });
         return Promise.resolve(null);
       },
@@ -110,18 +110,18 @@ function laboratory(cores: number) {
       get playing() {
         return playing;
       },
-      seek: (to) => Promise.resolve(void did.push(`seek ${to}`)),
-      visit: (event) => Promise.resolve(void did.push(`visit ${event}`)),
+      seek: (to) => Promise.resolve(void calls.push(`seek ${to}`)),
+      visit: (event) => Promise.resolve(void calls.push(`visit ${event}`)),
       play: () => {
         playing = true;
-        did.push("play");
+        calls.push("play");
       },
       pause: () => {
         playing = false;
-        did.push("pause");
+        calls.push("pause");
       },
     },
-    notifications: { toast: (text) => did.push(`toast ${text}`) },
+    notifications: { toast: (text) => calls.push(`toast ${text}`) },
   };
   let now = 0;
   const search = new BadRunSearch(lab, () => now);
@@ -129,71 +129,71 @@ function laboratory(cores: number) {
     now += ms;
     vi.advanceTimersByTime(ms);
   };
-  /** Ready to search: the lesson's usual allowance has come. */
+  /** Prepares the search and supplies the lesson's default fault budget. */
   const prepare = (): void => {
     search.prepare();
-    benches.splice(0)[0]!.send({ type: "usual", allowance: FAULT_BUDGET });
+    workers.splice(0)[0]!.send({ type: "usual", allowance: FAULT_BUDGET });
   };
-  return { search, benches, did, page, live, prepare, pass };
+  return { search, workers, calls, page, live, prepare, pass };
 }
 
 describe("the search on the page", () => {
   beforeEach(() => vi.useFakeTimers());
   afterEach(() => vi.useRealTimers());
 
-  test("one core is left for the page; there is always one worker and never a crowd", () => {
+  test("leaves one core for the page and uses between one and eight workers", () => {
     expect([1, 2, 4, 9, 64, Number.NaN].map(poolSize)).toEqual([1, 1, 3, 8, 8, 1]);
   });
 
-  test("each worker gets its share; the settings are those on the stage", async () => {
-    const { search, benches, prepare } = laboratory(4);
+  test("gives each worker its share and uses the current settings", async () => {
+    const { search, workers, prepare } = fakeLab(4);
     prepare();
     search.choose({ seed: 7 });
     await search.start();
     const script = "scenario cap\nseed 7\nrule write-back off\n";
     const order = { method: "both", script, from: 0, seed: 7, allowance: FAULT_BUDGET };
-    expect(benches.map((bench) => bench.asked[0])).toMatchObject(
+    expect(workers.map((worker) => worker.requests[0])).toMatchObject(
       [0, 1, 2].map((index) => ({ ...order, share: { index, of: 3 } })),
     );
   });
 
-  test("to try everything from one moment on, under one seed, takes one worker", async () => {
-    const { search, benches, prepare } = laboratory(4);
+  test("uses one worker for an exhaustive search from the current time", async () => {
+    const { search, workers, prepare } = fakeLab(4);
     prepare();
     search.choose({ method: "exhaustive" });
     await search.start();
-    expect(benches).toHaveLength(3);
+    expect(workers).toHaveLength(3);
     search.choose({ from: "now" });
     await search.start();
-    expect(benches.slice(3).map((bench) => bench.asked[0])).toMatchObject([
+    expect(workers.slice(3).map((worker) => worker.requests[0])).toMatchObject([
       { method: "exhaustive", from: 5_000_000, share: { index: 0, of: 1 } },
     ]);
   });
 
-  test("from this moment on what was done before stays as it was", async () => {
-    const { search, benches, prepare, did } = laboratory(2);
+  test("keeps the run so far when searching from the current time", async () => {
+    const { search, workers, prepare, calls } = fakeLab(2);
     prepare();
     search.choose({ from: "now" });
     await search.start();
-    expect(did).toEqual(["pause"]);
-    expect(benches[0]!.asked[0]).toMatchObject({
+    expect(calls).toEqual(["pause"]);
+    expect(workers[0]!.requests[0]).toMatchObject({
       method: "both",
       script: "scenario cap\nseed 4\nuntil 5s\n",
       from: 5_000_000,
     });
   });
 
-  test("stopped half-way it keeps what was explored", async () => {
-    const { search, benches, prepare, pass } = laboratory(2);
+  test("keeps its progress when it is stopped early", async () => {
+    const { search, workers, prepare, pass } = fakeLab(2);
     prepare();
     await search.start();
     const progress = { phase: "walks", explored: EXPLORED, best: null } as const;
-    benches[0]!.send({ type: "progress", progress });
+    workers[0]!.send({ type: "progress", progress });
     pass(1_000);
     expect(search.state.getState().progress?.explored.runs).toBe(8);
     search.stop();
-    expect(benches[0]!.asked.at(-1)).toEqual({ type: "stop" });
-    benches[0]!.send({ type: "nothing", explored: { ...EXPLORED, runs: 11 } });
+    expect(workers[0]!.requests.at(-1)).toEqual({ type: "stop" });
+    workers[0]!.send({ type: "nothing", explored: { ...EXPLORED, runs: 11 } });
     const { phase, stopped, progress: kept } = search.state.getState();
     expect({ phase, stopped, runs: kept?.explored.runs }).toEqual({
       phase: "over",
@@ -202,84 +202,84 @@ describe("the search on the page", () => {
     });
   });
 
-  test("it ends by itself when its time is spent", async () => {
-    const { search, benches, prepare, pass } = laboratory(2);
+  test("stops when it reaches the time limit", async () => {
+    const { search, workers, prepare, pass } = fakeLab(2);
     prepare();
     search.choose({ seconds: 3 });
     await search.start();
     pass(2_900);
-    expect(benches[0]!.asked).toHaveLength(1);
+    expect(workers[0]!.requests).toHaveLength(1);
     pass(400);
-    expect(benches[0]!.asked.at(-1)).toEqual({ type: "stop" });
-    benches[0]!.send(NOTHING);
+    expect(workers[0]!.requests.at(-1)).toEqual({ type: "stop" });
+    workers[0]!.send(NOTHING);
     expect(search.state.getState()).toMatchObject({ phase: "over", stopped: false, found: null });
   });
 
-  test("what was found plays from its beginning, and the learner's own run comes back", async () => {
-    const { search, benches, did, prepare } = laboratory(2);
+  test("plays a counterexample from the start, and can restore the user's own run", async () => {
+    const { search, workers, calls, prepare } = fakeLab(2);
     search.watch();
     prepare();
     await search.start();
-    benches[0]!.send(found(1));
+    workers[0]!.send(found(1));
     expect(search.state.getState()).toMatchObject({ phase: "over", found: { interventions: 1 } });
     await search.show();
     await search.show({ event: 12, at: 0 });
-    expect(did).toEqual([
+    expect(calls).toEqual([
       "open from start scenario cap; seed 9; at 1s crash n1; until 2s; hash v2-0123456789abcdef; ",
       "seek 0",
       "play",
       "pause",
       "visit 12",
     ]);
-    did.length = 0;
+    calls.length = 0;
     await search.back();
-    expect(did).toEqual(["open scenario cap; seed 4; at 1s heal; ", "pause", "seek 5000000"]);
+    expect(calls).toEqual(["open scenario cap; seed 4; at 1s heal; ", "pause", "seek 5000000"]);
     expect(search.state.getState().own).toBeNull();
     expect(search.showing).toBe(false);
   });
 
-  test("it is stopped where it breaks what nobody promised; a broken promise stops it by itself", async () => {
-    const { search, benches, did, live, prepare } = laboratory(2);
+  test("pauses at a violation unless the run has already halted there", async () => {
+    const { search, workers, calls, live, prepare } = fakeLab(2);
     prepare();
     await search.start();
-    benches[0]!.send(found(1));
+    workers[0]!.send(found(1));
     await search.show();
-    did.length = 0;
+    calls.length = 0;
     live.setState({ time: 1_999_999 });
-    expect(did).toEqual([]);
+    expect(calls).toEqual([]);
     live.setState({ time: 2_000_400 });
-    expect(did).toEqual(["pause", "seek 2000000"]);
+    expect(calls).toEqual(["pause", "seek 2000000"]);
     await search.show();
-    did.length = 0;
+    calls.length = 0;
     live.setState({ time: 2_000_000, breakReason: {} as Run["breakReason"] });
-    expect(did).toEqual([]);
+    expect(calls).toEqual([]);
   });
 
-  test("a second find takes the place of the first; the learner’s own run is still the learner’s", async () => {
-    const { search, benches, did, page, prepare } = laboratory(2);
+  test("replaces the first counterexample with a second one and keeps the user's own run", async () => {
+    const { search, workers, calls, page, prepare } = fakeLab(2);
     prepare();
     await search.start();
-    benches[0]!.send(found(2));
+    workers[0]!.send(found(2));
     await search.show();
     const { own } = search.state.getState();
     search.searchOn();
-    benches[1]!.send(found(1));
+    workers[1]!.send(found(1));
     expect(search.showing).toBe(false);
     await search.show();
-    expect(did.filter((item) => item.startsWith("open"))).toHaveLength(2);
+    expect(calls.filter((item) => item.startsWith("open"))).toHaveLength(2);
     expect(search.state.getState().own).toEqual(own);
-    // Something else has been opened since: that is what comes back.
+    // Another run has been opened since, so that is the one to restore.
     page.setState({ opened: page.getState().opened + 1 });
     expect(search.showing).toBe(false);
     await search.show();
     expect(search.state.getState().own).not.toBe(own);
   });
 
-  test("a found run that somebody has changed on the stage is opened anew", async () => {
-    const { search, benches, did, live, prepare } = laboratory(2);
+  test("reopens a counterexample that the user has changed", async () => {
+    const { search, workers, calls, live, prepare } = fakeLab(2);
     prepare();
     await search.start();
-    benches[0]!.send(found(1));
+    workers[0]!.send(found(1));
     await search.show();
     const { own } = search.state.getState();
     live.setState({
@@ -287,16 +287,16 @@ describe("the search on the page", () => {
     });
     expect(search.showing).toBe(false);
     await search.show();
-    expect(did.filter((item) => item.startsWith("open"))).toHaveLength(2);
+    expect(calls.filter((item) => item.startsWith("open"))).toHaveLength(2);
     expect(search.state.getState().own).toEqual(own);
   });
 
-  test("knobs that a walk has turned are not taken for the learner’s choice; rules are switched on the stage", async () => {
-    const { search, benches, live, prepare } = laboratory(2);
+  test("ignores parameters that a random walk changed, but uses the current rules", async () => {
+    const { search, workers, live, prepare } = fakeLab(2);
     prepare();
     live.setState({ settings: { parameters: { mode: "CP" }, rules: { "write-back": true } } });
     await search.start();
-    benches[0]!.send(found(1));
+    workers[0]!.send(found(1));
     await search.show();
     live.setState({ settings: { parameters: { mode: "AP" }, rules: { "write-back": false } } });
     expect(search.settings).toEqual({ parameters: { mode: "CP" }, rules: { "write-back": false } });
@@ -304,26 +304,26 @@ describe("the search on the page", () => {
     expect(search.settings.parameters).toEqual({ mode: "AP" });
   });
 
-  test("it searches on for a shorter run, and keeps the one it has until it finds one", async () => {
-    const { search, benches, prepare } = laboratory(2);
+  test("searches for a shorter counterexample and keeps the current one until it finds one", async () => {
+    const { search, workers, prepare } = fakeLab(2);
     prepare();
     await search.start();
-    benches[0]!.send(found(5));
+    workers[0]!.send(found(5));
     search.searchOn();
-    const [first, second] = benches;
-    expect(second!.asked[0]).not.toEqual(first!.asked[0]);
+    const [first, second] = workers;
+    expect(second!.requests[0]).not.toEqual(first!.requests[0]);
     second!.send(found(5));
     expect(search.state.getState()).toMatchObject({ phase: "searching" });
     second!.send(found(2));
     expect(search.state.getState()).toMatchObject({ phase: "over", found: { interventions: 2 } });
   });
 
-  test("an impossible order is refused in a sentence, and the choices stay", async () => {
-    const { search, benches, prepare } = laboratory(4);
+  test("reports invalid options and keeps the user's choices", async () => {
+    const { search, workers, prepare } = fakeLab(4);
     prepare();
     search.choose({ allowance: { ...FAULT_BUDGET, crashes: -1 } });
     await search.start();
-    benches[0]!.send({ type: "refused", why: "crashes: “-1” is not a valid limit" });
+    workers[0]!.send({ type: "refused", why: "crashes: “-1” is not a valid limit" });
     expect(search.state.getState()).toMatchObject({
       phase: "ready",
       refusal: "Crashes: “-1” is not a valid limit",
@@ -331,50 +331,50 @@ describe("the search on the page", () => {
     });
   });
 
-  test("a worker that dies costs one sentence", async () => {
-    const { search, benches, prepare } = laboratory(3);
+  test("adds one message for each worker that crashes", async () => {
+    const { search, workers, prepare } = fakeLab(3);
     prepare();
     search.choose({ method: "walks" });
     await search.start();
-    benches[0]!.onerror?.({ message: "out of memory" } as ErrorEvent);
+    workers[0]!.onerror?.({ message: "out of memory" } as ErrorEvent);
     expect(search.state.getState().losses).toEqual([
-      "A search worker has stopped working (out of memory). The other one is still running.",
+      "A search worker stopped working (out of memory). The other one is still running.",
     ]);
     expect(search.state.getState().phase).toBe("searching");
-    benches[1]!.onerror?.({ message: "out of memory" } as ErrorEvent);
+    workers[1]!.onerror?.({ message: "out of memory" } as ErrorEvent);
     expect(search.state.getState().losses[1]).toContain(
       "No workers are left, but the results so far are saved.",
     );
     expect(search.state.getState().phase).toBe("over");
   });
 
-  test("a find is told where nobody looks at the search", async () => {
-    const { search, benches, did, prepare } = laboratory(2);
+  test("shows a toast for a result only if no view is watching", async () => {
+    const { search, workers, calls, prepare } = fakeLab(2);
     prepare();
     const leave = search.watch();
     await search.start();
-    benches[0]!.send(found(3));
-    expect(did).toEqual([]);
+    workers[0]!.send(found(3));
+    expect(calls).toEqual([]);
     leave();
     leave();
     search.searchOn();
-    benches[1]!.send(found(2));
-    expect(did).toEqual(["toast Found a counterexample. It broke."]);
+    workers[1]!.send(found(2));
+    expect(calls).toEqual(["toast Found a counterexample. It broke."]);
   });
 
-  test("another lesson begins anew, and ends what was searched for the one before", async () => {
-    const { search, benches, page, prepare } = laboratory(2);
+  test("resets and cancels the search when another lesson is opened", async () => {
+    const { search, workers, page, prepare } = fakeLab(2);
     prepare();
     expect(search.state.getState().choices?.allowance).toEqual(FAULT_BUDGET);
     search.prepare();
-    expect(benches).toHaveLength(0);
+    expect(workers).toHaveLength(0);
     await search.start();
     const manifest = { ...page.getState().manifest!, scenario: "raft-election" };
     page.setState({ manifest });
     expect(search.state.getState()).toMatchObject({ phase: "ready", choices: null });
-    benches[0]!.send(found(1));
+    workers[0]!.send(found(1));
     expect(search.state.getState().found).toBeNull();
     search.prepare();
-    expect(benches[1]!.asked[0]).toMatchObject({ type: "usual" });
+    expect(workers[1]!.requests[0]).toMatchObject({ type: "usual" });
   });
 });

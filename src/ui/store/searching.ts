@@ -8,7 +8,7 @@ import type {
   SearchReply,
   Told,
 } from "../../worker/messages/searching.ts";
-import type { Opening } from "./load-run.ts";
+import type { RunLoader } from "./load-run.ts";
 import type { WorkerLike } from "./port.ts";
 import { asSentence, capitalized, errorText } from "./rejection.ts";
 import type { Run } from "./run.ts";
@@ -21,46 +21,46 @@ import type { NotificationActions } from "./slices/notifications.ts";
 import type { SessionSlice } from "./slices/session.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 
-/** What is to be searched, as the learner has chosen it. Numbers are kept as they are written. */
+/** The search options that the user chose. Numbers are stored as entered, without validation. */
 export interface SearchChoices {
   readonly from: "start" | "now";
   readonly allowance: FaultBudget;
   readonly method: Method;
-  /** Wall seconds. */
+  /** The time limit, in wall seconds. */
   readonly seconds: number;
   readonly seed: number;
 }
 
-/** A search and what came of it. */
+/** The state and results of a counterexample search. */
 export interface Searching {
-  /** Null until the lesson's usual allowance is known. */
+  /** The search options, or null until the lesson's default fault budget has loaded. */
   readonly choices: SearchChoices | null;
   readonly phase: "ready" | "searching" | "stopping" | "over";
-  /** Null before anybody has searched; at the end all that was explored. */
+  /** How much has been explored, or null before the first search. It keeps its final value when the search ends. */
   readonly progress: Progress | null;
-  /** How long it has searched, in wall ms. */
+  /** The elapsed search time, in wall ms. */
   readonly took: number;
   readonly workers: number;
-  /** What became of workers that died, a sentence each. */
+  /** One message for each worker that crashed. */
   readonly losses: readonly string[];
   readonly found: Told | null;
-  /** The lesson that the found run belongs to. */
+  /** The ID of the lesson that the counterexample belongs to. */
   readonly lesson: string | null;
-  /** Looking for a shorter run than the one that was found. */
+  /** Whether the search is looking for a shorter counterexample than the current one. */
   readonly shortening: boolean;
-  /** Why nobody searched; null when somebody did. */
+  /** The reason why the search couldn't start, otherwise null. */
   readonly refusal: string | null;
   readonly stopped: boolean;
-  /** The learner's own run, while a found one is on the stage. */
+  /** The user's own run, saved while a counterexample is on the canvas. */
   readonly own: { readonly script: string; readonly time: number } | null;
 }
 
-type Order = Extract<SearchCall, { type: "search" }>;
+type SearchRequest = Extract<SearchCall, { type: "search" }>;
 
-/** More workers than this win nothing: memory runs short before the time does. */
+/** The most workers to use. More don't help, because the search runs out of memory before it runs out of time. */
 const MAX_WORKERS = 8;
-/** Panels see the count this often, in wall ms. */
-const OFTEN = 250;
+/** How often the panels' progress is updated, in wall ms. */
+const PROGRESS_INTERVAL = 250;
 
 const EMPTY: Searching = {
   choices: null,
@@ -77,43 +77,44 @@ const EMPTY: Searching = {
   own: null,
 };
 
-/** What a search needs of the laboratory. */
-export interface Searched {
+/** The parts of the lab that a search uses. */
+export interface SearchDependencies {
   readonly page: StoreApi<AppearanceSlice & SessionSlice>;
   readonly live: StoreApi<Run>;
   readonly searchers: { readonly cores: number; make(): WorkerLike };
   readonly queries: Pick<Queries, "record" | "branchScript">;
-  readonly opening: Pick<Opening, "open">;
+  readonly opening: Pick<RunLoader, "open">;
   readonly transport: Pick<PlaybackControls, "playing" | "play" | "pause" | "seek" | "visit">;
   readonly notifications: NotificationActions;
 }
 
-/** How many workers search on a machine that does so many things at once: one is left for the page. */
+/** Returns the number of search workers for a machine with this many cores, leaving one core for the page. */
 export function poolSize(cores: number): number {
   return Math.max(1, Math.min(MAX_WORKERS, Math.floor(cores || 1) - 1));
 }
 
-/** Looks for a run that breaks a promise, in workers of its own, and brings what was found onto the stage. */
+/** Searches for a run that violates an invariant, using a pool of workers, and shows the result on the canvas. */
 export class BadRunSearch {
   readonly state: StoreApi<Searching> = createStore<Searching>(() => EMPTY);
   #pool: WebSearchPool | null = null;
   #clock: ReturnType<typeof setInterval> | undefined;
-  #began = 0;
+  #startedAt = 0;
   #watchers = 0;
-  #asked: string | null = null;
+  #preparedLesson: string | null = null;
 
-  /** @param now wall ms. */
+  /** @param now returns the wall time in ms. */
   constructor(
-    private readonly lab: Searched,
+    private readonly lab: SearchDependencies,
     private readonly now: () => number = () => performance.now(),
   ) {
     lab.page.subscribe(({ manifest }) => {
-      // Another lesson is open: what is searched there has nothing to do with this one.
-      if (manifest && this.#asked !== null && manifest.scenario !== this.#asked) this.#forget();
+      // Discard the search when a different lesson is opened.
+      if (manifest && this.#preparedLesson !== null && manifest.scenario !== this.#preparedLesson)
+        this.#reset();
     });
   }
 
-  /** Somebody looks at the search. Answers what ends that. */
+  /** Registers a view that shows the search. Returns a function that unregisters it. */
   watch(): () => void {
     this.#watchers += 1;
     let over = false;
@@ -123,18 +124,18 @@ export class BadRunSearch {
     };
   }
 
-  /** Fetches what may usually happen in the open lesson, where it is not known yet. */
+  /** Loads the open lesson's default fault budget, unless it has already been requested. */
   prepare(): void {
     const lesson = this.lab.page.getState().manifest?.scenario ?? null;
-    if (lesson === null || lesson === this.#asked) return;
-    this.#forget();
-    this.#asked = lesson;
+    if (lesson === null || lesson === this.#preparedLesson) return;
+    this.#reset();
+    this.#preparedLesson = lesson;
     const worker = this.lab.searchers.make();
     const end = (): void => worker.terminate();
     const fail = (why: string): void => {
       end();
-      if (this.#asked !== lesson) return;
-      this.#asked = null;
+      if (this.#preparedLesson !== lesson) return;
+      this.#preparedLesson = null;
       this.state.setState({ refusal: `The search couldn’t start (${why}).` });
     };
     worker.onmessage = ({ data }) => {
@@ -142,7 +143,7 @@ export class BadRunSearch {
       if (reply.type === "refused") return fail(reply.why);
       if (reply.type !== "usual") return;
       end();
-      if (this.#asked !== lesson) return;
+      if (this.#preparedLesson !== lesson) return;
       const { allowance } = reply;
       this.state.setState({
         choices: { from: "start", allowance, method: "both", seconds: 60, seed: 1 },
@@ -150,7 +151,7 @@ export class BadRunSearch {
     };
     worker.onerror = (event) => {
       event.preventDefault?.();
-      fail(event.message || "it could not be loaded");
+      fail(event.message || "it failed to load");
     };
     const { manifest } = this.lab.page.getState();
     const { settings } = this.lab.live.getState();
@@ -164,15 +165,15 @@ export class BadRunSearch {
   }
 
   /**
-   * Under which settings it searches: those of the run on the stage. Where that is one that was found, a walk may have
-   * changed its knobs; then those of the learner's own run.
+   * The settings to search under, which are those of the run on the canvas. If that run is a counterexample, a random
+   * walk may have changed its parameters, so the parameters of the user's own run apply instead.
    */
   get settings(): Run["settings"] {
     const { settings } = this.lab.live.getState();
-    return this.#occupied ? { ...settings, parameters: this.#parameters } : settings;
+    return this.#showsAnyResult ? { ...settings, parameters: this.#parameters } : settings;
   }
 
-  /** Searches from the beginning of the allowance; whatever was found before is let go. */
+  /** Starts a new search and discards the previous result. */
   async start(): Promise<void> {
     const { choices } = this.state.getState();
     const { manifest } = this.lab.page.getState();
@@ -194,40 +195,40 @@ export class BadRunSearch {
     }
   }
 
-  /** Looks among other runs for one with fewer interventions than the one that was found. */
+  /** Searches with different seeds for a counterexample that has fewer interventions than the current one. */
   searchOn(): void {
     const { found, choices } = this.state.getState();
-    if (!found || !choices || !this.#order) return;
+    if (!found || !choices || !this.#lastRequest) return;
     this.state.setState({ shortening: true, stopped: false });
-    const { script, from, seed } = this.#order;
+    const { script, from, seed } = this.#lastRequest;
     this.#run(script, from, seed + 1_000);
   }
 
-  /** Ends the search; what was explored stays. */
+  /** Stops the search and keeps the results so far. */
   stop(): void {
     if (this.state.getState().phase !== "searching") return;
     this.state.setState({ phase: "stopping", stopped: true });
     this.#pool?.stop();
   }
 
-  // ── What was found, on the stage ────────────────────────────────────────────────────────────────────────────
+  // ── Showing the counterexample ── ────────────────────────────────────────────────────────────────────────────
 
-  /** Opens the found run and plays it from its beginning, or goes to one of its moments. */
+  /** Opens the counterexample and plays it from the start, or jumps to one of its events. */
   async show(to: { readonly event: number; readonly at: number } | null = null): Promise<void> {
     const { found, own } = this.state.getState();
     if (!found) return;
     if (!this.showing) {
-      // What stands there now is the learner's own, unless it was found by an earlier search.
-      const kept = this.#occupied ? own : await this.#ownRun();
+      // Save the current run as the user's own, unless it is a counterexample from an earlier search.
+      const kept = this.#showsAnyResult ? own : await this.#ownRun();
       const refusal = await this.lab.opening.open({ script: found.script, from: "start" });
       if (refusal) return this.lab.notifications.toast(asSentence(refusal), "wrong");
       const { opened } = this.lab.page.getState();
-      this.#shown = { opened, script: found.script, course: this.#course };
+      this.#shown = { opened, script: found.script, branchKey: this.#branchKey };
       this.state.setState({ own: kept });
     }
     if (to) {
       this.lab.transport.pause();
-      // An event that has not been played yet cannot be visited.
+      // An event can't be visited until it has been simulated.
       if (this.lab.live.getState().end < to.at) await this.lab.transport.seek(to.at);
       return this.lab.transport.visit(to.event);
     }
@@ -236,27 +237,27 @@ export class BadRunSearch {
     this.#stopAt(found.at);
   }
 
-  /** Whether the found run is on the stage, and nobody has changed it there. */
+  /** Whether the counterexample is on the canvas and the user hasn't changed it. */
   get showing(): boolean {
     return (
-      this.#occupied &&
+      this.#showsAnyResult &&
       this.#shown?.script === this.state.getState().found?.script &&
-      this.#shown?.course === this.#course
+      this.#shown?.branchKey === this.#branchKey
     );
   }
 
-  /** Which future is on the stage, and how much is done in it. */
-  get #course(): string {
-    const branch = this.lab.live.getState().branches.find((candidate) => candidate.current);
+  /** A key made of the current branch and its number of interventions, used to detect changes. */
+  get #branchKey(): string {
+    const branch = this.lab.live.getState().branches.find((branch) => branch.current);
     return `${branch?.id} ${branch?.interventions.length}`;
   }
 
-  /** Whether any found run is on the stage, this one or an earlier one. */
-  get #occupied(): boolean {
+  /** Whether the canvas shows a counterexample from this search or an earlier one. */
+  get #showsAnyResult(): boolean {
     return this.#shown?.opened === this.lab.page.getState().opened;
   }
 
-  /** Puts the learner's own run back as it was. */
+  /** Restores the user's own run. */
   async back(): Promise<void> {
     const { own } = this.state.getState();
     if (!own) return;
@@ -268,31 +269,32 @@ export class BadRunSearch {
     this.state.setState({ own: null });
   }
 
-  #order: { readonly script: string; readonly from: number; readonly seed: number } | null = null;
+  #lastRequest: { readonly script: string; readonly from: number; readonly seed: number } | null =
+    null;
   #parameters: Run["settings"]["parameters"] = {};
   #shown: {
     readonly opened: number;
     readonly script: string;
-    readonly course: string;
+    readonly branchKey: string;
   } | null = null;
-  #quit: (() => void) | null = null;
+  #unsubscribe: (() => void) | null = null;
 
   async #ownRun(): Promise<Searching["own"]> {
     const { time, branches } = this.lab.live.getState();
-    const branch = branches.find((candidate) => candidate.current)?.id;
+    const branch = branches.find((branch) => branch.current)?.id;
     return branch === undefined
       ? null
       : { script: await this.lab.queries.branchScript(branch), time };
   }
 
-  /** A run that breaks what nobody promised does not stop by itself: it is stopped where it breaks. */
+  /** Pauses playback at the violation. A run stops by itself only if the violated invariant is guaranteed. */
   #stopAt(time: number): void {
-    this.#quit?.();
-    this.#quit = this.lab.live.subscribe((run) => {
+    this.#unsubscribe?.();
+    this.#unsubscribe = this.lab.live.subscribe((run) => {
       if (this.showing && this.lab.transport.playing && run.time < time) return;
-      this.#quit?.();
-      this.#quit = null;
-      // A broken promise has stopped it already.
+      this.#unsubscribe?.();
+      this.#unsubscribe = null;
+      // The run has already halted if it has a break reason.
       if (run.breakReason || !this.showing || run.time < time || !this.lab.transport.playing)
         return;
       this.lab.transport.pause();
@@ -302,8 +304,8 @@ export class BadRunSearch {
 
   // ── The workers ─────────────────────────────────────────────────────────────────────────────────────────────
 
-  #forget(): void {
-    this.#asked = null;
+  #reset(): void {
+    this.#preparedLesson = null;
     this.#pool?.close();
     this.#pool = null;
     clearInterval(this.#clock);
@@ -313,43 +315,43 @@ export class BadRunSearch {
   #run(script: string, from: number, seed: number): void {
     const { choices } = this.state.getState();
     if (!choices) return;
-    this.#order = { script, from, seed };
+    this.#lastRequest = { script, from, seed };
     this.#pool?.close();
     const { searchers } = this.lab;
     const pool = createSearchPool(() => searchers.make(), {
-      onFound: (found) => this.#found(found),
-      onCrashed: (why) => this.#lost(why),
-      onFinished: () => this.#over(),
+      onFound: (found) => this.#onFound(found),
+      onCrashed: (why) => this.#onWorkerCrashed(why),
+      onFinished: () => this.#onFinished(),
       onRejected: (why) => {
         clearInterval(this.#clock);
         this.state.setState({ phase: "ready", refusal: capitalized(why), progress: null });
       },
     });
     this.#pool = pool;
-    this.#began = this.now();
+    this.#startedAt = this.now();
     const { allowance, method, seconds } = choices;
-    const orders = shares(
+    const requests = splitRequest(
       { type: "search", script, from, allowance, method, seed },
       poolSize(searchers.cores),
     );
-    const workers = orders.length;
+    const workers = requests.length;
     this.state.setState({ phase: "searching", workers, losses: [], took: 0, progress: null });
-    pool.start(orders);
+    pool.start(requests);
     clearInterval(this.#clock);
     this.#clock = setInterval(() => {
       this.#updateProgress();
-      if (this.now() - this.#began < seconds * 1_000) return;
+      if (this.now() - this.#startedAt < seconds * 1_000) return;
       clearInterval(this.#clock);
       if (this.state.getState().phase === "searching") pool.stop();
-    }, OFTEN);
+    }, PROGRESS_INTERVAL);
   }
 
   #updateProgress(): void {
-    const took = this.now() - this.#began;
+    const took = this.now() - this.#startedAt;
     this.state.setState({ progress: this.#pool?.progress ?? null, took });
   }
 
-  #found(found: Told): boolean {
+  #onFound(found: Told): boolean {
     const { found: best, shortening } = this.state.getState();
     if (shortening && best && found.interventions >= best.interventions) return false;
     this.state.setState({ found });
@@ -360,7 +362,7 @@ export class BadRunSearch {
     return true;
   }
 
-  #lost(why: string): void {
+  #onWorkerCrashed(why: string): void {
     const left = this.#pool?.searching ?? 0;
     const rest =
       left === 0
@@ -369,12 +371,12 @@ export class BadRunSearch {
     const { losses } = this.state.getState();
     const lost =
       losses.length === 0
-        ? `A search worker has stopped working (${why}).`
-        : `Another search worker has stopped working (${why}).`;
+        ? `A search worker stopped working (${why}).`
+        : `Another search worker stopped working (${why}).`;
     this.state.setState({ losses: [...losses, `${lost} ${rest}`] });
   }
 
-  #over(): void {
+  #onFinished(): void {
     clearInterval(this.#clock);
     this.#updateProgress();
     this.state.setState({ phase: "over" });
@@ -382,19 +384,25 @@ export class BadRunSearch {
 }
 
 /**
- * Who does what: each worker takes its own walks, and explores exhaustively under a seed of its own. From a moment of a run
- * on there is but one seed, so that one worker is enough to try everything.
+ * Divides a search among workers. Each one takes its own random walks and explores exhaustively with its own seed. An
+ * exhaustive search that starts in the middle of a run has only one seed, so it uses a single worker.
  */
-function shares(order: Omit<Order, "share">, workers: number): readonly Order[] {
-  const of = order.method === "exhaustive" && order.from > 0 ? 1 : workers;
-  return Array.from({ length: of }, (_, index): Order => ({ ...order, share: { index, of } }));
+function splitRequest(
+  request: Omit<SearchRequest, "share">,
+  workers: number,
+): readonly SearchRequest[] {
+  const of = request.method === "exhaustive" && request.from > 0 ? 1 : workers;
+  return Array.from({ length: of }, (_, index): SearchRequest => ({
+    ...request,
+    share: { index, of },
+  }));
 }
 
-/** One search for each laboratory; it goes on while no panel shows it. */
-const searches = new WeakMap<Searched, BadRunSearch>();
+/** Each lab has one search, which keeps running when its panel is closed. */
+const searches = new WeakMap<SearchDependencies, BadRunSearch>();
 
-/** The laboratory's search. */
-export function searchOf(lab: Searched): BadRunSearch {
+/** Returns the lab's search, creating it on first use. */
+export function searchOf(lab: SearchDependencies): BadRunSearch {
   let search = searches.get(lab);
   if (!search) searches.set(lab, (search = new BadRunSearch(lab)));
   return search;

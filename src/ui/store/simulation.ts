@@ -5,8 +5,8 @@ import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Reply, Request } from "../../worker/messages/index.ts";
 import { Playback } from "./playback.ts";
 import { openPort, type Port, type WorkerLike } from "./port.ts";
-import { refusalIn, type Rejection } from "./rejection.ts";
-import { emptyRun, fold, type Run } from "./run.ts";
+import { getRejection, type Rejection } from "./rejection.ts";
+import { emptyRun, applyFrame, type Run } from "./run.ts";
 import type { ChallengeSlice } from "./slices/challenge.ts";
 import type { ExplanationsSlice } from "./slices/explanations.ts";
 import type { InterventionsSlice } from "./slices/interventions.ts";
@@ -17,7 +17,7 @@ import type { PresenterSlice } from "./slices/presenter.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { SessionSlice } from "./slices/session.ts";
 import type { ToolsSlice } from "./slices/tools.ts";
-import type { TransportSlice } from "./slices/transport.ts";
+import type { PlaybackSlice } from "./slices/transport.ts";
 import { nearestSpeed } from "./speed.ts";
 import type { Taps } from "./taps.ts";
 
@@ -32,30 +32,30 @@ type State = ChallengeSlice &
   SelectionSlice &
   SessionSlice &
   ToolsSlice &
-  TransportSlice;
+  PlaybackSlice;
 
-/** Panels see the run this often while it plays, in wall ms. */
+/** How often the panels are updated during playback, in wall ms. */
 const PANEL_INTERVAL = 200;
 
-/** A worker that dies again within so many wall ms is not replaced: the run itself may kill it. */
-const DIES_AGAIN = 30_000;
+/** A worker that crashes again within this many wall ms isn't replaced, because the run itself may be the cause. */
+const CRASH_LOOP_WINDOW = 30_000;
 
 /**
- * The worker's run, mirrored in the page. `live` follows every frame and is for what draws; `page.shown` changes a few
- * times a second and is for panels.
+ * Mirrors the worker's run in the page. `live` updates on every frame, for views that draw. `page.shown` updates a few
+ * times per second, for panels.
  */
 export class Simulation {
   readonly live: StoreApi<Run> = createStore<Run>(() => emptyRun());
   readonly playback = new Playback();
-  /** Called whenever the standing of what the page follows has changed. */
+  /** Callbacks to notify when the status of the exercise or challenge attempt changes. */
   readonly followers = new Set<(standing: AttemptStatus) => void>();
   #port: Port;
   #shownAt = 0;
-  /** How the open run begins, as a script; null while none is open in a living worker. */
+  /** The script lines that start the open run, or null if no live worker has a run open. */
   #start: string | null = null;
   #replacedAt = -Infinity;
 
-  /** @param now wall ms. */
+  /** @param now returns the wall time in ms. */
   constructor(
     private readonly page: StoreApi<State>,
     private readonly makeWorker: () => WorkerLike,
@@ -70,21 +70,21 @@ export class Simulation {
     return this.playback.phase === "playing";
   }
 
-  /** Asks the worker. To open something after the worker broke starts a new one. */
+  /** Sends a request to the worker. If the worker has crashed, an `open` request starts a new one. */
   request(request: Request): Promise<Reply> {
     if (this.#port.broken && request.type === "open") this.#port = this.#connect();
     if (request.type === "open") this.stop();
-    return this.#port.ask(request);
+    return this.#port.request(request);
   }
 
-  /** Ends a long way through the run where it has got to. */
+  /** Interrupts a long seek and leaves the playhead at the time that it has reached. */
   stop(): void {
     this.#port.stop();
   }
 
-  /** Asks the worker to do something. Returns null, or why nothing was done. */
+  /** Sends a request to the worker. Returns null, or the reason why it was rejected. */
   async attempt(request: Request): Promise<Rejection | null> {
-    return refusalIn(await this.request(request));
+    return getRejection(await this.request(request));
   }
 
   #connect(): Port {
@@ -96,17 +96,17 @@ export class Simulation {
     );
   }
 
-  /** A run is its script: a new worker plays it again, up to the playhead. */
+  /** Recovers from a worker crash by replaying the run's script up to the playhead in a new worker. */
   async #replaceWorker(why: string): Promise<void> {
     const start = this.playback.phase === "loading" ? null : this.#start;
     this.#start = null;
     this.page.setState({ progress: null });
-    if (start === null || this.now() - this.#replacedAt < DIES_AGAIN)
+    if (start === null || this.now() - this.#replacedAt < CRASH_LOOP_WINDOW)
       return this.playback.send({ type: "FAIL", why });
     this.#replacedAt = this.now();
     const { branches, time } = this.live.getState();
     const { captions, manifest } = this.page.getState();
-    // A recording brings its own.
+    // A recording already contains its interventions.
     const steps = manifest?.recording
       ? []
       : (branches.find(({ current }) => current)?.interventions ?? []);
@@ -125,14 +125,14 @@ export class Simulation {
     if (this.page.getState().progress) this.page.setState({ progress: null });
     if (reply.type === "opened") {
       this.#start = reply.start;
-      this.live.setState(fold(emptyRun(), reply.frame, this.now()), true);
+      this.live.setState(applyFrame(emptyRun(), reply.frame, this.now()), true);
       this.page.setState((page) => afterOpening(page, reply));
       this.playback.send({ type: "OPENED" });
-      this.#checkAlarm(reply.frame);
+      this.#checkBreakReason(reply.frame);
       this.#updatePanels();
     } else if (reply.type === "frame") {
-      this.live.setState(fold(this.live.getState(), reply.frame, this.now()), true);
-      this.#checkAlarm(reply.frame);
+      this.live.setState(applyFrame(this.live.getState(), reply.frame, this.now()), true);
+      this.#checkBreakReason(reply.frame);
       if (reply.frame.followed)
         for (const follower of this.followers) follower(reply.frame.followed);
       if (!this.playing || this.now() - this.#shownAt >= PANEL_INTERVAL)
@@ -140,10 +140,10 @@ export class Simulation {
     }
   }
 
-  #checkAlarm(frame: Frame): void {
-    // A scene expects what happens in it, and tells it by itself.
-    const told = this.page.getState().place.type === "scenes";
-    this.playback.send({ type: frame.breakReason && !told ? "ALARM" : "CALM" });
+  #checkBreakReason(frame: Frame): void {
+    // Don't halt in a lesson's scene. Its violations are expected, and its text explains them.
+    const inScene = this.page.getState().place.type === "scenes";
+    this.playback.send({ type: frame.breakReason && !inScene ? "ALARM" : "CALM" });
   }
 
   readonly #updatePanels = (): void => {
@@ -161,7 +161,7 @@ function afterOpening(
   const otherLesson =
     page.manifest?.scenario !== manifest.scenario || page.manifest.recording !== manifest.recording;
   const nodes = (of: Manifest | null): string | undefined => of?.nodes.map(({ id }) => id).join();
-  // A scene's run may play in another lesson's laboratory; the reader stays in their lesson.
+  // A scene may use another lesson's scenario, but the learner stays in the current lesson.
   const lesson = page.place.type === "scenes" ? page.place.lesson : manifest.scenario;
   const sameNodes = !otherLesson && nodes(page.manifest) === nodes(manifest);
   return {
@@ -174,7 +174,7 @@ function afterOpening(
     why: null,
     captions: {},
     replacedRuns: [],
-    // What was pointed at may not be there any more.
+    // The selected or hovered target may no longer exist.
     ...(sameNodes ? {} : { selected: null, pointed: null }),
     ...(otherLesson
       ? {
@@ -186,7 +186,7 @@ function afterOpening(
         }
       : {}),
     ...(manifest.recording && { panel: null, drawer: "spacetime", attempt: null }),
-    // A trace of another program is opened for its diagram.
+    // For a trace imported from another program, open the space-time diagram right away.
     ...(manifest.recording && !lessonOf(lesson) && { drawerOpen: true, moreTools: true }),
   };
 }

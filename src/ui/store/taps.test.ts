@@ -12,7 +12,7 @@ function setUp() {
   return { taps, done, drawFrame, doing: (what: string) => () => void done.push(what) };
 }
 
-test("without a finger, everything is done at once", () => {
+test("runs work immediately if there was no touch", () => {
   const { taps, done, doing } = setUp();
   taps.clicked();
   taps.after(doing("next"));
@@ -32,9 +32,9 @@ test("work waits until the frame after the click is drawn, and is then done once
 });
 
 test.each([
-  ["a finger that has dragged makes no click", false],
+  ["a drag fires no click", false],
   ["a hidden tab draws no frame", true],
-])("nothing waits for ever: %s", (_, clicks) => {
+])("never defers work forever: %s", (_, clicks) => {
   const { taps, done, doing } = setUp();
   taps.lifted();
   taps.after(doing("draw"));

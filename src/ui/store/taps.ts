@@ -1,53 +1,56 @@
-/** A browser sends a tap's click within so many wall ms; after a drag it sends none. */
-const CLICKS = 50;
-/** A tab that has just been hidden draws no picture: nothing waits for one longer than so many wall ms. */
-const DRAWS = 200;
+/** How long to wait for a tap's click event, in wall ms. After a drag, the browser doesn't send one. */
+const CLICK_TIMEOUT = 50;
+/** The longest wait for the next paint, in wall ms. A tab that has just been hidden never paints. */
+const PAINT_TIMEOUT = 200;
 
 /**
- * The picture that answers a tap comes first. From the moment a finger lifts until that picture is drawn, the run, the stage and the
- * panels wait: on a slow phone each of their frames would delay the answer by 40 ms or more.
+ * Gives priority to the visual response to a tap. From the time the finger lifts until the next paint, updates to the
+ * run, the canvas, and the panels are deferred. On a slow phone, each of them would delay the response by 40 ms or
+ * more.
  */
 export class Taps {
   #waiting: Set<() => void> | null = null;
   #due: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param nextFrame calls back just before the next picture is drawn. */
+  /** @param nextFrame schedules a callback for just before the next paint. */
   constructor(private readonly nextFrame: (callback: () => void) => void) {}
 
-  /** Whether a tap waits for its picture. */
+  /** Whether the response to a tap has yet to be painted. */
   get answering(): boolean {
     return this.#waiting !== null;
   }
 
-  /** Does something at once, or when the tap has its picture. A function that waits already is called only once. */
-  after(act: () => void): void {
-    if (this.#waiting === null) act();
-    else this.#waiting.add(act);
+  /**
+   * Calls a function now, or after the response to a pending tap is painted. A function that is queued twice runs once.
+   */
+  after(callback: () => void): void {
+    if (this.#waiting === null) callback();
+    else this.#waiting.add(callback);
   }
 
-  /** A finger has left the screen. */
+  /** Call this when a finger leaves the screen. */
   lifted(): void {
     this.#waiting ??= new Set();
-    this.#endIn(CLICKS);
+    this.#endIn(CLICK_TIMEOUT);
   }
 
-  /** The browser has made a click of it. */
+  /** Call this when the browser fires a click event. */
   clicked(): void {
     if (this.#waiting === null) return;
-    this.#endIn(DRAWS);
+    this.#endIn(PAINT_TIMEOUT);
     this.nextFrame(() => this.#endIn(0));
   }
 
-  /** Does what has waited, now. */
+  /** Runs all deferred work immediately. */
   end(): void {
     clearTimeout(this.#due);
-    const acts = this.#waiting ?? [];
+    const callbacks = this.#waiting ?? [];
     this.#waiting = null;
-    for (const act of acts) {
+    for (const callback of callbacks) {
       try {
-        act();
+        callback();
       } catch (error) {
-        // The others are not to blame: the stage and the panels must still catch up.
+        // Keep going, because the canvas and the panels still need their updates.
         reportError(error);
       }
     }

@@ -8,23 +8,23 @@ import { Notice } from "../../features/overlays/Notice.tsx";
 import { Transport } from "../../features/playback/PlaybackBar.tsx";
 import { linkTo } from "../../store/routes.ts";
 import { Overlays } from "../Overlays.tsx";
-import { StageBox } from "../StageBox.tsx";
+import { CanvasBox } from "../StageBox.tsx";
 import styles from "./Embed.module.css";
 
-/** In a frame of another page: stage, caption and transport alone, as large as the frame is. */
+/** The layout for an iframe: only the canvas, the caption, and the playback bar, sized to fill the frame. */
 export function EmbedLayout() {
   const title = usePage((page) => page.card?.title ?? "A recording");
   return (
     <div className={styles.embed}>
-      {/* No main landmark: that one is the embedding page's. */}
+      {/* The main landmark belongs to the embedding page, so this is a section. */}
       <section aria-label="Run" className={styles.lab}>
         <h1 className="hidden">{title}</h1>
         <Notice />
-        <StageBox />
-        <div className={styles.told}>
+        <CanvasBox />
+        <div className={styles.status}>
           <Caption />
           <UndoButton onlyWhenUseful />
-          <OpenWhole />
+          <OpenFullApp />
         </div>
         <Transport />
       </section>
@@ -33,13 +33,14 @@ export function EmbedLayout() {
   );
 }
 
-/** Leads to the whole page with the same run, in a window of its own. */
-function OpenWhole() {
+/** A link that opens the same run in the full app, in a new window. */
+function OpenFullApp() {
   const lab = useLab();
   const lesson = usePage((page) => page.manifest?.scenario ?? "cap");
   const open = (event: MouseEvent): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    // The run is packed after the click, and browsers open windows only within one: it is opened now and led there then.
+    // Browsers allow a new window only during a click, but packing the run is asynchronous. Open the window now and
+    // navigate it later.
     const whole = window.open("about:blank", "_blank");
     if (!whole) return;
     event.preventDefault();

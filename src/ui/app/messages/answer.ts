@@ -1,46 +1,45 @@
 /**
- * The page object for a page that shows this one in a frame.
+ * Exposes `window.netsplit` to an embedding page through `postMessage`.
  *
- * Any page may do so and ask for anything. That is safe: the laboratory has no accounts and no secrets, a message can do
- * no more than a visitor's hand on the same page, what is sent is data that is checked and never run as code, and the
- * answer goes to the one who asked.
+ * Any origin can make any call. This is safe because the lab has no accounts or secrets, a message can do only what the
+ * user could do directly, its contents are validated and never run as code, and each response goes only to the sender.
  */
 import type { PageEvents, PageObject } from "../page-object.ts";
 import { readMessage } from "./calls.ts";
 
-/** An embedding page is sent frames this often at most, in wall ms. */
+/** The minimum time between `frame` events to the embedding page, in wall ms. */
 const PACE = 50;
 
 type Send = (message: object) => void;
 
-/** Answers messages from now on, and lets the embedding page know when the laboratory is ready. */
+/** Starts responding to the embedding page's messages, and notifies it when the lab is ready. */
 export function answerEmbeddingPage(page: PageObject, embedding: Window): void {
   const subscribed = new Set<keyof PageEvents>();
   window.addEventListener("message", (event: MessageEvent<unknown>) => {
     if (event.source !== embedding) return;
     const message = readMessage(event.data);
     if (!message) return;
-    // A sandboxed page has no origin that could be named.
+    // A sandboxed page has an opaque origin, which can't be used as a target.
     const target = event.origin === "null" ? "*" : event.origin;
     const send: Send = (message) => embedding.postMessage({ netsplit: 1, ...message }, target);
     const { id } = message;
-    const refuse = (error: string): void => send({ id, ok: false, error });
+    const reject = (error: string): void => send({ id, ok: false, error });
     if (message.type === "wrong") {
-      refuse(message.why);
+      reject(message.why);
     } else if (message.type === "on") {
-      for (const other of message.events) {
-        if (!subscribed.has(other)) subscribe(page, other, send);
-        subscribed.add(other);
+      for (const eventName of message.events) {
+        if (!subscribed.has(eventName)) subscribe(page, eventName, send);
+        subscribed.add(eventName);
       }
       send({ id, ok: true, value: null });
     } else {
       void page.ready
         .then(() => message.run(page))
         .then((value) => send({ id, ok: true, value: value ?? null }))
-        .catch((error: unknown) => refuse(error instanceof Error ? error.message : String(error)));
+        .catch((error: unknown) => reject(error instanceof Error ? error.message : String(error)));
     }
   });
-  // It says only that the laboratory is here, so any page may receive it.
+  // This message reveals only that the lab is ready, so any origin may receive it.
   void page.ready.then(() => embedding.postMessage({ netsplit: 1, event: "ready" }, "*"));
 }
 
@@ -49,24 +48,24 @@ function subscribe(page: PageObject, event: keyof PageEvents, send: Send): void 
   if (event === "frame")
     page.on(
       "frame",
-      atMostEvery(PACE, () => sendValue(page.state())),
+      throttle(PACE, () => sendValue(page.state())),
     );
   else page.on(event, sendValue);
 }
 
-/** Calls at once, then not again before `ms` wall ms have passed; the last call asked for is always made. */
-function atMostEvery(ms: number, call: () => void): () => void {
+/** Throttles `call` to once every `ms` wall ms. The first call runs immediately, and the last one is never dropped. */
+function throttle(ms: number, call: () => void): () => void {
   let waiting = false;
-  let asked = false;
+  let pending = false;
   const pace = (): void => {
-    waiting = asked;
-    if (!asked) return;
-    asked = false;
+    waiting = pending;
+    if (!pending) return;
+    pending = false;
     call();
     setTimeout(pace, ms);
   };
   return () => {
-    asked = true;
+    pending = true;
     if (!waiting) pace();
   };
 }

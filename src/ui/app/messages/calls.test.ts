@@ -3,22 +3,22 @@ import { describe, expect, test } from "vitest";
 import type { PageObject } from "../page-object.ts";
 import { readMessage } from "./calls.ts";
 
-/** A page object that tells what was asked of it. */
-function recorder(): { page: PageObject; asked: unknown[] } {
-  const asked: unknown[] = [];
+/** A fake page object that records its calls. */
+function recorder(): { page: PageObject; calls: unknown[] } {
+  const calls: unknown[] = [];
   const page = new Proxy({} as PageObject, {
     get:
       (_, name) =>
       (...given: unknown[]) => {
-        asked.push([name, ...given]);
+        calls.push([name, ...given]);
       },
   });
-  return { page, asked };
+  return { page, calls };
 }
 
-describe("messages of an embedding page", () => {
-  test("call what they name with what they carry", () => {
-    const { page, asked } = recorder();
+describe("messages from an embedding page", () => {
+  test("call the named method with their arguments", () => {
+    const { page, calls } = recorder();
     for (const [call, args] of [
       ["do", ["crash n1"]],
       ["state", []],
@@ -29,11 +29,11 @@ describe("messages of an embedding page", () => {
       ["pause", []],
       ["open", ["scenario cap\n"]],
     ] as const) {
-      const heard = readMessage({ netsplit: 1, id: 7, call, args });
-      expect(heard).toMatchObject({ type: "call", id: 7 });
-      if (heard?.type === "call") heard.run(page);
+      const message = readMessage({ netsplit: 1, id: 7, call, args });
+      expect(message).toMatchObject({ type: "call", id: 7 });
+      if (message?.type === "call") message.run(page);
     }
-    expect(asked).toEqual([
+    expect(calls).toEqual([
       ["do", "crash n1"],
       ["state"],
       ["history"],
@@ -46,10 +46,10 @@ describe("messages of an embedding page", () => {
   });
 
   test("keep their wire format", () => {
-    const { page, asked } = recorder();
+    const { page, calls } = recorder();
     const call = readMessage(JSON.parse('{"netsplit":1,"id":"a","call":"seek","args":[5]}'));
     if (call?.type === "call") call.run(page);
-    expect([call?.id, asked]).toEqual(["a", [["seek", 5]]]);
+    expect([call?.id, calls]).toEqual(["a", [["seek", 5]]]);
     const on = readMessage(
       JSON.parse('{"netsplit":1,"call":"on","args":["frame","alarm","open"]}'),
     );
@@ -64,7 +64,7 @@ describe("messages of an embedding page", () => {
     });
   });
 
-  test("of others, and what we say ourselves, are passed over", () => {
+  test("are ignored if they are unrelated, or are Netsplit's own responses and events", () => {
     for (const data of [
       undefined,
       null,
@@ -92,13 +92,13 @@ describe("messages of an embedding page", () => {
     [{ netsplit: 1, id: 1, call: "do", args: ["x".repeat(300_000)] }, /at most 262144/],
     [{ netsplit: 1, call: "on", args: [] }, /must list at least one event; known: frame/],
     [{ netsplit: 1, call: "on", args: ["frame", "framed"] }, /no event “framed”/],
-  ])("malformed ones are answered with a sentence: %j", (data, why) => {
-    const heard = readMessage(data);
-    expect(heard).toMatchObject({ type: "wrong" });
-    if (heard?.type === "wrong") expect(heard.why).toMatch(why);
+  ])("get an error message if they are malformed: %j", (data, why) => {
+    const message = readMessage(data);
+    expect(message).toMatchObject({ type: "wrong" });
+    if (message?.type === "wrong") expect(message.why).toMatch(why);
   });
 
-  test("of whatever kind are read without an error", () => {
+  test("never make the parser throw", () => {
     fc.assert(
       fc.property(fc.anything(), (data) => {
         readMessage(data);

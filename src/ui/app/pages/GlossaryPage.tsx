@@ -1,7 +1,7 @@
 import { GlossaryView } from "../../features/glossary/GlossaryView.tsx";
 import { BesideHeader } from "../../features/header/BesideHeader.tsx";
 
-/** What the words mean: `#/glossary`, `#/glossary/quorum`. */
+/** The glossary, at `#/glossary` or `#/glossary/quorum`. */
 export function GlossaryPage({ term }: { readonly term: string | null }) {
   return (
     <>

@@ -3,7 +3,7 @@ import { Home } from "../../features/home/Home.tsx";
 import { useMedia } from "../use-media.ts";
 import { LiveCluster } from "./LiveCluster.tsx";
 
-/** The beginning of everything: `#/`. */
+/** The home page, at `#/`. */
 export function HomePage() {
   const narrow = useMedia("(max-width: 760px)");
   return (

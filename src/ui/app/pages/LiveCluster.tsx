@@ -4,10 +4,10 @@ import { LabContext, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import type { Lab } from "../../store/lab.ts";
 import type { Staged } from "../../store/slices/scene.ts";
-import { StageView } from "../StageView.tsx";
+import { CanvasView } from "../StageView.tsx";
 import styles from "./LiveCluster.module.css";
 
-/** Five servers of which n3 leads, with nobody asking anything. */
+/** Five Raft servers with n3 as the leader and no client requests. */
 const SCRIPT = ["scenario raft-election", "seed 3", "set workload off", "until 3s", ""].join("\n");
 const PACE = 0.4;
 
@@ -29,7 +29,7 @@ function stagedAs(places: Readonly<Record<string, readonly [number, number]>>): 
 
 let cluster: Lab | null = null;
 
-/** A real cluster that runs on the first page. The first gesture is the product's own: a line drawn through it. */
+/** The live cluster on the home page. Visitors can drag a line through it to partition the network. */
 export function LiveCluster({ narrow }: { readonly narrow: boolean }) {
   const lab = useLab();
   const dark = usePage((page) => page.dark);
@@ -54,22 +54,22 @@ export function LiveCluster({ narrow }: { readonly narrow: boolean }) {
   }, [live]);
   return (
     <LabContext value={live}>
-      <div className={styles.stage}>
-        <StageView />
+      <div className={styles.canvas}>
+        <CanvasView />
       </div>
-      <Told live={live} />
+      <ClusterStatus live={live} />
     </LabContext>
   );
 }
 
-/** What has come of the line, in a sentence, and the way back. */
-function Told({ live }: { readonly live: Lab }) {
+/** Describes the effect of the visitor's partition and offers a button to heal it. */
+function ClusterStatus({ live }: { readonly live: Lab }) {
   const caption = useStore(live.page, ({ shown }) => shown.caption?.expert ?? "");
   const touched = useStore(live.page, ({ shown }) => shown.undo.undo !== null);
   const cut = useStore(live.page, ({ shown }) => shown.network.partition !== null);
   if (!touched) return null;
   return (
-    <p className={styles.told} role="status">
+    <p className={styles.status} role="status">
       {caption}{" "}
       {cut && (
         <Button small onClick={() => void live.interventions.tryTo("heal")}>

@@ -6,7 +6,7 @@ interface ReferencePageProps {
   readonly section: string | null;
 }
 
-/** All about a lesson, for experts: `#/cap/reference`. */
+/** A lesson's deep dive, at `#/cap/reference`. */
 export function ReferencePage({ lesson, section }: ReferencePageProps) {
   return (
     <>

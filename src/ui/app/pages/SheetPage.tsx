@@ -1,8 +1,8 @@
 import { BesideHeader } from "../../features/header/BesideHeader.tsx";
 import { SheetView } from "../../features/sheet/SheetView.tsx";
 
-/** A lesson's sheet for teachers: `#/cap/sheet`. */
-export function SheetPage({ lesson }: { readonly lesson: string }) {
+/** A lesson's teaching notes, at `#/cap/sheet`. */
+export function TeachingNotesPage({ lesson }: { readonly lesson: string }) {
   return (
     <>
       <BesideHeader />

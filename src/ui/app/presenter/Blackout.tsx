@@ -2,11 +2,11 @@ import { useEffect } from "react";
 import { useLab } from "../../components/lab-context.ts";
 import styles from "./Presenter.module.css";
 
-/** Nothing to look at: the lecturer speaks. The run waits; any key or a click brings everything back. */
+/** Blanks the screen and pauses the run while the lecturer talks. Any key or click brings the view back. */
 export function Blackout({ onEnd }: { readonly onEnd: () => void }) {
   const lab = useLab();
   useEffect(() => {
-    // A scene's beat that is interrupted goes to its end by itself, and must stay there.
+    // Don't resume a beat afterward. An interrupted beat jumps to its end and must stay there.
     const playing = lab.transport.playing && lab.transport.end === null;
     lab.transport.pause();
     const end = (event: Event): void => {
@@ -14,7 +14,7 @@ export function Blackout({ onEnd }: { readonly onEnd: () => void }) {
       event.stopPropagation();
       onEnd();
     };
-    // Before everybody else: the key that brings the picture back does nothing besides.
+    // Listen in the capture phase, so that the key that ends the blank screen has no other effect.
     window.addEventListener("keydown", end, true);
     window.addEventListener("pointerdown", end, true);
     return () => {

@@ -6,17 +6,20 @@ import { Notice } from "../../features/overlays/Notice.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Transport } from "../../features/playback/PlaybackBar.tsx";
 import { Overlays } from "../Overlays.tsx";
-import { Stages } from "../Stages.tsx";
+import { Canvases } from "../Stages.tsx";
 import { Clicker } from "./clicker.ts";
 import styles from "./Presenter.module.css";
 import { PresenterTools } from "./PresenterTools.tsx";
 import { StopCaption } from "./StopCaption.tsx";
 import { useLecture } from "./use-lecture.tsx";
 
-/** A pointer this near to the upper edge asks for the tools, in CSS pixels. */
+/** Moving the pointer within this many CSS pixels of the top edge reveals the tools. */
 const EDGE = 12;
 
-/** For the lecture hall: stage, caption and transport alone, in type that grows with the screen; tools when asked for. */
+/**
+ * The lab's layout for a projector: the canvas, the caption, and the playback bar, with text that scales to the screen.
+ * The tools appear on demand.
+ */
 export function PresenterLayout() {
   const lab = useLab();
   const title = usePage((page) => page.card?.title);
@@ -43,7 +46,7 @@ export function PresenterLayout() {
   return (
     <div className={styles.presenter}>
       {tools ? (
-        <PresenterTools onUnused={hideTools}>{lecture.buttons}</PresenterTools>
+        <PresenterTools onIdle={hideTools}>{lecture.buttons}</PresenterTools>
       ) : (
         <Button
           look="plain"
@@ -60,7 +63,7 @@ export function PresenterLayout() {
         <main className={styles.lab} aria-busy={busy}>
           <h1 className="hidden">{title}</h1>
           <Notice />
-          <Stages />
+          <Canvases />
           <StopCaption />
           <Transport />
         </main>

@@ -8,17 +8,17 @@ import { SettingsPanel } from "../../features/controls/SettingsPanel.tsx";
 import { RunBar } from "../RunBar.tsx";
 import styles from "./Presenter.module.css";
 
-/** Tools that nobody has used for so long go away by themselves, in ms. */
-const UNUSED = 8_000;
+/** How long the toolbar can be idle before it hides, in wall ms. */
+const IDLE_TIMEOUT = 8_000;
 
 interface Props {
   /** The presentation's own buttons. */
   readonly children: ReactNode;
-  readonly onUnused: () => void;
+  readonly onIdle: () => void;
 }
 
-/** Everything that hands can do, above the stage while it is used. */
-export function PresenterTools({ children, onUnused }: Props) {
+/** The presenter's toolbar, which stays above the canvas while it is in use. */
+export function PresenterTools({ children, onIdle }: Props) {
   const recording = useRecording();
   const bar = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -28,19 +28,19 @@ export function PresenterTools({ children, onUnused }: Props) {
     const used = (): void => {
       window.clearTimeout(timer);
       timer = window.setTimeout(() => {
-        // A menu that is unfolded, or a pointer that rests here, is use.
+        // An open menu or a hovering pointer counts as activity.
         if (element.querySelector(":popover-open") || element.matches(":hover")) used();
-        else onUnused();
-      }, UNUSED);
+        else onIdle();
+      }, IDLE_TIMEOUT);
     };
     used();
-    const signs = ["pointermove", "pointerdown", "keydown", "focusin"];
-    for (const sign of signs) element.addEventListener(sign, used);
+    const activityEvents = ["pointermove", "pointerdown", "keydown", "focusin"];
+    for (const type of activityEvents) element.addEventListener(type, used);
     return () => {
       window.clearTimeout(timer);
-      for (const sign of signs) element.removeEventListener(sign, used);
+      for (const type of activityEvents) element.removeEventListener(type, used);
     };
-  }, [onUnused]);
+  }, [onIdle]);
   return (
     <div ref={bar} role="region" aria-label="Presenter tools" className={styles.tools}>
       {recording ? (

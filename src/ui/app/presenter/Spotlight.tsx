@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "react";
 import styles from "./Presenter.module.css";
 
-/** Where the pointer was last, in CSS pixels; it is known before the light goes on. */
+/** The last pointer position in CSS pixels, tracked so that it is known before the spotlight turns on. */
 let pointer: { readonly x: number; readonly y: number } | null = null;
 
 window.addEventListener("pointermove", ({ clientX, clientY }) => {
@@ -12,23 +12,23 @@ window.addEventListener("pointermove", ({ clientX, clientY }) => {
 export function Spotlight() {
   const shade = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const light = ({ x, y }: { readonly x: number; readonly y: number }): void => {
+    const moveTo = ({ x, y }: { readonly x: number; readonly y: number }): void => {
       shade.current?.style.setProperty("--x", `${x}px`);
       shade.current?.style.setProperty("--y", `${y}px`);
     };
-    const lightFocused = (): boolean => {
+    const moveToFocused = (): boolean => {
       const box = document.querySelector("[data-node]:focus")?.getBoundingClientRect();
       if (!box) return false;
-      light({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
+      moveTo({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
       return true;
     };
-    if (!lightFocused()) light(pointer ?? { x: innerWidth / 2, y: innerHeight / 2 });
-    const follow = (event: PointerEvent): void => light({ x: event.clientX, y: event.clientY });
+    if (!moveToFocused()) moveTo(pointer ?? { x: innerWidth / 2, y: innerHeight / 2 });
+    const follow = (event: PointerEvent): void => moveTo({ x: event.clientX, y: event.clientY });
     window.addEventListener("pointermove", follow);
-    window.addEventListener("focusin", lightFocused);
+    window.addEventListener("focusin", moveToFocused);
     return () => {
       window.removeEventListener("pointermove", follow);
-      window.removeEventListener("focusin", lightFocused);
+      window.removeEventListener("focusin", moveToFocused);
     };
   }, []);
   return <div ref={shade} data-spotlight aria-hidden="true" className={styles.shade} />;

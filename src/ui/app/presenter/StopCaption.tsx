@@ -9,8 +9,8 @@ import { isViolation } from "./stops.ts";
 const isTurn = ({ weight }: TraceRow): boolean => weight === "turn";
 
 /**
- * What makes the present moment a stop of this run: a violation, else a turning point. In a comparison anything notable counts,
- * because the usual caption knows only the left run.
+ * Returns the event that makes the current time a stop: a violation, or else a turning point. In a comparison, any
+ * notable event counts, because the normal caption covers only the left run.
  */
 function reasonToStop({ rows, time, event }: Run, compared: boolean): TraceRow | null {
   const here = rows.notable.filter(
@@ -19,7 +19,10 @@ function reasonToStop({ rows, time, event }: Run, compared: boolean): TraceRow |
   return here.find(isViolation) ?? here.findLast(isTurn) ?? here.at(-1) ?? null;
 }
 
-/** Under the stage of a presentation: the lecturer's own caption, what has broken in either run, or else what has just happened. */
+/**
+ * The caption below a presentation's canvas. It shows the lecturer's caption, a violation in either run, or else the
+ * latest event.
+ */
 export function StopCaption() {
   const lab = useLab();
   const compared = usePage((page) => page.compared);

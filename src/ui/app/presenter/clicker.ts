@@ -1,34 +1,38 @@
-/** Leads through a run in the laboratory with two buttons. */
+/** Steps through a run in the lab with a presentation clicker's two buttons. */
 import type { Lab } from "../../store/lab.ts";
 import type { Run } from "../../store/run.ts";
 import { isViolation, stopsOf } from "./stops.ts";
 
-/** A skip looks for the next stop in slices of this length, and at most so far, in simulated µs. */
+/** A skip looks for the next stop in steps of `SLICE`, up to `HORIZON` ahead. Both are in simulated µs. */
 const SLICE = 2_000_000;
 const HORIZON = 60_000_000;
 
 export class Clicker {
-  /** The run plays until its next stop, also after a pause on the way. Otherwise only a violation stops it. */
+  /**
+   * Whether playback should pause at the next stop, even after a manual pause. If false, only a violation pauses it.
+   */
   #heading = false;
-  /** False once the presentation is left: presses that still wait must not move what is shown then. */
+  /** False once the presentation has ended, so that queued presses can't move the playhead afterward. */
   #watching = false;
-  /** Where it began to play, in simulated µs. */
+  /** The time at which playback started, in simulated µs. */
   #from = 0;
-  /** Presses are carried out one after the other. */
+  /** The queue of button presses, which are handled one at a time. */
   #presses = Promise.resolve();
 
-  /** @param onBusy is told while the playhead is on its way to a stop, and what is shown is not final. */
+  /**
+   * @param onBusy is called with true while the playhead is moving to a stop, and with false once the view is final.
+   */
   constructor(
     private readonly lab: Lab,
     private readonly onBusy: (busy: boolean) => void,
   ) {}
 
-  /** Watches the runs while they play. Returns what ends that. */
+  /** Starts watching the runs for stops during playback. Returns a function that stops watching. */
   watch(): () => void {
     const { lab } = this;
     this.#from = this.#time;
     this.#watching = true;
-    const listening = [
+    const subscriptions = [
       lab.playback.store.subscribe(() => {
         this.#from = this.#time;
       }),
@@ -36,11 +40,11 @@ export class Clicker {
     ];
     return () => {
       this.#watching = false;
-      for (const quit of listening) quit();
+      for (const unsubscribe of subscriptions) unsubscribe();
     };
   }
 
-  /** Plays to the next stop, or on if there is none. Pressed again on the way, it skips there. */
+  /** Plays to the next stop, or keeps playing if there is none. A second press during playback skips to the stop. */
   next(): void {
     this.#press(async () => {
       const skips =
@@ -68,10 +72,10 @@ export class Clicker {
     return stopsOf(this.#runs, this.lab.page.getState().captions);
   }
 
-  #press(act: () => Promise<void>): void {
+  #press(action: () => Promise<void>): void {
     this.onBusy(true);
     const pressed: Promise<void> = this.#presses
-      .then(act)
+      .then(action)
       .then(() => this.onBusy(this.#presses !== pressed));
     this.#presses = pressed;
   }
@@ -96,14 +100,14 @@ export class Clicker {
     this.#press(() => this.#goTo(Math.min(...passed)));
   }
 
-  /** False when no stop is in sight; the playhead then stays. */
+  /** Jumps to the next stop. If there is none within the horizon, leaves the playhead in place and returns false. */
   async #skip(): Promise<boolean> {
     const from = this.#time;
     const next = (): number | undefined => this.#stops.find((stop) => stop > from);
     for (let to = from + SLICE; next() === undefined && to <= from + HORIZON; to += SLICE)
       await this.#goTo(to);
     await this.#goTo(next() ?? from);
-    // What was played on the way there may hold an earlier stop.
+    // Simulating up to that stop may have revealed an earlier one.
     const stop = next();
     if (stop !== undefined && stop < this.#time) await this.#goTo(stop);
     return stop !== undefined;

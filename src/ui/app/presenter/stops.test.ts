@@ -14,7 +14,7 @@ function runWith(interventions: readonly number[], events: readonly Partial<Trac
   return { rows, branches: [branch(false, [99]), branch(true, interventions)] };
 }
 
-test("stops are the interventions, turning points and own captions of both runs, one an instant", () => {
+test("stops are the unique times of both runs' interventions, turning points, and captions", () => {
   const left = runWith(
     [6, 6, 20],
     [

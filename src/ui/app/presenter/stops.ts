@@ -2,15 +2,15 @@ import type { Captions } from "../../store/slices/presenter.ts";
 import type { Run } from "../../store/run.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 
-/** A violation, promised or not, or a machine that failed: a presentation always holds the picture there. */
+/** Returns whether a row is a node's error or a violation, guaranteed or not. A presentation always pauses on these. */
 export function isViolation({ type, verdict }: TraceRow): boolean {
-  // An excused violation has the verdict `unknown`.
+  // A violation outside the protocol's fault model has the verdict `unknown`.
   return type === "error" || verdict === "violated" || verdict === "unknown";
 }
 
 /**
- * The moments that a clicker walks to, in simulated µs and in order: interventions, turning points such as an election or a
- * verdict, and the lecturer's own captions. Turning points are known only as far as the runs have been played.
+ * Returns the sorted times that a clicker stops at, in simulated µs: interventions, turning points such as elections
+ * and verdicts, and the lecturer's captions. Turning points are known only as far as the runs have been simulated.
  */
 export function stopsOf(
   runs: readonly Pick<Run, "branches" | "rows">[],

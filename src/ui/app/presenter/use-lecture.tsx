@@ -13,26 +13,26 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import type { Overlay } from "../../store/slices/overlays.ts";
 import { Blackout } from "./Blackout.tsx";
-import { usePresenterKeys, type KeyAct } from "./keys.ts";
+import { usePresenterKeys, type KeyHandler } from "./keys.ts";
 import { Spotlight } from "./Spotlight.tsx";
 
-/** A key held for longer lights only as long as it is held, in wall ms. */
-const HELD = 500;
+/** If the spotlight key is held longer than this many wall ms, releasing it turns the spotlight off. */
+const HOLD_THRESHOLD = 500;
 
 /**
- * What a lecturer has at hand, in scenes and in the laboratory alike: its keys, its buttons, and what it lays over the page. Letters
- * are pressed with Shift, because plain ones belong to the lessons.
+ * Provides the lecturer's shortcuts, buttons, and overlays, both in lessons and in the lab. Most letter shortcuts use
+ * Shift, because lessons use the plain letters.
  *
- * @param keys those of the layout itself, by the names of `usePresenterKeys`.
+ * @param keys the layout's own shortcuts, named as in `usePresenterKeys`.
  */
-export function useLecture(keys: Readonly<Record<string, KeyAct | null>> = {}) {
+export function useLecture(keys: Readonly<Record<string, KeyHandler | null>> = {}) {
   const lab = useLab();
   const presenting = usePage((page) => page.presenter);
   const joining = usePage((page) => page.overlay === "join");
-  const [lit, setLit] = useState(false);
+  const [spotlight, setSpotlight] = useState(false);
   const [black, setBlack] = useState(false);
   const [explained, setExplained] = useState(false);
-  const litSince = useRef(0);
+  const spotlightSince = useRef(0);
   const endBlack = useCallback(() => setBlack(false), []);
   const open = (overlay: Overlay | null) => (): void => {
     lab.transport.pause();
@@ -46,7 +46,7 @@ export function useLecture(keys: Readonly<Record<string, KeyAct | null>> = {}) {
     on?: boolean,
   ])[] = [
     ["Explanation", "Shift R", BookOpen, () => setExplained(!explained), explained],
-    ["Spotlight", "Shift L", Lightbulb, () => setLit(!lit), lit],
+    ["Spotlight", "Shift L", Lightbulb, () => setSpotlight(!spotlight), spotlight],
     ["Blank screen", "B", Square, () => setBlack(true)],
     ["QR code", "Shift Q", QrCode, open("join")],
     ["Edit caption", "Shift N", Pencil, open("prepare")],
@@ -55,25 +55,27 @@ export function useLecture(keys: Readonly<Record<string, KeyAct | null>> = {}) {
       : []),
     ["Exit presentation", "F", Minimize2, () => lab.page.setState({ presenter: false })],
   ];
-  const close = (set: (on: boolean) => void): KeyAct => ({ down: () => set(false) });
+  const close = (set: (on: boolean) => void): KeyHandler => ({ down: () => set(false) });
   const table: typeof keys = {
     ...Object.fromEntries(
       controls.map(([, key, , down]) => [key.toLowerCase().replace(" ", "+"), { down }]),
     ),
     ...keys,
-    // Clickers send one of these for a black screen.
+    // Clickers send one of these keys to blank the screen.
     ".": { down: () => setBlack(true) },
     "shift+b": { down: () => setBlack(true) },
     "shift+l": {
       down: ({ timeStamp }) => {
-        litSince.current = timeStamp;
-        setLit(!lit);
+        spotlightSince.current = timeStamp;
+        setSpotlight(!spotlight);
       },
       up: ({ timeStamp }) => {
-        if (timeStamp - litSince.current > HELD) setLit(false);
+        if (timeStamp - spotlightSince.current > HOLD_THRESHOLD) setSpotlight(false);
       },
     },
-    escape: explained ? close(setExplained) : (keys["escape"] ?? (lit ? close(setLit) : null)),
+    escape: explained
+      ? close(setExplained)
+      : (keys["escape"] ?? (spotlight ? close(setSpotlight) : null)),
   };
   usePresenterKeys((name) => {
     if (joining && ["pagedown", "pageup", "shift+q"].includes(name)) return { down: open(null) };
@@ -91,13 +93,13 @@ export function useLecture(keys: Readonly<Record<string, KeyAct | null>> = {}) {
   return {
     explained,
     closeExplanation: () => setExplained(false),
-    buttons: controls.map(([label, key, Icon, act, on]) => (
+    buttons: controls.map(([label, key, Icon, onPress, on]) => (
       <Button
         key={label}
         look="plain"
         shortcut={key}
         {...(on !== undefined && { pressed: on })}
-        onClick={act}
+        onClick={onPress}
       >
         <Icon aria-hidden="true" />
         {label}
@@ -105,7 +107,7 @@ export function useLecture(keys: Readonly<Record<string, KeyAct | null>> = {}) {
     )),
     layers: presenting && (
       <>
-        {lit && <Spotlight />}
+        {spotlight && <Spotlight />}
         {black && <Blackout onEnd={endBlack} />}
       </>
     ),

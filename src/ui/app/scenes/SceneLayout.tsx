@@ -10,13 +10,16 @@ import type { Route } from "../../store/routes.ts";
 import { readingOf } from "../../store/lesson-player.ts";
 import { useLecture } from "../presenter/use-lecture.tsx";
 import { listenToSceneKeys } from "./keys.ts";
-import { SceneStage } from "./SceneStage.tsx";
+import { SceneCanvas } from "./SceneStage.tsx";
 
 interface SceneLayoutProps {
   readonly place: Extract<Route, { type: "scenes" }>;
 }
 
-/** A lesson as it opens: stage, caption, text, and one button that leads on. Before a class: what the room needs, and large. */
+/**
+ * The layout of a lesson: the canvas, the caption, the text, and a Next button. Presenter mode shows a larger, simpler
+ * version.
+ */
 export function SceneLayout({ place }: SceneLayoutProps) {
   const lab = useLab();
   const presenter = usePage((page) => page.presenter);
@@ -25,25 +28,25 @@ export function SceneLayout({ place }: SceneLayoutProps) {
     pagedown: { down: () => void readingOf(lab).next() },
     pageup: { down: () => void readingOf(lab).back() },
   });
-  // A pointer that was left lying on the caption must not bring the buttons onto the wall.
+  // A pointer left resting on the caption must not reveal the buttons on the projector.
   const [pointing, setPointing] = useState(false);
   useEffect(() => {
-    const reading = readingOf(lab);
+    const player = readingOf(lab);
     const { lesson, at } = place;
-    void reading.enter(lesson, at);
-    // A reload comes back to this very beat.
+    void player.enter(lesson, at);
+    // Keep the URL on the current beat, so that a reload returns to it.
     const follow = (): void => {
-      if (lab.page.getState().place !== place || reading.state.getState().id !== lesson) return;
-      const hash = reading.link("lecturer");
+      if (lab.page.getState().place !== place || player.state.getState().id !== lesson) return;
+      const hash = player.link("lecturer");
       if (hash !== lab.opening.address) lab.opening.replaceAddress(hash);
     };
-    const listening = [
-      reading.state.subscribe(follow),
+    const subscriptions = [
+      player.state.subscribe(follow),
       lab.page.subscribe((page, before) => page.presenter !== before.presenter && follow()),
     ];
     return () => {
-      for (const quit of listening) quit();
-      reading.leave();
+      for (const unsubscribe of subscriptions) unsubscribe();
+      player.leave();
     };
   }, [lab, place]);
   useEffect(() => listenToSceneKeys(lab, readingOf(lab)), [lab]);
@@ -64,7 +67,7 @@ export function SceneLayout({ place }: SceneLayoutProps) {
           {presenter && <h1 className="hidden">{title}</h1>}
           <Notice />
           <div id="stage" tabIndex={-1} className={styles.stage}>
-            <SceneStage />
+            <SceneCanvas />
             <Toaster />
           </div>
           <SceneCaption lecture={presenter ? lecture.buttons : null} />

@@ -8,26 +8,26 @@ import type { Lab } from "../../store/lab.ts";
 import { readingOf } from "../../store/lesson-player.ts";
 import type { Target } from "../../store/target.ts";
 import styles from "../App.module.css";
-import { MenuOnStage } from "../MenuOnStage.tsx";
-import { showStage } from "../show-stage.ts";
+import { LazyCanvasMenu } from "../MenuOnStage.tsx";
+import { showCanvas } from "../show-stage.ts";
 
-/** The stage of a scene. A press on something looks inside it; in one's own turn it uses the turn's tool. */
-export function SceneStage() {
+/** A scene's canvas. A click inspects its target, or applies the exercise's tool during an exercise. */
+export function SceneCanvas() {
   const lab = useLab();
-  // In one's own turn it stands beside the stage: there the whole stage is in use.
-  const turn = useStore(readingOf(lab).state, (reading) => reading.turn !== null);
-  // A figure stands in its place.
+  // An exercise needs the whole canvas, so the node details appear beside it instead.
+  const turn = useStore(readingOf(lab).state, (player) => player.turn !== null);
+  // The canvas is hidden when a figure replaces it.
   const hidden = usePage((page) => (page.staged?.shows ?? null) !== null);
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const element = place.current;
+    const element = container.current;
     if (!element) return;
     let pressed = { x: 0, y: 0 };
     const watch = ({ clientX, clientY }: PointerEvent): void => {
       pressed = { x: clientX, y: clientY };
     };
     element.addEventListener("pointerdown", watch, true);
-    const { stage, quit } = showStage(
+    const { stage, unmount } = showCanvas(
       element,
       lab,
       { live: lab.live, manifest: () => lab.page.getState().manifest },
@@ -35,7 +35,7 @@ export function SceneStage() {
         act: (text) => void lab.interventions.tryTo(text),
         select: (target) => press(lab, target, pressed),
         point: (target) => lab.selection.point(target),
-        // A paused beat or exercise continues only when the reader says so.
+        // A paused beat or exercise continues only when the learner says so.
         hold() {
           lab.transport.pause();
           return () => undefined;
@@ -43,30 +43,31 @@ export function SceneStage() {
         menu: (target, at) => lab.selection.openMenu(target, at),
       },
     );
-    const withdraw = lab.offerPicture(stage);
+    const unregister = lab.offerPicture(stage);
     return () => {
       element.removeEventListener("pointerdown", watch, true);
-      withdraw();
-      quit();
+      unregister();
+      unmount();
     };
   }, [lab]);
   return (
     <>
-      <div ref={place} className={styles.stage} inert={hidden} />
+      <div ref={container} className={styles.canvas} inert={hidden} />
       <ShownFigure />
       {!turn && <NodePeek acts />}
-      <MenuOnStage />
+      <LazyCanvasMenu />
     </>
   );
 }
 
-/** In one's own turn: does the one thing that is allowed here, or lets choose among several. */
+/** Handles a click. During an exercise, it performs the only allowed action, or opens a menu if there are several. */
 function press(lab: Lab, target: Target | null, at: { readonly x: number; readonly y: number }) {
   const tools = readingOf(lab).tools;
   const { manifest } = lab.page.getState();
   if (!tools || !target || !manifest) return lab.page.setState({ selected: target });
-  // An amount is set beside the stage: a second press on its link must not take it back. “Restart” keeps the disk.
-  const acts = actionsFor(target, lab.live.getState(), manifest).filter(
+  // Skip “reset,” so that clicking a link doesn't undo a value set beside the canvas. Skip “wipe,” so that a restart
+  // keeps the disk.
+  const actions = actionsFor(target, lab.live.getState(), manifest).filter(
     ({ type, line }) =>
       type !== "reset" &&
       type !== "wipe" &&
@@ -74,9 +75,9 @@ function press(lab: Lab, target: Target | null, at: { readonly x: number; readon
       (type !== "stall" || target.type === "link") &&
       tools.some((tool) => line.startsWith(tool.split(" ")[0]!)),
   );
-  const [first, ...more] = acts;
+  const [first, ...more] = actions;
   if (!first) lab.page.setState({ selected: target });
-  // A link's first act concerns both directions.
+  // A link's first action applies to both directions.
   else if (more.length === 0 || target.type === "link") void lab.interventions.tryTo(first.line);
   else lab.selection.openMenu(target, at);
 }

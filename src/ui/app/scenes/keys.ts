@@ -1,13 +1,13 @@
-/** The keys of a lesson's scenes: space, arrows and a clicker lead on; digits answer. */
+/** Keyboard shortcuts for lessons. Space, the arrow keys, and a clicker navigate, and digits answer questions. */
 import type { Lab } from "../../store/lab.ts";
 import type { LessonPlayer } from "../../store/lesson-player.ts";
-import { isOperated, isTyping } from "../keyboard.ts";
+import { isKeyboardActivated, isTyping } from "../keyboard.ts";
 
 const NEXT: ReadonlySet<string> = new Set([" ", "PageDown", "ArrowRight"]);
 const BACK: ReadonlySet<string> = new Set(["PageUp", "ArrowLeft"]);
 
-/** Returns what ends it. */
-export function listenToSceneKeys(lab: Lab, reading: LessonPlayer): () => void {
+/** Installs the lesson's shortcuts. Returns a function that removes them. */
+export function listenToSceneKeys(lab: Lab, player: LessonPlayer): () => void {
   const stop = new AbortController();
   window.addEventListener(
     "keydown",
@@ -18,24 +18,24 @@ export function listenToSceneKeys(lab: Lab, reading: LessonPlayer): () => void {
       if (overlay !== null) return;
       const { target } = event;
       const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-      // A button that the keyboard stands on does what it says; arrows choose among several.
-      if (key === " " && isOperated(target)) return;
+      // Leave Space to a focused button, and the arrow keys to a focused input.
+      if (key === " " && isKeyboardActivated(target)) return;
       if (key.startsWith("Arrow") && target instanceof HTMLInputElement) return;
-      const { turn, settled } = reading.state.getState();
-      // A stray key must not throw away a turn that is under way.
+      const { turn, settled } = player.state.getState();
+      // A stray arrow key must not discard an exercise in progress.
       const trying = turn !== null && !turn.standing?.met;
       if (trying && key.startsWith("Arrow")) return;
-      const acts: Readonly<Record<string, () => void>> = {
-        a: () => void reading.again(),
+      const actions: Readonly<Record<string, () => void>> = {
+        a: () => void player.again(),
         f: () => lab.page.setState({ presenter: true, selected: null }),
-        ...(settled && { t: () => void reading.takeTurn() }),
-        ...(trying && { " ": () => void reading.toggleTurn() }),
+        ...(settled && { t: () => void player.takeTurn() }),
+        ...(trying && { " ": () => void player.toggleTurn() }),
       };
-      const act = Object.hasOwn(acts, key) ? acts[key] : undefined;
-      if (act) act();
-      else if (NEXT.has(key)) void reading.next();
-      else if (BACK.has(key)) void reading.back();
-      else if (/^[1-9]$/.test(key)) reading.choose(Number(key) - 1);
+      const action = Object.hasOwn(actions, key) ? actions[key] : undefined;
+      if (action) action();
+      else if (NEXT.has(key)) void player.next();
+      else if (BACK.has(key)) void player.back();
+      else if (/^[1-9]$/.test(key)) player.choose(Number(key) - 1);
       else return;
       event.preventDefault();
     },

@@ -4,7 +4,7 @@ import { remember, remembered } from "../preferences.ts";
 
 export type Theme = "auto" | "light" | "dark";
 
-/** The reader's preferences for text, color, and motion. */
+/** The user's preferences for text, color, and motion. */
 export interface AppearanceSlice {
   readonly level: Level;
   readonly theme: Theme;

@@ -1,14 +1,14 @@
 import type { ScriptChanges } from "../../../worker/messages/index.ts";
 
 /** The second run of a comparison: another branch, a branch packed into a link, or the same script with other settings. */
-export type Beside =
+export type ComparisonSource =
   | { readonly branch: number }
   | { readonly packed: string }
   | { readonly changes: ScriptChanges };
 
 /** Two runs side by side. */
 export interface Compared {
-  readonly beside: Beside;
+  readonly beside: ComparisonSource;
   /** The labels of the two runs, such as `CP` and `AP`. */
   readonly left: string;
   readonly right: string;

@@ -1,11 +1,11 @@
 import type { Route } from "../routes.ts";
 import type { Theme } from "./appearance.ts";
 
-/** Where the reader is in the site. */
+/** Where the user is in the site. */
 export interface NavigationSlice {
-  /** The current route. The open run waits while the route is neither a lab nor a lesson. */
+  /** The current route. The open run is paused while the route is neither a lab nor a lesson. */
   readonly place: Route;
-  /** The beat from which the reader entered the lab. The link back to the lesson leads there. */
+  /** The beat from which the user entered the lab. The link back to the lesson leads there. */
   readonly left: Extract<Route, { type: "scenes" }> | null;
   /** The embedding page's options, or null if the page isn't in an iframe. */
   readonly embed: { readonly theme: Theme } | null;

@@ -1,9 +1,9 @@
 /** The playback bar's settings. */
-export interface TransportSlice {
+export interface PlaybackSlice {
   /** The playback speed, in simulated seconds per wall second. */
   readonly speed: number;
 }
 
-export function initialTransport(): TransportSlice {
+export function initialPlayback(): PlaybackSlice {
   return { speed: 1 };
 }

@@ -1,7 +1,7 @@
 import { createLab, type Lab } from "../lab.ts";
 import type { WorkerLike } from "../port.ts";
 
-/** A laboratory without a page, whose workers are all this one. */
+/** Creates a lab for tests that needs no DOM and uses `worker` for all of its workers. */
 export function bareLab(
   worker: WorkerLike,
   showAddress: (hash: string, before?: string) => void = () => undefined,
