@@ -1,6 +1,7 @@
 /**
- * An experiment that replicated logs share, so that they can be compared. Each leader sends two commands once and stops at that very
- * point, as if it had crashed. It starts again from its disk when it hears from its successor. A meter counts which commands survive.
+ * A crash experiment that the replicated-log protocols share, so that their results can be compared. Each leader
+ * sends two commands once and immediately stops, as if it had crashed. It restarts from disk when it hears from its
+ * successor. A metric counts which of the commands survive.
  */
 import type { Parameter, Settings } from "../sim/settings.ts";
 import { SECOND } from "../sim/time.ts";
@@ -10,7 +11,7 @@ import type { StateStyle } from "./styles.ts";
 import type { LogEvents } from "./logs.ts";
 import { metricValue } from "./metrics.ts";
 
-/** One of a trial's two commands. A trial bears the ballot or epoch of its leader. */
+/** One of a trial's two commands. A trial is identified by its leader's ballot or epoch. */
 export interface DrillCommand {
   readonly trial: number;
   readonly nth: 1 | 2;
@@ -29,7 +30,7 @@ export const drillParameter: Parameter = {
 export const inDrill = ({ parameters }: Pick<Settings, "parameters">): boolean =>
   parameters["drill"] === "on";
 
-/** A stopped leader that hears of no successor starts again after so many local µs. */
+/** How long a stopped leader waits for a successor before it restarts anyway, in simulated µs on its clock. */
 export const RESTART_DELAY = 60 * SECOND;
 
 export const stoppedLook: StateStyle = { role: "stopped", tone: "crashed", shape: "circle" };
@@ -47,24 +48,29 @@ export const drillLogEvents = {
   }),
 } satisfies LogEvents;
 
-/** By the sum of the surviving commands' numbers. */
+/** The outcome labels, indexed by the sum of the surviving commands' `nth` values. */
 const OUTCOMES = ["neither", "first only", "second only", "both"];
 const SECOND_ONLY = 2;
 
 export interface Trials {
-  /** The trial under way, and the sum of the numbers of its commands that have been applied. */
+  /** The current trial, or null before the first. `survivors` is the sum of the `nth` values of its applied commands. */
   readonly trial: number | null;
   readonly survivors: number;
-  /** Finished trials, by their outcome. A trial is finished when the next one begins. */
+  /** The number of finished trials with each outcome. A trial finishes when the next one starts. */
   readonly counts: readonly number[];
 }
 
-/** How many trials are finished, and in how many the second command survived without the first. */
+/** Counts the finished trials, and those in which only the second command survived. */
 export function tally({ counts }: Trials) {
   return { crashes: counts.reduce((sum, count) => sum + count), secondOnly: counts[SECOND_ONLY]! };
 }
 
-/** @param expected the share of trials that keep the second command alone, 0 to 1, when that share of messages is lost. */
+/**
+ * Creates the metric that tabulates the experiment's outcomes.
+ * @param protocol - The protocol's name, for the table's title.
+ * @param expected - Maps a message loss rate to the expected fraction of trials in which only the second command
+ * survives. Both are from 0 to 1.
+ */
 export function drillMetric(protocol: string, expected: (loss: number, world: World) => number) {
   const percent = (share: number) => ({ text: `${(100 * share).toFixed(1)} %` });
   return defineChecks<typeof drillLogEvents>().defineMetric<Trials>({

@@ -27,7 +27,10 @@ function happened(kind: TraceEventType, data: unknown): TraceEvent {
 const granted = (token: number) => happened("log", { name: "granted", data: { token } });
 const sent = (message: Letter) => happened("send", { message });
 
-/** Folds steps of these events; each memory that it went through. */
+/**
+ * Feeds each list of events to a monitor or metric as one step. Returns the initial state and the state after each
+ * step.
+ */
 function contextsOf<M>(fold: Monitor<M> | Metric<M>, ...steps: readonly TraceEvent[][]): M[] {
   const memories = [fold.start(world)];
   for (const other of steps) {
@@ -37,7 +40,7 @@ function contextsOf<M>(fold: Monitor<M> | Metric<M>, ...steps: readonly TraceEve
   return memories;
 }
 
-describe("a promise", () => {
+describe("an invariant", () => {
   const grows = defineInvariant<number>({
     id: "tokens",
     title: "Tokens grow",
@@ -54,7 +57,7 @@ describe("a promise", () => {
     },
   });
 
-  it("remembers what concerns it, and else gives the very same memory back", () => {
+  it("updates its state for relevant events and returns the same object for others", () => {
     const [begun, first, same] = contextsOf(
       grows,
       [granted(2), granted(3)],
@@ -65,7 +68,7 @@ describe("a promise", () => {
     expect(same).toBe(first);
   });
 
-  it("is broken once and for all, by the first violation", () => {
+  it("stays violated and keeps the first violation", () => {
     const late = granted(3);
     const [, , broken, later] = contextsOf(grows, [granted(4)], [late, granted(2)], [granted(1)]);
     expect(grows.check(broken!, world)).toEqual({
@@ -77,7 +80,7 @@ describe("a promise", () => {
 });
 
 describe("a monitor", () => {
-  it("may hold again", () => {
+  it("can hold again after a violation", () => {
     const even = defineMonitor<number>({
       id: "even",
       title: "The last token is even",
@@ -96,7 +99,7 @@ describe("a monitor", () => {
   });
 });
 
-describe("a meter", () => {
+describe("a metric", () => {
   const asked = defineMetric<{ readonly asks: number; readonly steps: number }>({
     id: "asked",
     start: () => ({ asks: 0, steps: 0 }),
@@ -106,7 +109,7 @@ describe("a meter", () => {
     read: () => [],
   });
 
-  it("sees messages by their types, and then the step", () => {
+  it("runs the handler for each message type, then the step handler", () => {
     const ask = sent({ type: "Ask", asks: 2 });
     const memories = contextsOf(asked, [ask, sent({ type: "Answer" }), ask], []);
     expect(memories[1]).toEqual({ asks: 4, steps: 1 });

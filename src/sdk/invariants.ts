@@ -1,12 +1,12 @@
 /**
- * Promises and meters without the fold that all of them share. Each says what it remembers and what it makes of the events that
- * concern it; it knows notes and messages by the protocol's own types.
+ * Helpers for defining invariants and metrics. Each one is a reducer over the trace: it declares an initial state and
+ * handlers for the events that it cares about. Handlers are typed by the protocol's log events and messages.
  *
- *     const { promise } = judging<typeof notes>();
- *     export const tokensGrow = promise<number>({
+ *     const { defineInvariant } = defineChecks<typeof logEvents>();
+ *     export const tokensGrow = defineInvariant<number>({
  *       id: "tokens", title: "Tokens only grow", …,
  *       start: () => 0,
- *       on: { note: { granted: (last, { token }, { id }) => (token > last ? token : violated({ … events: [id] })) } },
+ *       on: { log: { granted: (last, { token }, { id }) => (token > last ? token : violated({ … events: [id] })) } },
  *     });
  */
 import { assuming, type Assumption } from "../sim/assumptions.ts";
@@ -18,12 +18,15 @@ import type { EventId, TraceData, TraceEvent, TraceEventOf, TraceEventType } fro
 import type { World } from "../sim/world.ts";
 import type { LogDataOf, LogEvents } from "./logs.ts";
 
-/** A broken promise, given back in place of a memory. */
+/** What a handler returns instead of a new state when the invariant is violated. Create one with {@link violated}. */
 export class Violation {
   constructor(readonly result: CheckResult) {}
 }
 
-/** A violation that broke no promise, and why. */
+/**
+ * Downgrades a violation to `unknown` because the run broke the protocol's assumptions, and appends `reason` to its
+ * text.
+ */
 export function outOfModel(result: CheckResult, reason: string): CheckResult {
   return {
     ...result,
@@ -33,7 +36,10 @@ export function outOfModel(result: CheckResult, reason: string): CheckResult {
   };
 }
 
-/** What broke a promise: a sentence for each reader, and the nodes and trace events that prove it. Event 0 is none. */
+/**
+ * The evidence for a violation: an explanation at each level, plus the nodes and trace events involved. Event ID 0 is
+ * ignored.
+ */
 export type Proof = Required<Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">>;
 
 export function violated(proof: Proof): Violation {
@@ -44,43 +50,43 @@ export function violated(proof: Proof): Violation {
   });
 }
 
-/** The event by which a step began; 0 when it left no trace. */
+/** Returns the ID of the event that started a step, or 0 if the step recorded no events. */
 export function causeOf({ events }: StepView): EventId {
   return events[0]?.id ?? 0;
 }
 
-/** A map with one more entry, in which the oldest makes room when there are more than `most`. */
+/** Returns a copy of `map` with the entry added. Evicts the oldest entry if the size would exceed `maxSize`. */
 export function remember<K, V>(
   map: ReadonlyMap<K, V>,
   key: K,
   value: V,
-  most: number,
+  maxSize: number,
 ): ReadonlyMap<K, V> {
   const next = new Map(map).set(key, value);
-  if (next.size > most) next.delete(next.keys().next().value!);
+  if (next.size > maxSize) next.delete(next.keys().next().value!);
   return next;
 }
 
-/** A map without this entry. */
+/** Returns a copy of `map` without `key`. */
 export function forget<K, V>(map: ReadonlyMap<K, V>, key: K): ReadonlyMap<K, V> {
   const next = new Map(map);
   next.delete(key);
   return next;
 }
 
-/** Kinds of events that happen to a message. */
+/** The types of trace events that involve a message. */
 type OfMessage = "send" | "duplicate" | "deliver" | "drop" | "held" | "stalled" | "resent";
-/** Kinds that happen on no node. */
+/** The types of trace events that don't belong to a node. */
 type OfNobody = "intervention" | "verdict";
 
-/** An event with the places that its kind always has. */
+/** A trace event of type `K`, with `node` and `peer` narrowed to non-null if that type always has them. */
 export type Happened<K extends TraceEventType> = TraceEventOf<K> &
   (K extends OfNobody ? unknown : { readonly node: NodeId }) &
   (K extends OfMessage ? { readonly peer: NodeId } : unknown);
 
 type On<M, R, K extends TraceEventType> = (state: M, event: Happened<K>, world: World) => R;
 
-/** For one note, or one type of message: `about` is what the note tells, or the message. */
+/** A handler for one log event or one message type. `data` is the log event's data or the message. */
 type OnPart<M, R, K extends TraceEventType, A> = (
   state: M,
   data: A,
@@ -92,7 +98,10 @@ type OnMessages<M, R, K extends TraceEventType, S extends Message> = {
   readonly [T in S["type"]]?: OnPart<M, R, K, Extract<S, { readonly type: T }>>;
 };
 
-/** What becomes of a memory, by the kind of event; by the notes' names and the messages' types where only some concern it. */
+/**
+ * Handlers by trace event type. Log handlers are keyed by event name, and message handlers can be keyed by message
+ * type.
+ */
 type Handlers<M, R, N extends LogEvents, S extends Message> = {
   readonly [K in Exclude<TraceEventType, "log" | OfMessage>]?: On<M, R, K>;
 } & {
@@ -101,11 +110,11 @@ type Handlers<M, R, N extends LogEvents, S extends Message> = {
   readonly log?: { readonly [K in keyof N]?: OnPart<M, R, "log", LogDataOf<N[K]>> };
 };
 
-/** A memory over the run. A fold that has nothing new to remember gives back the very same one: that costs nothing. */
+/** A reducer over the run. If nothing changed, a handler should return the same state object, which avoids extra work. */
 interface Fold<M, R, N extends LogEvents, S extends Message> {
   readonly start: (world: World) => M;
   readonly on?: Handlers<M, R, N, S>;
-  /** What becomes of it by the step as a whole, after its events. */
+  /** Runs once per step, after the handlers for the step's events. */
   readonly step?: (state: M, step: StepView, world: World) => R;
 }
 
@@ -138,21 +147,22 @@ function stepwise<M>(
   };
 }
 
-/** What a promise is called, whether it is made, and what it takes for granted. */
+/** An invariant's description, the conditions under which it is guaranteed, and its assumptions. */
 export type InvariantInfo = Omit<Monitor, "start" | "observe" | "check"> & {
   readonly assumes?: readonly Assumption[];
 };
 
-/** What a promise remembers, and how it stands. */
+/** An invariant's own state, together with its current result. */
 interface Checked<M> {
   readonly state: M;
   readonly result: CheckResult;
 }
 
 /**
- * The vocabulary of a protocol whose nodes note what stands in `N` and send messages `S`.
+ * Returns the functions that define checks for a protocol with the log events `N` and the messages `S`.
  *
- * A promise holds until something gives back a violation. From then on it is broken, and its judge rests.
+ * An invariant holds until one of its handlers returns {@link violated}. It then stays violated, and its handlers
+ * stop running.
  */
 export function defineChecks<
   N extends LogEvents = Record<never, never>,
@@ -190,7 +200,10 @@ export function defineChecks<
     return { ...metric, observe: stepwise<M>(on as never, step) as VisualMetric<M>["observe"] };
   }
 
-  /** For what may hold again, or is told and broke no promise: `judge` says how it stands. */
+  /**
+   * Defines a monitor whose `check` computes the result. Use it if the property can hold again or a violation can be
+   * excused.
+   */
   function defineMonitor<M>({
     on = {},
     step,
@@ -199,7 +212,7 @@ export function defineChecks<
     return { ...monitor, observe: stepwise<M>(on as never, step) as Monitor<M>["observe"] };
   }
 
-  /** What several of them remember alike, as a fold to be called with each step. */
+  /** Turns handlers into a per-step reducer, for state that several checks track in the same way. */
   function follow<M>(on: Handlers<M, M, N, S>): Monitor<M>["observe"] {
     return stepwise<M>(on as never, undefined) as Monitor<M>["observe"];
   }
@@ -207,7 +220,10 @@ export function defineChecks<
   return { defineInvariant, defineMonitor, defineMetric, follow };
 }
 
-/** A meter that only draws the world as it is. It remembers the last event, because figures are drawn anew only when a memory has changed. */
+/**
+ * Creates a metric that only draws the current world. Its state is the ID of the last event, because a figure is
+ * redrawn only when its metric's state changes.
+ */
 export function picture(id: string, draw: (world: World) => Figure | null): VisualMetric<EventId> {
   return {
     id,

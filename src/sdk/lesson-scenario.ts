@@ -6,7 +6,7 @@ import type { ScenarioView } from "./view/scenario-view.ts";
 
 /**
  * What a lesson exports: a scenario to simulate, plus how to draw it and teach it, in one flat object. `scenarioAt` and `Run`
- * preserve this type, so a `Run<LessonScenario>` still has the presenters and the layout of its variant.
+ * preserve this type, so a `Run<LessonScenario>` still has the renderers and the layout of its variant.
  */
 export interface LessonScenario
   extends Scenario, ScenarioView, ScenarioTeaching, ScenarioRecording {

@@ -1,4 +1,4 @@
-/** What `lesson` fills in, and the words for nodes, places and presets. */
+/** Tests the defaults of `lesson` and the helpers for nodes, layouts, and presets. */
 import { expect, test } from "vitest";
 import { emptyScript } from "../sim/intervention.ts";
 import { Run } from "../sim/run.ts";
@@ -28,11 +28,11 @@ const own = {
 };
 const { world } = new Run(lesson(own), emptyScript(own.id, 1));
 
-test("what a lesson says goes before the defaults", () => {
+test("a lesson's own fields override the defaults", () => {
   expect(lesson({ ...own, pace: 2 })).toMatchObject({ pace: 2, rules: [], faults: USUAL_FAULTS });
 });
 
-test("timers are those of the statecharts, in each variant its own, unless they are named", () => {
+test("timers default to those in each variant's statecharts", () => {
   const variant = () => ({ nodes: nodesWith("tock") });
   const found = lesson({ ...own, variant });
   expect([found.timers, found.variant?.({}, 1).timers]).toEqual([["tick"], ["tock"]]);
@@ -40,13 +40,13 @@ test("timers are those of the statecharts, in each variant its own, unless they 
   expect([named.timers, named.variant?.({}, 1).timers]).toEqual([["alarm"], undefined]);
 });
 
-test("a variant that asks for the seed gets it", () => {
+test("a variant receives the seed", () => {
   expect(lesson({ ...own, variant: (_, seed) => ({ pace: seed }) }).variant?.({}, 7)).toEqual({
     pace: 7,
   });
 });
 
-test("a circle goes clockwise from the top", () => {
+test("a circular layout runs clockwise from the top", () => {
   expect(inCircle(["a", "b", "c", "d"], { y: 0.5, rx: 0.4, ry: 0.2 })).toEqual({
     a: { x: 0.5, y: 0.3 },
     b: { x: 0.9, y: 0.5 },
@@ -55,7 +55,7 @@ test("a circle goes clockwise from the top", () => {
   });
 });
 
-test("a preset acts on the run if it is a function, and opens one if it is a list", () => {
+test("a function preset acts on the current run, and a list preset starts a new one", () => {
   const texts = {
     calm: { label: "Calm", help: "Begins anew." },
     heal: { label: "Heal", help: "Heals." },
@@ -67,7 +67,7 @@ test("a preset acts on the run if it is a function, and opens one if it is a lis
   ]);
 });
 
-test("a preset's lines follow from the moment", () => {
+test("a preset's lines depend on the current world", () => {
   const cutOff = (id: string) => [isolate(world, id)];
   expect(ifFound(() => "n2", cutOff)(world)).toEqual(["partition n2 | n1 n3"]);
   expect(ifFound(() => null, cutOff)(world)).toEqual([]);

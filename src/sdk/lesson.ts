@@ -1,11 +1,14 @@
-/** What most lessons share. A lesson says only what is its own. */
+/** Builds a lesson's scenario from defaults, so that each lesson specifies only what is different. */
 import type { Latency } from "../sim/conditions.ts";
 import type { FaultModel, NodeSpec } from "../sim/scenario.ts";
 import type { Position } from "./view/scenario-view.ts";
 import type { LessonScenario } from "./lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../sim/time.ts";
 
-/** Crashes, cuts, lost, doubled and late messages, pauses, and clocks that are a little off; at most one node down. */
+/**
+ * The default fault model: crashes, cuts, partitions, pauses, slight clock drift, and lost, duplicated, or delayed
+ * messages. At most one node is down at a time.
+ */
 export const USUAL_FAULTS: FaultModel = {
   crash: true,
   cut: true,
@@ -19,7 +22,10 @@ export const USUAL_FAULTS: FaultModel = {
 
 type Own = "id" | "nodes" | "links" | "renderers" | "monitors" | "layout" | "legend";
 
-/** A scenario from its own parts. Without `timers`, those that the nodes' statecharts name can be fired by hand, in each variant its own. */
+/**
+ * Creates a lesson's scenario, filling in defaults for the optional fields. `timers` (the timers that the user can
+ * fire) defaults to the `after` timers in the nodes' statecharts, computed separately for each variant.
+ */
 export function lesson(own: Pick<LessonScenario, Own> & Partial<LessonScenario>): LessonScenario {
   const { variant, timers } = own;
   return {
@@ -59,10 +65,16 @@ function timersOf(nodes: readonly NodeSpec[]): readonly string[] {
   return [...new Set(labels)];
 }
 
-/** An ellipse as SVG has it, in shares of the stage. `offset`: so many places after the top stands the first. */
+/**
+ * An ellipse's center and radii, as fractions of the canvas. `offset` rotates the nodes clockwise by that many
+ * positions.
+ */
 type Ellipse = Readonly<Record<"x" | "y" | "rx" | "ry" | "offset", number>>;
 
-/** Nodes in a circle, or an ellipse, clockwise from the top. Rounded, so that every engine draws the same. */
+/**
+ * Lays out nodes on a circle or ellipse, clockwise from the top. Positions are rounded so that all JavaScript engines
+ * agree.
+ */
 export function inCircle(
   ids: readonly string[],
   { x = 0.5, y = 0.46, rx = 0.34, ry = rx, offset = 0 }: Partial<Ellipse> = {},
@@ -76,12 +88,12 @@ export function inCircle(
   );
 }
 
-/** Nodes that differ in nothing but their names. */
+/** Creates one node per ID, all with the same spec. */
 export function group(ids: readonly string[], spec: Omit<NodeSpec, "id">): NodeSpec[] {
   return ids.map((id) => ({ id, ...spec }));
 }
 
-/** A latency drawn evenly from `low` to `high`, in simulated ms. */
+/** Returns a latency that is uniformly distributed between `low` and `high`, in simulated ms. */
 export function uniformMs(low: number, high: number): Latency {
   return { type: "uniform", low: low * MILLISECOND, high: high * MILLISECOND };
 }

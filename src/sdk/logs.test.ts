@@ -1,4 +1,4 @@
-/** A table of notes gives their sentences and finds them in a trace. */
+/** Tests describing log events and finding them in a trace. */
 import { expect, test } from "vitest";
 import type { TraceEvent } from "../sim/trace.ts";
 import { narrator, logEventIn, type LogEvents } from "./logs.ts";
@@ -12,7 +12,7 @@ const logEvents = {
 } satisfies LogEvents;
 const narrate = narrator(logEvents);
 
-test("a note weighs as an event unless it says otherwise", () => {
+test("a log event's weight defaults to “event”", () => {
   expect(narrate("voted", { term: 2 }, "n1")).toEqual({
     eli5: "n1 votes.",
     expert: "Term 2.",
@@ -21,11 +21,11 @@ test("a note weighs as an event unless it says otherwise", () => {
   expect(narrate("won", {}, "n1")?.weight).toBe("turn");
 });
 
-test("an unknown note has no sentences", () => {
+test("an unknown log event has no description", () => {
   expect(narrate("lost", {}, "n1")).toBeNull();
 });
 
-test("an event is found by the name of its note", () => {
+test("a trace event is matched by its log event name", () => {
   const noted = logEventIn<typeof logEvents>();
   const about: Record<string, unknown> = { term: 2 };
   const event = { type: "log", node: "n1", data: { name: "voted", data: about } } as TraceEvent;

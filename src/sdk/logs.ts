@@ -1,28 +1,28 @@
 /**
- * What nodes note while they run, declared once: a table with each note's name, what is told about it, and its sentences.
- * Machine, judges and lessons know the notes by the table's type.
+ * Log events. A protocol declares them once, in a table that maps each name to a function from the event's data to
+ * its text. Machines, checks, and lessons use the table's type to get type-safe names and data.
  */
 import type { NodeId } from "../sim/behavior.ts";
 import type { TraceEvent } from "../sim/trace.ts";
 import type { Narration, NodeRenderer } from "./view/view.ts";
 
-/** One note's sentences. It weighs as an `event` unless it says otherwise. */
+/** The text for one log event. `weight` defaults to `event`. */
 export type LogText = Omit<Narration, "weight"> & Partial<Pick<Narration, "weight">>;
 
-/** `A`: what is told about the note. */
+/** Describes a log event, given the node that logged it and the event's data `A`. */
 export type LogEvent<A> = (node: NodeId, data: A) => LogText;
 export type LogEvents = Readonly<Record<string, LogEvent<never>>>;
-/** What is told about a note. */
+/** The type of the data that a log event carries. */
 export type LogDataOf<T> = T extends (node: NodeId, data: infer A) => LogText ? A : never;
 
-/** A note with what is told about it, as data: in a list of what a step does. */
+/** Any log event from the table `N` as a plain object: its name and, if it has any, its data. */
 export type Logged<N extends LogEvents> = {
   readonly [K in keyof N]: unknown extends LogDataOf<N[K]>
     ? { readonly name: K }
     : { readonly name: K; readonly data: LogDataOf<N[K]> };
 }[keyof N];
 
-/** The sentences of a presenter's nodes, from their table. */
+/** Creates a renderer's `narrate` function from a table of log events. That function returns null for an unknown name. */
 export function narrator(logEvents: LogEvents): NodeRenderer["narrate"] {
   return (name, data, node) => {
     const sentences = logEvents[name]?.(node, data as never);
@@ -30,7 +30,10 @@ export function narrator(logEvents: LogEvents): NodeRenderer["narrate"] {
   };
 }
 
-/** A note in a trace, with the node that made it; null when the event is not this note. */
+/**
+ * Creates a typed matcher for the log events in `N`. Given a trace event and a name, the matcher returns the node and
+ * the data, or null if the trace event is anything else.
+ */
 export function logEventIn<N extends LogEvents>() {
   return <K extends keyof N & string>(
     event: TraceEvent,

@@ -1,19 +1,22 @@
-/** Readings and curves of meters, each in a line. What most of them are is the default. */
+/** One-line constructors for metric values, axes, and plot series. */
 import type { Axis, Series } from "./view/plot.ts";
 import type { MetricValue } from "../sim/monitor.ts";
 import { MILLISECOND, type Micros } from "../sim/time.ts";
 
-/** How a reading looks otherwise than most. `tone`: whether it is good or bad, also by its value; `nodes`: of which it speaks. */
+/**
+ * Display options for a metric value. `tone` marks it as good or bad and can depend on the value. `nodes` lists the
+ * nodes that it describes.
+ */
 interface MetricStyle extends Partial<Pick<MetricValue, "unit" | "nodes">> {
   readonly tone?: MetricValue["tone"] | ((value: number) => MetricValue["tone"]);
 }
 
-/** Bad from there on. */
+/** Returns a style that marks values above `limit` as bad. */
 export const badAbove = (limit: number): MetricStyle => ({
   tone: (value) => (value > limit ? "bad" : "plain"),
 });
 
-/** A plain number; null: nothing measured yet. */
+/** Creates a metric value, unitless by default. Pass null if nothing has been measured yet. */
 export function metricValue(
   id: string,
   label: string,
@@ -24,7 +27,7 @@ export function metricValue(
   return { id, label, value, unit: "", tone: told, ...look };
 }
 
-/** A span of simulated µs, shown in whole ms. */
+/** Creates a metric value from a duration in simulated µs, rounded to whole ms. */
 export function span(
   id: string,
   label: string,
@@ -35,7 +38,7 @@ export function span(
   return metricValue(id, label, value, { unit: "ms", ...look });
 }
 
-/** How many of all, in whole percent; nothing while there are none. */
+/** Creates a metric value that shows `part` as a whole percentage of `all`. The value is null while `all` is 0. */
 export function share(
   id: string,
   label: string,
@@ -47,17 +50,17 @@ export function share(
   return metricValue(id, label, value, { unit: "%", ...look });
 }
 
-/** A count of what should not happen: good while there is none of it. */
+/** Creates a metric value that counts errors. It is marked good at zero and bad otherwise. */
 export function errorCount(id: string, label: string, count: number): MetricValue {
   return metricValue(id, label, count, { tone: count > 0 ? "bad" : "good" });
 }
 
-/** The value below which this share of the sorted values lies: the nearest rank; null of nothing. */
-export function percentile(sorted: readonly number[], share: number): number | null {
-  return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? null;
+/** Returns the nearest-rank percentile of an ascending list, or null if the list is empty. `fraction` is from 0 to 1. */
+export function percentile(sorted: readonly number[], fraction: number): number | null {
+  return sorted[Math.max(0, Math.ceil(fraction * sorted.length) - 1)] ?? null;
 }
 
-/** An axis that counts something, unless it says another unit. */
+/** Creates a plot axis, unitless by default. */
 export function axis(label: string, more: Partial<Omit<Axis, "label">> = {}): Axis {
   return { label, unit: "", ...more };
 }
@@ -69,7 +72,7 @@ type Curve = (
   points: Series["points"],
 ) => Series;
 
-/** What this run has shown. */
+/** Creates a series of values measured in this run. */
 export const measured: Curve = (id, label, shape, points) => ({
   id,
   label,
@@ -78,7 +81,7 @@ export const measured: Curve = (id, label, shape, points) => ({
   points,
 });
 
-/** What a paper or a formula says. */
+/** Creates a series of reference values from a paper or a formula. */
 export const published: Curve = (id, label, shape, points) => ({
   id,
   label,

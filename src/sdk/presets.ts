@@ -1,14 +1,14 @@
-/** A lesson's presets: what the buttons say stands in its `text.ts`, what they do in its code. */
+/** Helpers for a lesson's presets. The button text goes in the lesson's `text.ts`, separate from the scripts. */
 import type { Preset, SetUp, FaultPreset } from "./teaching/preset.ts";
 import { MILLISECOND, formatDuration } from "../sim/time.ts";
 import type { World } from "../sim/world.ts";
 
-/** What a preset's button says, and its key. */
+/** A preset's label, help text, and keyboard shortcut. */
 type PresetText = Pick<Preset, "label" | "key" | "help">;
 
 /**
- * Presets by their ids, in the order of `scripts`. A function gives the lines that act on the open run. A list of lines is a run of
- * its own, which takes its place.
+ * Pairs each script with its text by ID, in the order of `scripts`. A function returns script lines to apply to the
+ * current run. An array of lines starts a new run instead.
  */
 export function presetsOf<Id extends string>(
   texts: Readonly<Record<Id, PresetText>>,
@@ -21,12 +21,15 @@ export function presetsOf<Id extends string>(
   }));
 }
 
-/** A line of script exactly so many simulated ms from now. */
+/** Returns a script line that schedules `line` exactly `ms` simulated milliseconds from now. */
 export function after({ time }: Pick<World, "time">, ms: number, line: string): string {
   return `at ${formatDuration(time + ms * MILLISECOND)} ${line}`;
 }
 
-/** A script about something that may not be there, such as a leader. Without it there are no lines. */
+/**
+ * Creates a preset script for a target that may not exist, such as a leader. The script is empty if `find` returns
+ * null.
+ */
 export function ifFound<T>(
   find: (world: World) => T | null,
   lines: (found: T, world: World) => readonly string[],
@@ -37,7 +40,7 @@ export function ifFound<T>(
   };
 }
 
-/** The line that cuts these nodes off from all others. */
+/** Returns the script line that partitions the given nodes from all the others. */
 export function isolate({ nodes }: World, ...side: readonly string[]): string {
   const others = nodes.map(({ spec }) => spec.id).filter((id) => !side.includes(id));
   return `partition ${side.join(" ")} | ${others.join(" ")}`;

@@ -1,8 +1,8 @@
-/** A scenario that is not simulated: it plays what a real system did (`src/recordings`). */
+/** Types for scenarios that replay a recording of a real system instead of simulating one (see `src/recordings`). */
 import type { TimedIntervention } from "../sim/intervention.ts";
 import type { Micros } from "../sim/time.ts";
 
-/** What a recording says of itself. A text that it leaves out is empty. */
+/** A recording's metadata. Text fields that the recording omits are empty strings. */
 export interface RecordingInfo {
   readonly title: string;
   readonly product: string;
@@ -14,20 +14,20 @@ export interface RecordingInfo {
   readonly seen: string;
   readonly capture: string;
   readonly thinned: string;
-  /** The id of the judge's model; `none` where operations are no history of a shared object. */
+  /** The ID of the checker's data model, or `none` if the operations aren't a history of a shared object. */
   readonly model: string;
-  /** False where times only say what came first. */
+  /** False if the timestamps give only the order of events, not real durations. */
   readonly timed: boolean;
 }
 
-/** A time in which a recording's system was disturbed; `to` is null when it lasts to the end. */
+/** A period during which a fault affected the recorded system. `to` is null if the fault lasts to the end. */
 export interface Disturbance {
   readonly label: string;
   readonly from: Micros;
   readonly to: Micros | null;
 }
 
-/** How a recording and its simulated twin differ. */
+/** The differences between a recording and its simulated counterpart. */
 export interface Differences {
   readonly rows: readonly {
     readonly what: string;
@@ -37,21 +37,21 @@ export interface Differences {
   readonly paragraphs: readonly string[];
 }
 
-/** All that the page says of a recording. */
+/** Everything that the UI shows about a recording. */
 export interface RecordingFacts extends RecordingInfo {
   readonly duration: Micros;
-  /** The stage shows every message for at least so long. */
+  /** The minimum time for which the canvas shows a message in flight. Faster messages are slowed down to this. */
   readonly stretch: Micros;
-  /** The median time of the messages that were faster than that; null where none was. */
+  /** The median latency of the messages that were faster than that minimum, or null if there were none. */
   readonly usual: Micros | null;
   readonly disturbances: readonly Disturbance[];
-  /** Null: no simulation stands beside it. */
+  /** Null if the recording has no simulated counterpart. */
   readonly differences: Differences | null;
 }
 
 export interface Recorded {
   readonly facts: RecordingFacts;
-  /** What was done to the real system: the steps of the only script that it has. */
+  /** The interventions that were applied to the real system. They make up the recording's only script. */
   readonly steps: readonly TimedIntervention[];
 }
 

@@ -1,15 +1,15 @@
-/** How a server with a queue (`request-queue.ts`) and the requests before it show, no matter who sends them. */
+/** Rendering for the queueing server in `request-queue.ts` and for its requests, regardless of who sends them. */
 import type { Field, NodeView } from "./view/view.ts";
 import { plural } from "../sim/text/plural.ts";
 import { inMemory, onDisk, type MessageStyle, type MessageStyles, type Row } from "./styles.ts";
 import { lengthOf, type QueueContext, type Request, type Response } from "./request-queue.ts";
 
-/** `c1.17` is short for the 17th request of c1. */
+/** Returns the sequence number in a request ID. For example, `c1.17` (the 17th request from c1) becomes `17`. */
 export function shortId(id: string): string {
   return id.slice(id.lastIndexOf(".") + 1);
 }
 
-/** Further attempts have another tone. */
+/** The styles of requests and responses. Retries get a different color. */
 export const requestStyles: MessageStyles<Request | Response> = {
   Request: {
     glyph: "triangle",
@@ -26,12 +26,12 @@ export const requestStyles: MessageStyles<Request | Response> = {
   },
 };
 
-/** The legend's line for further attempts. */
-export function furtherAttempt(means: string): MessageStyle<Request> {
-  return { ...requestStyles.Request, tone: "candidate", legend: means };
+/** Returns the style of a retried request, with the given legend text. */
+export function furtherAttempt(legend: string): MessageStyle<Request> {
+  return { ...requestStyles.Request, tone: "candidate", legend };
 }
 
-/** What hangs on any such server: how long its queue is, and at what share of its full speed it works. */
+/** Returns a server's caption (its queue length) and a badge if `share`, its fraction of full speed, isn't 100%. */
 export function queueDress(
   context: QueueContext,
   share: number,
@@ -41,7 +41,7 @@ export function queueDress(
   return {
     ...(speed === 100
       ? {}
-      : { badge: { text: `${speed}%`, title: `works at ${speed} % of its speed` } }),
+      : { badge: { text: `${speed}%`, title: `running at ${speed}% of full speed` } }),
     caption:
       lengthOf(context) === 0
         ? "idle"
@@ -51,14 +51,17 @@ export function queueDress(
   };
 }
 
-/** @param waiting its queue, as far as it is told. */
+/**
+ * Returns a server's inspector rows. `share` is its fraction of full speed, and `waiting` is the row that describes
+ * its queue.
+ */
 export function queueFields({ served, start }: QueueContext, share: number, waiting: Row): Field[] {
   const working = served.flatMap((job) => job?.id ?? []);
   return [
-    ...inMemory(["in service", working.join(", ") || "nothing", "What it serves now."], waiting, [
+    ...inMemory(["in service", working.join(", ") || "nothing", "The requests that it’s working on."], waiting, [
       "speed",
       `${Math.round(100 * share)} %`,
-      "At what share of its full speed it begins the next service.",
+      "Its speed for the next request, relative to full speed.",
     ]),
     ...startsField(start),
   ];
@@ -68,7 +71,7 @@ export function startsField(start: number): Field[] {
   return onDisk([
     "starts",
     start,
-    "How often it has started. What it says of itself bears this number.",
+    "How many times it has booted. Its status messages include this number.",
   ]);
 }
 
@@ -76,6 +79,6 @@ export function requestsField(op: number): Field[] {
   return onDisk([
     "requests",
     op,
-    "How many requests have been made. On disk, so that no number is used twice.",
+    "Requests sent so far. Saved to disk so that no number is reused.",
   ]);
 }

@@ -16,7 +16,7 @@ import type { Started } from "./protocol/list-protocol.ts";
 
 export interface Request {
   readonly type: "Request";
-  /** Unique among all requests: copies and further attempts bear the same. */
+  /** Identifies the request. Duplicates and retries have the same ID. */
   readonly id: string;
   /** 1 for the first attempt. */
   readonly attempt: number;
@@ -28,45 +28,48 @@ export interface Response {
   readonly attempt: number;
 }
 
-/** “My queue is full”: the request has not been served. */
+/** Tells the sender that the queue was full and its request wasn't served. */
 export interface Rejected {
   readonly type: "Rejected";
   readonly id: string;
   readonly attempt: number;
 }
 
-/** “Are you there?” */
+/** A health check. */
 export interface Probe {
   readonly type: "Probe";
   readonly round: number;
 }
 
-/** “I am.” `start`: how often it has started, so that a restart between two probes is seen. */
+/** The reply to a health check. `start` is the server's boot count, which reveals a restart between two probes. */
 export interface Alive {
   readonly type: "Alive";
   readonly round: number;
   readonly start: number;
 }
 
-/** “What you had under way here is gone”: what a caller hears once it has started anew. */
+/** A connection reset. A restarted server sends it to tell callers that their pending requests are lost. */
 export interface Reset {
   readonly type: "Reset";
 }
 
-/** A request at the server. */
+/** A request that is queued or in service. */
 export interface Job {
   readonly from: NodeId;
   readonly id: string;
   readonly attempt: number;
-  /** When it joined the queue, in local µs of the monotonic clock. Only under a {@link Discipline}. */
+  /**
+   * When the request was queued, in µs on the server's monotonic clock. Set only if the server has a
+   * {@link Discipline}.
+   */
   readonly queued?: Micros;
 }
 
 export interface QueueConfig {
   readonly workers: number;
-  /** Mean time of service of one request by one worker at full speed, in local µs. */
+  /** The mean service time of one request at full speed, in simulated µs on the server's clock. */
   readonly service: Micros;
-  /** The kind of node whose connections are reset when it starts anew; nobody's by default. */
+  /** The kind of node that receives a `Reset` when the server restarts. By default, no `Reset` is sent. */
   readonly resets?: string;
 }
 
@@ -74,49 +77,52 @@ export interface QueueContext {
   readonly id: NodeId;
   readonly config: QueueConfig;
   readonly parameters: Readonly<Record<string, string>>;
-  /** Only under a {@link Discipline}. */
+  /** Present only if the server has a {@link Discipline}. */
   readonly rules?: Readonly<Record<string, boolean>>;
-  /** Who waits, the longest first. */
+  /** The waiting requests, oldest first. */
   readonly queue: readonly Job[];
-  /** What each worker serves. */
+  /** The request that each worker is serving, or null for an idle worker. */
   readonly served: readonly (Job | null)[];
-  /** How often it has started. On disk. */
+  /** How many times the server has booted. This field is durable. */
   readonly start: number;
 }
 
-/** The share of its full speed at which a server begins to serve a request, greater than 0. */
+/** Returns the fraction of full speed (above 0) at which the server will serve the request that it is starting. */
 type Pace = (context: QueueContext) => number;
 
 /** How a server manages its queue. */
 export interface Discipline {
-  /** Last in, first out. Work that has begun is never interrupted. */
+  /** Whether the queue is last in, first out. A request in service is never preempted. */
   readonly newestFirst: boolean;
-  /** So many may wait. When one more comes, the request that would be served last is rejected. */
+  /** The maximum queue length. When it is exceeded, the request that would be served last is rejected. */
   readonly limit: number;
-  /** A worker that becomes free discards, without an answer, what has waited for longer. Local µs. */
+  /**
+   * When a worker becomes free, it silently drops requests that have waited longer than this, in µs on the server's
+   * clock.
+   */
   readonly maxWait: Micros;
 }
 
 const UNBOUNDED: Discipline = { newestFirst: false, limit: Infinity, maxWait: Infinity };
 
-/** A worker is done. */
+/** The event that fires when a worker finishes a request. */
 interface Done {
   readonly type: "done";
   readonly worker: number;
 }
 
-/** What it notes; the sentences are the protocol's. */
+/** The events that the server logs. Each protocol supplies their text. */
 type QueueLogEvents = Readonly<Record<"started-empty", LogEvent<object>>>;
 
 type QueueMessage = Response | Rejected | Alive | Reset;
 type QueueNode = ProtocolNode<QueueMessage, QueueLogEvents, QueueContext>;
 
-/** How long something takes whose time is exponentially distributed, in whole µs and at least one. */
+/** Samples an exponentially distributed duration with the given mean, in whole µs and at least 1. */
 export function exponentialTime(random: RandomValue, mean: Micros): Micros {
   return Math.max(1, Math.round(mean * exponential(random)));
 }
 
-/** How many requests are at the server: waiting or in service. */
+/** Returns the number of requests that are waiting or in service. */
 export function lengthOf({ queue, served }: QueueContext): number {
   return queue.length + served.reduce((count, job) => count + (job === null ? 0 : 1), 0);
 }

@@ -1,4 +1,4 @@
-/** A protocol's nodes as onlookers see them: judges, meters, set-ups. */
+/** Selectors that checks, metrics, and presets use to read the simulated world. */
 import type { NodeId } from "../sim/behavior.ts";
 import type { Latency } from "../sim/conditions.ts";
 import type { StepView } from "../sim/monitor.ts";
@@ -6,28 +6,31 @@ import type { Network } from "../sim/network.ts";
 import type { NodeState, World } from "../sim/world.ts";
 import { contextOf } from "./protocol/machine.ts";
 
-/** The nodes of one kind. `C`: what one has in memory while it runs, `D`: what it has on disk. */
+/** Returns typed selectors for the nodes of one kind. `C` is a running node's context, and `D` is what it has on disk. */
 export function nodesOf<C, D = Partial<C>>(kind: string) {
   const is = (node: NodeState | null): node is NodeState => node?.spec.kind === kind;
   const all = ({ nodes }: World): readonly NodeState[] => nodes.filter(is);
-  /** What a node has in memory; null of another kind, and while it is down. */
+  /** Returns a node's context, or null if the node is down or of another kind. */
   const readContext = (node: NodeState | null): C | null => (is(node) ? contextOf<C>(node) : null);
   return {
     is,
     all,
     memoryOf: readContext,
-    /** What the node of a step had in memory before it; null when it had none. */
+    /** Returns the context that the step's node had before the step, or null if it had none or is of another kind. */
     memoryBefore: ({ node, before }: StepView): C | null =>
       is(node) ? contextOf<C>({ state: before }) : null,
-    /** What a node knows, also while it is down. */
+    /** Returns a node's context or, while the node is down, its disk. */
     knownTo: (node: NodeState): C | D => readContext(node) ?? (node.disk as D),
     names: (world: World): readonly NodeId[] => all(world).map(({ spec }) => spec.id),
-    /** The only node of its kind. */
+    /** Returns the node of this kind. Use it only if there is exactly one. */
     one: ({ nodes }: World): NodeState => nodes.find(is)!,
   };
 }
 
-/** The latency that the scenario or one line of script has given to all links; null where some have another. Not for crowds. */
+/**
+ * Returns the latency that the scenario or a single intervention set on all links, or null if the links differ. It
+ * visits every link, so don't use it on a large cluster.
+ */
 export function commonLatency(network: Network): Latency | null {
   const [first, ...others] = [...network.directions()].map(
     (way) => network.link(...way)!.conditions.latency,
@@ -35,7 +38,7 @@ export function commonLatency(network: Network): Latency | null {
   return first && others.every((other) => other === first) ? first : null;
 }
 
-/** Collects the different values of each key, in the order in which they are added. A missing value counts as null. */
+/** Creates a collector of each key's distinct values, in insertion order. A missing value counts as null. */
 export function valuesByKey() {
   const found = new Map<string, unknown[]>();
   const add = (key: string, value: unknown = null): void => {

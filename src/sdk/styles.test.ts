@@ -1,4 +1,4 @@
-/** Presenter and legend, from the tables of a small protocol. */
+/** Tests building a renderer and a legend from a small protocol's style tables. */
 import { expect, test } from "vitest";
 import {
   inMemory,
@@ -46,26 +46,26 @@ const renderer = rendererOf<{ term: number }, { term: number }>({
 const viewIn = (value: unknown) => renderer.view({ value, context: { term: 2 } }, { id: "n1" });
 const viewOf = (type: string, fields: object) => renderer.message({ type, ...fields });
 
-test("a substate looks like its state, unless it has a look of its own", () => {
+test("a substate inherits its parent's style unless it has its own", () => {
   expect(viewIn({ up: "waiting" })).toMatchObject(follower);
   expect(viewIn({ up: "leading" })).toMatchObject({ role: "leader", isLeader: true });
 });
 
-test("a row is explained by its name, unless it brings its own help", () => {
+test("a row's help text is looked up by name unless the row has its own", () => {
   expect(viewIn("starting").fields).toEqual([
     { name: "term", value: "2", durable: true, help: "The latest term." },
   ]);
   expect(renderer.down({}).fields).toMatchObject([{ value: "0", help: "What is left." }]);
 });
 
-test("only null leaves a row out", () => {
+test("a row is omitted only when its value is null", () => {
   expect(inMemory({ votes: 0, leader: null }, ["voted", false])).toEqual([
     { name: "votes", value: "0", durable: false },
     { name: "voted", value: "false", durable: false },
   ]);
 });
 
-test("a message shows by its type and its contents", () => {
+test("a message's view depends on its type and contents", () => {
   expect(viewOf("Vote", { granted: true })).toEqual({
     glyph: "ring",
     tone: "plain",
@@ -81,11 +81,11 @@ test.each([
   ["refused", { ok: false, reason: "full" }],
   ["ask n2", { ok: false, leader: "n2" }],
   ["not the leader", { ok: false, leader: null }],
-])("a reply to a client needs no look: %s", (label, reply) => {
+])("a client reply has a default style: %s", (label, reply) => {
   expect(viewOf("ClientReply", reply).label).toBe(label);
 });
 
-test("the legend names each meaning once, nodes before messages", () => {
+test("the legend lists each entry once, with nodes before messages", () => {
   const labels = legendOf([stateStyles, stateStyles], messages).map(({ label }) => label);
   expect(labels).toEqual(["follower", "leader", "down", "vote"]);
 });

@@ -1,4 +1,4 @@
-/** How a protocol shows, from tables: its modes, its messages, the rows of the inspector. Presenter and legend follow from them. */
+/** Builds a protocol's renderer and legend from tables of state styles, message styles, and inspector rows. */
 import type { Disk, Message } from "../sim/behavior.ts";
 import { describeOperation, formatValue } from "../sim/operation.ts";
 import type {
@@ -14,44 +14,44 @@ import type { ClientReply, ClientRequest } from "./clients/client.ts";
 import { stateNameOf, type Snapshot } from "./protocol/machine.ts";
 import { narrator, type LogEvents } from "./logs.ts";
 
-/** How a node looks in one mode. `means`: its line in the legend; none where another line says it. */
+/** How a node is drawn in one state. `legend` is its legend text, which you can omit if another entry covers it. */
 export type StateStyle = Pick<NodeView, "role" | "tone" | "shape" | "ring" | "isLeader"> & {
   readonly legend?: string;
 };
 
-/** How one kind of message looks. */
+/** How one type of message is drawn. */
 export interface MessageStyle<M> {
   readonly glyph: Glyph;
   readonly tone: Tone;
   readonly label: string | ((message: M) => string);
   readonly legend?: string;
-  /** What one message of the kind shows otherwise than another. */
+  /** Returns overrides that depend on the contents of an individual message. */
   readonly varies?: (message: M) => Partial<MessageView>;
 }
 
 type ClientMessage = ClientRequest | ClientReply;
 
 /**
- * A look for each kind of message that a protocol sends, by its name. What clients ask and are answered shows alike everywhere and
- * needs none.
+ * A style for each of a protocol's message types. `ClientRequest` and `ClientReply` have built-in styles, so they are
+ * excluded.
  */
 export type MessageStyles<M extends Message> = {
   readonly [T in Exclude<M, ClientMessage>["type"]]: MessageStyle<Extract<M, { readonly type: T }>>;
 };
 
-/** What a row of the inspector tells; null: nothing now, and the row is left out. */
+/** The value of an inspector row. Null hides the row. */
 type Value = string | number | boolean | null;
 
-/** A row by itself: its name, its value, and what it is for where that is not always the same. */
+/** One inspector row. Include `help` if the help text varies. Otherwise, put it in `NodeStyle.help`. */
 export type Row = readonly [name: string, value: Value, help?: string];
 
-/** Rows by their names. What they are for stands in `NodeStyle.help`. */
+/** Inspector rows, keyed by name. Their help text comes from `NodeStyle.help`. */
 export type Rows = Readonly<Record<string, Value>>;
 
-/** Rows about what survives a crash. */
+/** Creates inspector rows for durable state, which survives a crash. */
 export const onDisk = (...rows: readonly (Row | Rows)[]): Field[] => fieldsOf(rows, true);
 
-/** Rows about what a crash takes away. */
+/** Creates inspector rows for volatile state, which a crash erases. */
 export const inMemory = (...rows: readonly (Row | Rows)[]): Field[] => fieldsOf(rows, false);
 
 function fieldsOf(rows: readonly (Row | Rows)[], durable: boolean): Field[] {
@@ -70,7 +70,7 @@ function isRow(row: Row | Rows): row is Row {
   return Array.isArray(row);
 }
 
-/** A message's own fields, for a closer look. */
+/** Formats every field of a message except `type` for the inspector. */
 export function messageFields(message: Message): MessageView["fields"] {
   return Object.entries(message)
     .filter(([name]) => name !== "type")
@@ -80,7 +80,7 @@ export function messageFields(message: Message): MessageView["fields"] {
     }));
 }
 
-/** What clients ask, and what they are answered. */
+/** Returns the built-in view of a client request or reply. */
 function viewClientMessage(message: ClientRequest | ClientReply): MessageView {
   const fields = messageFields(message);
   if (message.type === "ClientRequest")
@@ -107,7 +107,7 @@ function viewClientMessage(message: ClientRequest | ClientReply): MessageView {
   };
 }
 
-/** How messages show, from the table of their looks. */
+/** Creates a renderer's `message` function from a table of message styles. */
 export function messageView<M extends Message>(
   styles: MessageStyles<M>,
 ): (message: Message) => MessageView {
@@ -126,18 +126,24 @@ export function messageView<M extends Message>(
   };
 }
 
-/** One kind of node, by its modes (`follower`, `up.leader`); a substate looks like its state. `C`: its memory, `D`: its disk. */
+/**
+ * Describes how to draw one kind of node. `stateStyles` is keyed by state name (`follower`, `up.leader`), and a
+ * substate inherits its parent's style. `C` is the node's context, and `D` is what it has on disk.
+ */
 export interface NodeStyle<C, D> {
   readonly stateStyles: Readonly<Record<string, StateStyle>>;
   readonly logEvents: LogEvents;
   readonly message: (message: Message) => MessageView;
-  /** What the inspector's rows are for, by their names. */
+  /** The help text for each inspector row, keyed by row name. */
   readonly help?: Readonly<Record<string, string>>;
-  /** What is particular to this moment: badge, caption, cells, fields. */
+  /** Returns the parts of the view that depend on the context, such as the badge, caption, cells, and fields. */
   view(context: C, stateName: string): Partial<NodeView>;
-  /** Further rows of the inspector, where they are too many to be made with every `view`: the search asks for that often, and never for these. */
+  /**
+   * Returns additional inspector rows. Put expensive rows here, because the search calls `view` often but never calls
+   * this.
+   */
   fields?(context: C, stateName: string): readonly Field[];
-  /** What is left to see of it while it is down; nothing by default. */
+  /** Returns what to show while the node is down, based on its disk. Defaults to nothing. */
   down?(disk: Partial<D>): Partial<ReturnType<NodeRenderer["down"]>>;
 }
 
@@ -172,7 +178,7 @@ export function rendererOf<C, D = Disk>(style: NodeStyle<C, D>): NodeRenderer {
   };
 }
 
-/** The legend's lines: each look that says what it means, once. */
+/** Builds the legend from every style that has `legend` text, without duplicates. Adds an entry for crashed nodes. */
 export function legendOf(
   stateStyles: readonly Readonly<Record<string, StateStyle>>[],
   messages: Readonly<Record<string, MessageStyle<never>>>,

@@ -1,7 +1,4 @@
-/**
- * In which order the chapters stand, what most people come for first, and how they are called. A chapter that is not named here comes after
- * them.
- */
+/** The chapter titles in display order, most popular first. Chapters that aren't listed come last. */
 import type { LessonMeta } from "./lesson-meta.ts";
 
 const CHAPTERS: readonly string[] = [
@@ -15,7 +12,7 @@ const CHAPTERS: readonly string[] = [
   "Emerging topics",
 ];
 
-/** The lessons chapter by chapter; within one they keep their order. */
+/** Sorts lessons by chapter, preserving their order within each chapter. */
 export function byChapter(cards: readonly LessonMeta[]): readonly LessonMeta[] {
   const titles = [...new Set(cards.map(({ chapter }) => chapter))];
   const place = (title: string): number => {

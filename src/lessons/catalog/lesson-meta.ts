@@ -1,2 +1,2 @@
-/** The card's type lives in the kernel, where a lesson's folder may import it from. */
+/** Re-exports the metadata type. It is declared in the SDK so that lessons can import it. */
 export type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";

@@ -1,4 +1,4 @@
-/** The lessons that are written as scenes: each is a chunk of its own, fetched when it is opened. */
+/** Loads each lesson's scenes. Every `lesson.md` is a separate chunk, fetched when the lesson is opened. */
 import type { SceneLesson } from "../../sdk/teaching/scenes.ts";
 
 export type {
@@ -14,7 +14,7 @@ export type {
 
 const found = import.meta.glob<SceneLesson>("/src/lessons/*/lesson.md", { import: "default" });
 
-/** Fetches a lesson's scenes; null when it has none. */
+/** Returns a function that loads the lesson's scenes, or null if the lesson has none. */
 export function scenesOf(lesson: string): (() => Promise<SceneLesson>) | null {
   return found[`/src/lessons/${lesson}/lesson.md`] ?? null;
 }

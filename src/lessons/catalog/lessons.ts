@@ -1,4 +1,7 @@
-/** Which lessons exist: one folder under `src/lessons` each. The cards are tiny and come with the page. */
+/**
+ * The lesson catalog, with one entry per folder in `src/lessons`. The metadata is small, so it is bundled with the
+ * page.
+ */
 import type { LessonMeta } from "./lesson-meta.ts";
 
 const found = import.meta.glob<LessonMeta>("/src/lessons/*/meta.ts", {
@@ -6,14 +9,14 @@ const found = import.meta.glob<LessonMeta>("/src/lessons/*/meta.ts", {
   import: "default",
 });
 
-/** Every lesson in the order in which prerequisites allow them; first what most others build on. */
+/** All lessons, each after its prerequisites. At the same depth, those that more lessons depend on come first. */
 export const lessons: readonly LessonMeta[] = inOrder(Object.values(found));
 
 export function lessonOf(id: string): LessonMeta | null {
   return lessons.find((card) => card.id === id) ?? null;
 }
 
-/** Lessons grouped by chapter, both in order. */
+/** Returns the lessons grouped by chapter, in catalog order. */
 export function chapters(): readonly {
   readonly title: string;
   readonly lessons: readonly LessonMeta[];

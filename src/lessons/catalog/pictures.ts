@@ -1,11 +1,11 @@
-/** A small picture of each lesson's idea, for its card: a handful of shapes in the page's own colours. Comes with the first page alone. */
+/** The thumbnail on each lesson's card: a small SVG in the theme's colors. Only the home page loads this module. */
 const found = import.meta.glob<string>("/src/lessons/*/picture.svg", {
   query: "?raw",
   import: "default",
   eager: true,
 });
 
-/** SVG; null for a lesson without a picture. */
+/** Returns the lesson's thumbnail as SVG markup, or null if it has none. */
 export function pictureOf(lesson: string): string | null {
   return found[`/src/lessons/${lesson}/picture.svg`] ?? null;
 }

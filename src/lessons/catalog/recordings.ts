@@ -1,4 +1,4 @@
-/** Which recordings of real systems the lessons have: the files of their folders `recordings`. */
+/** Lists the recordings of real systems in each lesson's `recordings` folder. */
 import type { RecordingInfo } from "../../sdk/recorded.ts";
 
 type Card = Pick<RecordingInfo, "title" | "product" | "release">;
@@ -9,7 +9,7 @@ const found = import.meta.glob<Card>("/src/lessons/*/recordings/*.jsonl", {
   import: "default",
 });
 
-/** A lesson's recordings, each with its file's name. */
+/** Returns a lesson's recordings, sorted by `name` (the file name without its extension). */
 export function recordingsOf(lesson: string): readonly (Card & { readonly name: string })[] {
   const folder = `/src/lessons/${lesson}/recordings/`;
   return Object.entries(found)

@@ -1,4 +1,4 @@
-/** Which lesson's texts use which terms, as their links say (`[crown](term:leader)`): gathered by the build. */
+/** Records which glossary terms each lesson links to, as in `[leader](term:leader)`. The build extracts the links. */
 const found = import.meta.glob<readonly string[]>(
   ["/src/lessons/*/reference.mdx", "/src/lessons/*/lesson.md"],
   {
@@ -8,7 +8,7 @@ const found = import.meta.glob<readonly string[]>(
   },
 );
 
-/** Terms by lesson, each once, as the texts name them. */
+/** Maps each lesson ID to the distinct terms that its text links to, spelled as in the links. */
 export const termsOfLessons: ReadonlyMap<string, readonly string[]> = gather();
 
 function gather(): ReadonlyMap<string, readonly string[]> {

@@ -1,7 +1,10 @@
-/** The long texts for experts: each is a chunk of its own, fetched when it is read. */
+/** Loads each lesson's deep dive (`reference.mdx`). Every one is a separate chunk, fetched on demand. */
 import type { ComponentType, ElementType } from "react";
 
-/** A compiled text. `components` says how its elements are drawn, and supplies those it names itself. */
+/**
+ * A compiled MDX file. `components` overrides how HTML elements render and supplies the custom tags that the file
+ * uses.
+ */
 export interface LessonText {
   readonly default: ComponentType<{
     readonly components?: Readonly<Record<string, ElementType>>;
@@ -10,7 +13,7 @@ export interface LessonText {
 
 const found = import.meta.glob<LessonText>("/src/lessons/*/reference.mdx");
 
-/** Fetches the reference for experts about a lesson; null when there is no such lesson. */
+/** Returns a function that loads the lesson's deep dive, or null if there is no such lesson. */
 export function referenceOf(lesson: string): (() => Promise<LessonText>) | null {
   return found[`/src/lessons/${lesson}/reference.mdx`] ?? null;
 }

@@ -4,7 +4,7 @@ import { lessons } from "../catalog/lessons.ts";
 import { termsOfLessons } from "../catalog/term-uses.ts";
 import { Glossary, glossary, type Term } from "./index.ts";
 
-/** All words: those that lessons share, then those that stand in a lesson's own folder. */
+/** All terms: the shared ones, followed by those defined in individual lesson folders. */
 const terms = Object.values({
   ...import.meta.glob<readonly Term[]>("./terms.ts", { import: "terms", eager: true }),
   ...import.meta.glob<readonly Term[]>("/src/lessons/*/glossary.ts", {
@@ -15,7 +15,7 @@ const terms = Object.values({
 const words = new Glossary(terms);
 const scenarios = new URL("../", import.meta.url);
 
-/** Every text of every lesson read as the authors wrote it. */
+/** The path and source text of every lesson file that can link to a term. */
 const texts = readdirSync(scenarios, { recursive: true, encoding: "utf8" })
   .filter((path) => /^[\w-]+\/(reference\.mdx|glossary\.ts|text\.ts|lesson\.md)$/.test(path))
   .map((path) => [path, readFileSync(new URL(path, scenarios), "utf8")] as const);
@@ -25,13 +25,13 @@ const marked = texts.flatMap(([path, text]) =>
 );
 
 describe("the glossary", () => {
-  it("explains every word that a text marks", () => {
+  it("defines every term that lesson text links to", () => {
     expect(marked.length).toBeGreaterThan(100);
     for (const { path, term } of marked)
       expect(words.find(term)?.id, `${path}: ${term}`).toBe(term);
   });
 
-  it("explains every word that a lab guide marks", () => {
+  it("defines every term that a lab guide links to", () => {
     const guides = readdirSync(scenarios, { recursive: true, encoding: "utf8" }).filter((path) =>
       path.endsWith("/lab.ts"),
     );
@@ -43,18 +43,18 @@ describe("the glossary", () => {
         expect(words.find(term!)?.id, path).toBe(term);
   });
 
-  it("has relations that lead somewhere, and lead back", () => {
+  it("relates each term to existing terms, in both directions", () => {
     for (const term of terms) {
       for (const id of term.related ?? []) {
         const other = terms.find((candidate) => candidate.id === id);
         expect(other, `${term.id} → ${id}`).toBeDefined();
         expect(words.related(other!)).toContain(term);
       }
-      expect(words.related(term), `${term.id} stands alone`).not.toEqual([]);
+      expect(words.related(term), `${term.id} has no related terms`).not.toEqual([]);
     }
   });
 
-  it("has no word that no text uses", () => {
+  it("has no unused terms", () => {
     const marks = new Set(marked.map(({ term }) => term));
     const all = texts.map(([, text]) => text.toLowerCase()).join("\n");
     const unused = terms.filter(
@@ -64,7 +64,7 @@ describe("the glossary", () => {
     expect(unused.map(({ id }) => id)).toEqual([]);
   });
 
-  it("knows which lessons use a word, as the build gathers it", () => {
+  it("matches the build's list of the terms that each lesson uses", () => {
     for (const { id } of lessons) {
       const own = marked.filter(({ path }) => path.startsWith(`${id}/`) && /\.mdx?$/.test(path));
       expect([...(termsOfLessons.get(id) ?? [])].toSorted()).toEqual(
@@ -74,7 +74,7 @@ describe("the glossary", () => {
     }
   });
 
-  it("finds a word by its id, its name and its other names, however written", () => {
+  it("finds a term by ID, name, or alias, ignoring case", () => {
     for (const name of ["majority", "quorum", "Quorum", "QUORUM"])
       expect(words.find(name)?.id).toBe("majority");
     expect(words.find("no-op")?.id).toBe("empty-entry");
@@ -82,17 +82,17 @@ describe("the glossary", () => {
     expect(words.find("")).toBeNull();
   });
 
-  it("is searched by all words, names first", () => {
+  it("searches for all query words and ranks name matches first", () => {
     expect(words.search("lease")[0]?.id).toBe("lease");
     expect(words.search("quorum").map(({ id }) => id)).toContain("majority");
     expect(words.search("zebra")).toEqual([]);
   });
 
-  it("is fetched whole", async () => {
+  it("loads every term", async () => {
     expect((await glossary()).terms).toEqual(terms);
   });
 
-  it("says each word in a sentence at both levels, under one id", () => {
+  it("gives each term a unique ID and a full sentence at both levels", () => {
     expect(new Set(terms.map(({ id }) => id)).size).toBe(terms.length);
     for (const { id, about, eli5, expert, term } of terms) {
       expect(id).toMatch(/^[a-z0-9]+(-[a-z0-9]+)*$/);
@@ -102,7 +102,7 @@ describe("the glossary", () => {
     }
   });
 
-  it("has no name that means two things", () => {
+  it("never uses the same name for two terms", () => {
     const names = terms.flatMap(({ term, also = [] }) =>
       [term, ...also].map((name) => name.toLowerCase()),
     );
@@ -110,7 +110,7 @@ describe("the glossary", () => {
   });
 });
 
-test("a text marks a word once", () => {
+test("a file links to each term at most once", () => {
   for (const [path, text] of texts) {
     const own = [...text.matchAll(/\]\(term:([^)]*)\)/g)].map((match) => match[1]);
     expect(own.length, path).toBe(new Set(own).size);

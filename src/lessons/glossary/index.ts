@@ -1,15 +1,15 @@
-/** What the words in the texts mean: fetched when somebody first asks. */
+/** The glossary. Its terms are loaded on first use. */
 import type { Term } from "./term.ts";
 
 export type { Term } from "./term.ts";
 
-/** The words that all lessons share stand here; what only one needs may stand in its own folder. */
+/** Shared terms are in `terms.ts`. A term that only one lesson needs can go in that lesson's `glossary.ts`. */
 const found = {
   ...import.meta.glob<readonly Term[]>("./terms.ts", { import: "terms" }),
   ...import.meta.glob<readonly Term[]>("/src/lessons/*/glossary.ts", { import: "terms" }),
 };
 
-/** A glossary that can be asked. */
+/** A searchable collection of terms. */
 export class Glossary {
   readonly terms: readonly Term[];
   readonly #byName = new Map<string, Term>();
@@ -17,16 +17,16 @@ export class Glossary {
   constructor(terms: readonly Term[]) {
     this.terms = terms;
     for (const term of terms)
-      for (const name of [...(term.also ?? []), term.term]) this.#byName.set(idOf(name), term);
+      for (const name of [...(term.also ?? []), term.term]) this.#byName.set(slugify(name), term);
     for (const term of terms) this.#byName.set(term.id, term);
   }
 
-  /** The term of this id or of this other name; null when there is none. */
+  /** Returns the term with this ID, name, or alias, or null if there is none. */
   find(name: string): Term | null {
-    return this.#byName.get(idOf(name)) ?? null;
+    return this.#byName.get(slugify(name)) ?? null;
   }
 
-  /** The terms that are close to one, whichever of the two says so. */
+  /** Returns the terms related to `term`, regardless of which side declares the relation. */
   related(term: Term): readonly Term[] {
     return this.terms.filter(
       (other) =>
@@ -34,7 +34,7 @@ export class Glossary {
     );
   }
 
-  /** Groups in their order, each with its terms in alphabetical order. */
+  /** Returns the groups in order of first appearance, each with its terms sorted alphabetically. */
   groups(): readonly { readonly about: string; readonly terms: readonly Term[] }[] {
     return [...new Set(this.terms.map(({ about }) => about))].map((about) => ({
       about,
@@ -44,35 +44,35 @@ export class Glossary {
     }));
   }
 
-  /** The terms in which all of these words occur, those in whose name they occur first. */
+  /** Returns the terms whose names or definitions contain every word of the query. Name matches come first. */
   search(words: string): readonly Term[] {
     const wanted = words.toLowerCase().split(/\s+/).filter(Boolean);
     const has = (text: string) => wanted.every((word) => text.toLowerCase().includes(word));
     const name = ({ term, also = [] }: Term) => [term, ...also].join(" ");
     const named = this.terms.filter((term) => has(name(term)));
-    const told = this.terms.filter(
+    const described = this.terms.filter(
       (term) => !named.includes(term) && has(`${name(term)} ${term.eli5} ${term.expert}`),
     );
-    return [...named, ...told];
+    return [...named, ...described];
   }
 }
 
-/** A name as links write it. */
-function idOf(name: string): string {
+/** Converts a name to the slug that links use. */
+function slugify(name: string): string {
   return name
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "-")
     .replace(/^-|-$/g, "");
 }
 
-let asked: Promise<Glossary> | null = null;
+let cached: Promise<Glossary> | null = null;
 
-/** The whole glossary, fetched once. */
+/** Loads the whole glossary and caches it. If the load fails, the next call tries again. */
 export function glossary(): Promise<Glossary> {
-  if (asked) return asked;
+  if (cached) return cached;
   const fetched = Promise.all(Object.values(found).map((load) => load())).then(
     (terms) => new Glossary(terms.flat()),
   );
-  fetched.catch(() => (asked = null));
-  return (asked = fetched);
+  fetched.catch(() => (cached = null));
+  return (cached = fetched);
 }

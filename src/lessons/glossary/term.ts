@@ -1,2 +1,2 @@
-/** The term's type lives in the kernel, where a lesson's folder may import it from. */
+/** Re-exports the term type. It is declared in the SDK so that lessons can import it. */
 export type { Term } from "../../sdk/teaching/term.ts";

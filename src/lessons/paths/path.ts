@@ -1,20 +1,19 @@
-/** A way through the lessons for one purpose. */
+/** A sequence of lessons for one goal, such as preparing for an exam. */
 export interface LearningPath {
   readonly id: string;
   readonly title: string;
-  /** For whom, and what one can do at its end. */
+  /** Who the path is for and what they will get out of it. */
   readonly summary: string;
-  /** In their order. */
   readonly steps: readonly PathStep[];
 }
 
-/** One sitting of a path. */
+/** One study session in a learning path. */
 export interface PathStep {
-  /** When: “Week 3”, “20 minutes”. */
+  /** When the step happens or how long it takes: “Week 3” or “20 minutes.” */
   readonly when: string;
   readonly title: string;
-  /** What to look at, in a sentence. */
+  /** One sentence on what to focus on. */
   readonly text: string;
-  /** Ids of lessons, in their order. Those that are not built yet are not shown. */
+  /** Lesson IDs, in order. Lessons that don't exist yet are hidden. */
   readonly lessons: readonly string[];
 }

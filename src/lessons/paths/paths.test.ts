@@ -3,7 +3,7 @@ import { lessons } from "../catalog/lessons.ts";
 import { paths } from "./text.ts";
 import { pathsOf } from "./paths.ts";
 
-test("each path says of each step when it is, what it is called and what to look at", () => {
+test("every path has a title and summary, and every step has a time, title, and description", () => {
   for (const { id, title, summary, steps } of paths) {
     expect(title, id).not.toBe("");
     expect(summary, id).toMatch(/\.$/);
@@ -15,7 +15,7 @@ test("each path says of each step when it is, what it is called and what to look
   }
 });
 
-test("all paths are offered, with the lessons that are built", async () => {
+test("every path is available with the current lessons", async () => {
   const walked = await pathsOf(lessons);
   expect(walked.map(({ title }) => title)).toEqual(paths.map(({ title }) => title));
 });

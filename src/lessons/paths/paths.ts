@@ -1,13 +1,13 @@
-/** Learning paths: fetched when somebody looks at them. Only lessons that are built are in them. */
+/** Loads the learning paths on demand and leaves out lessons that don't exist yet. */
 import type { LessonMeta } from "../catalog/lesson-meta.ts";
 import type { LearningPath, PathStep } from "./path.ts";
 
-/** A path as it can be walked today. */
+/** A learning path whose lesson IDs have been resolved against the catalog. */
 export interface WalkablePath extends Omit<LearningPath, "steps"> {
   readonly steps: readonly (Omit<PathStep, "lessons"> & {
     readonly lessons: readonly LessonMeta[];
   })[];
-  /** How many of its steps have no lesson yet. */
+  /** The number of steps that were left out because none of their lessons exists yet. */
   readonly missing: number;
 }
 

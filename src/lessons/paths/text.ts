@@ -1,4 +1,4 @@
-/** Learning paths in English. They name lessons of the whole curriculum; what is not built yet is left out where they are shown. */
+/** The text of the learning paths. A path may list lessons that don't exist yet, which `paths.ts` filters out. */
 import type { LearningPath } from "./path.ts";
 
 export const paths: readonly LearningPath[] = [

@@ -1,11 +1,11 @@
-/** The parts that all clients are made of: `defineClient`, and those that have a statechart of their own. */
+/** Building blocks shared by `defineClient` and by clients that have their own statechart. */
 import type { Boot, Command, Operation, Outcome, NodeEvent } from "../../sim/behavior.ts";
 import { between, type RandomValue } from "../../sim/random.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { ManualRequest } from "../protocol/list-protocol.ts";
 import type { Action } from "../protocol/chart.ts";
 
-/** The pause between two operations of the workload, in local µs. */
+/** The range of the pause between two automatic requests, in simulated µs on the client's clock. */
 export interface ThinkTime {
   readonly thinkLow: Micros;
   readonly thinkHigh: Micros;
@@ -30,48 +30,56 @@ export function thinkTime(
   return atWorkload(between(random, config.thinkLow, config.thinkHigh), parameters?.["workload"]);
 }
 
-/** What became of an operation. */
+/** The result of a finished operation. */
 export interface Completed<V = unknown> {
   readonly operation: Operation;
   readonly outcome: Outcome;
-  /** What was read, or why it was not done; null when nobody has answered. */
+  /** The value that was read or the reason for the failure. Null if no server responded. */
   readonly value: V;
 }
 
-/** The memory of a client that asks one operation at a time. `L`: what it keeps of the last one. */
+/** The context of a closed-loop client, which runs one operation at a time. `L` is its record of the last operation. */
 export interface ClosedLoop<L = Completed> {
-  /** The operation under way or last asked; 0 before the first. */
+  /** The number of the current or most recent operation, or 0 before the first. */
   readonly op: number;
   readonly operation: Operation | null;
-  /** Operations asked by hand that wait their turn. */
+  /** Operations that the user requested while the client was busy, oldest first. */
   readonly queue: readonly Command[];
   readonly last: L | null;
 }
 
-/** The number of a starting client's last operation. Without its disk it uses none twice either: the clock has gone on. */
+/**
+ * Returns the last operation number for a booting client. If the disk has none, it uses the monotonic clock, so that
+ * a client with a wiped disk doesn't reuse a number.
+ */
 export function lastOp({ disk, monotonic }: Pick<Boot, "disk" | "monotonic">): number {
   return (disk["op"] as number | undefined) ?? monotonic;
 }
 
-/** How many operations asked by hand may wait. */
+/** The maximum number of user-requested operations that a client queues. */
 export const MAX_WAITING = 8;
 
-/** A change: what a hand asks of a busy client waits its turn. */
+/** A context update that queues the user's request on a busy client. The request is dropped if the queue is full. */
 export function enqueue({ queue }: Pick<ClosedLoop, "queue">, { operation }: ManualRequest) {
   return { queue: [...queue, operation].slice(0, MAX_WAITING) };
 }
 
-/** The outcome of an operation that got no answer: a read had no effect, anything else may have. */
+/**
+ * Returns the outcome of an operation that timed out: `fail` for a read, and `unknown` for anything that may have
+ * taken effect.
+ */
 export function timeoutOutcome({ operation }: ClosedLoop): Outcome {
   return operation?.f === "read" ? "fail" : "unknown";
 }
 
-/** Picks the next operation, from the client's memory and the event of this step. */
+/** Picks the next operation from the client's context and the current event. */
 export type NextOperation<C, E = NodeEvent> = (client: C, event: E) => Command;
 
 /**
- * The state `idle`. It is left for `target` by the actions of `begin`: with an operation that waits, with one that a hand asks for,
- * or after the delay `thinkTime` with one of the workload. The program needs the guards "has something to ask" and "working".
+ * Builds a client's `idle` state. The client moves to `target` and runs the actions from `begin` when it has a queued
+ * operation, when the user requests one, or when the `thinkTime` delay expires (`think` then picks the operation).
+ *
+ * The protocol must define the guards "has something to ask" and "working".
  */
 export function idleState<C extends ClosedLoop, A>(
   kit: { readonly assign: (f: (client: ClosedLoop) => Pick<ClosedLoop, "queue">) => A },

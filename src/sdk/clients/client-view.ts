@@ -1,4 +1,4 @@
-/** How the clients of {@link defineClient} show. */
+/** Rendering for clients created with {@link defineClient}. */
 import type { Message } from "../../sim/behavior.ts";
 import { describeOperation, formatValue } from "../../sim/operation.ts";
 import type { MessageView, NodeRenderer } from "../view/view.ts";
@@ -12,7 +12,7 @@ export const clientStyle = {
   legend: "client",
 } satisfies StateStyle;
 
-/** @param message how the protocol's messages show */
+/** Creates the renderer for a standard client. `message` renders the protocol's messages. */
 export function clientRenderer(message: (message: Message) => MessageView): NodeRenderer {
   return rendererOf<ClientContext>({
     stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
@@ -29,11 +29,11 @@ export function clientRenderer(message: (message: Message) => MessageView): Node
           ...onDisk([
             "operations",
             op,
-            "How many it has asked; the number is kept, so that none is used twice.",
+            "Operations started so far. Saved so that no number is reused.",
           ]),
           ...inMemory(
-            ["asks", target, "The server it takes for the right one to ask."],
-            ["attempts", attempts, "How often it has asked for the present operation."],
+            ["asks", target, "The server that this client sends requests to."],
+            ["attempts", attempts, "How many times it has sent the current operation."],
             ["workload", workloadLabel(parameters)],
           ),
           ...inMemory({ waiting: queue.map(describeOperation).join(", ") || null }),
@@ -48,7 +48,7 @@ export function workloadLabel({ workload = "on" }: ClientContext["parameters"]):
   return workload === "busy" ? "heavy" : workload;
 }
 
-/** What became of its last operation. */
+/** Returns a caption for the client's last operation and its outcome, or undefined if none has finished. */
 export function outcomeOf({ last }: Pick<ClientContext, "last">): string | undefined {
   if (!last) return undefined;
   const asked = describeOperation(last.operation);

@@ -1,11 +1,13 @@
 /**
- * A client of a replicated service, as most protocols have it: asks one operation at a time, of the server that it takes
- * for the right one. A refusal names another server or sends it on to the next; silence for a while makes it ask the next
- * server the same again. The operation's number is the same in every attempt, by which servers can know what they have done
- * already. When its patience ends a read has had no effect, but a write's outcome is unknown, as in a real system: a
- * request, or a copy of one that was refused, may be on its way still.
+ * The standard client of a replicated service. It sends one operation at a time to the server that it believes can
+ * handle it. After a rejection, it tries the server that the reply names, or else the next one. If an attempt times
+ * out, it resends the request to the next server. Every attempt carries the same operation number, so servers can
+ * deduplicate.
  *
- * What a protocol's clients think of, whom they ask first and what they learn from answers are its own: {@link ClientStrategy}.
+ * When the overall timeout expires, a read has failed, but a write's outcome is unknown. As in a real system, the
+ * request (or a duplicate of a rejected request) may still be in flight.
+ *
+ * Each protocol supplies a {@link ClientStrategy} that picks operations and servers and learns from replies.
  */
 import type { Behavior, Boot, NodeId, Operation, Outcome, NodeEvent } from "../../sim/behavior.ts";
 import type { RandomValue } from "../../sim/random.ts";
@@ -32,30 +34,30 @@ export interface ClientRequest {
 export interface ClientReply {
   readonly type: "ClientReply";
   readonly op: number;
-  /** False: not done, and never will be by this request. Without a `reason` another server may do it. */
+  /** False if this request didn't take effect and never will. Without a `reason`, another server may still accept it. */
   readonly ok: boolean;
   readonly value: unknown;
-  /** The key whose value that is, where the answer is to show it. */
+  /** The key that `value` was read from. Set it to show the key and value in the reply's label. */
   readonly reads?: string;
-  /** Whom to ask instead, as far as the server knows. */
+  /** The server to try instead, if this server knows of one. */
   readonly leader: NodeId | null;
-  /** Why asking elsewhere would not help either. */
+  /** Why the request failed. Set it only if trying another server wouldn't help. */
   readonly reason?: string;
-  /** Beside a `reason`: it may have been done all the same, or be done later; nobody knows. */
+  /** Set along with `reason` if the operation may still have taken effect, or may take effect later. */
   readonly unknown?: true;
-  /** What else the answer says, for judges: which version it is, how many stood for it. */
+  /** Extra data for the checker, such as the version that was read or the number of replicas that acknowledged. */
   readonly about?: Readonly<Record<string, unknown>>;
 }
 
-/** A client's parameters. Times are local µs. */
+/** A client's configuration. Times are simulated µs on the client's clock. */
 export interface ClientConfig extends ThinkTime {
-  /** The kind of node that it asks. */
+  /** The kind of node that the client sends requests to. */
   readonly servers: string;
-  /** How long it waits for an answer before it asks another server the same. */
+  /** How long the client waits for a reply before it resends the request to another server. */
   readonly attempt: Micros;
-  /** How long it waits in all. */
+  /** How long the client waits in total before it gives up on an operation. */
   readonly timeout: Micros;
-  /** Pause after a refusal before it tries another server. */
+  /** How long the client pauses after a rejection before it tries another server. */
   readonly retry: Micros;
 }
 
@@ -65,38 +67,38 @@ export interface ClientContext<C extends ClientConfig = ClientConfig> extends Cl
   readonly config: C;
   readonly parameters: Readonly<Record<string, string>>;
   readonly target: NodeId;
-  /** How often it has asked for it. */
+  /** How many times the current operation has been sent. */
   readonly attempts: number;
-  /** Whether servers have refused each attempt so far, but for one that is under way. */
+  /** Whether every attempt so far was rejected, not counting one that is still in flight. */
   readonly refused: boolean;
 }
 
-/** What is a protocol's own about its clients. `M`: what they remember beside {@link ClientContext}. */
+/** The protocol-specific behavior of a client. `M` is the state that it keeps in addition to {@link ClientContext}. */
 export interface ClientStrategy<C extends ClientConfig, M extends object> {
-  /** What it remembers at its start. */
+  /** Returns the client's extra state at boot. */
   remembers(boot: Boot, config: C, servers: readonly NodeId[]): M;
-  /** Whom it may ask, in order; by default every node of the kind `config.servers`. */
+  /** Returns the servers that the client can use, in order. Defaults to every node of the kind `config.servers`. */
   servers?(config: C): readonly NodeId[];
-  /** The next operation of its workload, which is number `context.op + 1`. */
+  /** Returns the next automatic operation, whose number will be `context.op + 1`. */
   thinks(context: ClientContext<C> & M, random: RandomValue): Operation;
-  /** Whom it asks first; by default whom it asked last. */
+  /** Returns the server for an operation's first attempt. Defaults to the client's current target. */
   asks?(context: ClientContext<C> & M, operation: Operation, random: RandomValue): NodeId;
-  /** Whom a hand may have it ask for this; by default any of its servers. */
+  /** Returns the servers that the user can pick for the operation type `f`. Defaults to all of the client's servers. */
   mayAsk?(f: string, members: Boot["members"]): readonly NodeId[];
-  /** Whom it asks again after silence; by default the next server. */
+  /** Returns the server to try after an attempt times out. Defaults to the next server. */
   insists?(context: ClientContext<C> & M): NodeId | null;
-  /** What each request says beside the operation. */
+  /** Returns extra fields to include in each request. */
   adds?(context: ClientContext<C> & M): object;
-  /** What it learns from an answer. */
+  /** Returns the state changes to make after a successful reply. */
   learns?(context: ClientContext<C> & M, value: unknown, reply: Received<ClientReply>): Partial<M>;
-  /** What it learns from silence, when its patience has ended. */
+  /** Returns the state changes to make after the operation times out. */
   misses?(context: ClientContext<C> & M): Partial<M>;
 }
 
-/** Why an operation was not done for which no server took itself for the right one until patience ended. */
+/** The failure reason for an operation that servers kept rejecting until it timed out. */
 export const REFUSED = "refused at every attempt";
 
-/** The program of clients with such habits. Their nodes' `config` is a `C`. */
+/** Builds the behavior of a client that follows `strategy`. The node's `config` must be a `C`. */
 export function defineClient<C extends ClientConfig, M extends object>(
   strategy: ClientStrategy<C, M>,
 ): Behavior {
@@ -110,12 +112,12 @@ export function defineClient<C extends ClientConfig, M extends object>(
   };
 }
 
-/** What an operation came to that a server refuses for good. */
+/** Returns the outcome of an operation that a server rejected permanently. */
 function refusedOutcome({ unknown }: ClientReply): Outcome {
   return unknown ? "unknown" : "fail";
 }
 
-/** The server that it asks next, in order. */
+/** Returns the server after the current target, wrapping around. */
 function nextServer({ servers, target }: ClientContext): NodeId {
   return servers[(servers.indexOf(target) + 1) % servers.length] ?? target;
 }
@@ -139,13 +141,13 @@ const kit = listProtocol<ClientContext, Record<never, never>, ClientRequest>()({
 });
 const { assign } = kit;
 
-/** Their state machine. */
+/** Builds the client's statechart. */
 function clientMachine<C extends ClientConfig, M extends object>(
   own: ClientStrategy<C, M>,
 ): Behavior {
   const strategy = own as unknown as ClientStrategy<ClientConfig, object>;
 
-  /** Begins an operation. */
+  /** Returns the actions that start an operation and record its call in the history. */
   const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
     assign((client, event: E) => {
       const { via, ...operation } = next(client, event);

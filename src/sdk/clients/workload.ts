@@ -1,4 +1,4 @@
-/** What the clients of a key–value store think of asking, and what hands may ask of them. */
+/** Workloads, operations, and link settings for the clients of a key-value store. */
 import type { NodeId, Operation } from "../../sim/behavior.ts";
 import { drawAgain, happens, pick, type RandomValue } from "../../sim/random.ts";
 import type { LinkConditions } from "../../sim/conditions.ts";
@@ -7,15 +7,15 @@ import type { Parameter } from "../../sim/settings.ts";
 import type { LabGuide, Traffic } from "../teaching/lab-guide.ts";
 import type { Micros } from "../../sim/time.ts";
 
-/** Reads and writes of these keys. */
+/** A random mix of reads and writes on the given keys. */
 export interface DataWorkload {
   readonly type: "data";
   readonly keys: readonly string[];
-  /** Share of reads, 0 to 1. */
+  /** The fraction of operations that are reads, from 0 to 1. */
   readonly reads: number;
 }
 
-/** The next read or write; `number` makes every written value another. */
+/** Returns a random read or write. `client` and `number` make each written value unique. */
 export function nextDataOperation(
   { keys, reads }: DataWorkload,
   random: RandomValue,
@@ -51,15 +51,18 @@ export const workloadTraffic: Traffic = {
   values: ["off", "light", "on", "busy"],
 };
 
-/** What clicks on a key-value client send: a write of this key, then a read. */
+/** Returns the requests that clicking a client sends in turn: a write to `key`, then a read of it. */
 export function writeThenRead(key: string): NonNullable<LabGuide["requests"]> {
   return { "*": [`write ${key} {value}`, `read ${key}`] };
 }
 
-/** The labels of the timers of `defineClient`. */
+/** The names of the timers that a `defineClient` client uses. */
 export const clientTimers: readonly string[] = ["thinkTime", "attempt", "patience", "retryDelay"];
 
-/** Even latencies, in simulated µs: from and to servers, and from and to clients. Clients do not talk to each other. */
+/**
+ * Returns a scenario's `links` function, with one uniform latency range between servers and another between clients
+ * and servers, in simulated µs. Clients have no links to each other.
+ */
 export function serviceLinks(
   servers: readonly [low: Micros, high: Micros],
   clients: readonly [low: Micros, high: Micros],
@@ -71,7 +74,7 @@ export function serviceLinks(
   };
 }
 
-/** The series of a latency meter that measures reads and writes apart. */
+/** The series for a latency metric that reports reads and writes separately. */
 export const readsAndWrites = ["read", "write"].map((f) => ({
   id: f,
   label: f,

@@ -1,17 +1,17 @@
 /**
- * A node's statechart as XState reads it, typed by message. Under `on: { Vote: … }` guards and actions see a `Vote`, and one that was
- * written for another message is a type error. Where any event may come (`entry`, `exit`, `always`) or a machine names its own, the
- * annotation of a guard or action is taken on trust.
+ * Types for a node's XState chart that check each transition against its message. Under `on: { Vote: … }`, guards and
+ * actions receive a `Vote`, and one that expects another message is a type error. Their event annotations aren't
+ * checked where any event can occur (`entry`, `exit`, and `always`) or for custom event names.
  */
 import type { Boot, Command, Message, NodeEvent } from "../../sim/behavior.ts";
 import type { Received } from "./machine.ts";
 
-/** An action that can be done for an event `E`. `sees` exists only as a type. */
+/** An action that handles events of type `E`. `sees` is a phantom field that exists only for type checking. */
 export type Action<E> = object & { readonly sees?: (event: E) => void };
 
 type Some<T> = T | readonly T[];
 
-/** `G`: the guards by their names. */
+/** The transitions for an event `E`. `G` maps guard names to guards. */
 type Transitions<G, E> = Some<
   | string
   | {
@@ -24,7 +24,7 @@ type Transitions<G, E> = Some<
     }
 >;
 
-/** `D`: the delays by their names. `M`: the protocol's messages. */
+/** One state of a chart. `D` maps timer names to delays, and `M` is the union of the protocol's messages. */
 interface State<G, D, M extends Message> {
   readonly id?: string;
   readonly type?: "parallel";
@@ -42,7 +42,7 @@ interface State<G, D, M extends Message> {
   } & { readonly command?: Transitions<G, NodeEvent & { readonly operation: Command }> };
 }
 
-/** `C`: the node's memory. */
+/** The root of a chart. `C` is the node's context. */
 export interface Chart<C, G, D, M extends Message> extends State<G, D, M> {
   readonly context?: C | ((start: { readonly input: Boot }) => C);
 }

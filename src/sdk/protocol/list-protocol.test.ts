@@ -1,4 +1,4 @@
-/** The words of a state machine, on a node that counts. */
+/** Tests the actions of `listProtocol` on a simple counter node. */
 import { expect, expectTypeOf, test } from "vitest";
 import type { Boot } from "../../sim/behavior.ts";
 import { contextOf } from "./machine.ts";
@@ -46,7 +46,7 @@ const counter = (on = {}) =>
     },
   });
 
-test("what is written for one message does not type-check under another", () => {
+test("a guard or action for one message doesn't type-check under another", () => {
   type Vote = { type: "Vote"; term: number };
   const { machine, assign } = listProtocol<{ term: number }, LogEvents, Vote | { type: "Ping" }>()({
     guards: { newer: (own, { term }: Vote) => term > own.term },
@@ -72,7 +72,7 @@ const boot: Boot = {
   ...clocks,
 };
 
-/** What a node that has just started does about an event from n2. */
+/** Boots a node, delivers an event from n2, and returns the resulting context and effects. */
 function deliver(type: string, fields = {}, node = counter()) {
   const { state, effects } = node.react(node.boot(boot).state, {
     type,
@@ -86,7 +86,7 @@ function deliver(type: string, fields = {}, node = counter()) {
   };
 }
 
-test("actions and delays see clocks and chance at the start", () => {
+test("actions and delays receive the clocks and the random value at boot", () => {
   const params = counter()
     .boot(boot)
     .effects.map((effect) => effect.params);
@@ -94,11 +94,11 @@ test("actions and delays see clocks and chance at the start", () => {
   expect(params).toContainEqual(expect.objectContaining({ label: "tick", delay: 123 }));
 });
 
-test("a guard sees the message", () => {
+test("a guard receives the message", () => {
   expect(deliver("Add", { amount: -1 })).toMatchObject({ memory: { count: 0 }, effects: [] });
 });
 
-test("effects see the change before them, and a reply goes to the sender", () => {
+test("effects see earlier assignments, and a reply goes to the sender", () => {
   expect(deliver("Add", { amount: 10 }).effects).toEqual([
     ["persist", { count: 10 }],
     ["send", { to: "n2", message: { type: "Full" } }],
@@ -106,22 +106,22 @@ test("effects see the change before them, and a reply goes to the sender", () =>
   ]);
 });
 
-test("a reply or a note that comes out as null is left out", () => {
+test("a reply or log event is skipped when its function returns null", () => {
   expect(deliver("Add", { amount: 1 }).effects).toEqual([["persist", { count: 1 }]]);
 });
 
-test("a restarted timer draws its delay again", () => {
+test("restarting a timer reevaluates its delay", () => {
   expect(deliver("Wait", { random: 9 }).effects).toEqual([
     ["restartTimer", { label: "tick", delay: 129 }],
   ]);
 });
 
-test("a node learns those settings that have a place in its memory", () => {
+test("a node updates only the settings fields that its context has", () => {
   const { memory } = deliver("settings", { settings: settingsAt("200") });
   expect(memory).toEqual({ count: 0, parameters: { pace: "200" } });
 });
 
-test("a paced timer restarts only when its knob has changed", () => {
+test("a timer that depends on a parameter restarts only when the parameter changes", () => {
   const paced = counter({ settings: { actions: kit.learnSettings({ pace: ["tick"] }) } });
   const set = (pace: string) => deliver("settings", { settings: settingsAt(pace) }, paced).effects;
   expect(set("200")).toEqual([["restartTimer", { label: "tick", delay: 223 }]]);

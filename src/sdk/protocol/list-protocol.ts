@@ -2,8 +2,8 @@
  * The older way to write a protocol, in which a transition is a list of small actions. Write new protocols with `protocol()`
  * instead. This function remains for the protocols that haven't been converted yet.
  *
- *     const { machine, change, send, note } = program<Server, typeof notes, Message>()({ guards: {…}, delays: {…} });
- *     export const server = machine({ …, on: { Vote: { guard: "has no vote", actions: [change(f), send(g)] } } });
+ *     const { machine, assign, send, log } = listProtocol<Server, typeof logs, Message>()({ guards: {…}, delays: {…} });
+ *     export const server = machine({ …, on: { Vote: { guard: "has no vote", actions: [assign(f), send(g)] } } });
  */
 import { assign } from "xstate";
 import type {
@@ -20,10 +20,10 @@ import type { Action } from "./chart.ts";
 import type { Received } from "./machine.ts";
 import type { LogDataOf, LogEvents } from "../logs.ts";
 
-/** A guard, a change or the parameters of an effect, for the message (or timer, or start) `E`. */
+/** A function of the context and the event `E` that computes a guard, a context update, or an effect's parameters. */
 type On<C, R, E = never> = (context: C, message: E) => R;
 
-/** The parameters of each effect where only messages `M` are sent. */
+/** The parameters of each effect, with outgoing messages restricted to `M`. */
 export interface Params<M extends Message> extends Omit<
   EffectParams,
   "send" | "sendEach" | "broadcast"
@@ -33,17 +33,19 @@ export interface Params<M extends Message> extends Omit<
   broadcast: { readonly to: readonly NodeId[]; readonly message: M };
 }
 
-/** Each effect of the kernel as a call. Where `params` gives null, nothing is done. */
+/** One action creator per simulator effect. The action does nothing if `params` returns null. */
 type Calls<C, M extends Message> = {
   readonly [K in keyof EffectParams]: <E>(params: On<C, Params<M>[K] | null, E>) => Action<E>;
 };
 
 /**
- * The vocabulary for a node whose memory is `C`, which notes what stands in `N` and whose protocol has the messages `M`. Of rules and knobs it
- * learns what has a place in its memory.
+ * Returns the action creators for one kind of node. Learners see the guard names in the statechart. Delays return
+ * simulated µs on the node's clock. Context fields named `rules`, `parameters`, or `settings` are kept up to date.
  *
- * `In`: the messages that it receives, where their names alone do not tell.
- * Guards bear the names that learners see in the statechart. Delays are in local µs.
+ * @typeParam C - The node's context.
+ * @typeParam N - The table of events that the node can log.
+ * @typeParam M - The union of the protocol's messages.
+ * @typeParam In - The messages that the node receives, if their type names alone don't identify them.
  */
 export function listProtocol<
   C extends object,
@@ -73,17 +75,17 @@ export function listProtocol<
       learnSettings: applySettings,
       /** Builds the node's behavior from its chart. */
       machine,
-      /** Changes what the node knows. */
+      /** Updates the context with the fields that `f` returns. */
       assign: <E>(f: On<C, Partial<C>, E>): Action<E> => assign(withArgs(f) as never),
-      /** Answers the sender of the message that the transition is about. Where there is no answer, nothing is sent. */
+      /** Replies to the sender of the current message. Sends nothing if `answer` returns null. */
       reply: <E>(answer: On<C, M | null, E>): Action<E> =>
         calls.send((context, cause: E) => {
           const message = answer(context, cause);
           return message && { to: (cause as Received<E>).from, message };
         }),
-      /** Lets a timer run again, as long as its delay says. */
+      /** Restarts an `after` timer with a freshly evaluated delay. */
       restart: restartTimer,
-      /** Tells what has happened, in the words of the protocol's notes. */
+      /** Logs one of the protocol's events. Logs nothing if `data` returns null. */
       log: <K extends keyof N & string, E>(
         name: K,
         data: On<C, LogDataOf<N[K]> | null, E>,
@@ -96,12 +98,12 @@ export function listProtocol<
   };
 }
 
-/** What started a node, for what is done in that very step. */
+/** The event that actions receive while a node boots. */
 export interface Started extends NodeEvent {
   readonly input: Boot;
 }
 
-/** What a hand asks of a client. */
+/** The event that a client receives when the user requests an operation. */
 export interface ManualRequest extends NodeEvent {
   readonly operation: Command;
 }

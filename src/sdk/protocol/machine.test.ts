@@ -1,4 +1,4 @@
-/** Timers that a machine names itself: several of one label run side by side, and each can be cancelled. */
+/** Tests timers with explicit IDs. Several timers can share a label, and each can be canceled separately. */
 import { expect, test } from "vitest";
 import { setup } from "xstate";
 import type { Boot } from "../../sim/behavior.ts";
@@ -25,7 +25,7 @@ const machine = setup({ actions: effects }).createMachine({
   },
 });
 
-test("a machine starts and cancels timers by their own names", () => {
+test("a machine starts and cancels timers by ID", () => {
   const node = defineNode(machine);
   const boot: Boot = {
     id: "n1",

@@ -1,6 +1,6 @@
 /**
- * Joins XState to the kernel. A protocol's node is an XState machine whose actions are the kernel's effects; its states, guards and
- * `after` delays are what learners see. {@link defineNode} turns it into a `Behavior`.
+ * Connects XState to the simulator. A node is an XState machine whose actions are simulator effects. Learners see its
+ * states, guards, and `after` delays. {@link defineNode} turns the machine into a `Behavior`.
  */
 import type { AnyStateMachine, EventObject } from "xstate";
 import type { Behavior, Boot, Command, NodeEvent } from "../../sim/behavior.ts";
@@ -15,44 +15,47 @@ import type { Snapshot } from "../../sim/statechart/stepper.ts";
 
 export { stateNameOf, type Snapshot } from "../../sim/statechart/stepper.ts";
 
-/** What the kernel adds to every event. */
+/** The fields that the simulator adds to every event. */
 export type StepInput = Pick<NodeEvent, "now" | "monotonic" | "random">;
 
-/** A message as its receiver sees it: its own fields, who sent it, the local clocks, this step's chance. */
+/**
+ * A message as its receiver sees it: the message's fields, plus the sender, the local clocks, and this step's random
+ * value.
+ */
 export type Received<M> = M & StepInput & { readonly from: string };
 
-/** A timer's event. `to`: whom a hand wants it to concern, where the scenario has `receivers`. */
+/** The event for a fired timer. If the scenario has `receivers`, `to` is the recipient that the user picked. */
 export type TimerEvent = StepInput & { readonly to?: string };
 
-/** Events that every node may get. `command` reaches clients only. */
+/** Events that any protocol can receive. Only clients receive `command`. */
 export type CommonEvent =
   | (StepInput & { readonly type: "settings"; readonly settings: Settings })
   | (StepInput & { readonly type: "command"; readonly operation: Command });
 
-/** The chance of the step that an event began, also when that step is the start. */
+/** Returns the random value of the event's step. Also works for the boot event. */
 export function randomOf(event: EventObject): RandomValue {
   const heard = event as EventObject & { random?: RandomValue; input?: Boot };
   return heard.random ?? heard.input?.random ?? 0;
 }
 
-/** The monotonic clock at the step that an event began, also when that step is the start: for leases, patience and timeouts. */
+/** Returns the node's monotonic clock at an event (including boot), in simulated µs. Use it for leases and timeouts. */
 export function monotonicOf(event: EventObject): Micros {
   const heard = event as EventObject & { monotonic?: Micros; input?: Boot };
   return heard.monotonic ?? heard.input?.monotonic ?? 0;
 }
 
-/** The wall clock at the step that an event began, also when that step is the start: for timestamps. */
+/** Returns the node's wall clock at an event (including boot), in simulated µs. Use it for timestamps. */
 export function nowOf(event: EventObject): Micros {
   const heard = event as EventObject & { now?: Micros; input?: Boot };
   return heard.now ?? heard.input?.now ?? 0;
 }
 
-/** A node's program with the machine that it was made from. */
+/** A node's behavior, together with the XState machine that it was built from. */
 export interface MachineBehavior extends Behavior<Snapshot> {
   readonly machine: AnyStateMachine;
 }
 
-/** The node's program, from its machine. The machine's input is the kernel's {@link Boot}. */
+/** Builds a node's behavior from an XState machine, compiling it if possible. The machine's input is a {@link Boot}. */
 export function defineNode(machine: AnyStateMachine): MachineBehavior {
   return {
     ...(compile(machine) ?? interpret(machine)),
@@ -62,7 +65,7 @@ export function defineNode(machine: AnyStateMachine): MachineBehavior {
   };
 }
 
-/** What a node has in memory, for onlookers; null while it is down. */
+/** Returns a node's context for checks and views to read, or null while the node is down. */
 export function contextOf<C>(node: Pick<NodeState, "state"> | null): C | null {
   return (node?.state as { readonly context: C } | undefined)?.context ?? null;
 }

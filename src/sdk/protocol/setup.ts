@@ -1,4 +1,4 @@
-/** Connects guards, delays, and settings to XState. Both `protocol()` and the older `program()` build on this. */
+/** Connects guards, delays, and settings to XState. Both `protocol()` and the older `listProtocol()` build on this. */
 import { assign, setup, type AnyEventObject } from "xstate";
 import type { Behavior, Boot, Message, NodeEvent } from "../../sim/behavior.ts";
 import type { RandomValue } from "../../sim/random.ts";

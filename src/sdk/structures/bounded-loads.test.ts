@@ -11,7 +11,7 @@ const nodes = fc
 const places = fc.array(fc.integer({ min: 0, max: 2 ** 32 - 1 }), { minLength: 1, maxLength: 60 });
 const factor = fc.constantFrom(1, 1.1, 1.25, 1.5, 2);
 
-test("nobody has more than ⌈c·K/N⌉, and every key has its node", () => {
+test("every key has an owner, and no node has more than ⌈c·K/N⌉ keys", () => {
   fc.assert(
     fc.property(nodes, places, factor, (members, keys, c) => {
       const ring = virtualNodes(members, 3, hash);
@@ -24,7 +24,7 @@ test("nobody has more than ⌈c·K/N⌉, and every key has its node", () => {
   );
 });
 
-test("a key passes by only nodes that are full", () => {
+test("a key skips only nodes that are full", () => {
   fc.assert(
     fc.property(nodes, places, factor, (members, keys, c) => {
       const ring = virtualNodes(members, 3, hash);
@@ -39,7 +39,7 @@ test("a key passes by only nodes that are full", () => {
   );
 });
 
-test("with room for all, it is the plain ring", () => {
+test("with enough capacity, placement matches the plain ring", () => {
   fc.assert(
     fc.property(nodes, places, (members, keys) => {
       const ring = virtualNodes(members, 3, hash);
@@ -55,6 +55,6 @@ test("the capacity is ⌈c·K/N⌉", () => {
   expect(capacityOf(1.25, 32, 4)).toBe(10);
 });
 
-test("too many keys are refused", () => {
+test("throws if the keys exceed the total capacity", () => {
   expect(() => boundedOwners(virtualNodes(["a"], 1, hash), [1, 2], 1)).toThrow("more keys than");
 });

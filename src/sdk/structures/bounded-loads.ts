@@ -1,22 +1,23 @@
 /**
- * Consistent hashing with bounded loads (Mirrokni, Thorup & Zadimoghaddam 2016): no node has more than ⌈c·K/N⌉ of K keys on N nodes. A key
- * whose node on the ring is full goes on clockwise to the first that is not. With c = 1 + ε a change of one node or key moves O(1/ε²) times
- * what the plain ring would move.
+ * Consistent hashing with bounded loads (Mirrokni, Thorup & Zadimoghaddam 2016). With K keys on N nodes, no node gets
+ * more than ⌈c·K/N⌉ keys. If a key's node is full, the key moves clockwise to the first node with room. With c = 1 +
+ * ε, adding or removing one node or key moves O(1/ε²) times as many keys as on a plain ring.
  *
- * Keys are placed in the order given. A node that knows keys, order and ring finds the same places; nothing has to be remembered.
+ * Keys are placed in the given order, so any node that knows the ring and the ordered keys computes the same
+ * placement.
  */
 import { clockwiseFrom, type HashRing } from "./hash-ring.ts";
 
-/** How many keys a node may have: ⌈c·K/N⌉. */
+/** Returns the maximum number of keys per node, ⌈c·K/N⌉, where c is `factor`. */
 export function capacityOf(factor: number, keys: number, nodes: number): number {
-  // A product such as 1.1 × 50 is a little more than 55 in binary fractions.
+  // The epsilon absorbs floating-point error: 1.1 × 50 evaluates to slightly more than 55.
   return Math.ceil((factor * keys) / nodes - 1e-9);
 }
 
 /**
- * The node of each key, in the order of the keys.
- * @param capacity how many keys a node may have
- * @throws RangeError when the nodes together cannot have all keys
+ * Returns the owner of each key, given the keys' positions on the ring.
+ * @param capacity - The maximum number of keys per node.
+ * @throws RangeError if the keys exceed the nodes' total capacity.
  */
 export function boundedOwners(
   ring: HashRing,
@@ -31,6 +32,6 @@ export function boundedOwners(
       loads.set(node, load + 1);
       return node;
     }
-    throw new RangeError("more keys than all nodes together may have");
+    throw new RangeError("there are more keys than the nodes can hold");
   });
 }

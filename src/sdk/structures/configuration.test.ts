@@ -28,7 +28,7 @@ const action = fc.oneof(
   fc.record({ type: fc.constant("leave" as const), changes: fc.constant([]) }),
 );
 
-/** All memberships that these actions lead through; what is refused changes nothing. */
+/** Returns every membership that the actions pass through. Rejected changes are skipped. */
 function history(
   actions: readonly { type: string; changes: readonly MemberChange[] }[],
 ): Membership[] {
@@ -49,7 +49,7 @@ function history(
 const reached = fc.array(action, { minLength: 1, maxLength: 20 }).map(history);
 const some = fc.uniqueArray(server, { minLength: 1 });
 
-/** All smallest majorities of these voters. */
+/** Returns every minimal majority of the voters. */
 function majorities(voters: readonly string[]): string[][] {
   const size = Math.floor(voters.length / 2) + 1;
   const all = voters.reduce<string[][]>(
@@ -59,8 +59,8 @@ function majorities(voters: readonly string[]): string[][] {
   return all.filter((set) => set.length === size);
 }
 
-describe("changed members", () => {
-  test("nobody is forgotten, is two things at once, or stands in a list twice", () => {
+describe("membership changes", () => {
+  test("every member is tracked, has one role, and appears at most once per list", () => {
     fc.assert(
       fc.property(reached, (memberships) => {
         for (const { configuration, progress } of memberships) {
@@ -82,7 +82,7 @@ describe("changed members", () => {
     );
   });
 
-  test("after a simple change any majority before meets any majority after (Ongaro 2014, §4.1)", () => {
+  test("every majority before a simple change overlaps every majority after it (Ongaro 2014, §4.1)", () => {
     fc.assert(
       fc.property(some, fc.array(change, { maxLength: 4 }), (voters, changes) => {
         const now: Membership = {
@@ -98,7 +98,7 @@ describe("changed members", () => {
     );
   });
 
-  test("two voters at once are refused, because their majorities can miss each other", () => {
+  test("adding two voters in one step is rejected, because the majorities might not overlap", () => {
     const changes: MemberChange[] = [
       { make: "voter", server: "n4" },
       { make: "voter", server: "n5" },
@@ -114,7 +114,7 @@ describe("changed members", () => {
     );
   });
 
-  test("joint consensus keeps the old voters and leads to the new ones", () => {
+  test("joint consensus keeps the old voters and ends with the new ones", () => {
     fc.assert(
       fc.property(reached, some, (memberships, target) => {
         const start = memberships.findLast(({ configuration }) => !isJoint(configuration))!;
@@ -138,7 +138,7 @@ describe("changed members", () => {
     );
   });
 
-  test("what is known of a member outlasts its demotion, and a new one is tried at the end of the log", () => {
+  test("a demoted member keeps its progress, and a new member is probed at the end of the log", () => {
     const known = { match: 5, next: 6 };
     const start: Membership = {
       configuration: votersOnly(["n1", "n2"]),

@@ -1,22 +1,25 @@
 /**
- * Which servers a cluster has (Ongaro & Ousterhout 2014, §6; Ongaro 2014, §4), with the distinctions that etcd's Raft
- * makes: voters, learners that replicate without a vote, and in joint consensus the voters of the configuration that is on
- * its way out. All is immutable; every list is in the order of the names.
+ * Cluster membership (Ongaro & Ousterhout 2014, §6; Ongaro 2014, §4), modeled on etcd's Raft. A configuration has
+ * voters, non-voting learners, and, during joint consensus, the voters of the outgoing configuration. All values are
+ * immutable, and every list is sorted by name.
  */
 export interface Configuration {
-  /** The voters; in joint consensus those of the new configuration (`C_new`). */
+  /** The voters. During joint consensus, these are the voters of the new configuration (`C_new`). */
   readonly voters: readonly string[];
-  /** The voters of the old configuration (`C_old`) in joint consensus; else empty. */
+  /** The voters of the old configuration (`C_old`) during joint consensus. Otherwise empty. */
   readonly outgoing: readonly string[];
-  /** Who replicates without a vote. */
+  /** The servers that replicate the log but don't vote. */
   readonly learners: readonly string[];
-  /** Voters of the old configuration that will be learners once it is left: nobody is both at once. */
+  /** Outgoing voters that become learners when joint consensus ends. A server is never a voter and a learner at once. */
   readonly learnersNext: readonly string[];
-  /** Whether the leader leaves the joint configuration by itself. Carried along, without meaning here. */
+  /**
+   * Whether the leader leaves the joint configuration automatically. This module stores the flag but doesn't act on
+   * it.
+   */
   readonly autoLeave: boolean;
 }
 
-/** How far a member has come, as its leader believes. */
+/** The leader's view of a member's replication progress. */
 export interface Progress {
   /** The last index known to agree with the leader's log. */
   readonly match: number;
@@ -24,28 +27,28 @@ export interface Progress {
   readonly next: number;
 }
 
-/** A configuration, and what its leader knows of each member. */
+/** A configuration, together with the leader's progress record for each member. */
 export interface Membership {
   readonly configuration: Configuration;
   readonly progress: Readonly<Record<string, Progress>>;
 }
 
-/** One step of a change. A `server` of null stands for a step that was called off, and does nothing. */
+/** One step of a membership change. A null `server` marks a canceled step, which does nothing. */
 export interface MemberChange {
-  /** `update` concerns what is kept of a server elsewhere, and changes nothing here. */
+  /** `update` changes server metadata that is stored elsewhere, so it has no effect here. */
   readonly make: "voter" | "learner" | "absent" | "update";
   readonly server: string | null;
 }
 
-/** A change that is not allowed, and why. */
+/** The reason that a membership change was rejected. */
 export interface ChangeRefused {
   readonly refused: string;
 }
 
-/** Nobody at all: what a cluster is before its first change, and what a server knows that waits to be added. */
+/** The empty membership of a cluster before its first change, or of a server that is waiting to be added. */
 export const NOBODY: Membership = { configuration: votersOnly([]), progress: {} };
 
-/** The configuration of these voters and nobody else. */
+/** Returns a configuration with these voters and no other members. */
 export function votersOnly(voters: readonly string[]): Configuration {
   return {
     voters: inOrder(voters),
@@ -56,22 +59,22 @@ export function votersOnly(voters: readonly string[]): Configuration {
   };
 }
 
-/** Whether two configurations decide together. */
+/** Returns whether the configuration is in joint consensus. */
 export function isJoint(configuration: Configuration): boolean {
   return configuration.outgoing.length > 0;
 }
 
-/** Whether a server has a vote, be it only in the configuration on its way out. */
+/** Returns whether a server is a voter in either the new or the outgoing configuration. */
 export function isVoter({ voters, outgoing }: Configuration, server: string): boolean {
   return voters.includes(server) || outgoing.includes(server);
 }
 
-/** Everybody with a vote, in either configuration. */
+/** Returns the voters of both the new and the outgoing configuration. */
 export function votersOf({ voters, outgoing }: Configuration): readonly string[] {
   return outgoing.length === 0 ? voters : inOrder([...voters, ...outgoing]);
 }
 
-/** Everybody who gets the log: voters of both configurations, and learners. */
+/** Returns every server that receives the log: the voters of both configurations, plus the learners. */
 export function membersOf(configuration: Configuration): readonly string[] {
   const { learners } = configuration;
   const voters = votersOf(configuration);
@@ -79,8 +82,8 @@ export function membersOf(configuration: Configuration): readonly string[] {
 }
 
 /**
- * Adds and removes servers at once, where at most one voter comes or goes: then any majority of the configuration before
- * shares a server with any majority of the one after (Ongaro 2014, §4.1). Servers that are new are tried at `lastIndex`.
+ * Applies changes without joint consensus. At most one voter can be added or removed, so that every old majority
+ * overlaps every new one (Ongaro 2014, §4.1). New servers are first probed at `lastIndex`.
  */
 export function simple(
   membership: Membership,
@@ -98,8 +101,8 @@ export function simple(
 }
 
 /**
- * Enters joint consensus: the old voters stay on as outgoing ones, and the changes apply to the incoming
- * (§6: from `C_old` to `C_old,new`).
+ * Enters joint consensus (§6, from `C_old` to `C_old,new`). The current voters become the outgoing voters, and the
+ * changes apply to the new configuration.
  */
 export function enterJoint(
   { configuration, progress }: Membership,
@@ -114,7 +117,7 @@ export function enterJoint(
   return after.configuration.voters.length === 0 ? { refused: "removed all voters" } : after;
 }
 
-/** Leaves joint consensus: the new configuration decides alone (§6: from `C_old,new` to `C_new`). */
+/** Leaves joint consensus (§6, from `C_old,new` to `C_new`), so that only the new configuration counts. */
 export function leaveJoint({ configuration, progress }: Membership): Membership | ChangeRefused {
   if (!isJoint(configuration)) return { refused: "can't leave a non-joint config" };
   const left = leaveJointOf(configuration);
@@ -127,7 +130,7 @@ export function leaveJoint({ configuration, progress }: Membership): Membership 
   };
 }
 
-/** The joint configuration on the way to exactly these voters; learners among them get their vote. */
+/** Returns the joint configuration that leads to exactly these voters. Any learners among them are promoted. */
 export function enterJointTo(
   configuration: Configuration,
   voters: readonly string[],
@@ -140,12 +143,12 @@ export function enterJointTo(
   };
 }
 
-/** The configuration after the joint one, which is not checked. */
+/** Returns the configuration that follows a joint one. It doesn't check that its argument is joint. */
 export function leaveJointOf({ voters, learners, learnersNext }: Configuration): Configuration {
   return { ...votersOnly(voters), learners: inOrder([...learners, ...learnersNext]) };
 }
 
-/** One change after the other. */
+/** Applies the changes in order. */
 function afterAll(
   membership: Membership,
   changes: readonly MemberChange[],
@@ -181,7 +184,7 @@ function withVoter(
   };
 }
 
-/** What is known of a demoted voter stays known. One that has its vote in the old configuration waits until that is left. */
+/** Makes a server a learner and keeps its progress. An outgoing voter becomes a learner only when joint consensus ends. */
 function withLearner(
   { configuration, progress }: Membership,
   server: string,
@@ -196,7 +199,7 @@ function withLearner(
   };
 }
 
-/** A voter of the old configuration is not forgotten before that is left. */
+/** Removes a server. An outgoing voter keeps its progress record until joint consensus ends. */
 function withoutMember({ configuration, progress }: Membership, server: string): Membership {
   const rest = dropped(configuration, server);
   if (configuration.outgoing.includes(server)) return { configuration: rest, progress };
@@ -204,7 +207,7 @@ function withoutMember({ configuration, progress }: Membership, server: string):
   return { configuration: rest, progress: others };
 }
 
-/** The configuration without the server, but for its vote in the old one. */
+/** Removes a server from every list except `outgoing`. */
 function dropped(configuration: Configuration, server: string): Configuration {
   const gone = [server];
   return {
@@ -219,7 +222,7 @@ function without(servers: readonly string[], gone: readonly string[]): readonly 
   return servers.filter((server) => !gone.includes(server));
 }
 
-/** Each once, `n2` before `n10`: equal sets are equal lists. */
+/** Deduplicates and sorts server names (`n2` before `n10`), so that equal sets become equal lists. */
 function inOrder(servers: readonly string[]): readonly string[] {
   return [...new Set(servers)].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
 }

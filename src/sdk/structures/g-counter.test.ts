@@ -3,20 +3,20 @@ import { describe, expect, test } from "vitest";
 import { gCounter, total } from "./g-counter.ts";
 import { lawsOf } from "./testing/replicated-type-laws.ts";
 
-describe("the counter that grows", () => {
+describe("G-Counter", () => {
   test.each(lawsOf(gCounter, fc.integer({ min: -1, max: 5 })))("%s", (_, law) => fc.assert(law));
 
-  test("counts concurrent increments of several replicas", () => {
+  test("counts concurrent increments from several replicas", () => {
     const one = gCounter.effect({}, { by: "n1", amount: 2 });
     const other = gCounter.effect({}, { by: "n2", amount: 3 });
     expect(total(gCounter.merge(one, other))).toBe(5);
   });
 
-  test("does not go down", () => {
+  test("rejects a decrement", () => {
     expect(gCounter.prepare({}, -1, "n1")).toBeNull();
   });
 
-  test("an operation that takes effect twice counts twice", () => {
+  test("counts an operation twice if it is applied twice", () => {
     const operation = { by: "n1", amount: 1 };
     expect(total(gCounter.effect(gCounter.effect({}, operation), operation))).toBe(2);
   });

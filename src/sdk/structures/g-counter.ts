@@ -1,22 +1,25 @@
-/** A counter that only grows (Shapiro et al. 2011, specification 6): everybody counts its own, and the sum is the value. */
+/**
+ * A grow-only counter (Shapiro et al. 2011, specification 6). Each replica counts its own increments, and the value
+ * is their sum.
+ */
 import type { ReplicatedType } from "./replicated-type.ts";
 import { join, type VersionVector } from "./version-vector.ts";
 
-/** How much each replica has counted. The counters of a vector and these are one lattice. */
+/** The count for each replica. It forms the same lattice as a version vector. */
 export type GCounter = VersionVector;
 
-/** `by` counts `amount` more. Twice is twice: the effect is not idempotent. */
+/** An increment of `amount` by the replica `by`. Applying it isn't idempotent. */
 export interface Increment {
   readonly by: string;
   readonly amount: number;
 }
 
-/** The value. */
+/** Returns the counter's value. */
 export function total(counter: GCounter): number {
   return Object.values(counter).reduce((sum, count) => sum + count, 0);
 }
 
-/** An update is an amount; it must be more than nothing. */
+/** The G-Counter CRDT. An update is the amount to add, which must be positive. */
 export const gCounter: ReplicatedType<GCounter, number, Increment> = {
   initial: {},
   prepare: (_, amount, by) => (amount > 0 ? { by, amount } : null),

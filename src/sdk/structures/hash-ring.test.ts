@@ -1,4 +1,4 @@
-/** The ring: what it promises, how even it is beside what is expected, and ketama's published spread. */
+/** Tests the ring's guarantees, its balance against the expected spread, and ketama's published key distribution. */
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -15,7 +15,7 @@ import {
 } from "./hash-ring.ts";
 import ketama from "./hash-ring.fixture.json";
 
-/** MD5 as ketama uses it: each digest is four 32-bit numbers, the least byte first. */
+/** Hashes text the way ketama does, splitting the MD5 digest into four little-endian 32-bit numbers. */
 function md5(text: string): readonly number[] {
   const digest = createHash("md5").update(text).digest();
   return [0, 4, 8, 12].map((at) => digest.readUInt32LE(at));
@@ -26,12 +26,12 @@ const names = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,4}$/), { minLength: 1, 
 const place = fc.integer({ min: 0, max: 2 ** 32 - 1 });
 const each = fc.integer({ min: 1, max: 12 });
 
-/** Whose a place is by definition: the point that is met first clockwise. */
+/** A reference implementation of `ownerAt` that scans for the first point clockwise. */
 function metFirst(ring: HashRing, at: number): string {
   return (ring.find((point) => point.at >= at) ?? ring[0]!).node;
 }
 
-test("a place belongs to the first node clockwise", () => {
+test("a position belongs to the first node clockwise", () => {
   fc.assert(
     fc.property(names, each, place, (nodes, virtual, at) => {
       const ring = virtualNodes(nodes, virtual, hash);
@@ -42,7 +42,7 @@ test("a place belongs to the first node clockwise", () => {
   );
 });
 
-test("monotonicity: what changes its node when one joins goes to that one", () => {
+test("monotonicity: when a node joins, keys move only to that node", () => {
   fc.assert(
     fc.property(names, each, fc.array(place, { maxLength: 30 }), (nodes, virtual, places) => {
       const before = virtualNodes(nodes, virtual, hash);
@@ -53,7 +53,7 @@ test("monotonicity: what changes its node when one joins goes to that one", () =
   );
 });
 
-test("the order in which nodes are named changes nothing, even where points fall on one place", () => {
+test("the order of the nodes doesn't matter, even when points collide", () => {
   const coarse = (text: string) => hash(text) % 5;
   fc.assert(
     fc.property(names, each, place, (nodes, virtual, at) => {
@@ -66,7 +66,7 @@ test("the order in which nodes are named changes nothing, even where points fall
   );
 });
 
-test("shares add up to the whole circle, and each is what its places say", () => {
+test("shares match the arc lengths and add up to the whole circle", () => {
   const ring = ringOf([
     { at: 2 ** 30, node: "a" },
     { at: 2 ** 31, node: "b" },
@@ -79,13 +79,13 @@ test("shares add up to the whole circle, and each is what its places say", () =>
   expect([...sharesOf(ringOf([{ at: 7, node: "a" }])).values()]).toEqual([1]);
 });
 
-test("a ring without nodes owns nothing, and says so", () => {
+test("an empty ring has no owners, and a lookup throws", () => {
   expect(() => ownerAt([], 1)).toThrow("without nodes");
   expect([...clockwiseFrom([], 1)]).toEqual([]);
 });
 
-describe("evenness", () => {
-  // Each ring is one draw. The squares of many rings are averaged, as the formula is about them.
+describe("balance", () => {
+  // Each ring is one sample. Average the squared spreads, because the formula predicts the variance.
   test.each([
     [4, 1],
     [5, 10],
@@ -108,7 +108,7 @@ describe("evenness", () => {
     expect(Math.abs(mean - expected)).toBeLessThan((4 * scatter) / Math.sqrt(rings));
   });
 
-  test("for many nodes it is about 1/√V", () => {
+  test("the expected spread approaches 1/√V for many nodes", () => {
     for (const virtual of [1, 10, 100, 200])
       expect(expectedSpread(1_000, virtual) * Math.sqrt(virtual)).toBeCloseTo(1, 2);
   });
@@ -128,7 +128,10 @@ test("ketama: 100,000 keys on ten servers with 160 points each", () => {
   expect(counts).toEqual(published);
 });
 
-/** libketama's ring (`ketama_create_continuum`): a server's share of 40 · n digests is that of its weight, rounded down. */
+/**
+ * Builds libketama's ring (`ketama_create_continuum`). Each server gets its weighted share of 40 · n digests, rounded
+ * down.
+ */
 function ketamaRing(weights: Readonly<Record<string, number>>): HashRing {
   const servers = Object.entries(weights);
   const total = servers.reduce((sum, [, weight]) => sum + weight, 0);
@@ -141,9 +144,12 @@ function ketamaRing(weights: Readonly<Record<string, number>>): HashRing {
   );
 }
 
-test("ketama with unequal weights moves keys between servers that nothing has happened to", () => {
+test("ketama with unequal weights moves keys between unchanged servers", () => {
   const [networks, keys] = [40, 1_000];
-  /** Their share, over many names of servers. @param changed the server that comes, or gets another weight. */
+  /**
+   * Returns the fraction of keys that move between unchanged servers, averaged over many sets of server names.
+   * `changed` is the index of the server that is added or reweighted.
+   */
   const movedBesides = (before: readonly number[], after: readonly number[], changed: number) => {
     let moved = 0;
     for (let net = 0; net < networks; net++) {

@@ -1,42 +1,43 @@
 /**
- * A hash ring: consistent hashing (Karger et al. 1997) as Chord and its successors have it. Nodes and keys are hashed to places on one
- * circle of 2^32; a key belongs to the first node clockwise from it. A node that joins takes over only what lies between its points and the ones before them.
+ * A consistent hashing ring (Karger et al. 1997), as used by Chord and its successors. Nodes and keys hash to
+ * positions on a circle of size 2^32, and a key belongs to the first node clockwise from it. A new node takes over
+ * only the arcs that end at its own points.
  *
- * Each node stands on the circle at several points, its virtual nodes (“replicas” in the paper): the more, the more evenly the circle is
- * shared out. Which hash is used is the caller's.
+ * Each node has several points, called virtual nodes (“replicas” in the paper). More points divide the circle more
+ * evenly. The caller supplies the hash function.
  */
 
-/** A hash to 32 bits, as an unsigned integer or not: it is taken as unsigned. */
+/** A 32-bit hash function. Its result is treated as unsigned. */
 export type Hash32 = (text: string) => number;
 
 export interface RingPoint {
-  /** Its place on the circle, 0 to 2^32 − 1. */
+  /** The position on the circle, from 0 to 2^32 − 1. */
   readonly at: number;
   readonly node: string;
 }
 
-/** The points in the order of the circle. */
+/** A ring's points, sorted by position. */
 export type HashRing = readonly RingPoint[];
 
-/** How long the circle is. */
+/** The number of positions on the circle. */
 const CIRCLE = 2 ** 32;
 
-/** A ring of these points. Of two at one place the first node in the order of names has it, no matter who came first. */
+/** Builds a ring from points in any order. If two points collide, the node whose name sorts first wins. */
 export function ringOf(points: Iterable<RingPoint>): HashRing {
   const sorted = [...points].sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
   return sorted.filter((point, i) => i === 0 || point.at !== sorted[i - 1]!.at);
 }
 
-/** A ring on which each node stands at so many points: the hashes of `s1#0`, `s1#1`, … */
-export function virtualNodes(nodes: readonly string[], each: number, hash: Hash32): HashRing {
+/** Builds a ring with `perNode` points for each node, at the hashes of `s1#0`, `s1#1`, and so on. */
+export function virtualNodes(nodes: readonly string[], perNode: number, hash: Hash32): HashRing {
   return ringOf(
     nodes.flatMap((node) =>
-      Array.from({ length: each }, (_, i) => ({ at: hash(`${node}#${i}`) >>> 0, node })),
+      Array.from({ length: perNode }, (_, i) => ({ at: hash(`${node}#${i}`) >>> 0, node })),
     ),
   );
 }
 
-/** The index of the first point at a place or clockwise from it; the ring must not be empty. */
+/** Returns the index of the first point at or clockwise from a position. The ring must not be empty. */
 function firstFrom(ring: HashRing, at: number): number {
   let low = 0;
   let high = ring.length;
@@ -48,14 +49,17 @@ function firstFrom(ring: HashRing, at: number): number {
   return low === ring.length ? 0 : low;
 }
 
-/** Whose a place is. @throws RangeError on a ring without nodes */
+/**
+ * Returns the node that owns a position.
+ * @throws RangeError if the ring is empty.
+ */
 export function ownerAt(ring: HashRing, at: number): string {
   const point = ring[firstFrom(ring, at >>> 0)];
-  if (!point) throw new RangeError("a ring without nodes owns nothing");
+  if (!point) throw new RangeError("can’t find an owner on a ring without nodes");
   return point.node;
 }
 
-/** All nodes in the order in which a walk clockwise from a place meets them, each once. */
+/** Yields each node once, in clockwise order from a position. */
 export function* clockwiseFrom(ring: HashRing, at: number): Generator<string> {
   if (ring.length === 0) return;
   const seen = new Set<string>();
@@ -68,7 +72,7 @@ export function* clockwiseFrom(ring: HashRing, at: number): Generator<string> {
   }
 }
 
-/** The share of the circle that each node owns, 0 to 1. */
+/** Returns the fraction of the circle that each node owns, from 0 to 1. */
 export function sharesOf(ring: HashRing): ReadonlyMap<string, number> {
   const shares = new Map<string, number>();
   for (const [i, { at, node }] of ring.entries()) {
@@ -79,15 +83,15 @@ export function sharesOf(ring: HashRing): ReadonlyMap<string, number> {
 }
 
 /**
- * How far a node's share of the circle is expected to be from the mean: its standard deviation over its mean, for n nodes with v points
- * each at random places. The n·v arcs are then spread evenly over all ways to part a circle (a flat Dirichlet distribution), which gives
- * √((n − 1) / (n·v + 1)); for many nodes that is about 1/√v.
+ * Returns the expected imbalance (standard deviation divided by mean) of the nodes' shares, for n nodes with v random
+ * points each. The n·v arc lengths follow a flat Dirichlet distribution, which gives √((n − 1) / (n·v + 1)). For many
+ * nodes, that is about 1/√v.
  */
-export function expectedSpread(nodes: number, each: number): number {
-  return Math.sqrt((nodes - 1) / (nodes * each + 1));
+export function expectedSpread(nodes: number, perNode: number): number {
+  return Math.sqrt((nodes - 1) / (nodes * perNode + 1));
 }
 
-/** The same of a ring as it is: the standard deviation of its shares, over the mean. */
+/** Returns a ring's actual imbalance: the standard deviation of the nodes' shares, divided by their mean. */
 export function spreadOf(ring: HashRing): number {
   const shares = [...sharesOf(ring).values()];
   const mean = 1 / shares.length;

@@ -8,16 +8,16 @@ const some = fc.subarray(servers, { minLength: 1 });
 const indexes = fc.array(fc.nat({ max: 9 }), { minLength: 6, maxLength: 6 });
 const votes = fc.array(fc.constantFrom(true, false, null), { minLength: 6, maxLength: 6 });
 
-/** Whether more than half of them are in the set. */
+/** Returns whether `set` contains a majority of the voters. It is true if there are no voters. */
 function holds(voters: readonly string[], set: readonly string[]): boolean {
   return voters.length === 0 || 2 * voters.filter((id) => set.includes(id)).length > voters.length;
 }
 
-/** A half that may be missing. */
+/** One half of a joint configuration, which may be empty. */
 const half = fc.oneof(some, fc.constant<string[]>([]));
 
 describe("joint quorums", () => {
-  test("an index is committed together when more than half of each have reached it, and no higher one is", () => {
+  test("the commit index is the highest index that a majority of each half has reached", () => {
     fc.assert(
       fc.property(some, half, indexes, (voters, outgoing, reached) => {
         const at = (id: string) => reached[servers.indexOf(id)]!;
@@ -29,7 +29,7 @@ describe("joint quorums", () => {
     );
   });
 
-  test("a vote is won with more than half of each, and lost as soon as one of them cannot be won any more", () => {
+  test("a vote is won with a majority of each half, and lost as soon as either half can't be won", () => {
     fc.assert(
       fc.property(some, half, votes, (voters, outgoing, given) => {
         const vote = (id: string) => given[servers.indexOf(id)]!;
@@ -42,7 +42,7 @@ describe("joint quorums", () => {
     );
   });
 
-  test("joined with itself or with nobody, a majority decides as it does alone", () => {
+  test("a configuration joined with itself or an empty one acts like a simple majority", () => {
     fc.assert(
       fc.property(some, indexes, votes, (voters, reached, given) => {
         const at = (id: string) => reached[servers.indexOf(id)]!;
@@ -55,7 +55,7 @@ describe("joint quorums", () => {
     );
   });
 
-  test("old and new configuration decide nothing apart from each other, however they are made up", () => {
+  test("neither the old nor the new configuration can contradict a joint decision", () => {
     fc.assert(
       fc.property(some, some, votes, (voters, outgoing, given) => {
         const vote = (id: string) => given[servers.indexOf(id)]!;

@@ -1,17 +1,17 @@
 /**
- * What a majority has decided, and what two majorities have decided together in joint consensus (Ongaro & Ousterhout 2014,
- * §6): elections and commitment then need both, each counted by itself.
+ * Quorum calculations for simple majorities and for joint consensus (Ongaro & Ousterhout 2014, §6). In joint
+ * consensus, elections and commitment need separate majorities of the old and new configurations.
  */
 import type { Configuration } from "./configuration.ts";
 import { majority } from "./quorum.ts";
 
-/** What a vote has come to: enough yeses, no longer possible, or open. */
+/** The state of a vote: it has enough yes votes, can no longer get enough, or is still undecided. */
 export type VoteResult = "won" | "lost" | "pending";
 
-/** A configuration's halves; outside joint consensus `outgoing` is empty. */
+/** The two halves of a configuration. Outside joint consensus, `outgoing` is empty. */
 type Halves = Pick<Configuration, "voters" | "outgoing">;
 
-/** What a vote has come to. `vote` answers yes, no, or null for nothing yet. A vote among nobody is won. */
+/** Tallies a majority vote. `vote` returns null for a server that hasn't voted yet. A vote with no voters is won. */
 export function majorityVote(
   voters: readonly string[],
   vote: (server: string) => boolean | null,
@@ -29,7 +29,10 @@ export function majorityVote(
   return yes + open >= needed ? "pending" : "lost";
 }
 
-/** The largest index that a majority has reached. Nobody has reached everything: Infinity, which binds no other half. */
+/**
+ * Returns the highest index that a majority has reached. With no voters it returns Infinity, so an empty half imposes
+ * no limit.
+ */
 export function majorityCommitted(
   voters: readonly string[],
   reached: (server: string) => number,
@@ -38,7 +41,7 @@ export function majorityCommitted(
   return indexes[majority(voters.length) - 1] ?? Number.POSITIVE_INFINITY;
 }
 
-/** Won when both halves are won, lost as soon as one is. */
+/** Tallies a joint vote, which is won when both halves are won and lost as soon as either is lost. */
 export function jointVote(
   { voters, outgoing }: Halves,
   vote: (server: string) => boolean | null,
@@ -49,7 +52,7 @@ export function jointVote(
   return incoming === "won" && old === "won" ? "won" : "pending";
 }
 
-/** The largest index that a majority of each half has reached; Infinity when there is nobody at all. */
+/** Returns the highest index that a majority of each half has reached, or Infinity if both halves are empty. */
 export function jointCommitted(
   { voters, outgoing }: Halves,
   reached: (server: string) => number,

@@ -4,7 +4,7 @@ import { jumpHash } from "./jump-hash.ts";
 import jump from "./jump-hash.fixture.json";
 
 describe("published values", () => {
-  test("a key through growing numbers of buckets", () => {
+  test("a key's bucket as the number of buckets grows", () => {
     for (const [key, sequence] of Object.entries(jump.sequences))
       for (const [i, bucket] of sequence.entries())
         expect(jumpHash(BigInt(key), i + 1), `${key} of ${i + 1}`).toBe(bucket);
@@ -14,7 +14,7 @@ describe("published values", () => {
     expect(jump.golden100.map((_, key) => jumpHash(BigInt(key), 100))).toEqual(jump.golden100);
   });
 
-  test("single points", () => {
+  test("individual test vectors", () => {
     for (const { key, buckets, bucket } of jump.points)
       expect(jumpHash(BigInt(key), buckets), `${key} of ${buckets}`).toBe(bucket);
   });
@@ -22,7 +22,7 @@ describe("published values", () => {
 
 const key = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
 
-test("with one bucket more a key stays, or goes to the new one", () => {
+test("when a bucket is added, a key either stays or moves to the new bucket", () => {
   fc.assert(
     fc.property(key, fc.integer({ min: 1, max: 1_000 }), (item, buckets) => {
       const [before, now] = [jumpHash(item, buckets), jumpHash(item, buckets + 1)];
@@ -33,14 +33,14 @@ test("with one bucket more a key stays, or goes to the new one", () => {
   );
 });
 
-test("every bucket gets its share: 100,000 keys on ten", () => {
+test("100,000 keys spread evenly over ten buckets", () => {
   const counts = Array.from({ length: 10 }, () => 0);
-  // Consecutive keys, as the paper has them: they need not be hashed first.
+  // As in the paper, consecutive keys work without being hashed first.
   for (let i = 0; i < 100_000; i++) counts[jumpHash(BigInt(i), 10)]!++;
   // Five standard deviations of a binomial count.
   for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(5 * Math.sqrt(9_000));
 });
 
-test("without a bucket there is no place", () => {
+test("throws if there are no buckets", () => {
   expect(() => jumpHash(1n, 0)).toThrow("needs a bucket");
 });

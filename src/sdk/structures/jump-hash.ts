@@ -1,7 +1,8 @@
 /**
- * Jump consistent hash (Lamping & Veach 2014, figure 1): which of n buckets a key belongs to, without any table. A key that is followed
- * through n = 1, 2, 3, … stays where it is or jumps to the newest bucket, with probability 1/n; the function computes where it jumps next
- * and skips what lies between, about ln n steps. Buckets are numbered: only the last one can come or go cheaply.
+ * Jump consistent hash (Lamping & Veach 2014, Figure 1), which maps a key to one of n buckets without a lookup table.
+ * As n grows by one, a key jumps to the new bucket with probability 1/n and otherwise stays put. The function
+ * computes each jump directly, so it takes about ln n steps. Buckets are numbered, so only the last one can be added
+ * or removed cheaply.
  */
 
 const MULTIPLIER = 2862933555777941757n;
@@ -9,9 +10,9 @@ const MASK = 0xffff_ffff_ffff_ffffn;
 const TWO_TO_31 = 2 ** 31;
 
 /**
- * The bucket of a key, 0 to `buckets` − 1.
- * @param key 64 bits; what is more is cut off
- * @throws RangeError when there is no bucket
+ * Returns a key's bucket, from 0 to `buckets` − 1.
+ * @param key - Only the low 64 bits are used.
+ * @throws RangeError if there are no buckets.
  */
 export function jumpHash(key: bigint, buckets: number): number {
   if (buckets < 1) throw new RangeError("jump hash needs a bucket");

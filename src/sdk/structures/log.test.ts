@@ -26,7 +26,7 @@ function filled(from: readonly number[]): Log<string> {
   return logOf(from.map((term, i) => ({ term, command: `${term}.${i}` })));
 }
 
-test("a compacted log says the same of everything that it still holds", () => {
+test("compaction doesn't change the entries that remain", () => {
   fc.assert(
     fc.property(terms, fc.nat({ max: 12 }), (given, cut) => {
       const whole = filled(given);
@@ -44,7 +44,7 @@ test("a compacted log says the same of everything that it still holds", () => {
   );
 });
 
-test("a leader's entries give the same log, compacted or not; old messages change nothing", () => {
+test("appending gives the same result with or without compaction, and a repeated append changes nothing", () => {
   fc.assert(
     fc.property(
       terms,
@@ -69,7 +69,7 @@ test("a leader's entries give the same log, compacted or not; old messages chang
   );
 });
 
-test("a log is as up to date as itself, and less so than itself with one entry more", () => {
+test("a log is as up to date as itself, but not as up to date as an extension of itself", () => {
   fc.assert(
     fc.property(terms, (given) => {
       const log = filled(given);
@@ -80,7 +80,7 @@ test("a log is as up to date as itself, and less so than itself with one entry m
   );
 });
 
-test("inside a snapshot logs agree; beyond the end they do not", () => {
+test("the consistency check passes inside a snapshot and fails past the end of the log", () => {
   const log = compactTo(filled([1, 1, 2, 3]), 3);
   expect([0, 1, 2, 3, 4, 5].map((index) => matches(log, index, 1))).toEqual([
     true,
@@ -94,7 +94,7 @@ test("inside a snapshot logs agree; beyond the end they do not", () => {
   expect(matches(EMPTY_LOG, 0, 0)).toBe(true);
 });
 
-test("a hint without a term leads one step back", () => {
+test("a hint without a term backs up by one entry", () => {
   expect(probeAfterHint(filled([1, 1, 3]), { index: 3, term: 0 }, 3)).toEqual({
     index: 2,
     term: 1,

@@ -1,7 +1,7 @@
 /**
- * A replicated log (Ongaro & Ousterhout 2014, §5.3, §7): entries numbered from 1, each with the term in which a leader
- * received it. A log whose beginning was taken into a snapshot knows of it only where it ended. Logs are immutable;
- * index 0 stands for "before the first entry" and has term 0.
+ * An immutable replicated log (Ongaro & Ousterhout 2014, §5.3, §7). Entries are numbered from 1, and each records the
+ * term in which a leader received it. After compaction, the log keeps only the index and term of the last entry in
+ * the snapshot. Index 0 means “before the first entry” and has term 0.
  */
 export interface LogEntry<C = unknown> {
   readonly term: number;
@@ -9,14 +9,14 @@ export interface LogEntry<C = unknown> {
 }
 
 export interface Log<C = unknown> {
-  /** The last entry that a snapshot stands for (`lastIncludedIndex`) and its term; 0 and 0 while there is none. */
+  /** The index (`lastIncludedIndex`) and term of the last entry in the snapshot. Both are 0 if there is no snapshot. */
   readonly baseIndex: number;
   readonly baseTerm: number;
-  /** The entries after it. */
+  /** The entries after the snapshot. */
   readonly entries: readonly LogEntry<C>[];
 }
 
-/** A log of these entries behind a snapshot that ends there. */
+/** Creates a log whose entries follow a snapshot that ends at `baseIndex` and `baseTerm`. */
 export function logOf<C>(entries: readonly LogEntry<C>[], baseIndex = 0, baseTerm = 0): Log<C> {
   return { baseIndex, baseTerm, entries };
 }
@@ -33,51 +33,60 @@ export function lastTerm(log: Log): number {
   return log.entries.at(-1)?.term ?? log.baseTerm;
 }
 
-/** The entry at an index; undefined where the log holds none (any more). */
+/** Returns the entry at an index, or undefined if it is past the end or has been compacted. */
 export function entryAt<C>(log: Log<C>, index: number): LogEntry<C> | undefined {
   return log.entries[index - log.baseIndex - 1];
 }
 
-/** The term at an index: 0 before the first entry, null beyond the last and inside the snapshot. */
+/**
+ * Returns the term at an index (0 at index 0), or null if the index is past the end or before the snapshot's last
+ * entry.
+ */
 export function termAt(log: Log, index: number): number | null {
   if (index === log.baseIndex) return log.baseTerm;
   return log.entries[index - log.baseIndex - 1]?.term ?? null;
 }
 
-/** At most so many entries behind `previous`, which must not lie inside the snapshot. */
+/** Returns up to `limit` entries after the index `previous`, which must be at least `baseIndex`. */
 export function entriesAfter<C>(
   log: Log<C>,
   previous: number,
-  most: number,
+  limit: number,
 ): readonly LogEntry<C>[] {
   const from = previous - log.baseIndex;
-  return log.entries.slice(from, from + most);
+  return log.entries.slice(from, from + limit);
 }
 
-/** The log with one entry more. */
+/** Returns a copy of the log with the entry appended. */
 export function append<C>(log: Log<C>, entry: LogEntry<C>): Log<C> {
   return { ...log, entries: [...log.entries, entry] };
 }
 
-/** §5.4.1: whether a log with this end is at least as up to date as `log`: the later term wins, then the longer log. */
+/**
+ * Returns whether a candidate's log is at least as up to date as `log`. The later term wins, then the longer log
+ * (§5.4.1).
+ */
 export function isUpToDate(candidateTerm: number, candidateIndex: number, log: Log): boolean {
   const own = lastTerm(log);
   return candidateTerm > own || (candidateTerm === own && candidateIndex >= lastIndex(log));
 }
 
 /**
- * §5.3, the consistency check of AppendEntries: the log holds an entry of that term at that index. What a snapshot
- * stands for is committed, and every later leader has it too (Leader Completeness): there the logs agree.
+ * The AppendEntries consistency check (§5.3): returns whether the log has an entry with this index and term. Indexes
+ * inside the snapshot always match, because those entries are committed and every later leader has them (Leader
+ * Completeness).
  */
 export function matches(log: Log, index: number, term: number): boolean {
   return index < log.baseIndex || termAt(log, index) === term;
 }
 
 /**
- * §5.3: the log after a leader's entries behind `previous`. An entry that conflicts (same index, other term)
- * is deleted with all that follow it; entries already there are kept, so that an old message changes nothing.
- * Returns the very same log when nothing changes. The caller has done the consistency check; without it the entries
- * may begin behind the log's end, and then they follow directly upon it.
+ * Appends a leader's entries after the index `previous` (§5.3). A conflicting entry (same index, different term) is
+ * deleted along with all that follow it. Matching entries are kept, so a stale message has no effect. Returns the
+ * same object if nothing changes.
+ *
+ * The caller is responsible for the consistency check. If it was skipped and `previous` is past the end of the log,
+ * the entries are appended directly at the end.
  */
 export function appendAfter<C>(
   log: Log<C>,
@@ -93,7 +102,7 @@ export function appendAfter<C>(
   return { ...log, entries: [...kept, ...fresh.slice(conflict)] };
 }
 
-/** §7: the log once a snapshot stands for everything up to `index`, which it must hold. */
+/** Discards the entries up to and including `index`, which a snapshot now covers (§7). The log must contain that index. */
 export function compactTo<C>(log: Log<C>, index: number): Log<C> {
   if (index <= log.baseIndex) return log;
   return {
@@ -103,24 +112,25 @@ export function compactTo<C>(log: Log<C>, index: number): Log<C> {
   };
 }
 
-/** Where a leader and a follower whose logs differ should look next. */
+/** The position at which a leader and a follower with conflicting logs should compare next. */
 export interface ConflictHint {
-  /** 0 where the term is not known, because a snapshot has swallowed it. */
+  /** The term at `index`, or 0 if it is unknown because the entry has been compacted. */
   readonly term: number;
   readonly index: number;
 }
 
 /**
- * What a follower that rejects an AppendEntries tells its leader, to skip a whole term at a time (§5.3, end): the
- * largest index at or before `previousIndex` whose term is at most `previousTerm`, and that term.
+ * Returns the hint that a follower sends when it rejects an AppendEntries, so that the leader can skip a whole term
+ * at a time (end of §5.3). The hint is the highest index up to `previousIndex` whose term is at most `previousTerm`,
+ * along with that term.
  */
 export function conflictHint(log: Log, previousIndex: number, previousTerm: number): ConflictHint {
   return lastAtMost(log, Math.min(previousIndex, lastIndex(log)), previousTerm);
 }
 
 /**
- * The leader's answer to a hint: the last index in its own log that may still agree, below `rejected`, the index that
- * the follower refused to build on.
+ * Returns the position that the leader probes after a hint: the last index in its own log that could still match.
+ * `rejected` is the previous index of the AppendEntries that the follower rejected.
  */
 export function probeAfterHint(log: Log, hint: ConflictHint, rejected: number): ConflictHint {
   const from = Math.min(hint.index, lastIndex(log));

@@ -1,18 +1,18 @@
 /**
- * A register in which the last writer wins (Johnson & Thomas 1975; Shapiro et al. 2011, specifications 8 and 9). “Last” is by a logical
- * timestamp, higher than all that the writer has seen: who writes knowing of a value overwrites it, and of concurrent values
- * one is dropped, the same everywhere.
+ * A last-writer-wins register (Johnson & Thomas 1975; Shapiro et al. 2011, specifications 8 and 9). Each write gets a
+ * logical timestamp higher than any that its writer has seen, so it replaces those values. When two writes are
+ * concurrent, every replica discards the same one.
  */
 import type { ReplicatedType } from "./replicated-type.ts";
 import { compareTags, type Tag } from "./siblings.ts";
 
-/** A value and its timestamp; null when it was never written. */
+/** A value and its timestamp, or null if the register has never been written. */
 export type LWWRegister = { readonly value: string; readonly stamp: Tag } | null;
 
-/** Assigning is the register as it is to be, and its effect a merge. */
+/** A write operation. It is the register's new state, and applying it is a merge. */
 export type Assignment = NonNullable<LWWRegister>;
 
-/** An update is the new value. */
+/** The LWW-Register CRDT. An update is the new value. */
 export const lwwRegister: ReplicatedType<LWWRegister, string, Assignment> = {
   initial: null,
   prepare: (register, value, by) => ({

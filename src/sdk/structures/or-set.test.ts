@@ -7,7 +7,7 @@ function after(set: ORSet, f: SetUpdate["f"], element: string, by: string): ORSe
   return orSet.effect(set, orSet.prepare(set, { f, element }, by)!);
 }
 
-describe("the observed-remove set", () => {
+describe("OR-Set", () => {
   test.each(
     lawsOf(
       orSet,
@@ -20,29 +20,29 @@ describe("the observed-remove set", () => {
 
   const milk = after([], "add", "milk", "n1");
 
-  test("only what is in the set can be removed", () => {
+  test("only an element in the set can be removed", () => {
     expect(orSet.prepare([], { f: "remove", element: "milk" }, "n1")).toBeNull();
   });
 
-  test("a remove takes what it has seen, and no older payload brings it back", () => {
+  test("a remove deletes the adds that it observed, and merging an older state doesn't restore them", () => {
     const without = after(milk, "remove", "milk", "n2");
     expect(elementsOf(without)).toEqual([]);
     expect(elementsOf(orSet.merge(without, milk))).toEqual([]);
   });
 
-  test("an add that a remove has not seen survives it", () => {
+  test("an add survives a concurrent remove", () => {
     const without = after(milk, "remove", "milk", "n2");
     const again = after(milk, "add", "milk", "n3");
     expect(elementsOf(orSet.merge(without, again))).toEqual(["milk"]);
   });
 
-  test("what was removed can be added again", () => {
+  test("a removed element can be added again", () => {
     expect(elementsOf(after(after(milk, "remove", "milk", "n2"), "add", "milk", "n2"))).toEqual([
       "milk",
     ]);
   });
 
-  test("tags that are not unique lose a concurrent add", () => {
+  test("a concurrent add is lost if tags aren't unique", () => {
     const one = after([], "add", "milk", "");
     const other = after([], "add", "milk", "");
     expect(elementsOf(orSet.merge(after(one, "remove", "milk", ""), other))).toEqual([]);

@@ -1,22 +1,21 @@
 /**
- * A set to which everybody may add and from which everybody may remove (observed-remove set, Shapiro et al. 2011, specification 15). Each
- * add bears a tag of its own, and a remove takes exactly the tags that its replica has seen. So an add that a remove did not know of
- * survives it: add wins.
+ * An observed-remove set (Shapiro et al. 2011, specification 15). Each add has a unique tag, and a remove deletes
+ * only the tags that its replica has seen. An add therefore wins over a concurrent remove.
  *
- * Tags that were removed stay as tombstones, so that they are not taken for new in a payload of earlier.
+ * Removed tags are kept as tombstones, so that merging an older state doesn't bring them back.
  */
 import type { ReplicatedType } from "./replicated-type.ts";
 import { compareTags, type Tag } from "./siblings.ts";
 
 interface Entry {
   readonly element: string;
-  /** What speaks for it: it is in the set while there is one. Ascending. */
+  /** The live tags, in ascending order. The element is in the set as long as it has at least one. */
   readonly tags: readonly Tag[];
-  /** Tombstones. Ascending. */
+  /** The tombstones, in ascending order. */
   readonly removed: readonly Tag[];
 }
 
-/** By element, ascending. */
+/** The set's entries, sorted by element. */
 export type ORSet = readonly Entry[];
 
 export interface SetUpdate {
@@ -24,25 +23,25 @@ export interface SetUpdate {
   readonly element: string;
 }
 
-/** An add bears its new tag; a remove those that it has seen. */
+/** An add carries its new tag, and a remove carries the tags that it observed. */
 export interface SetOperation extends SetUpdate {
   readonly tags: readonly Tag[];
 }
 
 const NOBODY: readonly Tag[] = [];
 
-/** What is in the set, ascending. */
+/** Returns the set's elements in ascending order. */
 export function elementsOf(set: ORSet): readonly string[] {
   return set.filter(({ tags }) => tags.length > 0).map(({ element }) => element);
 }
 
-/** Only what is in the set can be removed. */
+/** The OR-Set CRDT. Removing an element that isn't in the set is rejected. */
 export const orSet: ReplicatedType<ORSet, SetUpdate, SetOperation> = {
   initial: [],
   prepare(set, { f, element }, by) {
     const { tags, removed } = entryOf(set, element);
     if (f === "add") {
-      // Past every tag of the element that is known here; `by` keeps it apart from those that are not.
+      // The counter exceeds all of this element's known tags, and `by` distinguishes the tag from concurrent ones.
       const counter = Math.max(0, ...tags.concat(removed).map((tag) => tag.counter)) + 1;
       return { f, element, tags: [{ counter, by }] };
     }
@@ -74,7 +73,7 @@ function entryOf(set: ORSet, element: string): Entry {
 function mergeEntries(a: Entry, b: Entry): Entry {
   const removed = union(a.removed, b.removed);
   const tags = union(a.tags, b.tags).filter((tag) => !has(removed, tag));
-  // What is removed of `b`'s alone is no news, and then none of `a`'s own is gone.
+  // Without new tombstones, `a` has lost no tags, so an unchanged count means that nothing was added either.
   return removed === a.removed && tags.length === a.tags.length
     ? a
     : { element: a.element, tags, removed };
@@ -84,7 +83,7 @@ function has(tags: readonly Tag[], tag: Tag): boolean {
   return tags.some((other) => compareTags(other, tag) === 0);
 }
 
-/** The very same `a` where `b` brings nothing. */
+/** Returns the sorted union of two tag lists, or `a` itself if `b` adds nothing. */
 function union(a: readonly Tag[], b: readonly Tag[]): readonly Tag[] {
   const news = b.filter((tag) => !has(a, tag));
   return news.length === 0 ? a : [...a, ...news].sort(compareTags);

@@ -10,14 +10,14 @@ const sizes = fc.integer({ min: 1, max: 7 }).chain((n) =>
   }),
 );
 
-/** Every set of so many out of 0 … n − 1. */
+/** Returns every subset of 0 … n − 1 with the given size. */
 function subsets(n: number, size: number): readonly (readonly number[])[] {
   if (size === 0) return [[]];
   if (n < size) return [];
   return [...subsets(n - 1, size), ...subsets(n - 1, size - 1).map((set) => [...set, n - 1])];
 }
 
-/** The share of pairs of sets that have nothing in common, by counting them all. */
+/** Returns the fraction of read and write quorum pairs that are disjoint, by brute force. */
 function missesCounted({ n, r, w }: QuorumSizes): number {
   const reads = subsets(n, r);
   const writes = subsets(n, w);
@@ -27,7 +27,7 @@ function missesCounted({ n, r, w }: QuorumSizes): number {
   return missing.length / (reads.length * writes.length);
 }
 
-test("the closed form counts what counting all pairs of sets counts", () => {
+test("the closed form matches a brute-force count", () => {
   fc.assert(
     fc.property(sizes, (item) => {
       expect(missProbability(item)).toBeCloseTo(missesCounted(item), 12);
@@ -35,7 +35,7 @@ test("the closed form counts what counting all pairs of sets counts", () => {
   );
 });
 
-test("nothing is missed exactly where every two sets overlap", () => {
+test("the miss probability is zero exactly when all quorums overlap", () => {
   fc.assert(
     fc.property(sizes, (item) => {
       expect(missProbability(item) === 0).toBe(overlaps(item));
@@ -43,7 +43,7 @@ test("nothing is missed exactly where every two sets overlap", () => {
   );
 });
 
-test("R and W may change places, and more of either never misses more often", () => {
+test("R and W are interchangeable, and raising either never increases misses", () => {
   fc.assert(
     fc.property(sizes, ({ n, r, w }) => {
       const here = missProbability({ n, r, w });
@@ -54,7 +54,7 @@ test("R and W may change places, and more of either never misses more often", ()
   );
 });
 
-/** Within how many versions a read is, in per cent, as PBS §3.1 works them out for three copies. */
+/** The probability, in percent, that a read returns one of the k newest versions, from PBS §3.1 with three replicas. */
 describe("N = 3, as published", () => {
   test.each([
     [1, 1, 2, 55.6],

@@ -1,34 +1,39 @@
 /**
- * Partial quorums drawn at random: of N replicas W have acknowledged a write, and R others or the same answer a read. The two sets
- * may miss each other unless R + W > N. How often they do is counted, not simulated: Bailis et al. 2012 (PBS), §3.1.
+ * Staleness of random partial quorums. Of N replicas, W acknowledge a write and R respond to a read. The two sets can
+ * be disjoint unless R + W > N. This module computes how often that happens in closed form (Bailis et al. 2012, PBS,
+ * §3.1).
  */
 
-/** How many copies there are, how many answers a read waits for, how many acknowledgements a write. */
+/**
+ * The number of replicas (`n`), the responses that a read waits for (`r`), and the acknowledgments that a write waits
+ * for (`w`).
+ */
 export interface QuorumSizes {
   readonly n: number;
   readonly r: number;
   readonly w: number;
 }
 
-/** Whether every set of R replicas shares one with every set of W. */
+/** Returns whether every read quorum overlaps every write quorum. */
 export function overlaps({ n, r, w }: QuorumSizes): boolean {
   return r + w > n;
 }
 
 /**
- * The probability that R replicas miss all W that have a write, C(N−W, R) / C(N, R), when both are drawn at random and the write goes to no
- * further replica.
+ * Returns the probability that a read quorum misses a write quorum, C(N−W, R) / C(N, R). It assumes that both are
+ * chosen at random and that the write reaches no other replicas.
  */
 export function missProbability({ n, r, w }: QuorumSizes): number {
   let share = 1;
-  // The i-th replica asked is another one that lacks the write.
+  // Multiply by the probability that the next replica in the read quorum also lacks the write.
   for (let i = 0; i < r; i++) share *= Math.max(0, n - w - i) / (n - i);
   return share;
 }
 
 /**
- * The probability that a read misses the k newest writes, each of which went to W replicas of its own: the k-th power of
- * {@link missProbability}. Where writes spread on to all N, it is an upper bound.
+ * Returns the probability that a read misses all of the k newest writes, each sent to an independent set of W
+ * replicas. This is {@link missProbability} to the power k. If writes keep propagating to all N replicas, it is an
+ * upper bound.
  */
 export function kStaleness(sizes: QuorumSizes, k: number): number {
   return missProbability(sizes) ** k;

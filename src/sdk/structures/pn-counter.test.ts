@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import { balance, pnCounter } from "./pn-counter.ts";
 import { lawsOf } from "./testing/replicated-type-laws.ts";
 
-describe("the counter that goes up and down", () => {
+describe("PN-Counter", () => {
   test.each(lawsOf(pnCounter, fc.integer({ min: -5, max: 5 })))("%s", (_, law) => fc.assert(law));
 
-  test("the balance is the sum of all updates", () => {
+  test("the value is the sum of all updates", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.constantFrom("n1", "n2"), fc.integer({ min: -9, max: 9 }))),

@@ -1,6 +1,7 @@
 /**
- * A counter that goes up and down (Shapiro et al. 2011, specification 7): two that only grow, and the value is their difference. One
- * alone would not do, because of two replicas' numbers the greater need not be the newer.
+ * A counter that supports increments and decrements (Shapiro et al. 2011, specification 7). Its value is the
+ * difference between two grow-only counters. A single counter wouldn't work, because a merge couldn't assume that the
+ * larger count is the newer one.
  */
 import { gCounter, total, type GCounter, type Increment } from "./g-counter.ts";
 import type { ReplicatedType } from "./replicated-type.ts";
@@ -14,12 +15,12 @@ export interface Count extends Increment {
   readonly way: keyof PNCounter;
 }
 
-/** The value. */
+/** Returns the counter's value. */
 export function balance({ up, down }: PNCounter): number {
   return total(up) - total(down);
 }
 
-/** An update is an amount other than nothing; a negative one counts down. */
+/** The PN-Counter CRDT. An update is a nonzero amount, and a negative amount decrements. */
 export const pnCounter: ReplicatedType<PNCounter, number, Count> = {
   initial: { up: gCounter.initial, down: gCounter.initial },
   prepare: (_, amount, by) =>

@@ -1,4 +1,4 @@
-/** How many of `members` are more than half. */
+/** Returns the size of the smallest majority of `members` nodes. */
 export function majority(members: number): number {
   return Math.floor(members / 2) + 1;
 }

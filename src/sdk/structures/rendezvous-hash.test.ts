@@ -2,13 +2,13 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { rendezvous } from "./rendezvous-hash.ts";
 
-/** A few different weights, so that nodes often weigh the same. */
+/** A weight function with only seven values, so that ties are common. */
 const weigh = (node: string, key: string) => (node.charCodeAt(0) * 31 + key.length * 17) % 7;
 
 const names = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,3}$/), { minLength: 1, maxLength: 7 });
 const key = fc.string();
 
-test("the heaviest has the key, whatever the order in which they are named", () => {
+test("the node with the highest weight owns the key, regardless of node order", () => {
   fc.assert(
     fc.property(names, key, (nodes, item) => {
       const chosen = rendezvous(nodes, item, weigh);
@@ -18,7 +18,7 @@ test("the heaviest has the key, whatever the order in which they are named", () 
   );
 });
 
-test("when one leaves, only its own keys go elsewhere", () => {
+test("when a node leaves, only its own keys move", () => {
   fc.assert(
     fc.property(names, key, (nodes, item) => {
       const [leaves, ...others] = nodes;
@@ -28,6 +28,6 @@ test("when one leaves, only its own keys go elsewhere", () => {
   );
 });
 
-test("without a node there is no place", () => {
+test("throws if there are no nodes", () => {
   expect(() => rendezvous([], "k", weigh)).toThrow("needs a node");
 });

@@ -1,13 +1,17 @@
 /**
- * Rendezvous hashing, “highest random weight” (Thaler & Ravishankar 1998): every node and key together have a weight, and a key belongs to
- * the node whose weight for it is highest. No table and no circle; a lookup looks at every node. Who joins takes the keys that weigh more
- * with it than with anybody else; when a node leaves, each of its keys goes to the node that comes second for that key.
+ * Rendezvous hashing, or “highest random weight” (Thaler & Ravishankar 1998). Each pair of a node and a key has a
+ * weight, and a key belongs to the node with the highest weight for it. There is no table or ring, so a lookup checks
+ * every node. A new node takes the keys for which it has the highest weight. When a node leaves, each of its keys
+ * moves to that key's runner-up.
  */
 
-/** The weight of a node for a key. Two nodes may weigh the same: then the first in the order of names has it. */
+/** Returns a node's weight for a key. Ties go to the node whose name sorts first. */
 export type Weigh = (node: string, key: string) => number;
 
-/** Whose a key is. @throws RangeError when there is no node */
+/**
+ * Returns the node that owns a key.
+ * @throws RangeError if there are no nodes.
+ */
 export function rendezvous(nodes: readonly string[], key: string, weigh: Weigh): string {
   let best: string | null = null;
   let most = 0;

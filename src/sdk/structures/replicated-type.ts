@@ -1,21 +1,23 @@
 /**
- * Conflict-free replicated data types (Shapiro et al. 2011): objects whose replicas are updated without asking anybody, and that
- * become the same once all have seen the same updates. One definition serves both ways of spreading. State-based (CvRDT), whole
- * payloads travel, and `merge` is the join of a semilattice. Operation-based (CmRDT), what `prepare` makes at the source travels
- * and takes `effect` once at each replica, causes first; effects of concurrent operations commute.
+ * A conflict-free replicated data type (Shapiro et al. 2011). Replicas accept updates without coordination and
+ * converge once they have all seen the same updates. One definition supports both replication styles.
  *
- * Payloads and operations are plain data, and payloads that mean the same print equally.
+ * In state-based replication (CvRDT), replicas exchange whole states, and `merge` is the join of a semilattice. In
+ * operation-based replication (CmRDT), the source broadcasts the result of `prepare`, and every replica applies it
+ * with `effect` exactly once, in causal order. Concurrent operations commute.
+ *
+ * States and operations are plain data, and equivalent states serialize identically.
  */
 export interface ReplicatedType<S, U, O> {
   readonly initial: S;
   /**
-   * At the source: what an update comes to, given what this replica holds; null where its precondition fails. Changes nothing.
-   *
-   * @param by the replica's name. No two replicas share one.
+   * Turns an update into an operation at the source replica, without changing the state. Returns null if the update's
+   * precondition fails.
+   * @param by - The replica's unique name.
    */
   prepare(state: S, update: U, by: string): O | null;
-  /** Downstream, and at the source itself: the payload after an operation. */
+  /** Returns the state after applying an operation. It runs at every replica, including the source. */
   effect(state: S, operation: O): S;
-  /** The least payload that has all that both have; the very same `a` where `b` brings nothing. */
+  /** Returns the least upper bound of two states, or `a` itself if `b` adds nothing. */
   merge(a: S, b: S): S;
 }

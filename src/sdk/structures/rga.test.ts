@@ -30,7 +30,7 @@ function type(text: RGA, by: string, word: string, place: number): RGA {
   );
 }
 
-/** The order by its definition: a tree whose newest children come first. */
+/** A reference implementation of the order: a preorder traversal of the insertion tree, newest children first. */
 function inOrder(text: RGA, after: Tag | null): RGA {
   const children = text.filter((letter) =>
     letter.after === null || after === null
@@ -42,10 +42,10 @@ function inOrder(text: RGA, after: Tag | null): RGA {
     .flatMap((letter) => [letter, ...inOrder(text, letter.id)]);
 }
 
-describe("the replicated growable array", () => {
+describe("RGA", () => {
   test.each(lawsOf(rga, update))("%s", (_, law) => fc.assert(law));
 
-  test("one writer's text is what it has typed", () => {
+  test("a single writer's edits behave like edits to a plain array", () => {
     fc.assert(
       fc.property(fc.array(update), (updates) => {
         const plain: string[] = [];
@@ -58,7 +58,7 @@ describe("the replicated growable array", () => {
     );
   });
 
-  test("the order is that of the tree, newest children first", () => {
+  test("the order matches the insertion tree, newest children first", () => {
     fc.assert(
       fc.property(fc.array(update), fc.array(update), fc.array(update), (before, one, other) => {
         const shared = edit([], "n1", ...before);
@@ -68,20 +68,20 @@ describe("the replicated growable array", () => {
     );
   });
 
-  test("words typed at once at one place do not interleave", () => {
+  test("words typed concurrently at the same position don't interleave", () => {
     const shared = type([], "n1", "ab", 0);
     const [one, other] = [type(shared, "n1", "XYZ", 1), type(shared, "n2", "123", 1)];
     expect(textOf(rga.merge(one, other))).toBe("a123XYZb");
   });
 
-  test("a letter put after one that somebody deletes stays where it was put", () => {
+  test("a character inserted after a concurrently deleted one keeps its position", () => {
     const shared = type([], "n1", "abc", 0);
     const one = edit(shared, "n1", { f: "delete", place: 2 });
     const other = type(shared, "n2", "!", 2);
     expect(textOf(rga.merge(one, other))).toBe("a!c");
   });
 
-  test("only a letter that is there can be deleted", () => {
+  test("only an existing character can be deleted", () => {
     expect(rga.prepare(type([], "n1", "ab", 0), { f: "delete", place: 3 }, "n1")).toBeNull();
   });
 });

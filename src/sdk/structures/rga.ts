@@ -1,42 +1,43 @@
 /**
- * A text that everybody may edit (Replicated Growable Array, Roh et al. 2011; Shapiro et al. 2011, specification 19). Each letter has an
- * identity and says after which letter it was put. Of letters put after the same one, the newest stands first; an identity is newer
- * than every one that its writer has seen, so what somebody has typed in a row stays in a row.
+ * A Replicated Growable Array for collaborative text editing (Roh et al. 2011; Shapiro et al. 2011, specification
+ * 19). Each character has a unique ID and records the character that it was inserted after. Among characters inserted
+ * after the same one, the newest comes first. A new ID is higher than any that its writer has seen, so consecutively
+ * typed characters stay together.
  *
- * Letters that were deleted stay as tombstones: others may be put after them still.
+ * Deleted characters remain as tombstones, because concurrent inserts may still refer to them.
  */
 import type { ReplicatedType } from "./replicated-type.ts";
 import { compareTags, type Tag } from "./siblings.ts";
 
 interface Letter {
   readonly id: Tag;
-  /** The letter after which it was put; null for the beginning. */
+  /** The ID of the character that this one was inserted after, or null for the start of the text. */
   readonly after: Tag | null;
   readonly text: string;
   readonly deleted: boolean;
 }
 
-/** In the order of the text, tombstones among them. */
+/** The characters in document order, including tombstones. */
 export type RGA = readonly Letter[];
 
 export type TextUpdate =
-  /** Puts a letter after the first `place` ones; beyond the end is at the end. */
+  /** Inserts a character after the first `place` characters. A position past the end appends. */
   | { readonly f: "insert"; readonly text: string; readonly place: number }
-  /** Takes away the letter at a place, counted from 1. */
+  /** Deletes the character at the one-based position `place`. */
   | { readonly f: "delete"; readonly place: number };
 
 export type TextOperation =
   | { readonly f: "insert"; readonly id: Tag; readonly after: Tag | null; readonly text: string }
   | { readonly f: "delete"; readonly id: Tag };
 
-/** The text. */
+/** Returns the visible text. */
 export function textOf(rga: RGA): string {
   return lettersOf(rga)
     .map(({ text }) => text)
     .join("");
 }
 
-/** Only a letter that is there can be deleted. */
+/** The RGA CRDT. Deleting a character that doesn't exist is rejected. */
 export const rga: ReplicatedType<RGA, TextUpdate, TextOperation> = {
   initial: [],
   prepare(text, update, by) {
@@ -57,7 +58,7 @@ export const rga: ReplicatedType<RGA, TextUpdate, TextOperation> = {
     const gone = text[place];
     return gone === undefined || gone.deleted ? text : text.with(place, { ...gone, deleted: true });
   },
-  // In the order of a text every letter stands behind the one after which it was put.
+  // In document order, every character follows the one that it was inserted after, so its anchor is merged first.
   merge: (a, b) =>
     b.reduce((text, letter) => {
       const place = placeOf(text, letter.id);
@@ -67,7 +68,7 @@ export const rga: ReplicatedType<RGA, TextUpdate, TextOperation> = {
     }, a),
 };
 
-/** Its letters without tombstones. */
+/** Returns the characters that haven't been deleted. */
 export function lettersOf(text: RGA): RGA {
   return text.filter(({ deleted }) => !deleted);
 }
@@ -76,7 +77,10 @@ function placeOf(text: RGA, id: Tag): number {
   return text.findIndex((letter) => compareTags(letter.id, id) === 0);
 }
 
-/** Behind the letter after which it belongs, past all newer ones: those, and what was put after them, come first. */
+/**
+ * Inserts a character after its anchor, skipping any newer characters there and everything that was inserted after
+ * them.
+ */
 function put(text: RGA, letter: Letter): RGA {
   let place = letter.after === null ? 0 : placeOf(text, letter.after) + 1;
   while (place < text.length && compareTags(text[place]!.id, letter.id) > 0) place++;

@@ -15,8 +15,8 @@ import {
 import { covers } from "./version-vector.ts";
 
 /**
- * Something that happens among three replicas: a client writes, with or without having read what is there, or one takes over
- * another's versions.
+ * One step among three replicas: a client writes (with or without reading first), or a replica merges another's
+ * versions.
  */
 type Step =
   | {
@@ -45,11 +45,11 @@ interface Play {
   readonly seen: ReadonlyMap<number, ReadonlySet<number>>;
 }
 
-/** Only states that can come about are merged: laws need not hold of nonsense. */
+/** Plays the steps to produce reachable states, because the merge laws don't have to hold for arbitrary ones. */
 function play(history: readonly Step[], merge: Merge): Play {
   const replicas: Siblings[] = [[], [], []];
   const seen = new Map<number, ReadonlySet<number>>();
-  /** What each client was told last, and all that this had replaced. */
+  /** The siblings that each client last received, and every value that they include or replace. */
   const told: { readonly siblings: Siblings; readonly values: ReadonlySet<number> }[] = [];
   const tell = (client: number, siblings: Siblings) => {
     const values = siblings.map((version) => version.value as number);
@@ -78,7 +78,7 @@ function play(history: readonly Step[], merge: Merge): Play {
   return { replicas, seen };
 }
 
-/** Equal in all that is kept. */
+/** Returns whether both sides have the same tags and version vectors. */
 function same(a: Siblings, b: Siblings): boolean {
   return (
     sameVersions(a, b) &&
@@ -92,7 +92,7 @@ describe.each([
   ["last write wins", lastWriteWins],
   ["keep both", keepBoth],
 ] as const)("%s", (_, merge) => {
-  test("merging is commutative, associative and idempotent", () => {
+  test("merging is commutative, associative, and idempotent", () => {
     fc.assert(
       fc.property(steps, (history) => {
         const [a, b, c] = play(history, merge).replicas as [Siblings, Siblings, Siblings];
@@ -105,7 +105,7 @@ describe.each([
     );
   });
 
-  test("what brings nothing new leaves the very same object", () => {
+  test("a merge that adds nothing returns the same object", () => {
     fc.assert(
       fc.property(steps, (history) => {
         const [a, b] = play(history, merge).replicas as [Siblings, Siblings];
@@ -116,7 +116,7 @@ describe.each([
     );
   });
 
-  test("versions come highest tag first, each tag once", () => {
+  test("versions are sorted by descending tag, without duplicates", () => {
     fc.assert(
       fc.property(steps, (history) => {
         const [a, b] = play(history, merge).replicas as [Siblings, Siblings];
@@ -128,7 +128,7 @@ describe.each([
   });
 });
 
-test("last write wins keeps one version, that of the highest tag", () => {
+test("last write wins keeps only the version with the highest tag", () => {
   fc.assert(
     fc.property(steps, (history) => {
       const [a, b] = play(history, lastWriteWins).replicas as [Siblings, Siblings];
@@ -140,7 +140,7 @@ test("last write wins keeps one version, that of the highest tag", () => {
   );
 });
 
-test("of two writes at one replica whose clients had not read each other's value both stay", () => {
+test("two writes at one replica both survive if neither client read the other's value", () => {
   const first = write([], "milk", { counter: 1, by: "n1" }, {});
   const both = write(first, "eggs", { counter: 2, by: "n1" }, {});
   expect(both.map((version) => version.value)).toEqual(["eggs", "milk"]);
@@ -162,7 +162,7 @@ test("keep both drops a write only when the writer of another one had seen it", 
   );
 });
 
-test("a write that has seen siblings takes the place of all of them", () => {
+test("a write that has seen all siblings replaces them", () => {
   const left = overwrite([], "a", { counter: 1, by: "n1" });
   const right = overwrite([], "b", { counter: 1, by: "n2" });
   const both = keepBoth(left, right);

@@ -1,15 +1,15 @@
 /**
- * What one replica holds of one key: its versions that none of the others has seen. There is one version as long as
- * nobody wrote concurrently, and several (siblings) where somebody did and both were kept (DeCandia 2007 §4.4).
+ * The versions of one key at one replica, excluding any that a later write has replaced. There is a single version
+ * unless concurrent writes were both kept, in which case they are called siblings (DeCandia et al. 2007, §4.4).
  *
- * A version carries a tag, a total order of writes as in the multi-writer ABD register (Lynch & Shvartsman 1997), and a
- * version vector, the partial order of what the writer had seen. Tags choose a winner; vectors tell whether there was a
- * conflict at all. The version itself is not in its vector: so two clients who write at one replica without having read each
- * other's value are in conflict, too (dotted version vectors, Preguiça et al. 2010).
+ * Each version has a tag and a version vector. Tags order all writes, as in the multi-writer ABD register (Lynch &
+ * Shvartsman 1997), and pick a winner. The vector records what the writer had seen, which reveals conflicts. A
+ * version's own tag isn't in its vector, so two clients that write to the same replica without reading each other's
+ * value also conflict (dotted version vectors, Preguiça et al. 2010).
  */
 import { advance, covers, join, type VersionVector } from "./version-vector.ts";
 
-/** A write's place in the total order: by counter, then by who wrote. No two writes share one. */
+/** A write's unique position in the total order, which sorts by counter and then by writer. */
 export interface Tag {
   readonly counter: number;
   readonly by: string;
@@ -18,29 +18,32 @@ export interface Tag {
 export interface Version {
   readonly value: unknown;
   readonly tag: Tag;
-  /** What its writer had seen: the versions that this one replaces. */
+  /** The versions that the writer had seen, which this version replaces. */
   readonly vector: VersionVector;
 }
 
-/** A key's versions, highest tag first; empty when it was never written. */
+/** A key's versions, highest tag first. Empty if the key has never been written. */
 export type Siblings = readonly Version[];
 
-/** Negative when `a` comes before `b` in the total order. */
+/** Compares two tags. The result is negative if `a` comes before `b` in the total order. */
 export function compareTags(a: Tag, b: Tag): number {
   return a.counter - b.counter || (a.by < b.by ? -1 : a.by > b.by ? 1 : 0);
 }
 
-/** The version of the highest tag; null when the key was never written. */
+/** Returns the version with the highest tag, or null if the key has never been written. */
 export function newest(siblings: Siblings): Version | null {
   return siblings[0] ?? null;
 }
 
-/** The highest counter in use; 0 when there is none. */
+/** Returns the highest counter in use, or 0 if there are no versions. */
 export function highestCounter(siblings: Siblings): number {
   return siblings[0]?.tag.counter ?? 0;
 }
 
-/** Everything that these versions have seen, themselves included: what a client has read that was told them. */
+/**
+ * Returns the causal context of a client that reads these versions: the versions themselves and everything that they
+ * replace.
+ */
 export function seenBy(siblings: Siblings): VersionVector {
   return siblings.reduce<VersionVector>(
     (seen, { vector, tag }) => advance(join(seen, vector), tag.by, tag.counter),
@@ -48,28 +51,29 @@ export function seenBy(siblings: Siblings): VersionVector {
   );
 }
 
-/** Whether a version is among what somebody has seen. */
+/** Returns whether the vector `seen` includes a version. */
 export function hasSeen(seen: VersionVector, { tag }: Version): boolean {
   return (seen[tag.by] ?? 0) >= tag.counter;
 }
 
 /**
- * The versions after a write by somebody who had seen so much: it replaces what its writer had seen and stands beside the rest.
- * @param tag above all tags of the siblings
+ * Adds a write whose causal context is `seen`. It replaces the versions in that context and becomes a sibling of the
+ * rest.
+ * @param tag - Must be higher than every sibling's tag.
  */
 export function write(siblings: Siblings, value: unknown, tag: Tag, seen: VersionVector): Siblings {
   return [{ value, tag, vector: seen }, ...siblings.filter((version) => !hasSeen(seen, version))];
 }
 
-/** The versions after a write that replaces them all. */
+/** Adds a write that replaces all existing versions. */
 export function overwrite(siblings: Siblings, value: unknown, tag: Tag): Siblings {
   return write(siblings, value, tag, seenBy(siblings));
 }
 
-/** How two replicas' versions of a key become one. Each way is commutative, associative and idempotent. */
+/** Merges two replicas' versions of a key. Every implementation is commutative, associative, and idempotent. */
 export type Merge = (a: Siblings, b: Siblings) => Siblings;
 
-/** The version of the highest tag survives and counts all others as seen. */
+/** Keeps only the version with the highest tag, and marks the others as seen in its vector. */
 export const lastWriteWins: Merge = (a, b) => {
   const [winner, ...others] = union(a, b);
   if (winner === undefined) return a;
@@ -78,7 +82,7 @@ export const lastWriteWins: Merge = (a, b) => {
   return [{ ...winner, vector }];
 };
 
-/** Every version survives that no other one has seen. */
+/** Keeps every version that no other version has replaced. */
 export const keepBoth: Merge = (a, b) => {
   const all = union(a, b);
   const kept = all.filter(
@@ -87,7 +91,10 @@ export const keepBoth: Merge = (a, b) => {
   return kept.length === a.length && kept.every((version, i) => version === a[i]) ? a : kept;
 };
 
-/** Both sides' versions, each tag once, highest first. What both have stays `a`'s own where it has seen as much. */
+/**
+ * Returns the distinct versions of both sides, highest tag first. Reuses a version object from `a` unless `b` extends
+ * its vector.
+ */
 function union(a: Siblings, b: Siblings): Version[] {
   const all = [...a];
   for (const version of b) {
@@ -100,7 +107,7 @@ function union(a: Siblings, b: Siblings): Version[] {
   return all.sort((x, y) => compareTags(y.tag, x.tag));
 }
 
-/** Whether both hold the same versions. */
+/** Returns whether both sides have the same versions, comparing only their tags. */
 export function sameVersions(a: Siblings, b: Siblings): boolean {
   return (
     a.length === b.length && a.every((version, i) => compareTags(version.tag, b[i]!.tag) === 0)

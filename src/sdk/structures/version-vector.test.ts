@@ -7,7 +7,7 @@ const vector: fc.Arbitrary<VersionVector> = fc.dictionary(
   fc.integer({ min: 1, max: 4 }),
 );
 
-/** Equal as vectors: an absent writer counts as zero. */
+/** Returns whether two vectors are equal, treating a missing writer as zero. */
 function same(a: VersionVector, b: VersionVector): boolean {
   return covers(a, b) && covers(b, a);
 }
@@ -35,7 +35,7 @@ describe("version vectors", () => {
     );
   });
 
-  test("an update comes after everything it has seen", () => {
+  test("advancing a vector makes it strictly greater", () => {
     fc.assert(
       fc.property(vector, fc.constantFrom("n1", "n2", "n3"), (seen, writer) => {
         const after = advance(seen, writer, (seen[writer] ?? 0) + 1);

@@ -1,6 +1,7 @@
 /**
- * Version vectors (Parker et al. 1983): how far along each writer's updates somebody has seen. One vector covers another when
- * it has seen at least as much of everybody; two that do not cover each other tell of concurrent updates.
+ * Version vectors (Parker et al. 1983), which record how many of each writer's updates have been seen. One vector
+ * covers another if it is at least as high for every writer. If neither covers the other, their updates are
+ * concurrent.
  */
 export type VersionVector = Readonly<Record<string, number>>;
 
@@ -10,7 +11,7 @@ export function covers(a: VersionVector, b: VersionVector): boolean {
   return true;
 }
 
-/** The least vector that covers both. Writers are kept in order, so that equal vectors print equally. */
+/** Returns the least vector that covers both. Writers are sorted, so that equal vectors serialize identically. */
 export function join(a: VersionVector, b: VersionVector): VersionVector {
   if (covers(a, b)) return a;
   if (covers(b, a)) return b;
@@ -20,12 +21,12 @@ export function join(a: VersionVector, b: VersionVector): VersionVector {
   );
 }
 
-/** The vector after an update numbered `count` of its own by `writer`. */
+/** Returns the vector after it has seen update number `count` from `writer`. */
 export function advance(vector: VersionVector, writer: string, count: number): VersionVector {
   return join(vector, { [writer]: count });
 }
 
-/** `n1 3 · n2 1`, the writers in order. */
+/** Formats a vector as `n1 3 · n2 1`, sorted by writer. */
 export function formatVector(vector: VersionVector, between = " · "): string {
   const entries = Object.entries(vector).toSorted(([a], [b]) => (a < b ? -1 : 1));
   return entries.map(([writer, count]) => `${writer} ${count}`).join(between) || "nothing";

@@ -1,6 +1,6 @@
 /**
- * Follows a run as an attempt to bring something about: one's own turn in a lesson's scenes, or a promise broken by hand.
- * Judged is the trace alone, so that a run that was shared is told what the run that was played was told.
+ * Tracks the learner's attempt at an exercise, or at a challenge to violate an invariant. The result depends only on
+ * the trace, so a shared run gets the same result as the original.
  */
 import type { Script } from "../../sim/intervention.ts";
 import { ActionError, type Branch, type Run } from "../../sim/run.ts";
@@ -16,31 +16,34 @@ import { recordsOf } from "./record.ts";
 import type { Task } from "./scenes.ts";
 import { goalOf } from "./task.ts";
 
-/** What may be attempted. */
+/** What the learner is attempting. */
 export type Follow =
-  /** A task of a lesson's scenes, which comes with all that decides it. */
+  /** An exercise from a lesson. The task contains everything needed to grade it. */
   | { readonly type: "task"; readonly task: Task }
-  /** To break a promise without this rule, as the search has done. */
+  /** A challenge: violate an invariant with this rule turned off, as the search did. */
   | { readonly type: "record"; readonly rule: string };
 
-/** How an attempt stands. */
+/** The current status of an attempt. */
 export interface AttemptStatus {
   readonly type: Follow["type"];
-  /** In a sentence why this run is no such attempt; null where it is one. */
+  /** Why this run doesn't qualify as an attempt, or null if it does. */
   readonly unfit: string | null;
-  /** How much hands have done, line by line. */
+  /** The number of interventions that the learner has made. */
   readonly actions: number;
-  /** Something was done that is not allowed here: as scripts write it. */
+  /** The script line of the first intervention that wasn't allowed, or null if there was none. */
   readonly forbidden: string | null;
-  /** The goal was reached, with so many actions; only where nothing was done that is not allowed. */
+  /**
+   * The number of interventions that it took to reach the goal. Null until the goal is reached without a forbidden
+   * one.
+   */
   readonly met: { readonly actions: number } | null;
 }
 
 interface Wanted {
-  /** How the run begins. */
+  /** The script that the run must start with. */
   readonly script: string;
   readonly goal: Goal;
-  /** What hands may do, as lines of script begin; null: anything. */
+  /** The allowed interventions, as abbreviated script lines. Null allows everything. */
   readonly tools: readonly string[] | null;
 }
 
@@ -48,9 +51,9 @@ export class Attempt {
   readonly #setUp: Script;
   readonly #wanted: Wanted;
   #branch: Branch | null = null;
-  /** The last event that was read. */
+  /** The ID of the last event that was processed. */
   #read: EventId = 0;
-  /** The lines of the set-up that have not happened yet. */
+  /** How many times each line of the setup script has yet to run. */
   #left = new Map<string, number>();
   #watch: Watch;
   #actions = 0;
@@ -58,7 +61,7 @@ export class Attempt {
   #met: AttemptStatus["met"] = null;
   #standing: AttemptStatus | null = null;
 
-  /** @throws ActionError when the run's lesson has no record without that rule */
+  /** @throws ActionError if the lesson has no counterexample for the challenge's rule. */
   constructor(
     private readonly run: Run<LessonScenario>,
     private readonly what: Follow,
@@ -68,7 +71,7 @@ export class Attempt {
     this.#setUp = parseScript(this.#wanted.script, scriptSchemaOf(run.scenario));
   }
 
-  /** How it stands at the playhead, wherever that has gone; the very same object while nothing has changed. */
+  /** Returns the status at the current playback position. Returns the same object as long as the status is unchanged. */
   look(): AttemptStatus {
     this.#catchUp();
     const next: AttemptStatus = {
@@ -78,7 +81,7 @@ export class Attempt {
       forbidden: this.#forbidden,
       met: this.#met,
     };
-    // Small plain data: written down it is the same.
+    // The status is small, plain data, so comparing its JSON is enough.
     if (JSON.stringify(next) !== JSON.stringify(this.#standing)) this.#standing = next;
     return this.#standing!;
   }
@@ -97,9 +100,9 @@ export class Attempt {
     }
     if (lastEvent > this.#read)
       for (const event of run.events(this.#read + 1, lastEvent)) {
-        // What came true by the passing of time alone did so before this.
+        // A goal that only needed time to pass was met before this event.
         this.#meet(event.time);
-        // What the run began with nobody did.
+        // Interventions that are part of the initial state aren't the learner's.
         if (event.type !== "intervention" || !event.data.initially) this.#take(event);
       }
     this.#read = lastEvent;
@@ -129,7 +132,7 @@ export class Attempt {
     if (this.#watch.met(time)) this.#met = { actions: this.#actions };
   }
 
-  /** A link may carry any run: it must have begun as the attempt does. */
+  /** Returns why the run doesn't start with the attempt's setup, or null if it does. A shared link can contain any run. */
   #unfit(): string | null {
     const { script, branch } = this.run;
     const setUp = this.#setUp;
@@ -161,14 +164,17 @@ function wantedOf({ scenario }: Run<LessonScenario>, what: Follow): Wanted {
   return { script, tools: null, goal: breaksInvariant };
 }
 
-/** Whether a line of script uses a tool: `client c2 read x` uses `client read`, `lie g0>g1 order attack` uses `lie g0`. */
+/**
+ * Returns whether a script line uses a tool. For example, `client c2 read x` uses `client read`, and `lie g0>g1 order
+ * attack` uses `lie g0`.
+ */
 function isDoneWith(line: string, tool: string): boolean {
   const [verb, ...words] = tool.split(" ");
   const [first, ...others] = line.split(/[ >]/);
   return verb === first && words.every((word) => others.includes(word));
 }
 
-/** How often each line stands in a script, with its time where it has one. */
+/** Counts the occurrences of each line in a script. The key of a timed line includes its time. */
 function counted({ initially = [], steps }: Pick<Script, "initially" | "steps">) {
   const found = new Map<string, number>();
   const count = (key: string) => found.set(key, (found.get(key) ?? 0) + 1);

@@ -1,17 +1,17 @@
 /**
- * What a prepared run says must be true in it: claims in the comments of its script, checked by playing it.
+ * Checks claims, which are assertions written as comments in a lesson's run script, by playing the script.
  *
- *     #= 1.4s n1 [x Oslo]                      then that text stands at n1: a cell, its caption, role, a field or a timer
- *     #= 1.4s n1 nothing                       nothing stands there
- *     #= 1.4s way n1 → n2 “write x Oslo”       that message is on its way
- *     #try => c1 RETURNS write Oslo: ok        that event happens, as `netsplit run --events` prints it
- *     #try at 1s crash n1; at 2s heal => …     it happens with these actions added
- *     #try at 1s crash n1 => never …           it does not; `never after 2s …`: not from that moment on; `never before 2s …`: not until then
- *     #alike n5 0.9s 1.5s without crash n1     in that time n5 receives the same messages if that is never done
- *     #beside mode AP                          the claims below are about the same script with that setting at its start
+ *     #= 1.4s n1 [x Oslo]                    At 1.4 s, n1 shows this text in a cell, caption, role, field, or timer.
+ *     #= 1.4s n1 nothing                     At 1.4 s, n1 shows no cells, caption, or badge.
+ *     #= 1.4s way n1 → n2 “write x Oslo”     At 1.4 s, this message is in flight.
+ *     #try => c1 RETURNS write Oslo: ok      This event occurs, as printed by `netsplit run --events`.
+ *     #try at 1s crash n1; at 2s heal => …   The event occurs when these interventions are added.
+ *     #try at 1s crash n1 => never …         The event doesn't occur. Limit it with `never after 2s` or `never before 2s`.
+ *     #alike n5 0.9s 1.5s without crash n1   In this interval, n5 receives the same messages without that intervention.
+ *     #beside mode AP                        Later claims apply to the same script, started with this parameter value.
  *
- * A claim's words must stand together in the line that it is compared with. Parts between commas, and the fields of a note, may stand
- * anywhere in it. “# ” and a capital begin a comment that claims nothing.
+ * A claim's words must appear consecutively in the line that it matches, except that comma-separated parts and the
+ * fields of a log event can appear anywhere in it. Start an ordinary comment with “# ” and a capital letter.
  */
 import type { Script, TimedIntervention } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
@@ -23,17 +23,17 @@ import { parseDuration, SECOND, type Micros } from "../../sim/time.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { unknownWord } from "../../sim/suggest.ts";
 
-/** A claim and what the run says of it. */
+/** The result of checking one claim. */
 export interface CheckedClaim {
-  /** 1-based. */
+  /** The claim's line number, starting at 1. */
   readonly line: number;
   readonly claim: string;
   readonly holds: boolean;
-  /** What there was, for a claim that does not hold. */
+  /** What the run actually showed, for reporting a failed claim. */
   readonly instead: string;
 }
 
-/** How each kind of claim is written. */
+/** An example of each kind of claim, for error messages. */
 const FORMS = {
   "=": "#= 1.4s n1 [x Oslo]",
   try: "#try at 1s crash n1 => c1 RETURNS write Oslo: ok",
@@ -42,17 +42,17 @@ const FORMS = {
 } as const;
 type Kind = keyof typeof FORMS;
 
-/** How long a script without `until` is played. */
+/** How long to play a script that has no `until` line. */
 const USUAL = 10 * SECOND;
 
-/** Something is wrong with the claim itself. */
+/** Thrown for a malformed claim. `checkClaims` adds the line number. */
 class Wrong extends Error {}
 
 type Verdict = Pick<CheckedClaim, "holds" | "instead">;
 
 /**
  * Checks every claim in a script's comments.
- * @throws ScriptError when the script or a claim cannot be read; it names the line.
+ * @throws ScriptError with the line number if the script or a claim is malformed.
  */
 export function checkClaims(scenario: LessonScenario, text: string): CheckedClaim[] {
   const script = parseScript(text, scriptSchemaOf(scenario));
@@ -75,7 +75,7 @@ export function checkClaims(scenario: LessonScenario, text: string): CheckedClai
   return checked;
 }
 
-/** The claim's kind and its words; null for a line without one. */
+/** Splits a line into the claim's kind and the remaining text. Returns null if the line isn't a claim. */
 function readKind(line: string): [kind: Kind, rest: string] | null {
   const known = Object.keys(FORMS);
   const found = /^\s*#(?:\s*(=|try|alike|beside)(?!\S)|(\S+))(.*)$/.exec(line);
@@ -83,16 +83,16 @@ function readKind(line: string): [kind: Kind, rest: string] | null {
     const word = found[1] ?? found[2]!;
     if (!known.includes(word))
       throw new Wrong(
-        `${unknownWord("claim", word, known)} A comment that claims nothing begins with “# ”`,
+        `${unknownWord("claim", word, known)} Start an ordinary comment with “# ”`,
       );
     return [word as Kind, found[3]!.trim()];
   }
   if (/^[^#]*\S\s*#(?:=|try|alike|beside)(?!\S)/.test(line))
-    throw new Wrong("a claim stands on a line of its own");
+    throw new Wrong("a claim must be on its own line");
   return null;
 }
 
-/** The same script with another setting at its start. */
+/** Returns a copy of the script that starts with the given parameter value, such as `mode AP`. */
 function besideOf(script: Script, setting: string): Script {
   const [parameter, value, ...more] = setting.split(/\s+/);
   if (!parameter || value === undefined || more.length > 0) throw malformed("beside");
@@ -100,23 +100,23 @@ function besideOf(script: Script, setting: string): Script {
 }
 
 function malformed(kind: Kind): Wrong {
-  return new Wrong(`such a claim is written like “${FORMS[kind]}”`);
+  return new Wrong(`write this claim like “${FORMS[kind]}”`);
 }
 
 function timeOf(word: string, kind: Kind): Micros {
   const time = parseDuration(word);
-  if (time === null) throw new Wrong(`“${word}” is no time; ${malformed(kind).message}`);
+  if (time === null) throw new Wrong(`“${word}” isn’t a time; ${malformed(kind).message}`);
   return time;
 }
 
-/** An event's line, and when it happened. */
+/** A formatted trace event and its time. `receiver` is set only for deliveries. */
 interface Line {
   readonly time: Micros;
   readonly text: string;
   readonly receiver: string | null;
 }
 
-/** Plays a script and what it becomes by other actions; what they share is played once. */
+/** Plays a script and variations of it with different interventions. Their common prefix is simulated only once. */
 class Player {
   readonly run: Run<LessonScenario>;
   private readonly until: Micros;
@@ -130,17 +130,17 @@ class Player {
     this.until = script.until ?? USUAL;
   }
 
-  /** The script itself, at a moment. */
+  /** Returns the unmodified run at the given time. */
   at(time: Micros): Run<LessonScenario> {
     this.run.adopt(this.script.steps, time, "");
     return this.run;
   }
 
-  /** All that happens with these steps. */
+  /** Plays the script with these steps instead of its own, and returns all of its events. */
   lines(steps: readonly TimedIntervention[]): Line[] {
     const { run, script } = this;
     const { hash: _, ...changed } = { ...script, steps };
-    // Each action must make sense among the others, as in any script.
+    // Round-trip through the parser to validate the combined interventions.
     parseScript(formatScript(changed), scriptSchemaOf(run.scenario));
     run.adopt(steps, this.until, "");
     return run.events(1, run.world.lastEvent).map((event) => ({
@@ -221,7 +221,7 @@ const CHECKS: Readonly<
 function actionsOf({ run }: Player, text: string): readonly TimedIntervention[] {
   if (text === "") return [];
   if (!text.split(";").every((action) => action.trim().startsWith("at ")))
-    throw new Wrong(`each action says when it is done, like “at 1s crash n1”`);
+    throw new Wrong(`each action needs a time, as in “at 1s crash n1”`);
   return parseActions(text, scriptSchemaOf(run.scenario), 0);
 }
 
@@ -229,7 +229,10 @@ function formatLines(lines: readonly Line[]): string {
   return lines.map(({ time, text }) => `${formatTime(time)} ${text}`).join(" | ") || "nothing";
 }
 
-/** Whether the line has the claim's words: whole words, each part by itself, however wide the spaces. */
+/**
+ * Returns whether the line contains every part of the claim. Matches whole words only and ignores differences in
+ * spacing.
+ */
 export function tells(line: string, claim: string): boolean {
   const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((item) =>
     item.replace(/\s+/g, " ").replaceAll(" :", ":").trim(),
@@ -242,7 +245,7 @@ export function tells(line: string, claim: string): boolean {
   });
 }
 
-/** Whether no word goes on across this place. */
+/** Returns whether the index `at` is not in the middle of a word. */
 function isEdge(text: string, at: number): boolean {
   return at === 0 || !/^\w\w$/.test(text.slice(at - 1, at + 1));
 }

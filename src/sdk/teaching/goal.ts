@@ -1,17 +1,17 @@
 import type { Micros } from "../../sim/time.ts";
 import type { TraceEvent } from "../../sim/trace.ts";
 
-/** Watches a run, event by event, for what is to be brought about. */
+/** Observes a run's events and reports when a goal has been met. */
 export interface Watch {
   observe(event: TraceEvent): void;
-  /** Also asked between events: time may be what it waits for. */
+  /** Returns whether the goal has been met. Also called between events, because a goal may only need time to pass. */
   met(time: Micros): boolean;
 }
 
-/** What is to be brought about. Each reading of a run, from its start, takes a new watch. */
+/** A goal, as a factory for observers. Each pass over a run needs a fresh observer. */
 export type Goal = () => Watch;
 
-/** A promise that was given is broken, whichever it is. */
+/** The goal of violating any guaranteed invariant. */
 export const breaksInvariant: Goal = () => {
   let broken = false;
   return {

@@ -3,7 +3,7 @@ import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
 
 /**
- * The same thought at each explanation level. Experts read the student text unless they have their own.
+ * One text, written for each explanation level. `expert` defaults to the student text.
  * `[majority](term:majority)` marks a glossary term.
  */
 export interface LeveledText {
@@ -28,7 +28,10 @@ export interface LabGuide {
    * no earlier click has used. The key `*` covers every client that isn't listed.
    */
   readonly requests?: Readonly<Record<NodeId, readonly string[]>>;
-  /** Reasons for which a healthy system turns down an invalid request: `not enough money`. The success rate leaves those requests out. */
+  /**
+   * Reasons that a healthy system gives for rejecting an invalid request, such as `not enough money`. The success
+   * rate excludes those requests.
+   */
   readonly validRefusals?: readonly string[];
   /** How far back the headline metrics look, in simulated µs. It should hold at least one request at normal traffic. */
   readonly window: Micros;
@@ -51,7 +54,7 @@ export interface Traffic {
   readonly parameter: string;
   /** The setting's values from least traffic to most. */
   readonly values: readonly string[];
-  /** Follows the value on the slider, where the value is a bare number: `per second`. */
+  /** The unit shown after a numeric value on the slider, such as `per second`. */
   readonly unit?: string;
   /** Another on/off setting that must be on for any traffic to flow. The slider's lowest position turns it off. */
   readonly gate?: string;
@@ -60,7 +63,7 @@ export interface Traffic {
 export type HeadlineMetric =
   /** The median latency of the requests that succeeded within the window. */
   | { readonly type: "latency" }
-  /** How often one of these log events (note names or remark words) occurred within the window. */
+  /** How often any of these log events or annotations occurred within the window. */
   | {
       readonly type: "count";
       readonly events: readonly string[];
@@ -68,7 +71,10 @@ export type HeadlineMetric =
       /** Whether a count above zero is bad news. */
       readonly bad?: true;
     }
-  /** One of the lesson's readings. It must describe the present moment (a queue's length), not the whole run. */
+  /**
+   * One of the lesson's metric values. It must describe the current state (such as a queue's length), not the whole
+   * run.
+   */
   | { readonly type: "gauge"; readonly metric: string; readonly label: string };
 
 /**

@@ -1,13 +1,13 @@
-/** What a lesson says of itself before it is opened. Its `meta.ts` exports one as default. */
+/** The catalog's information about a lesson. It is the default export of the lesson's `meta.ts`. */
 export interface LessonMeta {
-  /** Its folder's name, and its name in links. */
+  /** The lesson's folder name, which is also used in URLs. */
   readonly id: string;
   readonly title: string;
   readonly chapter: string;
-  /** One line: what one can do after it. */
+  /** One line on what the lesson teaches. */
   readonly summary: string;
-  /** Ids of lessons that come before. */
+  /** The IDs of the lessons to take first. */
   readonly prerequisites: readonly string[];
-  /** Systems in the real world that work this way. */
+  /** Real systems that work this way. */
   readonly realWorld: readonly string[];
 }

@@ -4,21 +4,21 @@ interface PresetInfo {
   readonly id: string;
   readonly label: string;
   readonly help: string;
-  /** One letter, where the page's own keys leave it free. */
+  /** A one-letter keyboard shortcut. It must not be one that the app already uses. */
   readonly key?: string;
 }
 
-/** A trouble behind one key or button, computed from the moment: provoke a split vote, isolate the leader. */
+/** A preset that injects a fault based on the current state, such as forcing a split vote or isolating the leader. */
 export interface FaultPreset extends PresetInfo {
-  /** The lines that do it now, as in a script without `at`; empty when it makes no sense at this moment. */
+  /** Returns the script lines to apply now, without `at`. Returns none if the preset doesn't apply in this state. */
   script(world: World): readonly string[];
 }
 
-/** A run of its own behind one key or button, which takes the place of the one that is open: the logs of Figure 7. */
+/** A preset that replaces the current run with a new one, such as the logs in Figure 7 of the Raft paper. */
 export interface SetUp extends PresetInfo {
   /**
-   * Its script but for the first line: settings, then what happens `at` which time. It starts from the scenario's own
-   * settings; a line `seed 7` is for what depends on chance.
+   * The script without its `scenario` line: settings first, then timed interventions. It starts from the scenario's
+   * default settings. Add a line such as `seed 7` if the outcome depends on randomness.
    */
   readonly opens: readonly string[];
 }

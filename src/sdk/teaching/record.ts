@@ -1,14 +1,14 @@
 /**
- * The shortest bad run that the search has found without a rule: the record for who breaks a promise without that rule by
- * hand.
+ * The records to beat in challenges. A record is the shortest counterexample that the search found with one rule
+ * turned off.
  */
 import type { Scenario } from "../../sim/scenario.ts";
 
-/** What the search has found with something switched off, as a lesson's `counterexamples.json` keeps it. */
+/** A counterexample that the search found, as stored in a lesson's `counterexamples.json`. */
 export interface Counterexample {
-  /** The rule that was off, or `mode AP`: a setting. */
+  /** The rule that was turned off, or a parameter and its value, such as `mode AP`. */
   readonly off: string;
-  /** The monitor whose promise broke. */
+  /** The ID of the violated invariant. */
   readonly breaks: string;
   /** The lines of the run's script. */
   readonly script: readonly string[];
@@ -17,15 +17,15 @@ export interface Counterexample {
 export interface SearchRecord {
   /** The rule that is off. */
   readonly rule: string;
-  /** The monitor whose promise the search broke. */
+  /** The ID of the violated invariant. */
   readonly breaks: string;
-  /** The lines of its script behind the first with which the run begins: its seed and its settings. */
+  /** The script lines that set up the run: its seed, parameters, and rules. */
   readonly opens: readonly string[];
-  /** What the search then did, line by line; nothing where the promise breaks by itself. */
+  /** The search's interventions, as script lines. Empty if the violation occurs without any. */
   readonly actions: readonly string[];
 }
 
-/** The records of a lesson, one for each rule that is convicted. */
+/** Returns a lesson's records, one for each rule that has a counterexample. */
 export function recordsOf({
   counterexamples = [],
   rules,

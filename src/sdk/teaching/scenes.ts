@@ -1,13 +1,15 @@
 /**
- * A lesson as a sequence of scenes. Each scene has one idea and a quiet run of its own; its beats play a stretch of that run and
- * stop at what matters. Written as `lesson.md`, read by `tools/vite/lessons.ts`.
+ * The compiled form of a lesson, which `tools/vite/lessons.ts` builds from `lesson.md`. A lesson is a sequence of
+ * scenes. Each scene explains one idea with its own scripted run, and each of its beats plays part of that run and
+ * then pauses.
  */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
 
 /**
- * Figures that every lesson has: what each node holds, who had which role when, what clients asked; and a space–time diagram with
- * timestamps, with letters, or with what the nodes' own clocks show.
+ * The figures available in every lesson: node state (`contents`), roles over time, the request timeline
+ * (`operations`), and space-time diagrams labeled with timestamps (`spacetime`), letters (`events`), or the nodes'
+ * local times (`clocks`).
  */
 export const FIGURES = [
   "contents",
@@ -26,15 +28,15 @@ export type Html = string;
 
 export interface SceneLesson {
   readonly title: string;
-  /** What the lesson answers. */
+  /** The question that the lesson answers. */
   readonly question: Html;
   readonly scenes: readonly LessonScene[];
-  /** What should be left in a reader's head. */
+  /** The key takeaways. */
   readonly remember: Html;
   readonly exam: readonly ExamQuestion[];
-  /** How to play it before a class, minute by minute. */
+  /** A minute-by-minute plan for teaching the lesson in class. */
   readonly lecture: Html | null;
-  /** The beats that the lecture's table names, as `2.3`, in the lesson's order; all of them where there is no table. */
+  /** The beats that the lecture plan lists (such as `2.3`), in lesson order. Without a plan, this lists every beat. */
   readonly playList: readonly string[];
 }
 
@@ -43,27 +45,27 @@ export interface ExamQuestion {
   readonly answer: Html;
 }
 
-/** What a scene plays. */
+/** The run that a scene plays. */
 export interface SceneRun {
   /** The run's whole script. */
   readonly script: string;
-  /** Where it opens, in simulated µs. */
+  /** The time at which playback starts, in simulated µs. */
   readonly opens: Micros;
 }
 
 export interface LessonScene extends SceneRun {
   readonly title: string;
-  /** Simulated seconds a wall second, where a beat does not say otherwise. */
+  /** The playback speed in simulated seconds per wall second, unless a beat overrides it. */
   readonly pace: number;
-  /** The nodes that have a role, with their places as shares of the stage; null for all, where the laboratory has them. */
+  /** The nodes to show, positioned as fractions of the canvas. Null shows all nodes in the lab's layout. */
   readonly stage: readonly ScenePlace[] | null;
   /** The nodes whose timers are drawn as rings. */
   readonly rings: "all" | readonly NodeId[];
-  /** The pictures of its idea that are drawn live: names of {@link FIGURES}, or ids of the scenario’s meters or of their plots. */
+  /** The live figures to show: names from {@link FIGURES}, or the IDs of the scenario's metrics or plots. */
   readonly figures: readonly string[];
-  /** The one that stands in the stage's place; null: the stage does. */
+  /** The figure to show instead of the canvas, or null to show the canvas. */
   readonly shows: string | null;
-  /** What happens, one after the other. */
+  /** The scene's beats and questions, in order. */
   readonly parts: readonly ScenePart[];
   readonly turn: Exercise | null;
 }
@@ -76,29 +78,29 @@ export interface ScenePlace {
 
 export type ScenePart = Beat | Question;
 
-/** Plays a stretch of the run, and stops. */
+/** One step of a scene, which plays part of the run and then pauses. */
 export interface Beat {
   readonly type: "beat";
-  /** What has happened, in one or two short sentences. */
+  /** What just happened, in one or two short sentences. */
   readonly caption: string;
-  /** From here on the scene plays this run; null: it goes on with the one it has. */
+  /** The run that the scene switches to at this beat, or null to continue the current run. */
   readonly run: SceneRun | null;
   readonly moves: readonly Move[];
   readonly light: Light | null;
-  /** What is drawn here, where it is not the scene's. */
+  /** Overrides the scene's figures for this beat, unless it is null. */
   readonly figures: readonly string[] | null;
-  /** What stands in the stage's place here, where it is not what the scene shows; null: the stage. */
+  /** Overrides the scene's `shows` for this beat. Null shows the canvas. */
   readonly shows?: string | null;
   readonly texts: Readonly<Partial<Record<Level, Html>>>;
 }
 
 export type Move =
-  /** Plays on until then. `pace` null: the scene's. */
+  /** Plays until the given stop. If `pace` is null, the scene's speed applies. */
   | { readonly to: Stop; readonly pace: number | null }
-  /** Stands still for a moment, so that one can look. */
+  /** Pauses briefly so that the learner can take in the canvas. */
   | { readonly halt: true };
 
-/** Where a move ends: at a time, or at the next event of this kind. */
+/** Where a move ends: at a fixed time, or at the next matching event. */
 export type Stop =
   | { readonly at: Micros }
   | { readonly returns: NodeId }
@@ -107,24 +109,27 @@ export type Stop =
       readonly from: NodeId;
       readonly to: NodeId;
       readonly way: "leaves" | "half-way" | "arrives";
-      /** Only a message whose label begins so. */
+      /** If set, matches only messages whose label starts with this text. */
       readonly label: string | null;
     };
 
-/** What is lit; all else is faint. */
+/** What to highlight. Everything else is dimmed. */
 export interface Light {
   readonly nodes: readonly NodeId[];
-  /** Ways and what is on them, as `n1>n2`. Those between two lit nodes are lit, too. */
+  /**
+   * The directed links to highlight along with their messages, as `n1>n2`. Links between highlighted nodes are
+   * included too.
+   */
   readonly ways: readonly string[];
-  /** Messages are lit on the named ways alone. */
+  /** Whether to highlight messages only on the links that are listed explicitly. */
   readonly only: boolean;
 }
 
-/** Asks what comes next, while the stage stands still. The answer follows from what can be seen. */
+/** Pauses playback and asks the learner to predict what happens next from what is on the screen. */
 export interface Question {
   readonly type: "question";
   readonly ask: string;
-  /** What one needs to know, where the beat before has not said it. */
+  /** Any background that the question needs and the previous beat didn't give. */
   readonly text: Html;
   readonly answers: readonly Answer[];
 }
@@ -135,44 +140,44 @@ export interface Answer {
   readonly reply: Html;
 }
 
-/** What is to be brought about in a run, told by what happens in it. */
+/** A goal for the learner, defined by the events that must or must not occur in the run. */
 export interface Task {
-  /** The run's script up to where it opens. */
+  /** The run's script up to the point where the learner takes over. */
   readonly script: string;
-  /** What hands may do, as lines of script begin: `cut`, `set r`, `client read`. */
+  /** The allowed interventions, as abbreviated script lines: `cut`, `set r`, `client read`. */
   readonly tools: readonly string[];
-  /** All of these happen. */
+  /** The events that must all occur. */
   readonly goals: readonly TaskEvent[];
-  /** And these settings hold when they have: `r + w > n`. */
+  /** Conditions on the parameters that must also hold, such as `r + w > n`. */
   readonly where: readonly string[];
-  /** None of these happens until `until`. */
+  /** The events that must not occur before `until`. */
   readonly never: readonly TaskEvent[];
-  /** So long the run has to go well, in simulated µs; null where the goals alone decide. */
+  /** The time that the run must reach without failing, in simulated µs. Null if meeting the goals is enough. */
   readonly until: Micros | null;
-  /** When it has come to nothing if it is not done, in simulated µs. */
+  /** The time at which an unfinished attempt fails, in simulated µs. */
   readonly ends: Micros;
-  /** When the solution does its last thing, in simulated µs. */
+  /** The time of the solution's last intervention, in simulated µs. */
   readonly acts: Micros;
-  /** Simulated seconds a wall second; null for the usual. */
+  /** The playback speed in simulated seconds per wall second, or null for the default. */
   readonly pace: number | null;
-  /** Lines of script that do it. */
+  /** The script lines of a solution. */
   readonly solution: readonly string[];
 }
 
-/** Something that happens, as the terminal prints events: `c2 RETURNS read: ok, value Rome`. */
+/** An event to match, written as the CLI prints it: `c2 RETURNS read: ok, value Rome`. */
 export interface TaskEvent {
-  /** Earlier ones do not count, in simulated µs. */
+  /** Events before this time are ignored, in simulated µs. */
   readonly after: Micros;
-  /** One after the other; mostly there is one. */
+  /** The events to match, in order. There is usually just one. */
   readonly events: readonly string[];
 }
 
-/** A small task for the reader's own hands, with the tools that it takes. */
+/** A hands-on task at the end of a scene, with its text. */
 export interface Exercise extends Task {
   readonly title: string;
   readonly task: Html;
-  /** What it shows, once it is done. */
+  /** The explanation shown after the learner solves it. */
   readonly done: Html;
-  /** The pictures that stand beside it; by default what the scene shows in the stage's place. */
+  /** The figures to show next to the exercise. Defaults to the figure that the scene shows instead of the canvas. */
   readonly figures?: readonly string[];
 }

@@ -1,26 +1,26 @@
-/** When the moves of a scene end. The whole run is played beforehand, so its trace knows. */
+/** Finds the time at which each move of a scene ends, by searching the trace of a run that was simulated in advance. */
 import type { LessonScene, ScenePart, SceneRun, Stop } from "./scenes.ts";
 
-/** As much of a trace event as a scene can wait for; the page's rows have it, too. */
+/** The fields of a trace event that a stop can match. The UI's trace rows have them too. */
 export interface StopEvent {
   readonly time: number;
   readonly type: string;
   readonly node: string | null;
   readonly peer: string | null;
   readonly message: number;
-  /** Of a message: what the stage writes beside it. */
+  /** For a message, its label on the canvas. */
   readonly label: string;
   readonly stateName?: { readonly to: string };
 }
 
-/** Parts of a scene that play one after the other in the same run. */
+/** Consecutive parts of a scene that share one run. */
 export interface SceneSegment extends SceneRun {
-  /** Which of the scene's parts is its first. */
+  /** The index of the segment's first part within the scene. */
   readonly first: number;
   readonly parts: readonly ScenePart[];
 }
 
-/** A scene's runs: its own, and those that beats bring along. */
+/** Splits a scene into segments. A new segment starts at each beat that switches to another run. */
 export function stretchesOf({ script, opens, parts }: LessonScene): readonly SceneSegment[] {
   const found: { script: string; opens: number; first: number; parts: ScenePart[] }[] = [];
   for (const [first, part] of parts.entries()) {
@@ -32,8 +32,9 @@ export function stretchesOf({ script, opens, parts }: LessonScene): readonly Sce
 }
 
 /**
- * For each part of a stretch the simulated µs at which its moves end; none for a halt and for questions.
- * @throws Error when something that a scene waits for does not happen
+ * Returns the end times of the moves in each part of a segment, in simulated µs. Halts and questions have no end
+ * time.
+ * @throws If the scene waits for an event that never occurs.
  */
 export function stopsOf(
   { opens, parts }: Pick<SceneSegment, "opens" | "parts">,
@@ -58,7 +59,7 @@ function timeOf(stop: Stop, from: number, rows: readonly StopEvent[]): number {
   const later = rows.filter((row) => row.time > from);
   const found = "way" in stop ? onWay(stop, from, rows) : later.find((row) => matches(stop, row));
   if (found === undefined)
-    throw new Error(`The scene waits for something that does not happen: ${JSON.stringify(stop)}`);
+    throw new Error(`The scene waits for an event that does not happen: ${JSON.stringify(stop)}`);
   return typeof found === "number" ? found : found.time;
 }
 
@@ -67,7 +68,7 @@ function matches(stop: Exclude<Stop, { at: number } | { way: string }>, row: Sto
   return row.type === "stateName" && row.node === stop.node && row.stateName?.to === stop.becomes;
 }
 
-/** When the next message of this way leaves, is half-way, or arrives. */
+/** Returns the next time at which a matching message on this link leaves, is halfway, or arrives. */
 function onWay(
   { from, to, way, label }: Extract<Stop, { way: string }>,
   after: number,

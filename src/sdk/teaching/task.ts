@@ -1,4 +1,4 @@
-/** Judges a task of a lesson's scenes: what has to happen is told in the words in which the terminal prints events. */
+/** Grades a lesson's tasks by matching their goals against trace events, formatted as the CLI prints them. */
 import { formatEvent } from "../view/run-text.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
 import { parseScript } from "../../sim/script.ts";
@@ -17,7 +17,7 @@ export function goalOf(
     ...parseScript(script, scriptSchemaOf(scenario)).parameters,
   };
   return () => {
-    /** How many events of each goal have happened. */
+    /** How many of each goal's events have occurred so far. */
     let reached = goals.map(() => 0);
     let parameters: Settings["parameters"] = begun;
     let failed = false;
@@ -43,11 +43,14 @@ export function goalOf(
   };
 }
 
-/** Whether `r + w > n` holds for these settings. */
+/**
+ * Evaluates a comparison such as `r + w > n` with the given parameter values.
+ * @throws If the text isn't a comparison of sums of numbers and numeric parameters.
+ */
 export function holds(text: string, parameters: Settings["parameters"]): boolean {
   const [, left, sign, right] = /^([\w\s+-]+?)\s*([<>=])\s*([\w\s+-]+)$/.exec(text) ?? [];
   if (left === undefined || right === undefined)
-    throw new Error(`“${text}” compares nothing; write it like r + w > n`);
+    throw new Error(`“${text}” isn’t a comparison; write it like r + w > n`);
   const sum = (terms: string): number =>
     terms.split("+").reduce((total, term) => total + valueOf(term.trim(), parameters), 0);
   const by = sum(left) - sum(right);
@@ -56,6 +59,6 @@ export function holds(text: string, parameters: Settings["parameters"]): boolean
 
 function valueOf(term: string, parameters: Settings["parameters"]): number {
   const value = Number(parameters[term] ?? term);
-  if (Number.isNaN(value)) throw new Error(`“${term}” is neither a number nor a setting with one`);
+  if (Number.isNaN(value)) throw new Error(`“${term}” is neither a number nor a numeric setting`);
   return value;
 }

@@ -1,16 +1,16 @@
-/** One word and what it means, at two levels. */
+/** A glossary entry, defined at two levels. */
 export interface Term {
-  /** Its name in links (`term:majority`, `#/glossary/majority`). */
+  /** The ID used in links (`term:majority`, `#/glossary/majority`). */
   readonly id: string;
   readonly term: string;
-  /** Other names of the same thing. They can be looked for, and in English lead to it in links too. */
+  /** Synonyms, which also work in searches and links. */
   readonly also?: readonly string[];
-  /** The group in which it stands. */
+  /** The heading that the term is grouped under. */
   readonly about: string;
-  /** In the everyday language of the lessons. */
+  /** The definition in everyday language. */
   readonly eli5: string;
-  /** In the literature's. */
+  /** The technical definition. */
   readonly expert: string;
-  /** Ids of terms that are close; each of them leads back. */
+  /** The IDs of related terms. The relation is symmetric, so only one side has to list it. */
   readonly related?: readonly string[];
 }

@@ -1,4 +1,4 @@
-/** The simulator's test scenarios with a presenter and a layout, for tests of code that shows a run. */
+/** The simulator's test scenarios with a renderer and a layout, for tests of code that shows a run. */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { NodeSpec } from "../../sim/scenario.ts";
 import { chatterScenario, chosenScenario } from "../../sim/testing/chatter.ts";
@@ -14,12 +14,12 @@ const renderer: NodeRenderer = {
   narrate: () => null,
 };
 
-/** Returns {@link chatterScenario} with a presenter. */
+/** Returns {@link chatterScenario} with a renderer. */
 export function chatterLesson(count?: number, last?: NodeId): LessonScenario {
   return bareLesson({ ...chatterScenario(count, last), renderers: { talker: renderer } });
 }
 
-/** Returns {@link chosenScenario} with a presenter. Each variant places its nodes in a row. */
+/** Returns {@link chosenScenario} with a renderer. Each variant places its nodes in a row. */
 export function chosenLesson(): LessonScenario {
   const scenario = chosenScenario();
   return bareLesson({

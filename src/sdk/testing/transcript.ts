@@ -1,4 +1,4 @@
-/** A run as text that people review: what was delivered and lost, what nodes said and became, and how all ended. */
+/** Formats a run as a golden transcript: deliveries, drops, log events, state changes, and each node's final state. */
 import { Run } from "../../sim/run.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
 import { parseScript } from "../../sim/script.ts";
@@ -7,13 +7,13 @@ import { formatIntervention } from "../../sim/script-text.ts";
 import { SECOND } from "../../sim/time.ts";
 import type { TraceEvent } from "../../sim/trace.ts";
 
-/** @param lines a script's lines after its scenario. */
+/** Plays a script for `seconds` simulated seconds and returns its transcript. `lines` omits the `scenario` line. */
 export function transcriptOf(
   scenario: LessonScenario,
   lines: readonly string[],
   seconds: number,
 ): string {
-  // A scenario that names its operations has words of its own; a bare one takes any.
+  // Validate the script only if the scenario declares its operations. A bare test scenario accepts any operation.
   const words = scenario.operations.length > 0 ? scriptSchemaOf(scenario) : undefined;
   const run = new Run(
     scenario,

@@ -1,6 +1,7 @@
 /**
- * Pictures of a lesson's idea, drawn live beside its scenes. A protocol gives data only: who has confirmed, what each server has
- * voted, when which lease ran. Cells and spans are coloured as everything on the stage is: by role, or by term.
+ * Figures: live diagrams shown next to a lesson's scenes. A protocol supplies only the data, such as votes,
+ * acknowledgments, or lease periods, and the UI draws it. Cells and spans are colored by role or by term, like
+ * everything on the canvas.
  */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
@@ -18,22 +19,22 @@ export type Figure =
   | Waterfall
   | Log;
 
-/** Groups of nodes, drawn around them on the stage itself. */
+/** Outlines drawn around groups of nodes, directly on the canvas. */
 export interface Outlines {
   readonly type: "outlines";
   readonly outlines: readonly Outline[];
 }
 
-/** Nodes that belong together. */
+/** One group of nodes, such as a quorum. */
 export interface Outline {
   readonly nodes: readonly NodeId[];
   readonly label: string;
   readonly tone: "write" | "read";
-  /** Fewer than it takes: drawn with a broken line. */
+  /** Whether the group has fewer nodes than it needs. If so, the outline is dashed. */
   readonly incomplete: boolean;
 }
 
-/** Arrows between nodes that stay on the stage: who told whom. */
+/** Persistent arrows between nodes on the canvas, such as who informed whom. */
 export interface Arrows {
   readonly type: "arrows";
   readonly arrows: readonly Arrow[];
@@ -45,38 +46,38 @@ export interface Arrow {
   readonly tone: Tone;
 }
 
-/** Rows of cells under each other, so that they can be compared: logs, votes, copies. */
+/** Aligned rows of cells for comparing logs, votes, or replicas. */
 export interface Table {
   readonly type: "table";
   readonly title: string;
-  /** Over the cells; none where they need no name. */
+  /** The column headings, if any. */
   readonly columns?: readonly string[];
   readonly rows: readonly TableRow[];
-  /** What it adds up to: `2 of 3`. */
+  /** A summary shown below the table, such as `2 of 3`. */
   readonly below?: string;
 }
 
 export interface TableRow {
   readonly label: string;
-  /** Null: nothing stands there. */
+  /** Null leaves a cell empty. */
   readonly cells: readonly (TableCell | null)[];
-  /** Behind the row, in a word or two. */
+  /** A word or two shown after the row. */
   readonly note?: string;
 }
 
 export interface TableCell extends Color {
   readonly text: string;
-  /** `open`: not settled yet. `gone`: struck through. */
+  /** `open` marks a value that isn't final yet. `gone` strikes it through. */
   readonly state?: "open" | "gone";
 }
 
-/** As a role, or as a term, epoch or version; neither for plain ink. */
+/** A color, chosen by role (`tone`) or by term, epoch, or version (`epoch`). With neither, the text color is used. */
 export interface Color {
   readonly tone?: Tone;
   readonly epoch?: number;
 }
 
-/** What lasted how long, in one line for each node or thing, over the same time. */
+/** Parallel timelines on a shared time axis, one for each node or resource. */
 export interface TimeLines {
   readonly type: "times";
   readonly title: string;
@@ -90,7 +91,7 @@ export interface TimeLine {
   readonly label: string;
   readonly spans: readonly (Color & {
     readonly from: Micros;
-    /** Null: it lasts still. */
+    /** Null if the span hasn't ended. */
     readonly to: Micros | null;
     readonly text?: string;
     readonly state?: "open" | "gone";
@@ -102,11 +103,11 @@ export interface TimeLine {
 export interface Waterfall {
   readonly type: "waterfall";
   readonly title: string;
-  /** What the whole width stands for. */
+  /** The duration that the full width represents. */
   readonly length: Micros;
   readonly spans: readonly {
     readonly label: string;
-    /** How many ancestors it has. */
+    /** The number of ancestors that the span has. */
     readonly depth: number;
     readonly start: Micros;
     readonly duration: Micros;
@@ -115,7 +116,7 @@ export interface Waterfall {
   readonly below?: string;
 }
 
-/** Lines that nodes have written, the oldest first. */
+/** Log lines written by nodes, oldest first. */
 export interface Log {
   readonly type: "log";
   readonly title: string;
@@ -123,13 +124,16 @@ export interface Log {
     readonly node: NodeId;
     readonly level: "warn" | "error";
     readonly text: string;
-    /** What lines that belong together share: a trace id. */
+    /** An identifier shared by related lines, such as a trace ID. */
     readonly tag: string;
   }[];
   readonly below?: string;
 }
 
-/** A space–time diagram: a line for each process, a dot for each event, a slanted line for each message. Time runs to the right. */
+/**
+ * A space-time diagram, with a line for each process, a dot for each event, and a slanted line for each message. Time
+ * runs from left to right.
+ */
 export interface Spacetime {
   readonly type: "spacetime";
   readonly title: string;
@@ -137,10 +141,10 @@ export interface Spacetime {
   readonly to: Micros;
   readonly processes: readonly {
     readonly id: NodeId;
-    /** When it was down; to null: it still is. */
+    /** The periods during which the process was down. `to` is null if it is still down. */
     readonly down: readonly { readonly from: Micros; readonly to: Micros | null }[];
   }[];
-  /** In the order in which they happened. */
+  /** The events in chronological order. */
   readonly events: readonly SpacetimeEvent[];
   readonly messages: readonly SpacetimeMessage[];
   readonly below?: string;
@@ -149,9 +153,9 @@ export interface Spacetime {
 export interface SpacetimeEvent {
   readonly node: NodeId;
   readonly at: Micros;
-  /** What stands there: its timestamp, the value that was written. */
+  /** The event's label, such as its timestamp or the value written. */
   readonly mark?: string;
-  /** The cut passes through it, unless it does through a later event of the same process. */
+  /** Whether the snapshot's cut passes through this event. If a process has several such events, the last one applies. */
   readonly cut?: true;
   readonly lit: boolean;
 }
@@ -159,94 +163,94 @@ export interface SpacetimeEvent {
 export interface SpacetimeMessage {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Its sending and its receipt, by their places among the events; null while it has not been received. */
+  /** The indexes of the send and receive events in `events`. `receipt` is null until the message is received. */
   readonly sending: number;
   readonly receipt: number | null;
-  /** When it arrives or would have arrived. */
+  /** When the message arrives, or would have arrived if it hadn't been lost. */
   readonly arrives: Micros;
-  /** How far it has come, 0 to 1. */
+  /** How far the message has traveled, from 0 to 1. */
   readonly progress: number;
   readonly lost: boolean;
-  /** Drawn dashed: it serves the protocol, not the application. */
+  /** Marks a control message, as opposed to an application message. It is drawn dashed. */
   readonly control?: true;
   readonly label: string;
   readonly lit: boolean;
 }
 
-/** What stands on what, with all branches: the blocks of a chain. */
+/** The blocks of a blockchain, including all forks. */
 export interface Tree {
   readonly type: "tree";
   readonly title: string;
-  /** Of several on the same one, the first goes straight on. */
+  /** When several blocks share a parent, the first one continues the parent's row. */
   readonly blocks: readonly TreeBlock[];
-  /** What the marks mean. */
+  /** Legend text that explains the blocks' marks. */
   readonly key?: string;
   readonly below?: string;
 }
 
 export interface TreeBlock extends Color {
   readonly id: string;
-  /** The one that it stands on; it need not be among the blocks. */
+  /** The ID of the parent block, which doesn't have to be in `blocks`. */
   readonly parent: string | null;
   readonly height: number;
-  /** Who made it. */
+  /** The node that created the block. */
   readonly by: string;
-  /** A sign for something in it. */
+  /** A symbol for something that the block contains. */
   readonly mark?: string;
-  /** `open`: not known to all, on purpose. `gone`: on a branch that nobody follows. */
+  /** `open`: deliberately withheld from other nodes. `gone`: on a fork that no node follows. */
   readonly state?: "open" | "gone";
-  /** Who follows the branch that ends here. */
+  /** The nodes whose chain ends at this block. */
   readonly followers: readonly NodeId[];
 }
 
-/** The Merkle trees of several replicas, laid over each other. */
+/** The Merkle trees of several replicas, overlaid. */
 export interface HashTree {
   readonly type: "hashes";
   readonly title: string;
   readonly owners: readonly NodeId[];
-  /** The root's level first; each has twice the nodes of the one above. */
+  /** The levels of the tree, starting at the root. Each level has twice as many nodes as the one above it. */
   readonly levels: readonly (readonly {
-    /** A few digits for each owner. */
+    /** A shortened hash for each owner. */
     readonly hashes: readonly string[];
     readonly differs: boolean;
-    /** The owners have exchanged this hash. */
+    /** Whether the owners have exchanged this hash. */
     readonly compared: boolean;
   }[])[];
-  /** What each leaf covers. */
+  /** A label for the keys that each leaf covers. */
   readonly leaves: readonly string[];
 }
 
-/** A hash ring: nodes at their places on a circle, and keys that belong to the first node clockwise. */
+/** A hash ring. Nodes have positions on a circle, and each key belongs to the first node clockwise from it. */
 export interface Ring {
   readonly type: "ring";
   readonly title: string;
   readonly nodes: readonly RingNode[];
-  /** The places of the nodes, clockwise, with the arc that ends at each; none where nodes have no places. */
+  /** The nodes' positions in clockwise order, each with the arc that ends there. Empty if nodes have no positions. */
   readonly points: readonly RingPoint[];
   readonly keys: readonly RingKey[];
-  /** What the picture is about: `12`, “of 48 keys have moved”. */
+  /** The headline statistic, such as the value `12` with the text “of 48 keys have moved.” */
   readonly sum?: { readonly value: string; readonly text: string };
-  /** The key whose way to its node is drawn while nobody points at another. */
+  /** The key whose lookup path is drawn when the user isn't pointing at another key. */
   readonly key?: string;
 }
 
 export interface RingNode {
   readonly id: NodeId;
-  /** The colour of all that it has: an epoch's. */
+  /** The epoch color used for everything that the node owns. */
   readonly epoch: number;
   readonly keys: number;
   readonly state?: "down" | "gone";
 }
 
-/** Whose a key or an arc is. */
+/** The owner of a key or an arc. */
 export interface Owned {
   readonly node: NodeId;
-  /** Nobody answers for it now: it is on its way to that node, or the node is down. */
+  /** Whether it is unavailable, because it is still being transferred to the node or the node is down. */
   readonly open?: boolean;
 }
 
 export interface RingPoint {
-  /** Clockwise from the top, as a share of the circle. */
+  /** The position, as a fraction of the circle clockwise from the top. */
   readonly at: number;
   readonly node: NodeId;
   readonly arc: Owned;
@@ -255,10 +259,10 @@ export interface RingPoint {
 export interface RingKey extends Owned {
   readonly id: string;
   readonly at: number;
-  /** It had another node before. */
+  /** Whether the key used to belong to another node. */
   readonly moved?: boolean;
-  /** Where it belongs: the first node clockwise, and those behind it that keep a copy. */
+  /** The nodes that should store the key: the first one clockwise, followed by those that hold replicas. */
   readonly to: readonly NodeId[];
-  /** Why it is there, in a sentence or two. */
+  /** A sentence or two explaining the key's placement. */
   readonly why: string;
 }

@@ -1,6 +1,6 @@
 import type { Tone } from "./view.ts";
 
-/** A picture of numbers: series over one pair of axes. */
+/** A chart with one or more series on a shared pair of axes. */
 export interface Plot {
   readonly id: string;
   readonly title: string;
@@ -11,23 +11,26 @@ export interface Plot {
 
 export interface Axis {
   readonly label: string;
-  /** `%`: values are percentages, 0 to 100. `ms`: simulated milliseconds. `s`: simulated seconds; a scene shows its own span of them. */
+  /**
+   * `%` is a percentage from 0 to 100, and `ms` and `s` are simulated time. In a scene, an `s` axis covers the
+   * scene's time range.
+   */
   readonly unit: "%" | "ms" | "s" | "";
-  /** Where it begins and ends, if not with what is shown. */
+  /** The axis range. Defaults to the range of the data. */
   readonly from?: number;
   readonly to?: number;
-  /** What stands at 0, 1, 2, …, where the axis counts things that have names: servers. */
+  /** Labels for the values 0, 1, 2, … on a categorical axis, such as server names. */
   readonly names?: readonly string[];
 }
 
 export interface Series {
   readonly id: string;
   readonly label: string;
-  /** What this run has shown, or what a paper or a formula says. */
+  /** Whether the data was measured in this run or comes from a paper or formula. */
   readonly kind: "measured" | "published";
   readonly shape: "line" | "steps" | "points" | "bars";
-  /** Where it counts what has a colour on the stage: that colour. */
+  /** The series color. Set it to match the canvas if the series describes something drawn there. */
   readonly tone?: Tone;
-  /** In the order of x; at most some hundreds. */
+  /** The points, sorted by x. Keep them to a few hundred. */
   readonly points: readonly (readonly [x: number, y: number])[];
 }

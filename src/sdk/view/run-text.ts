@@ -1,4 +1,7 @@
-/** A run as text: each event in a line, and what stands at each node at a moment. For the terminal and for claims about prepared runs. */
+/**
+ * Formats trace events and node state as text. The CLI prints this text, and lessons' claims and goals match against
+ * it.
+ */
 import type { Message, NodeId } from "../../sim/behavior.ts";
 import { describeOperation, formatValue } from "../../sim/operation.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
@@ -7,7 +10,10 @@ import type { Micros } from "../../sim/time.ts";
 import type { TraceEvent, TraceEventOf } from "../../sim/trace.ts";
 import { progressAt, type NodeState, type World } from "../../sim/world.ts";
 
-/** The event in one line without its time: `n2 gets “write x Oslo” from n1`, `c1 RETURNS write Oslo: ok (by n1)`. */
+/**
+ * Formats an event as one line, without its time: `n2 gets “write x Oslo” from n1`, `c1 RETURNS write Oslo: ok (by
+ * n1)`.
+ */
 export function formatEvent(event: TraceEvent, scenario: LessonScenario): string {
   const { node, peer } = event;
   switch (event.type) {
@@ -101,39 +107,39 @@ function formatMessage(
   return `${from} → ${to}  “${labelOf(scenario, from, message)}” (m${id}, arrives ${formatTime(arrives)})`;
 }
 
-/** What the stage writes beside the message. */
+/** Returns the message's label on the canvas. */
 function labelOf(scenario: LessonScenario, from: NodeId, message: Message): string {
   const kind = scenario.nodes.find(({ id }) => id === from)!.kind;
   return scenario.renderers[kind]?.message(message).label ?? message.type;
 }
 
-/** To the millisecond: `1.400 s`. */
+/** Formats simulated µs as seconds with three decimals: `1.400 s`. */
 export function formatTime(time: Micros): string {
   return `${(time / 1_000_000).toFixed(3)} s`;
 }
 
-/** A node at a moment, in words. */
+/** A text summary of one node's current state. */
 export interface StandingNode {
   readonly id: NodeId;
-  /** Empty while it is down. */
+  /** Empty while the node is down. */
   readonly role: string;
-  /** What stands at the node on the stage: cells in brackets, caption, badge, `crashed` or `paused`. */
+  /** The text that the canvas shows for the node: cells in brackets, caption, badge, and `crashed` or `paused`. */
   readonly shown: string;
-  /** The rows of its inspector, `name: value`. */
+  /** The node's inspector rows, as `name: value`. */
   readonly fields: readonly string[];
-  /** The timers that run: `electionTimeout in 0.120 s`. */
+  /** The node's running timers, as `electionTimeout in 0.120 s`. */
   readonly timers: readonly string[];
 }
 
-/** What stands on the stage at a moment. */
+/** A text summary of what the canvas shows at one point in time. */
 export interface WorldSummary {
   readonly time: Micros;
   readonly nodes: readonly StandingNode[];
-  /** What is on its way, and how far: `n1 → n2  “write x Oslo” (m5, arrives 1.200 s), 50 %`. */
+  /** The messages in flight and their progress: `n1 → n2 “write x Oslo” (m5, arrives 1.200 s), 50 %`. */
   readonly messages: readonly string[];
 }
 
-/** The world in words, as it stands. */
+/** Summarizes the world's nodes and in-flight messages as text. */
 export function standingIn(world: World, scenario: LessonScenario): WorldSummary {
   return {
     time: world.time,

@@ -1,15 +1,15 @@
 /**
- * How protocols show themselves: plain data that crosses to the page. A protocol's `view.ts` makes it; stage and
- * panels draw it without knowing the protocol.
+ * The plain data that describes how nodes and messages look. A protocol's `view.ts` produces it in the worker, and
+ * the canvas and panels draw it without knowing anything about the protocol.
  */
 import type { Message, NodeId } from "../../sim/behavior.ts";
 import type { Chart, ChartState } from "../../sim/chart.ts";
 
-/** A role's colour family in the look's tokens. */
+/** A role's color family, as defined by the theme's design tokens. */
 export type Tone = "leader" | "follower" | "candidate" | "crashed" | "traitor" | "client" | "plain";
-/** A role's outline, so that colour never speaks alone. */
+/** A role's shape, so that color is never the only cue. */
 export type Shape = "circle" | "hexagon" | "dashed" | "square" | "diamond" | "rounded";
-/** A message kind's mark. */
+/** The symbol for a message type. */
 export type Glyph =
   | "triangle"
   | "square"
@@ -22,7 +22,7 @@ export type Glyph =
 
 export interface Badge {
   readonly text: string;
-  /** For terms, epochs and views: picks the colour of the cycle of eight. */
+  /** A term, epoch, or view number, which selects one of eight repeating colors. */
   readonly epoch?: number;
   readonly title: string;
 }
@@ -31,29 +31,29 @@ export interface Badge {
 export interface Field {
   readonly name: string;
   readonly value: string;
-  /** On disk (survives a crash) or in memory. */
+  /** Whether the value is on disk, where it survives a crash, or only in memory. */
   readonly durable: boolean;
   readonly help?: string;
 }
 
-/** One cell of a log or of a store's contents, drawn under the node. */
+/** One log entry or stored value, drawn under the node. */
 export interface Cell {
   readonly text: string;
-  /** What it holds, written behind the text where there is room: `Oslo`. */
+  /** The cell's contents, such as `Oslo`. Shown after `text` if there is room. */
   readonly value?: string;
-  /** Its place among the others', where the contents of several nodes stand side by side: a log's index, a key. */
+  /** The column that aligns this cell when several nodes are compared, such as a log index or a key. */
   readonly column?: string;
   readonly epoch?: number;
-  /** Settled (committed) or still at risk. */
+  /** Whether the cell is final (committed), or could still be lost. */
   readonly settled: boolean;
   readonly title: string;
-  /** In conflict: siblings, divergence. */
+  /** Whether the cell is in conflict, as with siblings or diverged replicas. */
   readonly conflict?: boolean;
 }
 
-/** What a protocol says of a node that is up. The kernel adds clock, timers, disk and status. */
+/** How a protocol displays a running node. The framework adds the node's clock, timers, disk, and status. */
 export interface NodeView {
-  /** `leader`, `follower`, `replica`, …. */
+  /** The node's role, such as `leader`, `follower`, or `replica`. */
   readonly role: string;
   readonly tone: Tone;
   readonly shape: Shape;
@@ -65,36 +65,42 @@ export interface NodeView {
   readonly cells: readonly Cell[];
   /** The label of the timer drawn as the node's ring. */
   readonly ring?: string;
-  /** What the whole ring stands for, in local µs, where the timer is set anew for what is left; else as long as it was set for. */
+  /**
+   * The duration of a full ring, in µs on the node's clock. Set it if the timer gets restarted with only the
+   * remaining time. Defaults to the timer's own duration.
+   */
   readonly ringSpan?: number;
 }
 
-/** How a message kind shows. */
+/** How a message is displayed. */
 export interface MessageView {
   readonly glyph: Glyph;
   readonly tone: Tone;
-  /** Short: `AppendEntries +1`. */
+  /** A short label, such as `AppendEntries +1`. */
   readonly label: string;
-  /** Stands at its sending in a space–time diagram: the timestamp that it carries. */
+  /** The label for the send event in a space-time diagram, such as the message's timestamp. */
   readonly mark?: string;
-  /** It serves the protocol and not the application, like a marker: its arrow there is dashed. */
+  /** Marks a control message, such as a snapshot marker. Its arrow is dashed in a space-time diagram. */
   readonly control?: true;
   /** Every field worth reading, for the inspector. */
   readonly fields: readonly { readonly name: string; readonly value: string }[];
 }
 
-/** A sentence at both levels, and where the paper says so. */
+/** The description of a log event at both explanation levels, with an optional citation. */
 export interface Narration {
-  /** A few words: `election won`. The note's own name where it is left out. */
+  /** A short title, such as `election won`. Defaults to the log event's name. */
   readonly label?: string;
-  /** Stands at the event in a space–time diagram: its timestamp, the value that was written. */
+  /** The event's label in a space-time diagram, such as its timestamp or the value written. */
   readonly mark?: string;
-  /** The node records its state here: the cut of a space–time diagram passes through the event. */
+  /** Marks the event at which the node records its state. A space-time diagram draws the snapshot's cut through it. */
   readonly cut?: true;
   readonly eli5: string;
   readonly expert: string;
   readonly source?: string;
-  /** How loudly: `turn` changes the story (an election won), `event` is worth the caption, `detail` only the log. */
+  /**
+   * The event's importance. `turn` is a turning point (such as an election win), `event` deserves a caption, and
+   * `detail` appears only in the event log.
+   */
   readonly weight: "turn" | "event" | "detail";
 }
 
@@ -106,26 +112,29 @@ export interface LegendEntry {
   readonly isLeader?: boolean;
 }
 
-/** The presentation of one kind of node. */
+/** Describes how to display one kind of node, its messages, and its log events. */
 export interface NodeRenderer {
-  /** The colour family of a node in a mode (a path such as `up.leader`), for bands of state over time. */
+  /** Returns the color family for a state name such as `up.leader`. Timelines use it to color state bands. */
   tone?(stateName: string): Tone;
   /**
-   * Timers that stand for chance, with what happens when they ring: `{ mining: "find a block" }`. Nobody can know when, so they are not
-   * shown while they run.
+   * Timers that model random events, each with a description of what happens when it fires: `{ mining: "find a block"
+   * }`. Their countdowns are hidden, because a real node couldn't know when they will fire.
    */
   readonly chance?: Readonly<Record<string, string>>;
   view(state: unknown, node: { readonly id: NodeId }): NodeView;
-  /** The view without the inspector's rows, which cost most of it: for the search, which looks at thousands of states a second. */
+  /**
+   * A cheaper `view` without the inspector rows. The search uses it, because it examines thousands of states per
+   * second.
+   */
   glance?(state: unknown): Omit<NodeView, "fields">;
-  /** How a node of this kind shows while it is down, from what its disk still holds. */
+  /** Returns the view of a crashed node, based on what is on its disk. */
   down(disk: Readonly<Record<string, unknown>>): Pick<NodeView, "cells" | "fields" | "badge">;
   message(message: Message): MessageView;
-  /** Null when this kind has no such note. */
+  /** Describes a log event. Returns null if this kind of node has no log event with that name. */
   narrate(name: string, data: Readonly<Record<string, unknown>>, node: NodeId): Narration | null;
 }
 
-/** A statechart whose states carry the colors that the node's presenter gives them. */
+/** A statechart whose states carry the colors that the node's renderer gives them. */
 export interface StyledChart extends Chart {
   readonly states: readonly (ChartState & { readonly tone?: Tone })[];
 }

@@ -1,7 +1,7 @@
-/** Random runs of three abstract processes, for what clocks claim of them. */
+/** Generates random executions of three abstract processes, for property tests of logical clocks. */
 import fc from "fast-check";
 
-/** An event of a process: its own doing, or the receipt of what an earlier event of another one sent. */
+/** An event at the process `at`. It is either local or receives a message from an earlier event at another process. */
 export interface Act {
   readonly at: number;
   readonly receives: number | null;
@@ -15,11 +15,14 @@ export const acts: fc.Arbitrary<Act[]> = fc.array(
 export interface Stamped<Clock> {
   readonly at: number;
   readonly clock: Clock;
-  /** Everything that happened before it, by place: the definition, without any clock. */
+  /** The indexes of all events that happened before this one, computed from the definition instead of from clocks. */
   readonly past: ReadonlySet<number>;
 }
 
-/** Stamps each event. `own` and `received` are the clocks of the events right before it; undefined where there is none. */
+/**
+ * Timestamps each event with `next`, which gets the clocks of the process's previous event (`own`) and of the send
+ * event (`received`). Either is undefined if there is no such event.
+ */
 export function stamp<Clock>(
   all: readonly Act[],
   next: (at: number, own: Clock | undefined, received: Clock | undefined) => Clock,

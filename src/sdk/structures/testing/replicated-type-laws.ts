@@ -1,6 +1,6 @@
 /**
- * The laws of replicated data types, on payloads that really come about: of three replicas that update what they hold and hear of each
- * other in any order.
+ * Property tests for the CRDT laws. They use only reachable states, produced by three replicas that update and merge
+ * in a random order.
  */
 import fc from "fast-check";
 import type { ReplicatedType } from "../replicated-type.ts";
@@ -13,7 +13,7 @@ type Move<U> =
   | { readonly type: "update"; readonly at: number; readonly update: U }
   | { readonly type: "merge"; readonly at: number; readonly of: number };
 
-/** An operation with its source and what its source had seen. */
+/** An operation, with its source replica and the updates that the source had seen. */
 interface Sent<O> {
   readonly by: string;
   readonly number: number;
@@ -22,13 +22,13 @@ interface Sent<O> {
 }
 
 interface History<S, O> {
-  /** What each replica holds in the end. */
+  /** Each replica's final state. */
   readonly states: readonly S[];
   readonly all: S;
   readonly sent: readonly Sent<O>[];
 }
 
-/** Plays moves; replicas spread whole payloads. */
+/** Plays the moves with state-based replication, and records the operations along the way. */
 function play<S, U, O>(type: ReplicatedType<S, U, O>, moves: readonly Move<U>[]): History<S, O> {
   const states = REPLICAS.map(() => type.initial);
   const seen: Record<string, number>[] = REPLICAS.map(() => ({}));
@@ -53,7 +53,7 @@ function play<S, U, O>(type: ReplicatedType<S, U, O>, moves: readonly Move<U>[])
   return { states, all: states.reduce((a, b) => type.merge(a, b)), sent };
 }
 
-/** All effects at one replica, causes first, otherwise in an order of chance. */
+/** Applies all operations at one replica in causal order. `choices` picks among the operations that are ready. */
 function deliver<S, U, O>(
   type: ReplicatedType<S, U, O>,
   sent: readonly Sent<O>[],
@@ -74,12 +74,12 @@ function deliver<S, U, O>(
   return state;
 }
 
-/** A law by its name. */
+/** A named property. */
 export type Law = readonly [name: string, property: fc.IRawProperty<unknown>];
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** What must hold of a type, where payloads that are equal print equally. `update` draws what a replica may be asked for. */
+/** Returns the laws that a CRDT must satisfy, comparing states by their JSON. `update` generates the updates to try. */
 export function lawsOf<S, U, O>(
   type: ReplicatedType<S, U, O>,
   update: fc.Arbitrary<U>,
@@ -106,7 +106,7 @@ export function lawsOf<S, U, O>(
     "merge is associative": fc.property(three, ([a, b, c]) =>
       same(type.merge(type.merge(a, b), c), type.merge(a, type.merge(b, c))),
     ),
-    "merge is idempotent, and keeps what it has where nothing is new": fc.property(
+    "merge is idempotent, and returns the same object when nothing is new": fc.property(
       three,
       ([a, b]) => {
         const both = type.merge(a, b);
@@ -115,13 +115,13 @@ export function lawsOf<S, U, O>(
         );
       },
     ),
-    "an update only goes up": fc.property(three, update, ([state], another) => {
+    "an update only moves the state up the lattice": fc.property(three, update, ([state], another) => {
       const operation = type.prepare(state, another, "n1");
       if (operation === null) return true;
       const after = type.effect(state, operation);
       return type.merge(after, state) === after && same(type.merge(state, after), after);
     }),
-    "effects of concurrent operations commute, and come to what merging comes to": fc.property(
+    "concurrent operations commute and give the same result as merging": fc.property(
       moves,
       chance,
       (played, order) => {
