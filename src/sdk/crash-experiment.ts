@@ -38,7 +38,7 @@ export const stoppedLook: StateStyle = { role: "stopped", tone: "crashed", shape
 export const drillLogEvents = {
   stopped: (node, _: Pick<DrillCommand, "trial">) => ({
     eli5: `${node} calls out two things and falls asleep.`,
-    expert: `${node} has sent two commands and stops, as the drill demands.`,
+    expert: `${node} sends two commands and stops, as part of the crash drill.`,
     weight: "detail",
   }),
   survived: (node, { nth }: DrillCommand) => ({
@@ -103,7 +103,7 @@ export function drillMetric(protocol: string, expected: (loss: number, world: Wo
       const { loss } = world.network.link(0, 1)!.conditions;
       return {
         type: "table",
-        title: `${protocol}, ${Math.round(100 * loss)} % loss: what survived`,
+        title: `${protocol}, ${Math.round(100 * loss)}% loss: what survived`,
         columns: ["crashes", "share", "computed"],
         rows: [3, 1, 0, SECOND_ONLY].map((outcome) => ({
           label: OUTCOMES[outcome]!,

@@ -15,29 +15,32 @@ const logEvents = {
   }),
 } satisfies LogEvents;
 
-type Letter = (Message & { type: "Ask"; asks: number }) | (Message & { type: "Answer" });
+type TestMessage = (Message & { type: "Ask"; asks: number }) | (Message & { type: "Answer" });
 
-const { defineInvariant, defineMonitor, defineMetric } = defineChecks<typeof logEvents, Letter>();
+const { defineInvariant, defineMonitor, defineMetric } = defineChecks<
+  typeof logEvents,
+  TestMessage
+>();
 const world = {} as World;
 
 let events = 0;
-function happened(kind: TraceEventType, data: unknown): TraceEvent {
-  return new TraceRecord(++events, 0, kind, "a", "b", 0, 0, data) as TraceEvent;
+function traceEvent(type: TraceEventType, data: unknown): TraceEvent {
+  return new TraceRecord(++events, 0, type, "a", "b", 0, 0, data) as TraceEvent;
 }
-const granted = (token: number) => happened("log", { name: "granted", data: { token } });
-const sent = (message: Letter) => happened("send", { message });
+const granted = (token: number) => traceEvent("log", { name: "granted", data: { token } });
+const sent = (message: TestMessage) => traceEvent("send", { message });
 
 /**
  * Feeds each list of events to a monitor or metric as one step. Returns the initial state and the state after each
  * step.
  */
-function contextsOf<M>(fold: Monitor<M> | Metric<M>, ...steps: readonly TraceEvent[][]): M[] {
-  const memories = [fold.start(world)];
-  for (const other of steps) {
-    const step: StepView = { node: null, before: undefined, events: other, replay: null };
-    memories.push(fold.observe(memories.at(-1)!, step, world));
+function statesAfter<M>(fold: Monitor<M> | Metric<M>, ...steps: readonly TraceEvent[][]): M[] {
+  const states = [fold.start(world)];
+  for (const stepEvents of steps) {
+    const step: StepView = { node: null, before: undefined, events: stepEvents, replay: null };
+    states.push(fold.observe(states.at(-1)!, step, world));
   }
-  return memories;
+  return states;
 }
 
 describe("an invariant", () => {
@@ -58,19 +61,19 @@ describe("an invariant", () => {
   });
 
   it("updates its state for relevant events and returns the same object for others", () => {
-    const [begun, first, same] = contextsOf(
+    const [initial, first, same] = statesAfter(
       grows,
       [granted(2), granted(3)],
       [sent({ type: "Answer" })],
     );
-    expect(begun).toEqual({ state: 0, result: HOLDS });
+    expect(initial).toEqual({ state: 0, result: HOLDS });
     expect(first).toEqual({ state: 3, result: HOLDS });
     expect(same).toBe(first);
   });
 
   it("stays violated and keeps the first violation", () => {
     const late = granted(3);
-    const [, , broken, later] = contextsOf(grows, [granted(4)], [late, granted(2)], [granted(1)]);
+    const [, , broken, later] = statesAfter(grows, [granted(4)], [late, granted(2)], [granted(1)]);
     expect(grows.check(broken!, world)).toEqual({
       verdict: "violated",
       ...{ eli5: "s", expert: "3", nodes: ["a"], events: [late.id] },
@@ -90,8 +93,8 @@ describe("a monitor", () => {
       on: { log: { granted: (_, { token }) => token } },
       check: (token) => (token % 2 === 0 ? HOLDS : { verdict: "violated" }),
     });
-    const memories = contextsOf(even, [granted(1)], [granted(2)]);
-    expect(memories.map((state) => even.check(state, world).verdict)).toEqual([
+    const states = statesAfter(even, [granted(1)], [granted(2)]);
+    expect(states.map((state) => even.check(state, world).verdict)).toEqual([
       "holds",
       "violated",
       "holds",
@@ -111,8 +114,8 @@ describe("a metric", () => {
 
   it("runs the handler for each message type, then the step handler", () => {
     const ask = sent({ type: "Ask", asks: 2 });
-    const memories = contextsOf(asked, [ask, sent({ type: "Answer" }), ask], []);
-    expect(memories[1]).toEqual({ asks: 4, steps: 1 });
-    expect(memories[2]).toBe(memories[1]);
+    const states = statesAfter(asked, [ask, sent({ type: "Answer" }), ask], []);
+    expect(states[1]).toEqual({ asks: 4, steps: 1 });
+    expect(states[2]).toBe(states[1]);
   });
 });

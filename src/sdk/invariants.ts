@@ -42,6 +42,7 @@ export function outOfModel(result: CheckResult, reason: string): CheckResult {
  */
 export type Proof = Required<Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">>;
 
+/** Reports a violation. Return the result from an invariant's handler instead of a new state. */
 export function violated(proof: Proof): Violation {
   return new Violation({
     verdict: "violated",
@@ -75,27 +76,31 @@ export function forget<K, V>(map: ReadonlyMap<K, V>, key: K): ReadonlyMap<K, V> 
 }
 
 /** The types of trace events that involve a message. */
-type OfMessage = "send" | "duplicate" | "deliver" | "drop" | "held" | "stalled" | "resent";
+type MessageEventType = "send" | "duplicate" | "deliver" | "drop" | "held" | "stalled" | "resent";
 /** The types of trace events that don't belong to a node. */
-type OfNobody = "intervention" | "verdict";
+type GlobalEventType = "intervention" | "verdict";
 
 /** A trace event of type `K`, with `node` and `peer` narrowed to non-null if that type always has them. */
 export type Happened<K extends TraceEventType> = TraceEventOf<K> &
-  (K extends OfNobody ? unknown : { readonly node: NodeId }) &
-  (K extends OfMessage ? { readonly peer: NodeId } : unknown);
+  (K extends GlobalEventType ? unknown : { readonly node: NodeId }) &
+  (K extends MessageEventType ? { readonly peer: NodeId } : unknown);
 
-type On<M, R, K extends TraceEventType> = (state: M, event: Happened<K>, world: World) => R;
+type EventHandler<M, R, K extends TraceEventType> = (
+  state: M,
+  event: Happened<K>,
+  world: World,
+) => R;
 
 /** A handler for one log event or one message type. `data` is the log event's data or the message. */
-type OnPart<M, R, K extends TraceEventType, A> = (
+type DataHandler<M, R, K extends TraceEventType, A> = (
   state: M,
   data: A,
   event: Happened<K>,
   world: World,
 ) => R;
 
-type OnMessages<M, R, K extends TraceEventType, S extends Message> = {
-  readonly [T in S["type"]]?: OnPart<M, R, K, Extract<S, { readonly type: T }>>;
+type MessageHandlers<M, R, K extends TraceEventType, S extends Message> = {
+  readonly [T in S["type"]]?: DataHandler<M, R, K, Extract<S, { readonly type: T }>>;
 };
 
 /**
@@ -103,11 +108,11 @@ type OnMessages<M, R, K extends TraceEventType, S extends Message> = {
  * type.
  */
 type Handlers<M, R, N extends LogEvents, S extends Message> = {
-  readonly [K in Exclude<TraceEventType, "log" | OfMessage>]?: On<M, R, K>;
+  readonly [K in Exclude<TraceEventType, "log" | MessageEventType>]?: EventHandler<M, R, K>;
 } & {
-  readonly [K in OfMessage]?: On<M, R, K> | OnMessages<M, R, K, S>;
+  readonly [K in MessageEventType]?: EventHandler<M, R, K> | MessageHandlers<M, R, K, S>;
 } & {
-  readonly log?: { readonly [K in keyof N]?: OnPart<M, R, "log", LogDataOf<N[K]>> };
+  readonly log?: { readonly [K in keyof N]?: DataHandler<M, R, "log", LogDataOf<N[K]>> };
 };
 
 /** A reducer over the run. If nothing changed, a handler should return the same state object, which avoids extra work. */
@@ -118,24 +123,24 @@ interface Fold<M, R, N extends LogEvents, S extends Message> {
   readonly step?: (state: M, step: StepView, world: World) => R;
 }
 
-type Called<M> = (state: M, ...data: readonly unknown[]) => M | Violation;
+type Handler<M> = (state: M, ...data: readonly unknown[]) => M | Violation;
 
-function stepwise<M>(
+function toReducer<M>(
   handlers: Partial<
-    Readonly<Record<TraceEventType, Called<M> | Readonly<Record<string, Called<M>>>>>
+    Readonly<Record<TraceEventType, Handler<M> | Readonly<Record<string, Handler<M>>>>>
   >,
   step: ((state: M, step: StepView, world: World) => M | Violation) | undefined,
 ): (state: M, view: StepView, world: World) => M | Violation {
-  const byKind = new Map(Object.entries(handlers));
+  const byType = new Map(Object.entries(handlers));
   const after = (state: M, event: TraceEvent, world: World): M | Violation => {
-    const handler = byKind.get(event.type);
+    const handler = byType.get(event.type);
     if (handler === undefined) return state;
     if (typeof handler === "function") return handler(state, event, world);
     const { name, data, message } = event.data as Partial<TraceData["log"] & TraceData["send"]>;
     const part = handler[name ?? message!.type];
     return part ? part(state, data ?? message, event, world) : state;
   };
-  if (byKind.size === 0 && step) return step;
+  if (byType.size === 0 && step) return step;
   return (state, view, world) => {
     let next = state;
     for (const event of view.events) {
@@ -168,16 +173,17 @@ export function defineChecks<
   N extends LogEvents = Record<never, never>,
   S extends Message = never,
 >() {
+  /** Defines an invariant with the state `M`. A violation is excused if the run broke one of the assumptions in `assumes`. */
   function defineInvariant<M>({
     start,
     on = {},
     step,
     assumes = [],
-    ...card
+    ...info
   }: InvariantInfo & Fold<M, M | Violation, N, S>): Monitor {
-    const after = stepwise<M>(on as never, step);
+    const after = toReducer<M>(on as never, step);
     const monitor: Monitor<Checked<M>> = {
-      ...card,
+      ...info,
       start: (world) => ({ state: start(world), result: HOLDS }),
       observe(checked, view, world) {
         if (checked.result !== HOLDS) return checked;
@@ -192,12 +198,13 @@ export function defineChecks<
     return assumes.length === 0 ? monitor : assuming(monitor, ...assumes);
   }
 
+  /** Defines a metric with the state `M`. Its `read` function turns the state into the values to display. */
   function defineMetric<M>({
     on = {},
     step,
     ...metric
   }: Omit<VisualMetric<M>, "observe"> & Fold<M, M, N, S>): VisualMetric<M> {
-    return { ...metric, observe: stepwise<M>(on as never, step) as VisualMetric<M>["observe"] };
+    return { ...metric, observe: toReducer<M>(on as never, step) as VisualMetric<M>["observe"] };
   }
 
   /**
@@ -209,12 +216,12 @@ export function defineChecks<
     step,
     ...monitor
   }: Omit<Monitor<M>, "observe"> & Fold<M, M, N, S>): Monitor<M> {
-    return { ...monitor, observe: stepwise<M>(on as never, step) as Monitor<M>["observe"] };
+    return { ...monitor, observe: toReducer<M>(on as never, step) as Monitor<M>["observe"] };
   }
 
   /** Turns handlers into a per-step reducer, for state that several checks track in the same way. */
   function follow<M>(on: Handlers<M, M, N, S>): Monitor<M>["observe"] {
-    return stepwise<M>(on as never, undefined) as Monitor<M>["observe"];
+    return toReducer<M>(on as never, undefined) as Monitor<M>["observe"];
   }
 
   return { defineInvariant, defineMonitor, defineMetric, follow };

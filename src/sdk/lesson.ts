@@ -20,14 +20,16 @@ export const USUAL_FAULTS: FaultModel = {
   down: 1,
 };
 
-type Own = "id" | "nodes" | "links" | "renderers" | "monitors" | "layout" | "legend";
+type RequiredField = "id" | "nodes" | "links" | "renderers" | "monitors" | "layout" | "legend";
 
 /**
  * Creates a lesson's scenario, filling in defaults for the optional fields. `timers` (the timers that the user can
  * fire) defaults to the `after` timers in the nodes' statecharts, computed separately for each variant.
  */
-export function lesson(own: Pick<LessonScenario, Own> & Partial<LessonScenario>): LessonScenario {
-  const { variant, timers } = own;
+export function lesson(
+  fields: Pick<LessonScenario, RequiredField> & Partial<LessonScenario>,
+): LessonScenario {
+  const { variant, timers } = fields;
   return {
     version: 1,
     parameters: [],
@@ -36,11 +38,11 @@ export function lesson(own: Pick<LessonScenario, Own> & Partial<LessonScenario>)
     faults: USUAL_FAULTS,
     operations: [],
     keys: [],
-    timers: own.timers ?? timersOf(own.nodes),
+    timers: fields.timers ?? timersOf(fields.nodes),
     presets: [],
     pace: 0.5,
     recovery: 20 * SECOND,
-    ...own,
+    ...fields,
     ...(variant && !timers && { variant: withTimers(variant) }),
   };
 }
@@ -56,9 +58,9 @@ function withTimers(
 }
 
 function timersOf(nodes: readonly NodeSpec[]): readonly string[] {
-  const programs = new Set(nodes.map(({ behavior }) => behavior));
-  const labels = [...programs].flatMap((program) =>
-    (program.chart?.().transitions ?? []).flatMap(({ event }) =>
+  const behaviors = new Set(nodes.map(({ behavior }) => behavior));
+  const labels = [...behaviors].flatMap((behavior) =>
+    (behavior.chart?.().transitions ?? []).flatMap(({ event }) =>
       event.startsWith("after ") ? [event.slice("after ".length)] : [],
     ),
   );

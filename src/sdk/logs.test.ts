@@ -26,9 +26,9 @@ test("an unknown log event has no description", () => {
 });
 
 test("a trace event is matched by its log event name", () => {
-  const noted = logEventIn<typeof logEvents>();
-  const about: Record<string, unknown> = { term: 2 };
-  const event = { type: "log", node: "n1", data: { name: "voted", data: about } } as TraceEvent;
-  expect(noted(event, "voted")).toEqual({ node: "n1", data: about });
-  expect(noted(event, "won")).toBeNull();
+  const matchLog = logEventIn<typeof logEvents>();
+  const data: Record<string, unknown> = { term: 2 };
+  const event = { type: "log", node: "n1", data: { name: "voted", data } } as TraceEvent;
+  expect(matchLog(event, "voted")).toEqual({ node: "n1", data });
+  expect(matchLog(event, "won")).toBeNull();
 });

@@ -25,8 +25,8 @@ export type Logged<N extends LogEvents> = {
 /** Creates a renderer's `narrate` function from a table of log events. That function returns null for an unknown name. */
 export function narrator(logEvents: LogEvents): NodeRenderer["narrate"] {
   return (name, data, node) => {
-    const sentences = logEvents[name]?.(node, data as never);
-    return sentences ? { weight: "event", ...sentences } : null;
+    const text = logEvents[name]?.(node, data as never);
+    return text ? { weight: "event", ...text } : null;
   };
 }
 

@@ -21,10 +21,10 @@ export function metricValue(
   id: string,
   label: string,
   value: number | null,
-  { tone = "plain", ...look }: MetricStyle = {},
+  { tone = "plain", ...style }: MetricStyle = {},
 ): MetricValue {
-  const told = typeof tone === "string" ? tone : value === null ? "plain" : tone(value);
-  return { id, label, value, unit: "", tone: told, ...look };
+  const resolvedTone = typeof tone === "string" ? tone : value === null ? "plain" : tone(value);
+  return { id, label, value, unit: "", tone: resolvedTone, ...style };
 }
 
 /** Creates a metric value from a duration in simulated µs, rounded to whole ms. */
@@ -32,10 +32,10 @@ export function span(
   id: string,
   label: string,
   time: Micros | null,
-  look?: MetricStyle,
+  style?: MetricStyle,
 ): MetricValue {
   const value = time === null ? null : Math.round(time / MILLISECOND);
-  return metricValue(id, label, value, { unit: "ms", ...look });
+  return metricValue(id, label, value, { unit: "ms", ...style });
 }
 
 /** Creates a metric value that shows `part` as a whole percentage of `all`. The value is null while `all` is 0. */
@@ -44,10 +44,10 @@ export function share(
   label: string,
   part: number,
   all: number,
-  look?: MetricStyle,
+  style?: MetricStyle,
 ): MetricValue {
   const value = all === 0 ? null : Math.round((100 * part) / all);
-  return metricValue(id, label, value, { unit: "%", ...look });
+  return metricValue(id, label, value, { unit: "%", ...style });
 }
 
 /** Creates a metric value that counts errors. It is marked good at zero and bad otherwise. */

@@ -1,6 +1,5 @@
 /** Rendering for the queueing server in `request-queue.ts` and for its requests, regardless of who sends them. */
 import type { Field, NodeView } from "./view/view.ts";
-import { plural } from "../sim/text/plural.ts";
 import { inMemory, onDisk, type MessageStyle, type MessageStyles, type Row } from "./styles.ts";
 import { lengthOf, type QueueContext, type Request, type Response } from "./request-queue.ts";
 
@@ -43,11 +42,7 @@ export function queueDress(
       ? {}
       : { badge: { text: `${speed}%`, title: `running at ${speed}% of full speed` } }),
     caption:
-      lengthOf(context) === 0
-        ? "idle"
-        : queue.length === 0
-          ? "at work"
-          : plural(queue.length, "{n} waits", "{n} wait"),
+      lengthOf(context) === 0 ? "idle" : queue.length === 0 ? "busy" : `${queue.length} waiting`,
   };
 }
 
@@ -58,11 +53,15 @@ export function queueDress(
 export function queueFields({ served, start }: QueueContext, share: number, waiting: Row): Field[] {
   const working = served.flatMap((job) => job?.id ?? []);
   return [
-    ...inMemory(["in service", working.join(", ") || "nothing", "The requests that it’s working on."], waiting, [
-      "speed",
-      `${Math.round(100 * share)} %`,
-      "Its speed for the next request, relative to full speed.",
-    ]),
+    ...inMemory(
+      ["in service", working.join(", ") || "nothing", "The requests that it’s working on."],
+      waiting,
+      [
+        "speed",
+        `${Math.round(100 * share)} %`,
+        "Its speed for the next request, relative to full speed.",
+      ],
+    ),
     ...startsField(start),
   ];
 }

@@ -127,7 +127,7 @@ export function lengthOf({ queue, served }: QueueContext): number {
   return queue.length + served.reduce((count, job) => count + (job === null ? 0 : 1), 0);
 }
 
-function jobIn({ from, id, attempt }: Received<Request>): Job {
+function toJob({ from, id, attempt }: Received<Request>): Job {
   return { from, id, attempt };
 }
 
@@ -198,11 +198,11 @@ export function queueNode(
   );
 
   const serve = action((node, request: Received<Request>) =>
-    startService(node, node.context.served.indexOf(null), jobIn(request)),
+    startService(node, node.context.served.indexOf(null), toJob(request)),
   );
 
   const enqueue = action((node, request: Received<Request>) => {
-    const job = { ...jobIn(request), ...(discipline && { queued: node.monotonic }) };
+    const job = { ...toJob(request), ...(discipline && { queued: node.monotonic }) };
     node.assign({ queue: [...node.context.queue, job] });
   });
 

@@ -33,7 +33,7 @@ export function nodesOf<C, D = Partial<C>>(kind: string) {
  */
 export function commonLatency(network: Network): Latency | null {
   const [first, ...others] = [...network.directions()].map(
-    (way) => network.link(...way)!.conditions.latency,
+    (direction) => network.link(...direction)!.conditions.latency,
   );
   return first && others.every((other) => other === first) ? first : null;
 }

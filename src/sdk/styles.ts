@@ -55,8 +55,8 @@ export const onDisk = (...rows: readonly (Row | Rows)[]): Field[] => fieldsOf(ro
 export const inMemory = (...rows: readonly (Row | Rows)[]): Field[] => fieldsOf(rows, false);
 
 function fieldsOf(rows: readonly (Row | Rows)[], durable: boolean): Field[] {
-  const each = rows.flatMap((row): readonly Row[] => (isRow(row) ? [row] : Object.entries(row)));
-  return each
+  const flat = rows.flatMap((row): readonly Row[] => (isRow(row) ? [row] : Object.entries(row)));
+  return flat
     .filter(([, value]) => value !== null)
     .map(([name, value, help]) => ({
       name,
@@ -147,31 +147,32 @@ export interface NodeStyle<C, D> {
   down?(disk: Partial<D>): Partial<ReturnType<NodeRenderer["down"]>>;
 }
 
+/** Creates the renderer for one kind of node from its style tables and view functions. */
 export function rendererOf<C, D = Disk>(style: NodeStyle<C, D>): NodeRenderer {
   const { stateStyles, logEvents, message, help = {} } = style;
   const styleOf = (stateName: string): StateStyle | undefined =>
     stateStyles[stateName] ??
     (stateName.includes(".") ? styleOf(stateName.slice(0, stateName.lastIndexOf("."))) : undefined);
-  const explained = (fields: readonly Field[]): Field[] =>
+  const withHelp = (fields: readonly Field[]): Field[] =>
     fields.map((field) => ({ ...(field.name in help && { help: help[field.name]! }), ...field }));
   return {
     tone: (stateName) => styleOf(stateName)?.tone ?? "plain",
     view(state) {
       const { value, context } = state as Snapshot<C>;
-      const mode = stateNameOf(value);
-      const { legend: _, ...shown } = styleOf(mode)!;
-      const { fields = [], ...view } = style.view(context, mode);
-      const rows = [...fields, ...(style.fields?.(context, mode) ?? [])];
-      return { cells: [], fields: explained(rows), ...shown, ...view };
+      const stateName = stateNameOf(value);
+      const { legend: _, ...shown } = styleOf(stateName)!;
+      const { fields = [], ...view } = style.view(context, stateName);
+      const rows = [...fields, ...(style.fields?.(context, stateName) ?? [])];
+      return { cells: [], fields: withHelp(rows), ...shown, ...view };
     },
     glance(state) {
       const { value, context } = state as Snapshot<C>;
-      const mode = stateNameOf(value);
-      return Object.assign({ cells: [] }, styleOf(mode)!, style.view(context, mode));
+      const stateName = stateNameOf(value);
+      return Object.assign({ cells: [] }, styleOf(stateName)!, style.view(context, stateName));
     },
     down(disk) {
       const { fields = [], ...view } = style.down?.(disk as Partial<D>) ?? {};
-      return { cells: [], fields: explained(fields), ...view };
+      return { cells: [], fields: withHelp(fields), ...view };
     },
     message,
     narrate: narrator(logEvents),

@@ -13,11 +13,11 @@ const CHAPTERS: readonly string[] = [
 ];
 
 /** Sorts lessons by chapter, preserving their order within each chapter. */
-export function byChapter(cards: readonly LessonMeta[]): readonly LessonMeta[] {
-  const titles = [...new Set(cards.map(({ chapter }) => chapter))];
-  const place = (title: string): number => {
+export function byChapter(lessons: readonly LessonMeta[]): readonly LessonMeta[] {
+  const titles = [...new Set(lessons.map(({ chapter }) => chapter))];
+  const rank = (title: string): number => {
     const at = CHAPTERS.indexOf(title);
     return at < 0 ? CHAPTERS.length + titles.indexOf(title) : at;
   };
-  return cards.toSorted((a, b) => place(a.chapter) - place(b.chapter));
+  return lessons.toSorted((a, b) => rank(a.chapter) - rank(b.chapter));
 }

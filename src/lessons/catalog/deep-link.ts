@@ -13,14 +13,14 @@ export interface SetUp {
  * Expands a link's semicolon-separated lines into a full script for the given lesson.
  * @throws If a `preset` line names a preset that doesn't exist or doesn't start a new run.
  */
-export function scriptOfMoment(lesson: string, moment: string, presets: readonly SetUp[]): string {
-  const lines = moment.split(";").map((line) => line.trim());
-  const told = lines.flatMap((line) => {
+export function scriptOfMoment(lesson: string, link: string, presets: readonly SetUp[]): string {
+  const lines = link.split(";").map((line) => line.trim());
+  const expanded = lines.flatMap((line) => {
     const [, id] = /^preset (\S+)$/.exec(line) ?? [];
     if (id === undefined) return [line];
     const opens = presets.find((preset) => preset.id === id)?.opens;
     if (!opens) throw new Error(`“${id}” isn’t a preset that starts a new run.`);
     return opens;
   });
-  return `scenario ${lesson}\n${told.filter(Boolean).join("\n")}\n`;
+  return `scenario ${lesson}\n${expanded.filter(Boolean).join("\n")}\n`;
 }

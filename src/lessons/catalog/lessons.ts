@@ -10,10 +10,10 @@ const found = import.meta.glob<LessonMeta>("/src/lessons/*/meta.ts", {
 });
 
 /** All lessons, each after its prerequisites. At the same depth, those that more lessons depend on come first. */
-export const lessons: readonly LessonMeta[] = inOrder(Object.values(found));
+export const lessons: readonly LessonMeta[] = sortByPrerequisites(Object.values(found));
 
 export function lessonOf(id: string): LessonMeta | null {
-  return lessons.find((card) => card.id === id) ?? null;
+  return lessons.find((lesson) => lesson.id === id) ?? null;
 }
 
 /** Returns the lessons grouped by chapter, in catalog order. */
@@ -21,31 +21,33 @@ export function chapters(): readonly {
   readonly title: string;
   readonly lessons: readonly LessonMeta[];
 }[] {
-  const titles = [...new Set(lessons.map((card) => card.chapter))];
+  const titles = [...new Set(lessons.map((lesson) => lesson.chapter))];
   return titles.map((title) => ({
     title,
-    lessons: lessons.filter((card) => card.chapter === title),
+    lessons: lessons.filter((lesson) => lesson.chapter === title),
   }));
 }
 
-function inOrder(cards: readonly LessonMeta[]): readonly LessonMeta[] {
-  const depth = (card: LessonMeta, seen: readonly string[]): number =>
+function sortByPrerequisites(all: readonly LessonMeta[]): readonly LessonMeta[] {
+  const depth = (lesson: LessonMeta, seen: readonly string[]): number =>
     1 +
     Math.max(
       0,
-      ...card.prerequisites
+      ...lesson.prerequisites
         .filter((id) => !seen.includes(id))
-        .map((id) => cards.find((candidate) => candidate.id === id))
+        .map((id) => all.find((candidate) => candidate.id === id))
         .filter((meta) => meta !== undefined)
-        .map((meta) => depth(meta, [...seen, card.id])),
+        .map((meta) => depth(meta, [...seen, lesson.id])),
     );
-  const carries = ({ id }: LessonMeta): number =>
-    cards.filter(({ prerequisites }) => prerequisites.includes(id)).length;
-  return cards
-    .map((card) => ({ card, deep: depth(card, []), carried: carries(card) }))
+  const countDependents = ({ id }: LessonMeta): number =>
+    all.filter(({ prerequisites }) => prerequisites.includes(id)).length;
+  return all
+    .map((lesson) => ({ lesson, level: depth(lesson, []), dependents: countDependents(lesson) }))
     .sort(
       (a, b) =>
-        a.deep - b.deep || b.carried - a.carried || a.card.title.localeCompare(b.card.title, "en"),
+        a.level - b.level ||
+        b.dependents - a.dependents ||
+        a.lesson.title.localeCompare(b.lesson.title, "en"),
     )
-    .map(({ card }) => card);
+    .map(({ lesson }) => lesson);
 }

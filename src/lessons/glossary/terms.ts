@@ -1,4 +1,4 @@
-/** The words of distributed systems that the texts use, in English, grouped by what they are about. */
+/** The glossary terms that all lessons share. `about` is the topic that each term is grouped under. */
 import type { Term } from "./term.ts";
 
 export const terms: readonly Term[] = [

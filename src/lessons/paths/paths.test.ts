@@ -16,6 +16,6 @@ test("every path has a title and summary, and every step has a time, title, and 
 });
 
 test("every path is available with the current lessons", async () => {
-  const walked = await pathsOf(lessons);
-  expect(walked.map(({ title }) => title)).toEqual(paths.map(({ title }) => title));
+  const resolved = await pathsOf(lessons);
+  expect(resolved.map(({ title }) => title)).toEqual(paths.map(({ title }) => title));
 });

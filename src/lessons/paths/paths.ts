@@ -11,16 +11,16 @@ export interface WalkablePath extends Omit<LearningPath, "steps"> {
   readonly missing: number;
 }
 
-export async function pathsOf(cards: readonly LessonMeta[]): Promise<readonly WalkablePath[]> {
+export async function pathsOf(catalog: readonly LessonMeta[]): Promise<readonly WalkablePath[]> {
   const { paths } = await import("./text.ts");
-  return paths.map((path) => walkable(path, cards));
+  return paths.map((path) => walkable(path, catalog));
 }
 
-export function walkable(path: LearningPath, cards: readonly LessonMeta[]): WalkablePath {
+export function walkable(path: LearningPath, catalog: readonly LessonMeta[]): WalkablePath {
   const steps = path.steps
     .map((step) => ({
       ...step,
-      lessons: step.lessons.flatMap((id) => cards.find((card) => card.id === id) ?? []),
+      lessons: step.lessons.flatMap((id) => catalog.find((lesson) => lesson.id === id) ?? []),
     }))
     .filter((step) => step.lessons.length > 0);
   return { ...path, steps, missing: path.steps.length - steps.length };

@@ -82,12 +82,12 @@ export type NextOperation<C, E = NodeEvent> = (client: C, event: E) => Command;
  * The protocol must define the guards "has something to ask" and "working".
  */
 export function idleState<C extends ClosedLoop, A>(
-  kit: { readonly assign: (f: (client: ClosedLoop) => Pick<ClosedLoop, "queue">) => A },
+  builders: { readonly assign: (f: (client: ClosedLoop) => Pick<ClosedLoop, "queue">) => A },
   target: string,
   begin: <E extends NodeEvent>(next: NextOperation<C, E>) => readonly Action<E>[],
   think: NextOperation<C>,
 ) {
-  const dequeue = kit.assign(({ queue }) => ({ queue: queue.slice(1) }));
+  const dequeue = builders.assign(({ queue }) => ({ queue: queue.slice(1) }));
   const beginQueued = [...begin(({ queue }) => queue[0]!), dequeue];
   return {
     always: { guard: "has something to ask", target, actions: beginQueued },

@@ -18,9 +18,9 @@ export function clientRenderer(message: (message: Message) => MessageView): Node
     stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
     logEvents: {},
     message,
-    view(client, mode) {
+    view(client, stateName) {
       const { op, operation, target, attempts, parameters, queue } = client;
-      const busy = mode !== "idle" && operation !== null;
+      const busy = stateName !== "idle" && operation !== null;
       const caption = busy ? `${describeOperation(operation)} …` : outcomeOf(client);
       return {
         tone: clientStyle.tone,
@@ -51,9 +51,11 @@ export function workloadLabel({ workload = "on" }: ClientContext["parameters"]):
 /** Returns a caption for the client's last operation and its outcome, or undefined if none has finished. */
 export function outcomeOf({ last }: Pick<ClientContext, "last">): string | undefined {
   if (!last) return undefined;
-  const asked = describeOperation(last.operation);
-  if (last.outcome !== "ok" && last.value === null) return `${asked} no answer`;
-  if (last.outcome === "fail" || last.value === REFUSED) return `${asked} refused`;
-  if (last.outcome === "unknown") return `${asked}: unknown`;
-  return last.operation.f === "read" ? `${asked} = ${formatValue(last.value)}` : `${asked} done`;
+  const request = describeOperation(last.operation);
+  if (last.outcome !== "ok" && last.value === null) return `${request} no answer`;
+  if (last.outcome === "fail" || last.value === REFUSED) return `${request} refused`;
+  if (last.outcome === "unknown") return `${request}: unknown`;
+  return last.operation.f === "read"
+    ? `${request} = ${formatValue(last.value)}`
+    : `${request} done`;
 }

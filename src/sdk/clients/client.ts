@@ -122,7 +122,7 @@ function nextServer({ servers, target }: ClientContext): NodeId {
   return servers[(servers.indexOf(target) + 1) % servers.length] ?? target;
 }
 
-const kit = listProtocol<ClientContext, Record<never, never>, ClientRequest>()({
+const builders = listProtocol<ClientContext, Record<never, never>, ClientRequest>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
     working: ({ parameters }) => parameters["workload"] !== "off",
@@ -139,7 +139,7 @@ const kit = listProtocol<ClientContext, Record<never, never>, ClientRequest>()({
     retryDelay: ({ config }) => config.retry,
   },
 });
-const { assign } = kit;
+const { assign } = builders;
 
 /** Builds the client's statechart. */
 function clientMachine<C extends ClientConfig, M extends object>(
@@ -154,10 +154,10 @@ function clientMachine<C extends ClientConfig, M extends object>(
       const target = via ?? strategy.asks?.(client, operation, event.random) ?? client.target;
       return { op: client.op + 1, operation, attempts: 0, refused: false, target };
     }),
-    kit.call(({ op, operation }) => ({ op, operation: operation! })),
+    builders.call(({ op, operation }) => ({ op, operation: operation! })),
   ];
 
-  return kit.machine({
+  return builders.machine({
     id: "client",
     context: ({ input }) => {
       const config = input.config as ClientConfig;
@@ -179,12 +179,12 @@ function clientMachine<C extends ClientConfig, M extends object>(
     },
     initial: "idle",
     states: {
-      idle: idleState(kit, "busy", begin, (client, { random }: StepInput) =>
+      idle: idleState(builders, "busy", begin, (client, { random }: StepInput) =>
         strategy.thinks(client, random),
       ),
       busy: {
         initial: "asking",
-        entry: kit.persist(({ op }) => ({ op })),
+        entry: builders.persist(({ op }) => ({ op })),
         on: {
           command: { actions: assign(enqueue) },
           ClientReply: [
@@ -196,7 +196,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
                   last: { operation: client.operation!, outcome: "ok", value: reply.value },
                   ...strategy.learns?.(client, reply.value, reply),
                 })),
-                kit.return(({ op }, { value, about }: ClientReply) => ({
+                builders.return(({ op }, { value, about }: ClientReply) => ({
                   op,
                   outcome: "ok",
                   value,
@@ -215,7 +215,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
                     value: reply.reason,
                   },
                 })),
-                kit.return(({ op }, reply: ClientReply) => ({
+                builders.return(({ op }, reply: ClientReply) => ({
                   op,
                   outcome: refusedOutcome(reply),
                   data: { reason: reply.reason!.replaceAll("-", " "), answered: true },
@@ -228,7 +228,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
           patience: {
             target: "idle",
             actions: [
-              kit.return((client) => ({
+              builders.return((client) => ({
                 op: client.op,
                 outcome: timeoutOutcome(client),
                 data: {
@@ -252,7 +252,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
           asking: {
             entry: [
               assign(({ attempts }) => ({ attempts: attempts + 1 })),
-              kit.send((client) => ({
+              builders.send((client) => ({
                 to: client.target,
                 message: {
                   type: "ClientRequest",

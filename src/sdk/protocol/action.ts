@@ -93,8 +93,8 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
   }
 
   log(name: string, data?: unknown): void {
-    const about = data as Readonly<Record<string, unknown>> | undefined;
-    this.#frame.effects.push({ type: "log", params: about ? { name, data: about } : { name } });
+    const fields = data as Readonly<Record<string, unknown>> | undefined;
+    this.#frame.effects.push({ type: "log", params: fields ? { name, data: fields } : { name } });
   }
 
   setTimer(label: string, delay: Micros, { id = label, data }: TimerOptions = {}): void {

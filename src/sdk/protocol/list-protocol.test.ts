@@ -14,7 +14,7 @@ interface Add {
   readonly amount: number;
 }
 
-const kit = listProtocol<
+const builders = listProtocol<
   Counter,
   { started: LogEvent<{ at: number }>; large: LogEvent<{ count: number }> }
 >()({
@@ -26,22 +26,22 @@ const kit = listProtocol<
 });
 
 const counter = (on = {}) =>
-  kit.machine({
+  builders.machine({
     id: "counter",
     context: ({ input }) => ({ count: 0, parameters: input.settings.parameters }),
-    entry: kit.log("started", (_, { now }: Started) => ({ at: now })),
-    after: { tick: { actions: kit.restart("tick") } },
+    entry: builders.log("started", (_, { now }: Started) => ({ at: now })),
+    after: { tick: { actions: builders.restart("tick") } },
     on: {
       Add: {
         guard: "positive",
         actions: [
-          kit.assign(({ count }, { amount }: Add) => ({ count: count + amount })),
-          kit.persist(({ count }) => ({ count })),
-          kit.reply(({ count }) => (count > 9 ? { type: "Full" } : null)),
-          kit.log("large", ({ count }) => (count > 9 ? { count } : null)),
+          builders.assign(({ count }, { amount }: Add) => ({ count: count + amount })),
+          builders.persist(({ count }) => ({ count })),
+          builders.reply(({ count }) => (count > 9 ? { type: "Full" } : null)),
+          builders.log("large", ({ count }) => (count > 9 ? { count } : null)),
         ],
       },
-      Wait: { actions: kit.restart("tick") },
+      Wait: { actions: builders.restart("tick") },
       ...on,
     },
   });
@@ -81,7 +81,7 @@ function deliver(type: string, fields = {}, node = counter()) {
     ...fields,
   });
   return {
-    memory: contextOf<Counter>({ state })!,
+    context: contextOf<Counter>({ state })!,
     effects: effects.map((effect) => [effect.type, effect.params]),
   };
 }
@@ -95,7 +95,7 @@ test("actions and delays receive the clocks and the random value at boot", () =>
 });
 
 test("a guard receives the message", () => {
-  expect(deliver("Add", { amount: -1 })).toMatchObject({ memory: { count: 0 }, effects: [] });
+  expect(deliver("Add", { amount: -1 })).toMatchObject({ context: { count: 0 }, effects: [] });
 });
 
 test("effects see earlier assignments, and a reply goes to the sender", () => {
@@ -117,12 +117,12 @@ test("restarting a timer reevaluates its delay", () => {
 });
 
 test("a node updates only the settings fields that its context has", () => {
-  const { memory } = deliver("settings", { settings: settingsAt("200") });
-  expect(memory).toEqual({ count: 0, parameters: { pace: "200" } });
+  const { context } = deliver("settings", { settings: settingsAt("200") });
+  expect(context).toEqual({ count: 0, parameters: { pace: "200" } });
 });
 
 test("a timer that depends on a parameter restarts only when the parameter changes", () => {
-  const paced = counter({ settings: { actions: kit.learnSettings({ pace: ["tick"] }) } });
+  const paced = counter({ settings: { actions: builders.learnSettings({ pace: ["tick"] }) } });
   const set = (pace: string) => deliver("settings", { settings: settingsAt(pace) }, paced).effects;
   expect(set("200")).toEqual([["restartTimer", { label: "tick", delay: 223 }]]);
   expect(set("100")).not.toContainEqual(["restartTimer", { label: "tick", delay: 123 }]);

@@ -91,8 +91,8 @@ export function listProtocol<
         data: On<C, LogDataOf<N[K]> | null, E>,
       ): Action<E> =>
         calls.log((context, message: E) => {
-          const told = data(context, message) as Readonly<Record<string, unknown>> | null;
-          return told && { name, data: told };
+          const fields = data(context, message) as Readonly<Record<string, unknown>> | null;
+          return fields && { name, data: fields };
         }),
     };
   };

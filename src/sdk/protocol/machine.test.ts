@@ -43,13 +43,13 @@ test("a machine starts and cancels timers by ID", () => {
     expect.objectContaining({ id: "serviceTime.1", label: "serviceTime", delay: 100 }),
     expect.objectContaining({ id: "serviceTime.2", label: "serviceTime", delay: 200 }),
   ]);
-  const { effects: asked } = node.react(state, {
+  const { effects: canceled } = node.react(state, {
     type: "done",
     now: 100,
     monotonic: 100,
     random: 1,
   });
-  expect(asked.map(({ type, params }) => [type, params])).toEqual([
+  expect(canceled.map(({ type, params }) => [type, params])).toEqual([
     ["cancelTimer", { id: "serviceTime.2" }],
   ]);
 });

@@ -34,20 +34,20 @@ export type CommonEvent =
 
 /** Returns the random value of the event's step. Also works for the boot event. */
 export function randomOf(event: EventObject): RandomValue {
-  const heard = event as EventObject & { random?: RandomValue; input?: Boot };
-  return heard.random ?? heard.input?.random ?? 0;
+  const source = event as EventObject & { random?: RandomValue; input?: Boot };
+  return source.random ?? source.input?.random ?? 0;
 }
 
 /** Returns the node's monotonic clock at an event (including boot), in simulated µs. Use it for leases and timeouts. */
 export function monotonicOf(event: EventObject): Micros {
-  const heard = event as EventObject & { monotonic?: Micros; input?: Boot };
-  return heard.monotonic ?? heard.input?.monotonic ?? 0;
+  const source = event as EventObject & { monotonic?: Micros; input?: Boot };
+  return source.monotonic ?? source.input?.monotonic ?? 0;
 }
 
 /** Returns the node's wall clock at an event (including boot), in simulated µs. Use it for timestamps. */
 export function nowOf(event: EventObject): Micros {
-  const heard = event as EventObject & { now?: Micros; input?: Boot };
-  return heard.now ?? heard.input?.now ?? 0;
+  const source = event as EventObject & { now?: Micros; input?: Boot };
+  return source.now ?? source.input?.now ?? 0;
 }
 
 /** A node's behavior, together with the XState machine that it was built from. */

@@ -45,7 +45,7 @@ interface InferredContext<Durable, Volatile> {
 interface DeclaredContext<C> {
   /**
    * Returns the context at every boot. Durable fields that are on disk then replace the returned values.
-   * Fields named `rules`, `knobs`, or `settings` are kept up to date when the user changes a setting.
+   * Fields named `rules`, `parameters`, or `settings` are kept up to date when the user changes a setting.
    */
   readonly initialContext: (boot: Boot) => C;
   /** The fields that survive a crash. Each one is stored on disk under its own name. */

@@ -8,12 +8,15 @@ const hash = (text: string) =>
 const nodes = fc
   .integer({ min: 1, max: 7 })
   .map((n) => Array.from({ length: n }, (_, i) => `s${i}`));
-const places = fc.array(fc.integer({ min: 0, max: 2 ** 32 - 1 }), { minLength: 1, maxLength: 60 });
+const positions = fc.array(fc.integer({ min: 0, max: 2 ** 32 - 1 }), {
+  minLength: 1,
+  maxLength: 60,
+});
 const factor = fc.constantFrom(1, 1.1, 1.25, 1.5, 2);
 
 test("every key has an owner, and no node has more than ⌈c·K/N⌉ keys", () => {
   fc.assert(
-    fc.property(nodes, places, factor, (members, keys, c) => {
+    fc.property(nodes, positions, factor, (members, keys, c) => {
       const ring = virtualNodes(members, 3, hash);
       const capacity = capacityOf(c, keys.length, members.length);
       const owners = boundedOwners(ring, keys, capacity);
@@ -26,7 +29,7 @@ test("every key has an owner, and no node has more than ⌈c·K/N⌉ keys", () =
 
 test("a key skips only nodes that are full", () => {
   fc.assert(
-    fc.property(nodes, places, factor, (members, keys, c) => {
+    fc.property(nodes, positions, factor, (members, keys, c) => {
       const ring = virtualNodes(members, 3, hash);
       const capacity = capacityOf(c, keys.length, members.length);
       const owners = boundedOwners(ring, keys, capacity);
@@ -41,7 +44,7 @@ test("a key skips only nodes that are full", () => {
 
 test("with enough capacity, placement matches the plain ring", () => {
   fc.assert(
-    fc.property(nodes, places, (members, keys) => {
+    fc.property(nodes, positions, (members, keys) => {
       const ring = virtualNodes(members, 3, hash);
       expect(boundedOwners(ring, keys, keys.length)).toEqual(keys.map((at) => ownerAt(ring, at)));
     }),

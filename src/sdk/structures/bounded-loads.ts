@@ -21,11 +21,11 @@ export function capacityOf(factor: number, keys: number, nodes: number): number 
  */
 export function boundedOwners(
   ring: HashRing,
-  places: readonly number[],
+  positions: readonly number[],
   capacity: number,
 ): readonly string[] {
   const loads = new Map<string, number>();
-  return places.map((at) => {
+  return positions.map((at) => {
     for (const node of clockwiseFrom(ring, at)) {
       const load = loads.get(node) ?? 0;
       if (load >= capacity) continue;

@@ -51,7 +51,7 @@ export const NOBODY: Membership = { configuration: votersOnly([]), progress: {} 
 /** Returns a configuration with these voters and no other members. */
 export function votersOnly(voters: readonly string[]): Configuration {
   return {
-    voters: inOrder(voters),
+    voters: sortedUnique(voters),
     outgoing: [],
     learners: [],
     learnersNext: [],
@@ -71,14 +71,14 @@ export function isVoter({ voters, outgoing }: Configuration, server: string): bo
 
 /** Returns the voters of both the new and the outgoing configuration. */
 export function votersOf({ voters, outgoing }: Configuration): readonly string[] {
-  return outgoing.length === 0 ? voters : inOrder([...voters, ...outgoing]);
+  return outgoing.length === 0 ? voters : sortedUnique([...voters, ...outgoing]);
 }
 
 /** Returns every server that receives the log: the voters of both configurations, plus the learners. */
 export function membersOf(configuration: Configuration): readonly string[] {
   const { learners } = configuration;
   const voters = votersOf(configuration);
-  return learners.length === 0 ? voters : inOrder([...voters, ...learners]);
+  return learners.length === 0 ? voters : sortedUnique([...voters, ...learners]);
 }
 
 /**
@@ -92,7 +92,7 @@ export function simple(
 ): Membership | ChangeRefused {
   const before = membership.configuration;
   if (isJoint(before)) return { refused: "can't apply simple config change in joint config" };
-  const after = afterAll(membership, changes, lastIndex);
+  const after = applyChanges(membership, changes, lastIndex);
   const { voters } = after.configuration;
   if (voters.length === 0) return { refused: "removed all voters" };
   const moved = without(voters, before.voters).length + without(before.voters, voters).length;
@@ -113,7 +113,7 @@ export function enterJoint(
   if (isJoint(configuration)) return { refused: "config is already joint" };
   if (configuration.voters.length === 0) return { refused: "can't make a zero-voter config joint" };
   const joint = { ...configuration, outgoing: configuration.voters, autoLeave };
-  const after = afterAll({ configuration: joint, progress }, changes, lastIndex);
+  const after = applyChanges({ configuration: joint, progress }, changes, lastIndex);
   return after.configuration.voters.length === 0 ? { refused: "removed all voters" } : after;
 }
 
@@ -137,7 +137,7 @@ export function enterJointTo(
 ): Configuration {
   return {
     ...configuration,
-    voters: inOrder(voters),
+    voters: sortedUnique(voters),
     outgoing: configuration.voters,
     learners: without(configuration.learners, voters),
   };
@@ -145,27 +145,27 @@ export function enterJointTo(
 
 /** Returns the configuration that follows a joint one. It doesn't check that its argument is joint. */
 export function leaveJointOf({ voters, learners, learnersNext }: Configuration): Configuration {
-  return { ...votersOnly(voters), learners: inOrder([...learners, ...learnersNext]) };
+  return { ...votersOnly(voters), learners: sortedUnique([...learners, ...learnersNext]) };
 }
 
 /** Applies the changes in order. */
-function afterAll(
+function applyChanges(
   membership: Membership,
   changes: readonly MemberChange[],
   lastIndex: number,
 ): Membership {
   const added: Progress = { match: 0, next: Math.max(lastIndex, 1) };
-  return changes.reduce((so, { make, server }) => {
-    if (server === null) return so;
+  return changes.reduce((current, { make, server }) => {
+    if (server === null) return current;
     switch (make) {
       case "voter":
-        return withVoter(so, server, added);
+        return withVoter(current, server, added);
       case "learner":
-        return withLearner(so, server, added);
+        return withLearner(current, server, added);
       case "absent":
-        return withoutMember(so, server);
+        return withoutMember(current, server);
       case "update":
-        return so;
+        return current;
     }
   }, membership);
 }
@@ -178,7 +178,7 @@ function withVoter(
   return {
     configuration: {
       ...dropped(configuration, server),
-      voters: inOrder([...configuration.voters, server]),
+      voters: sortedUnique([...configuration.voters, server]),
     },
     progress: { ...progress, [server]: progress[server] ?? added },
   };
@@ -193,8 +193,8 @@ function withLearner(
   const rest = dropped(configuration, server);
   return {
     configuration: configuration.outgoing.includes(server)
-      ? { ...rest, learnersNext: inOrder([...rest.learnersNext, server]) }
-      : { ...rest, learners: inOrder([...rest.learners, server]) },
+      ? { ...rest, learnersNext: sortedUnique([...rest.learnersNext, server]) }
+      : { ...rest, learners: sortedUnique([...rest.learners, server]) },
     progress: { ...progress, [server]: progress[server] ?? added },
   };
 }
@@ -223,6 +223,6 @@ function without(servers: readonly string[], gone: readonly string[]): readonly 
 }
 
 /** Deduplicates and sorts server names (`n2` before `n10`), so that equal sets become equal lists. */
-function inOrder(servers: readonly string[]): readonly string[] {
+function sortedUnique(servers: readonly string[]): readonly string[] {
   return [...new Set(servers)].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
 }

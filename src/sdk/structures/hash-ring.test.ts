@@ -23,19 +23,19 @@ function md5(text: string): readonly number[] {
 
 const hash = (text: string) => md5(text)[0]!;
 const names = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,4}$/), { minLength: 1, maxLength: 6 });
-const place = fc.integer({ min: 0, max: 2 ** 32 - 1 });
-const each = fc.integer({ min: 1, max: 12 });
+const position = fc.integer({ min: 0, max: 2 ** 32 - 1 });
+const pointsPerNode = fc.integer({ min: 1, max: 12 });
 
 /** A reference implementation of `ownerAt` that scans for the first point clockwise. */
-function metFirst(ring: HashRing, at: number): string {
+function ownerByScan(ring: HashRing, at: number): string {
   return (ring.find((point) => point.at >= at) ?? ring[0]!).node;
 }
 
 test("a position belongs to the first node clockwise", () => {
   fc.assert(
-    fc.property(names, each, place, (nodes, virtual, at) => {
+    fc.property(names, pointsPerNode, position, (nodes, virtual, at) => {
       const ring = virtualNodes(nodes, virtual, hash);
-      expect(ownerAt(ring, at)).toBe(metFirst(ring, at));
+      expect(ownerAt(ring, at)).toBe(ownerByScan(ring, at));
       expect([...clockwiseFrom(ring, at)][0]).toBe(ownerAt(ring, at));
       expect([...clockwiseFrom(ring, at)].toSorted()).toEqual(nodes.toSorted());
     }),
@@ -44,19 +44,24 @@ test("a position belongs to the first node clockwise", () => {
 
 test("monotonicity: when a node joins, keys move only to that node", () => {
   fc.assert(
-    fc.property(names, each, fc.array(place, { maxLength: 30 }), (nodes, virtual, places) => {
-      const before = virtualNodes(nodes, virtual, hash);
-      const now = virtualNodes([...nodes, "joins"], virtual, hash);
-      for (const at of places)
-        if (ownerAt(now, at) !== ownerAt(before, at)) expect(ownerAt(now, at)).toBe("joins");
-    }),
+    fc.property(
+      names,
+      pointsPerNode,
+      fc.array(position, { maxLength: 30 }),
+      (nodes, virtual, positions) => {
+        const before = virtualNodes(nodes, virtual, hash);
+        const now = virtualNodes([...nodes, "joins"], virtual, hash);
+        for (const at of positions)
+          if (ownerAt(now, at) !== ownerAt(before, at)) expect(ownerAt(now, at)).toBe("joins");
+      },
+    ),
   );
 });
 
 test("the order of the nodes doesn't matter, even when points collide", () => {
   const coarse = (text: string) => hash(text) % 5;
   fc.assert(
-    fc.property(names, each, place, (nodes, virtual, at) => {
+    fc.property(names, pointsPerNode, position, (nodes, virtual, at) => {
       const ring = virtualNodes(nodes, virtual, coarse);
       expect(virtualNodes(nodes.toReversed(), virtual, coarse)).toEqual(ring);
       expect(ownerAt(ring, at)).toBe(
@@ -91,7 +96,7 @@ describe("balance", () => {
     [5, 10],
     [5, 100],
     [10, 50],
-  ])("%d nodes with %d points each are as uneven as expected", (nodes, virtual) => {
+  ])("%d nodes with %d points pointsPerNode are as uneven as expected", (nodes, virtual) => {
     const rings = testSize(30, 300);
     const squares = Array.from({ length: rings }, (_, i) => {
       const members = Array.from({ length: nodes }, (_, n) => `ring ${i}, node ${n}`);
@@ -150,7 +155,11 @@ test("ketama with unequal weights moves keys between unchanged servers", () => {
    * Returns the fraction of keys that move between unchanged servers, averaged over many sets of server names.
    * `changed` is the index of the server that is added or reweighted.
    */
-  const movedBesides = (before: readonly number[], after: readonly number[], changed: number) => {
+  const movedBetweenOthers = (
+    before: readonly number[],
+    after: readonly number[],
+    changed: number,
+  ) => {
     let moved = 0;
     for (let net = 0; net < networks; net++) {
       const name = (i: number) => `10.${net}.1.${i}:11211`;
@@ -165,7 +174,7 @@ test("ketama with unequal weights moves keys between unchanged servers", () => {
     }
     return moved / (networks * keys);
   };
-  expect(movedBesides([1, 2, 3, 4], [1, 2, 3, 4, 4], 4)).toBeCloseTo(0.044, 2);
-  expect(movedBesides([1, 1, 1, 1], [4, 1, 1, 1], 0)).toBeCloseTo(0.073, 2);
-  expect(movedBesides([1, 1, 1, 1], [1, 1, 1, 1, 1], 4)).toBe(0);
+  expect(movedBetweenOthers([1, 2, 3, 4], [1, 2, 3, 4, 4], 4)).toBeCloseTo(0.044, 2);
+  expect(movedBetweenOthers([1, 1, 1, 1], [4, 1, 1, 1], 0)).toBeCloseTo(0.073, 2);
+  expect(movedBetweenOthers([1, 1, 1, 1], [1, 1, 1, 1, 1], 4)).toBe(0);
 });

@@ -24,8 +24,8 @@ const key = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
 
 test("when a bucket is added, a key either stays or moves to the new bucket", () => {
   fc.assert(
-    fc.property(key, fc.integer({ min: 1, max: 1_000 }), (item, buckets) => {
-      const [before, now] = [jumpHash(item, buckets), jumpHash(item, buckets + 1)];
+    fc.property(key, fc.integer({ min: 1, max: 1_000 }), (sample, buckets) => {
+      const [before, now] = [jumpHash(sample, buckets), jumpHash(sample, buckets + 1)];
       expect(before).toBeGreaterThanOrEqual(0);
       expect(before).toBeLessThan(buckets);
       if (now !== before) expect(now).toBe(buckets);

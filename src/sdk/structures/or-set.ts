@@ -28,7 +28,7 @@ export interface SetOperation extends SetUpdate {
   readonly tags: readonly Tag[];
 }
 
-const NOBODY: readonly Tag[] = [];
+const NO_TAGS: readonly Tag[] = [];
 
 /** Returns the set's elements in ascending order. */
 export function elementsOf(set: ORSet): readonly string[] {
@@ -49,7 +49,7 @@ export const orSet: ReplicatedType<ORSet, SetUpdate, SetOperation> = {
   },
   effect: (set, { f, element, tags }) =>
     orSet.merge(set, [
-      f === "add" ? { element, tags, removed: NOBODY } : { element, tags: NOBODY, removed: tags },
+      f === "add" ? { element, tags, removed: NO_TAGS } : { element, tags: NO_TAGS, removed: tags },
     ]),
   merge(a, b) {
     let merged: Entry[] | null = null;
@@ -66,7 +66,7 @@ export const orSet: ReplicatedType<ORSet, SetUpdate, SetOperation> = {
 
 function entryOf(set: ORSet, element: string): Entry {
   return (
-    set.find((entry) => entry.element === element) ?? { element, tags: NOBODY, removed: NOBODY }
+    set.find((entry) => entry.element === element) ?? { element, tags: NO_TAGS, removed: NO_TAGS }
   );
 }
 
@@ -85,6 +85,6 @@ function has(tags: readonly Tag[], tag: Tag): boolean {
 
 /** Returns the sorted union of two tag lists, or `a` itself if `b` adds nothing. */
 function union(a: readonly Tag[], b: readonly Tag[]): readonly Tag[] {
-  const news = b.filter((tag) => !has(a, tag));
-  return news.length === 0 ? a : [...a, ...news].sort(compareTags);
+  const added = b.filter((tag) => !has(a, tag));
+  return added.length === 0 ? a : [...a, ...added].sort(compareTags);
 }

@@ -29,16 +29,16 @@ function missesCounted({ n, r, w }: QuorumSizes): number {
 
 test("the closed form matches a brute-force count", () => {
   fc.assert(
-    fc.property(sizes, (item) => {
-      expect(missProbability(item)).toBeCloseTo(missesCounted(item), 12);
+    fc.property(sizes, (quorums) => {
+      expect(missProbability(quorums)).toBeCloseTo(missesCounted(quorums), 12);
     }),
   );
 });
 
 test("the miss probability is zero exactly when all quorums overlap", () => {
   fc.assert(
-    fc.property(sizes, (item) => {
-      expect(missProbability(item) === 0).toBe(overlaps(item));
+    fc.property(sizes, (quorums) => {
+      expect(missProbability(quorums) === 0).toBe(overlaps(quorums));
     }),
   );
 });

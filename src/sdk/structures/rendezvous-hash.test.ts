@@ -10,20 +10,20 @@ const key = fc.string();
 
 test("the node with the highest weight owns the key, regardless of node order", () => {
   fc.assert(
-    fc.property(names, key, (nodes, item) => {
-      const chosen = rendezvous(nodes, item, weigh);
-      expect(Math.max(...nodes.map((node) => weigh(node, item)))).toBe(weigh(chosen, item));
-      expect(rendezvous(nodes.toReversed(), item, weigh)).toBe(chosen);
+    fc.property(names, key, (nodes, sample) => {
+      const chosen = rendezvous(nodes, sample, weigh);
+      expect(Math.max(...nodes.map((node) => weigh(node, sample)))).toBe(weigh(chosen, sample));
+      expect(rendezvous(nodes.toReversed(), sample, weigh)).toBe(chosen);
     }),
   );
 });
 
 test("when a node leaves, only its own keys move", () => {
   fc.assert(
-    fc.property(names, key, (nodes, item) => {
+    fc.property(names, key, (nodes, sample) => {
       const [leaves, ...others] = nodes;
-      const before = rendezvous(nodes, item, weigh);
-      if (before !== leaves) expect(rendezvous(others, item, weigh)).toBe(before);
+      const before = rendezvous(nodes, sample, weigh);
+      if (before !== leaves) expect(rendezvous(others, sample, weigh)).toBe(before);
     }),
   );
 });

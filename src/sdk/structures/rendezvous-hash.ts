@@ -14,12 +14,12 @@ export type Weigh = (node: string, key: string) => number;
  */
 export function rendezvous(nodes: readonly string[], key: string, weigh: Weigh): string {
   let best: string | null = null;
-  let most = 0;
+  let bestWeight = 0;
   for (const node of nodes) {
     const weight = weigh(node, key);
-    if (best === null || weight > most || (weight === most && node < best)) {
+    if (best === null || weight > bestWeight || (weight === bestWeight && node < best)) {
       best = node;
-      most = weight;
+      bestWeight = weight;
     }
   }
   if (best === null) throw new RangeError("rendezvous hashing needs a node");

@@ -14,8 +14,8 @@ const update: fc.Arbitrary<TextUpdate> = fc.oneof(
 );
 
 function edit(text: RGA, by: string, ...updates: readonly TextUpdate[]): RGA {
-  return updates.reduce((state, other) => {
-    const operation = rga.prepare(state, other, by);
+  return updates.reduce((state, next) => {
+    const operation = rga.prepare(state, next, by);
     return operation === null ? state : rga.effect(state, operation);
   }, text);
 }
@@ -49,9 +49,9 @@ describe("RGA", () => {
     fc.assert(
       fc.property(fc.array(update), (updates) => {
         const plain: string[] = [];
-        for (const other of updates) {
-          if (other.f === "insert") plain.splice(other.place, 0, other.text);
-          else if (other.place <= plain.length) plain.splice(other.place - 1, 1);
+        for (const next of updates) {
+          if (next.f === "insert") plain.splice(next.place, 0, next.text);
+          else if (next.place <= plain.length) plain.splice(next.place - 1, 1);
         }
         expect(textOf(edit([], "n1", ...updates))).toBe(plain.join(""));
       }),

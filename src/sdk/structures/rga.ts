@@ -50,21 +50,21 @@ export const rga: ReplicatedType<RGA, TextUpdate, TextOperation> = {
     return at === undefined || update.place > shown.length ? null : { f: "delete", id: at.id };
   },
   effect(text, operation) {
-    const place = placeOf(text, operation.id);
+    const index = indexOfId(text, operation.id);
     if (operation.f === "insert") {
       const { id, after, text: letter } = operation;
-      return place < 0 ? put(text, { id, after, text: letter, deleted: false }) : text;
+      return index < 0 ? put(text, { id, after, text: letter, deleted: false }) : text;
     }
-    const gone = text[place];
-    return gone === undefined || gone.deleted ? text : text.with(place, { ...gone, deleted: true });
+    const gone = text[index];
+    return gone === undefined || gone.deleted ? text : text.with(index, { ...gone, deleted: true });
   },
   // In document order, every character follows the one that it was inserted after, so its anchor is merged first.
   merge: (a, b) =>
     b.reduce((text, letter) => {
-      const place = placeOf(text, letter.id);
-      const mine = text[place];
+      const index = indexOfId(text, letter.id);
+      const mine = text[index];
       if (mine === undefined) return put(text, letter);
-      return letter.deleted && !mine.deleted ? text.with(place, letter) : text;
+      return letter.deleted && !mine.deleted ? text.with(index, letter) : text;
     }, a),
 };
 
@@ -73,7 +73,7 @@ export function lettersOf(text: RGA): RGA {
   return text.filter(({ deleted }) => !deleted);
 }
 
-function placeOf(text: RGA, id: Tag): number {
+function indexOfId(text: RGA, id: Tag): number {
   return text.findIndex((letter) => compareTags(letter.id, id) === 0);
 }
 
@@ -82,7 +82,7 @@ function placeOf(text: RGA, id: Tag): number {
  * them.
  */
 function put(text: RGA, letter: Letter): RGA {
-  let place = letter.after === null ? 0 : placeOf(text, letter.after) + 1;
-  while (place < text.length && compareTags(text[place]!.id, letter.id) > 0) place++;
-  return text.toSpliced(place, 0, letter);
+  let index = letter.after === null ? 0 : indexOfId(text, letter.after) + 1;
+  while (index < text.length && compareTags(text[index]!.id, letter.id) > 0) index++;
+  return text.toSpliced(index, 0, letter);
 }

@@ -50,30 +50,30 @@ function play(history: readonly Step[], merge: Merge): Play {
   const replicas: Siblings[] = [[], [], []];
   const seen = new Map<number, ReadonlySet<number>>();
   /** The siblings that each client last received, and every value that they include or replace. */
-  const told: { readonly siblings: Siblings; readonly values: ReadonlySet<number> }[] = [];
-  const tell = (client: number, siblings: Siblings) => {
+  const received: { readonly siblings: Siblings; readonly values: ReadonlySet<number> }[] = [];
+  const respond = (client: number, siblings: Siblings) => {
     const values = siblings.map((version) => version.value as number);
-    told[client] = {
+    received[client] = {
       siblings,
       values: new Set(values.flatMap((value) => [value, ...seen.get(value)!])),
     };
   };
   let value = 0;
-  for (const other of history) {
-    if (other.type === "write") {
-      const own = replicas[other.at]!;
-      if (other.reads) tell(other.client, own);
-      const { siblings = [], values = new Set<number>() } = told[other.client] ?? {};
-      const tag = { counter: ++value, by: `n${other.at + 1}` };
+  for (const next of history) {
+    if (next.type === "write") {
+      const own = replicas[next.at]!;
+      if (next.reads) respond(next.client, own);
+      const { siblings = [], values = new Set<number>() } = received[next.client] ?? {};
+      const tag = { counter: ++value, by: `n${next.at + 1}` };
       if (merge === keepBoth) {
         seen.set(value, values);
-        replicas[other.at] = write(own, value, tag, seenBy(siblings));
+        replicas[next.at] = write(own, value, tag, seenBy(siblings));
       } else {
         seen.set(value, new Set());
-        replicas[other.at] = overwrite(own, value, tag);
+        replicas[next.at] = overwrite(own, value, tag);
       }
-      tell(other.client, replicas[other.at]!);
-    } else replicas[other.to] = merge(replicas[other.to]!, replicas[other.from]!);
+      respond(next.client, replicas[next.at]!);
+    } else replicas[next.to] = merge(replicas[next.to]!, replicas[next.from]!);
   }
   return { replicas, seen };
 }

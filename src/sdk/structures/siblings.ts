@@ -98,11 +98,11 @@ export const keepBoth: Merge = (a, b) => {
 function union(a: Siblings, b: Siblings): Version[] {
   const all = [...a];
   for (const version of b) {
-    const place = all.findIndex((other) => compareTags(other.tag, version.tag) === 0);
-    const same = all[place];
+    const index = all.findIndex((other) => compareTags(other.tag, version.tag) === 0);
+    const same = all[index];
     if (same === undefined) all.push(version);
     else if (!covers(same.vector, version.vector))
-      all[place] = { ...same, vector: join(same.vector, version.vector) };
+      all[index] = { ...same, vector: join(same.vector, version.vector) };
   }
   return all.sort((x, y) => compareTags(y.tag, x.tag));
 }

@@ -39,7 +39,7 @@ export interface AttemptStatus {
   readonly met: { readonly actions: number } | null;
 }
 
-interface Wanted {
+interface Requirements {
   /** The script that the run must start with. */
   readonly script: string;
   readonly goal: Goal;
@@ -48,27 +48,27 @@ interface Wanted {
 }
 
 export class Attempt {
-  readonly #setUp: Script;
-  readonly #wanted: Wanted;
+  readonly #setup: Script;
+  readonly #requirements: Requirements;
   #branch: Branch | null = null;
   /** The ID of the last event that was processed. */
-  #read: EventId = 0;
+  #lastRead: EventId = 0;
   /** How many times each line of the setup script has yet to run. */
-  #left = new Map<string, number>();
-  #watch: Watch;
+  #pendingSetup = new Map<string, number>();
+  #observer: Watch;
   #actions = 0;
   #forbidden: string | null = null;
   #met: AttemptStatus["met"] = null;
-  #standing: AttemptStatus | null = null;
+  #status: AttemptStatus | null = null;
 
   /** @throws ActionError if the lesson has no counterexample for the challenge's rule. */
   constructor(
     private readonly run: Run<LessonScenario>,
     private readonly what: Follow,
   ) {
-    this.#wanted = wantedOf(run, what);
-    this.#watch = this.#wanted.goal();
-    this.#setUp = parseScript(this.#wanted.script, scriptSchemaOf(run.scenario));
+    this.#requirements = requirementsFor(run, what);
+    this.#observer = this.#requirements.goal();
+    this.#setup = parseScript(this.#requirements.script, scriptSchemaOf(run.scenario));
   }
 
   /** Returns the status at the current playback position. Returns the same object as long as the status is unchanged. */
@@ -82,74 +82,74 @@ export class Attempt {
       met: this.#met,
     };
     // The status is small, plain data, so comparing its JSON is enough.
-    if (JSON.stringify(next) !== JSON.stringify(this.#standing)) this.#standing = next;
-    return this.#standing!;
+    if (JSON.stringify(next) !== JSON.stringify(this.#status)) this.#status = next;
+    return this.#status!;
   }
 
   #catchUp(): void {
     const { run } = this;
     const { lastEvent } = run.world;
-    if (this.#branch !== run.branch || lastEvent < this.#read) {
+    if (this.#branch !== run.branch || lastEvent < this.#lastRead) {
       this.#branch = run.branch;
-      this.#read = 0;
-      this.#left = counted(this.#setUp);
-      this.#watch = this.#wanted.goal();
+      this.#lastRead = 0;
+      this.#pendingSetup = countLines(this.#setup);
+      this.#observer = this.#requirements.goal();
       this.#actions = 0;
       this.#forbidden = null;
       this.#met = null;
     }
-    if (lastEvent > this.#read)
-      for (const event of run.events(this.#read + 1, lastEvent)) {
+    if (lastEvent > this.#lastRead)
+      for (const event of run.events(this.#lastRead + 1, lastEvent)) {
         // A goal that only needed time to pass was met before this event.
-        this.#meet(event.time);
+        this.#checkGoal(event.time);
         // Interventions that are part of the initial state aren't the learner's.
-        if (event.type !== "intervention" || !event.data.initially) this.#take(event);
+        if (event.type !== "intervention" || !event.data.initially) this.#observe(event);
       }
-    this.#read = lastEvent;
-    this.#meet(run.time);
+    this.#lastRead = lastEvent;
+    this.#checkGoal(run.time);
   }
 
-  #take(event: TraceEvent): void {
+  #observe(event: TraceEvent): void {
     if (event.type === "intervention") this.#count(event.time, formatIntervention(event.data.what));
-    this.#watch.observe(event);
-    this.#meet(event.time);
+    this.#observer.observe(event);
+    this.#checkGoal(event.time);
   }
 
   #count(at: Micros, line: string): void {
     const key = `${at} ${line}`;
-    const left = this.#left.get(key) ?? 0;
+    const left = this.#pendingSetup.get(key) ?? 0;
     if (left > 0) {
-      this.#left.set(key, left - 1);
+      this.#pendingSetup.set(key, left - 1);
       return;
     }
     this.#actions++;
-    const { tools } = this.#wanted;
-    if (tools && !tools.some((tool) => isDoneWith(line, tool))) this.#forbidden ??= line;
+    const { tools } = this.#requirements;
+    if (tools && !tools.some((tool) => usesTool(line, tool))) this.#forbidden ??= line;
   }
 
-  #meet(time: Micros): void {
+  #checkGoal(time: Micros): void {
     if (this.#met || this.#forbidden !== null) return;
-    if (this.#watch.met(time)) this.#met = { actions: this.#actions };
+    if (this.#observer.met(time)) this.#met = { actions: this.#actions };
   }
 
   /** Returns why the run doesn't start with the attempt's setup, or null if it does. A shared link can contain any run. */
   #unfit(): string | null {
     const { script, branch } = this.run;
-    const setUp = this.#setUp;
-    if (script.seed !== setUp.seed) return `it uses seed ${script.seed} instead of ${setUp.seed}`;
+    const setup = this.#setup;
+    if (script.seed !== setup.seed) return `it uses seed ${script.seed} instead of ${setup.seed}`;
     if (
-      !sameSettings(script.parameters, setUp.parameters) ||
-      !sameSettings(script.rules, setUp.rules)
+      !sameSettings(script.parameters, setup.parameters) ||
+      !sameSettings(script.rules, setup.rules)
     )
       return "it starts with different settings";
-    const lines = counted({ ...script, steps: branch.steps });
-    for (const [key, count] of counted(setUp))
+    const lines = countLines({ ...script, steps: branch.steps });
+    for (const [key, count] of countLines(setup))
       if ((lines.get(key) ?? 0) < count) return "it’s missing the challenge’s setup";
     return null;
   }
 }
 
-function wantedOf({ scenario }: Run<LessonScenario>, what: Follow): Wanted {
+function requirementsFor({ scenario }: Run<LessonScenario>, what: Follow): Requirements {
   if (what.type === "task") {
     const { script, tools } = what.task;
     return { script, tools, goal: goalOf(what.task, scenario) };
@@ -168,14 +168,14 @@ function wantedOf({ scenario }: Run<LessonScenario>, what: Follow): Wanted {
  * Returns whether a script line uses a tool. For example, `client c2 read x` uses `client read`, and `lie g0>g1 order
  * attack` uses `lie g0`.
  */
-function isDoneWith(line: string, tool: string): boolean {
+function usesTool(line: string, tool: string): boolean {
   const [verb, ...words] = tool.split(" ");
   const [first, ...others] = line.split(/[ >]/);
   return verb === first && words.every((word) => others.includes(word));
 }
 
 /** Counts the occurrences of each line in a script. The key of a timed line includes its time. */
-function counted({ initially = [], steps }: Pick<Script, "initially" | "steps">) {
+function countLines({ initially = [], steps }: Pick<Script, "initially" | "steps">) {
   const found = new Map<string, number>();
   const count = (key: string) => found.set(key, (found.get(key) ?? 0) + 1);
   for (const what of initially) count(formatIntervention(what));

@@ -63,7 +63,10 @@ test("#beside changes a parameter for later claims, even one that selects a vari
 
 describe("a malformed claim is rejected with its line number and the correct syntax", () => {
   test.each([
-    ["#tri => n2 CRASHES", "there is no claim “tri”; did you mean “try”? Start an ordinary comment"],
+    [
+      "#tri => n2 CRASHES",
+      "there is no claim “tri”; did you mean “try”? Start an ordinary comment",
+    ],
     ["#= 1s n1", "write this claim like “#= 1.4s n1 [x Oslo]”"],
     ["#= soon n1 talker", "“soon” isn’t a time; write this claim like “#= 1.4s"],
     ["#= 1s n9 talker", "there is no node “n9”; did you mean “n1”?"],
@@ -75,8 +78,8 @@ describe("a malformed claim is rejected with its line number and the correct syn
     ["#beside mod bad", "there is no knob “mod”; did you mean “mood”?"],
     ["# try => n2 CRASHES and more =>", null],
     ["until 2s #= 1s n1 talker", "a claim must be on its own line"],
-  ])("%s", (claim, sentence) => {
-    if (sentence === null) expect(answers(claim)).toEqual([false]);
-    else expect(() => check(claim)).toThrow(`line ${FIRST}: ${sentence}`);
+  ])("%s", (claim, message) => {
+    if (message === null) expect(answers(claim)).toEqual([false]);
+    else expect(() => check(claim)).toThrow(`line ${FIRST}: ${message}`);
   });
 });

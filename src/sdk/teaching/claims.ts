@@ -34,19 +34,19 @@ export interface CheckedClaim {
 }
 
 /** An example of each kind of claim, for error messages. */
-const FORMS = {
+const EXAMPLES = {
   "=": "#= 1.4s n1 [x Oslo]",
   try: "#try at 1s crash n1 => c1 RETURNS write Oslo: ok",
   alike: "#alike n5 0.9s 1.5s without crash n1",
   beside: "#beside mode AP",
 } as const;
-type Kind = keyof typeof FORMS;
+type Kind = keyof typeof EXAMPLES;
 
 /** How long to play a script that has no `until` line. */
-const USUAL = 10 * SECOND;
+const DEFAULT_DURATION = 10 * SECOND;
 
 /** Thrown for a malformed claim. `checkClaims` adds the line number. */
-class Wrong extends Error {}
+class ClaimError extends Error {}
 
 type Verdict = Pick<CheckedClaim, "holds" | "instead">;
 
@@ -64,10 +64,10 @@ export function checkClaims(scenario: LessonScenario, text: string): CheckedClai
       const read = readKind(claim);
       if (read === null) return;
       const [kind, rest] = read;
-      if (kind === "beside") player = new Player(scenario, besideOf(script, rest));
+      if (kind === "beside") player = new Player(scenario, withParameter(script, rest));
       else checked.push({ line, claim: claim.trim(), ...CHECKS[kind](player, rest) });
     } catch (error) {
-      if (error instanceof Wrong) throw new ScriptError(line, error.message);
+      if (error instanceof ClaimError) throw new ScriptError(line, error.message);
       if (error instanceof ScriptError) throw new ScriptError(line, error.what);
       throw error;
     }
@@ -77,35 +77,35 @@ export function checkClaims(scenario: LessonScenario, text: string): CheckedClai
 
 /** Splits a line into the claim's kind and the remaining text. Returns null if the line isn't a claim. */
 function readKind(line: string): [kind: Kind, rest: string] | null {
-  const known = Object.keys(FORMS);
+  const known = Object.keys(EXAMPLES);
   const found = /^\s*#(?:\s*(=|try|alike|beside)(?!\S)|(\S+))(.*)$/.exec(line);
   if (found) {
     const word = found[1] ?? found[2]!;
     if (!known.includes(word))
-      throw new Wrong(
+      throw new ClaimError(
         `${unknownWord("claim", word, known)} Start an ordinary comment with “# ”`,
       );
     return [word as Kind, found[3]!.trim()];
   }
   if (/^[^#]*\S\s*#(?:=|try|alike|beside)(?!\S)/.test(line))
-    throw new Wrong("a claim must be on its own line");
+    throw new ClaimError("a claim must be on its own line");
   return null;
 }
 
 /** Returns a copy of the script that starts with the given parameter value, such as `mode AP`. */
-function besideOf(script: Script, setting: string): Script {
+function withParameter(script: Script, setting: string): Script {
   const [parameter, value, ...more] = setting.split(/\s+/);
   if (!parameter || value === undefined || more.length > 0) throw malformed("beside");
   return { ...script, parameters: { ...script.parameters, [parameter]: value } };
 }
 
-function malformed(kind: Kind): Wrong {
-  return new Wrong(`write this claim like “${FORMS[kind]}”`);
+function malformed(kind: Kind): ClaimError {
+  return new ClaimError(`write this claim like “${EXAMPLES[kind]}”`);
 }
 
 function timeOf(word: string, kind: Kind): Micros {
   const time = parseDuration(word);
-  if (time === null) throw new Wrong(`“${word}” isn’t a time; ${malformed(kind).message}`);
+  if (time === null) throw new ClaimError(`“${word}” isn’t a time; ${malformed(kind).message}`);
   return time;
 }
 
@@ -127,7 +127,7 @@ class Player {
   ) {
     const { hash: _, ...unrecorded } = script;
     this.run = new Run(scenario, parseScript(formatScript(unrecorded), scriptSchemaOf(scenario)));
-    this.until = script.until ?? USUAL;
+    this.until = script.until ?? DEFAULT_DURATION;
   }
 
   /** Returns the unmodified run at the given time. */
@@ -152,7 +152,7 @@ class Player {
 
   node(word: string, ...more: string[]): string {
     const known = [...this.run.scenario.nodes.map(({ id }) => id), ...more];
-    if (!known.includes(word)) throw new Wrong(unknownWord("node", word, known));
+    if (!known.includes(word)) throw new ClaimError(unknownWord("node", word, known));
     return word;
   }
 }
@@ -206,11 +206,11 @@ const CHECKS: Readonly<
     const done = steps.map(({ what }) => formatIntervention(what));
     const rest = steps.filter((_, i) => !`${done[i]} `.startsWith(`${action} `));
     if (rest.length === steps.length)
-      throw new Wrong(unknownWord("action in this script", action, done));
-    const [here, there] = [steps, rest].map((item) =>
+      throw new ClaimError(unknownWord("action in this script", action, done));
+    const [here, there] = [steps, rest].map((variant) =>
       formatLines(
         player
-          .lines(item)
+          .lines(variant)
           .filter(({ time, receiver }) => receiver === who && time >= begin && time <= end),
       ),
     );
@@ -221,7 +221,7 @@ const CHECKS: Readonly<
 function actionsOf({ run }: Player, text: string): readonly TimedIntervention[] {
   if (text === "") return [];
   if (!text.split(";").every((action) => action.trim().startsWith("at ")))
-    throw new Wrong(`each action needs a time, as in “at 1s crash n1”`);
+    throw new ClaimError(`each action needs a time, as in “at 1s crash n1”`);
   return parseActions(text, scriptSchemaOf(run.scenario), 0);
 }
 
@@ -234,8 +234,8 @@ function formatLines(lines: readonly Line[]): string {
  * spacing.
  */
 export function tells(line: string, claim: string): boolean {
-  const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((item) =>
-    item.replace(/\s+/g, " ").replaceAll(" :", ":").trim(),
+  const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((text) =>
+    text.replace(/\s+/g, " ").replaceAll(" :", ":").trim(),
   ) as [string, ...string[]];
   return parts.every((part) => {
     let at = text.indexOf(part);

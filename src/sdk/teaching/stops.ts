@@ -57,7 +57,8 @@ function movesOf(part: ScenePart) {
 function timeOf(stop: Stop, from: number, rows: readonly StopEvent[]): number {
   if ("at" in stop) return stop.at;
   const later = rows.filter((row) => row.time > from);
-  const found = "way" in stop ? onWay(stop, from, rows) : later.find((row) => matches(stop, row));
+  const found =
+    "way" in stop ? messageTime(stop, from, rows) : later.find((row) => matches(stop, row));
   if (found === undefined)
     throw new Error(`The scene waits for an event that does not happen: ${JSON.stringify(stop)}`);
   return typeof found === "number" ? found : found.time;
@@ -69,7 +70,7 @@ function matches(stop: Exclude<Stop, { at: number } | { way: string }>, row: Sto
 }
 
 /** Returns the next time at which a matching message on this link leaves, is halfway, or arrives. */
-function onWay(
+function messageTime(
   { from, to, way, label }: Extract<Stop, { way: string }>,
   after: number,
   rows: readonly StopEvent[],

@@ -12,14 +12,14 @@ export function goalOf(
   { script, goals, where, never, until }: Task,
   scenario: LessonScenario,
 ): Goal {
-  const begun = {
+  const initial = {
     ...Object.fromEntries(scenario.parameters.map(({ id, values }) => [id, values[0]!.value])),
     ...parseScript(script, scriptSchemaOf(scenario)).parameters,
   };
   return () => {
     /** How many of each goal's events have occurred so far. */
     let reached = goals.map(() => 0);
-    let parameters: Settings["parameters"] = begun;
+    let parameters: Settings["parameters"] = initial;
     let failed = false;
     return {
       observe(event) {
@@ -37,7 +37,7 @@ export function goalOf(
       met: (time) =>
         !failed &&
         goals.every(({ events }, i) => reached[i] === events.length) &&
-        where.every((item) => holds(item, parameters)) &&
+        where.every((condition) => holds(condition, parameters)) &&
         (until === null || time >= until),
     };
   };

@@ -14,14 +14,16 @@ export function transcriptOf(
   seconds: number,
 ): string {
   // Validate the script only if the scenario declares its operations. A bare test scenario accepts any operation.
-  const words = scenario.operations.length > 0 ? scriptSchemaOf(scenario) : undefined;
+  const schema = scenario.operations.length > 0 ? scriptSchemaOf(scenario) : undefined;
   const run = new Run(
     scenario,
-    parseScript([`scenario ${scenario.id}`, ...lines].join("\n"), words),
+    parseScript([`scenario ${scenario.id}`, ...lines].join("\n"), schema),
   );
   run.seek(seconds * SECOND);
-  const kinds = new Map(scenario.nodes.map((node) => [node.id, scenario.renderers[node.kind]!]));
-  const tell = (event: TraceEvent): string[] => {
+  const renderers = new Map(
+    scenario.nodes.map((node) => [node.id, scenario.renderers[node.kind]!]),
+  );
+  const formatLine = (event: TraceEvent): string[] => {
     const at = (event.time / SECOND).toFixed(3).padStart(7);
     switch (event.type) {
       case "deliver": {
@@ -39,7 +41,7 @@ export function transcriptOf(
         return [`${at}  ${event.node}: ${event.data.from || "start"} → ${event.data.to}`];
       case "log":
         return [
-          `${at}  ${event.node}: ${kinds.get(event.node!)?.narrate(event.data.name, event.data.data ?? {}, event.node!)?.expert ?? event.data.name}`,
+          `${at}  ${event.node}: ${renderers.get(event.node!)?.narrate(event.data.name, event.data.data ?? {}, event.node!)?.expert ?? event.data.name}`,
         ];
       case "return":
         return [
@@ -59,7 +61,7 @@ export function transcriptOf(
     }
   };
   const ends = run.world.nodes.map((node) => {
-    const renderer = kinds.get(node.spec.id)!;
+    const renderer = renderers.get(node.spec.id)!;
     const view = node.status === "crashed" ? null : renderer.view(node.state, { id: node.spec.id });
     const fields = (view ?? renderer.down(node.disk)).fields.map(
       ({ name, value }) => `${name}=${value}`,
@@ -69,7 +71,7 @@ export function transcriptOf(
   return [
     ...lines,
     "----",
-    ...run.events(1, run.trace.last).flatMap(tell),
+    ...run.events(1, run.trace.last).flatMap(formatLine),
     "----",
     ...ends,
     "",

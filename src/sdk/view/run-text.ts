@@ -33,7 +33,7 @@ export function formatEvent(event: TraceEvent, scenario: LessonScenario): string
     case "stalled":
       return `${node} → ${peer}  “${labelOf(scenario, node!, event.data.message)}” is stalled: ${event.data.by}`;
     case "retransmit":
-      return `${node} → ${peer}  retransmits in vain (${event.data.waiting} waiting)`;
+      return `${node} → ${peer}  retransmission fails (${event.data.waiting} waiting)`;
     case "resent":
       return `${node} → ${peer}  “${labelOf(scenario, node!, event.data.message)}” is resent (m${event.message}, arrives ${formatTime(event.data.arrives)})`;
     case "timer":
@@ -55,17 +55,17 @@ export function formatEvent(event: TraceEvent, scenario: LessonScenario): string
     case "return":
       return formatReturn(event);
     case "log": {
-      const about = Object.entries(event.data.data ?? {}).map(
+      const fields = Object.entries(event.data.data ?? {}).map(
         ([name, value]) => `${name}=${formatList(value)}`,
       );
-      return `${node} note ${event.data.name}${about.length > 0 ? `: ${about.join(", ")}` : ""}`;
+      return `${node} note ${event.data.name}${fields.length > 0 ? `: ${fields.join(", ")}` : ""}`;
     }
     case "intervention":
       return `${event.data.initially ? "FROM THE START" : "SCRIPT"} ${formatIntervention(event.data.what)}`;
     case "verdict": {
       const { monitor, result, guaranteed } = event.data;
       const why = result.expert === undefined ? "" : `: ${result.expert}`;
-      return `VERDICT ${monitor} ${result.verdict}${guaranteed ? "" : " (not promised)"}${why}`;
+      return `VERDICT ${monitor} ${result.verdict}${guaranteed ? "" : " (not guaranteed)"}${why}`;
     }
     case "remark":
       return `${node} REMARK ${event.data.word}: ${event.data.expert}`;
@@ -75,17 +75,17 @@ export function formatEvent(event: TraceEvent, scenario: LessonScenario): string
 }
 
 function formatReturn({ node, data }: TraceEventOf<"return">): string {
-  const { operation, outcome, value, data: about = {} } = data;
-  const { key: _, ...asked } = operation;
+  const { operation, outcome, value, data: fields = {} } = data;
+  const { key: _, ...request } = operation;
   const answer = operation.f === "read" && outcome === "ok" ? `, value ${formatPlain(value)}` : "";
-  const { coordinator, answered, siblings, reason } = about;
+  const { coordinator, answered, siblings, reason } = fields;
   const more = [
     ...(coordinator === undefined ? [] : [`by ${formatPlain(coordinator)}`]),
     ...(Array.isArray(answered) ? [`answered: ${formatList(answered)}`] : []),
     ...(siblings === undefined ? [] : [`both: ${formatList(siblings)}`]),
     ...(reason === undefined ? [] : [formatPlain(reason)]),
   ];
-  return `${node} RETURNS ${describeOperation(asked)}: ${outcome}${answer}${more.length > 0 ? ` (${more.join("; ")})` : ""}`;
+  return `${node} RETURNS ${describeOperation(request)}: ${outcome}${answer}${more.length > 0 ? ` (${more.join("; ")})` : ""}`;
 }
 
 function formatPlain(value: unknown): string {
@@ -119,7 +119,7 @@ export function formatTime(time: Micros): string {
 }
 
 /** A text summary of one node's current state. */
-export interface StandingNode {
+export interface NodeSummary {
   readonly id: NodeId;
   /** Empty while the node is down. */
   readonly role: string;
@@ -134,7 +134,7 @@ export interface StandingNode {
 /** A text summary of what the canvas shows at one point in time. */
 export interface WorldSummary {
   readonly time: Micros;
-  readonly nodes: readonly StandingNode[];
+  readonly nodes: readonly NodeSummary[];
   /** The messages in flight and their progress: `n1 → n2 “write x Oslo” (m5, arrives 1.200 s), 50 %`. */
   readonly messages: readonly string[];
 }
@@ -143,7 +143,7 @@ export interface WorldSummary {
 export function standingIn(world: World, scenario: LessonScenario): WorldSummary {
   return {
     time: world.time,
-    nodes: world.nodes.map((node) => standingNode(node, world.time, scenario)),
+    nodes: world.nodes.map((node) => summarizeNode(node, world.time, scenario)),
     messages: [...world.packets.values()].map((packet) => {
       const [from, to] = [world.nodes[packet.from]!.spec.id, world.nodes[packet.to]!.spec.id];
       if (packet.waits === "retransmission")
@@ -154,7 +154,7 @@ export function standingIn(world: World, scenario: LessonScenario): WorldSummary
   };
 }
 
-function standingNode(node: NodeState, now: Micros, scenario: LessonScenario): StandingNode {
+function summarizeNode(node: NodeState, now: Micros, scenario: LessonScenario): NodeSummary {
   const { id, kind } = node.spec;
   const renderer = scenario.renderers[kind]!;
   const up = node.status === "crashed" ? null : renderer.view(node.state, { id });

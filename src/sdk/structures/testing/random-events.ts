@@ -30,8 +30,8 @@ export function stamp<Clock>(
   const events: Stamped<Clock>[] = [];
   for (const { at, receives } of all) {
     const before = events.findLastIndex((event) => event.at === at);
-    const place = receives === null || events.length === 0 ? -1 : receives % events.length;
-    const cause = place >= 0 && events[place]!.at !== at ? place : -1;
+    const index = receives === null || events.length === 0 ? -1 : receives % events.length;
+    const cause = index >= 0 && events[index]!.at !== at ? index : -1;
     const past = new Set([before, cause].flatMap((i) => (i < 0 ? [] : [i, ...events[i]!.past])));
     events.push({ at, clock: next(at, events[before]?.clock, events[cause]?.clock), past });
   }

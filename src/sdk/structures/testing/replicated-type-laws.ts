@@ -57,16 +57,16 @@ function play<S, U, O>(type: ReplicatedType<S, U, O>, moves: readonly Move<U>[])
 function deliver<S, U, O>(
   type: ReplicatedType<S, U, O>,
   sent: readonly Sent<O>[],
-  chance: readonly number[],
+  choices: readonly number[],
 ): S {
   let state = type.initial;
   const seen: Record<string, number> = {};
   let left = [...sent];
-  for (let turn = 0; left.length > 0; turn++) {
+  for (let step = 0; left.length > 0; step++) {
     const ready = left.filter(
       ({ by, number, saw }) => (seen[by] ?? 0) === number - 1 && covers(seen, saw),
     );
-    const next = ready[(chance[turn % chance.length] ?? 0) % ready.length]!;
+    const next = ready[(choices[step % choices.length] ?? 0) % ready.length]!;
     state = type.effect(state, next.operation);
     seen[next.by] = next.number;
     left = left.filter((other) => other !== next);
@@ -98,7 +98,7 @@ export function lawsOf<S, U, O>(
     { maxLength: 24 },
   );
   const three = moves.map((played) => play(type, played).states as [S, S, S]);
-  const chance = fc.array(fc.nat(), { minLength: 1 });
+  const choices = fc.array(fc.nat(), { minLength: 1 });
   const laws = {
     "merge is commutative": fc.property(three, ([a, b]) =>
       same(type.merge(a, b), type.merge(b, a)),
@@ -115,15 +115,19 @@ export function lawsOf<S, U, O>(
         );
       },
     ),
-    "an update only moves the state up the lattice": fc.property(three, update, ([state], another) => {
-      const operation = type.prepare(state, another, "n1");
-      if (operation === null) return true;
-      const after = type.effect(state, operation);
-      return type.merge(after, state) === after && same(type.merge(state, after), after);
-    }),
+    "an update only moves the state up the lattice": fc.property(
+      three,
+      update,
+      ([state], another) => {
+        const operation = type.prepare(state, another, "n1");
+        if (operation === null) return true;
+        const after = type.effect(state, operation);
+        return type.merge(after, state) === after && same(type.merge(state, after), after);
+      },
+    ),
     "concurrent operations commute and give the same result as merging": fc.property(
       moves,
-      chance,
+      choices,
       (played, order) => {
         const { all, sent } = play(type, played);
         return same(deliver(type, sent, [0]), all) && same(deliver(type, sent, order), all);

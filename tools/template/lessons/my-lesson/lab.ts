@@ -1,10 +1,11 @@
 import { SECOND, type LabGuide } from "#sdk";
 
+/** The lab's first screen: its main control, headline metrics, explanations, and things to try. */
 export const lab: LabGuide = {
   about: {
     five: "A weather station sends messengers to two boards with the latest forecast.",
     student:
-      "The station w sends numbered bulletins to the boards a and b. Messages can be [lost or reordered](term:loss-duplication-reordering) on the way.",
+      "A weather station (w) sends numbered bulletins to two boards (a and b). Messages can be [lost or reordered](term:loss-duplication-reordering) on the way.",
   },
   mainSetting: { rule: "newest-only" },
   start: ["fire w nextBulletin"],

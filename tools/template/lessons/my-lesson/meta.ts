@@ -1,10 +1,11 @@
 import type { LessonMeta } from "#sdk";
 
+/** The lesson's entry in the catalog. `chapter` should be one of the titles in `src/lessons/catalog/chapters.ts`. */
 export default {
   id: "my-lesson",
   title: "My lesson",
-  chapter: "Talking over a network",
-  summary: "See an old message overtaken by a new one, and what a number on each is good for.",
+  chapter: "Communication",
+  summary: "Watch messages arrive out of order, and use sequence numbers to ignore stale ones.",
   prerequisites: [],
   realWorld: ["RTP"],
 } satisfies LessonMeta;

@@ -1,4 +1,4 @@
-/** A station, two boards, and bulletins that overtake each other. */
+/** Assembles the lesson: one weather station and two boards, connected by links with variable latency. */
 import { inCircle, lesson, MILLISECOND } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { neverBackwards } from "../../protocols/my-lesson/invariants.ts";

@@ -1,10 +1,13 @@
-/** What the protocol promises, judged by what the boards have shown and not by what they remember. */
+/** The protocol's invariant. It checks what the boards have displayed, using their log events instead of their state. */
 import { defineChecks, disksSurvive, violated, type NodeId } from "#sdk";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
-/** It remembers the last bulletin that each board has shown. */
+/**
+ * Monotonic reads: no board goes back to an older bulletin. The state maps each board to the last number that it
+ * showed.
+ */
 export const neverBackwards = defineInvariant<Readonly<Record<NodeId, number>>>({
   ...invariantInfo.neverBackwards,
   assumes: [disksSurvive],

@@ -1,6 +1,6 @@
 /**
- * A station numbers its bulletins and sends each to every board. A board shows the newest one that it has received: a lower number
- * was overtaken on its way, and is ignored. Nothing is sent again.
+ * A weather station numbers its bulletins and broadcasts them to every board. Each board shows the newest bulletin
+ * that it has received and ignores any that arrive late. Lost bulletins aren't resent.
  */
 import { between, protocol, ruleOn, SECOND, type NodeId, type Settings, type Started } from "#sdk";
 import type { logEvents } from "./text.ts";
@@ -10,17 +10,17 @@ export interface Bulletin {
   readonly number: number;
 }
 
-/** What a node knows. */
+/** A node's context. The station and the boards run the same machine. */
 export interface Station {
   readonly rules: Settings["rules"];
   readonly peers: readonly NodeId[];
-  /** Whether it sends bulletins; a board shows them. */
+  /** True for the station, which sends bulletins, and false for a board, which shows them. */
   readonly sends: boolean;
-  /** The last bulletin that it has sent, or the one that it shows. */
+  /** The number of the last bulletin that this node sent or showed, or 0 before the first. */
   readonly number: number;
 }
 
-/** Off: a board shows whatever comes. */
+/** The ID of a rule that learners can turn off. Without it, a board shows every bulletin that arrives. */
 export const NEWEST_ONLY = "newest-only";
 
 const { machine, action } = protocol<Bulletin, typeof logEvents, Station>()({
@@ -32,8 +32,9 @@ const { machine, action } = protocol<Bulletin, typeof logEvents, Station>()({
   }),
   // Durable fields survive a crash. They are written to disk before any message is sent.
   durable: ["number"],
-  // A board also saves a bulletin that it receives twice. Most protocols can leave this option out.
+  // Write to disk even if the number is unchanged, as with a duplicate. Most protocols can omit this option.
   writeUnchanged: true,
+  // Learners see guard and timer names in the statechart.
   guards: {
     "sends bulletins": ({ sends }) => sends,
     "is newer": (board, bulletin: Bulletin) =>
@@ -52,6 +53,7 @@ const sendBulletin = action((node) => {
 
 const show = action((node, { number }: Bulletin) => node.assign({ number }));
 
+/** Creates an action that logs a bulletin's arrival. It has to run before `show` replaces the old number. */
 const logArrival = (outcome: "shown" | "ignored") =>
   action((node, { number }: Bulletin) =>
     node.log(outcome, { number, before: node.context.number }),
@@ -61,7 +63,7 @@ const logRestart = action((node, { input }: Started) => {
   if ("number" in input.disk) node.log("restarted", { number: node.context.number });
 });
 
-/** A node. `config` says whether it `sends`. */
+/** The behavior of every node. A node starts as a board and immediately becomes the sender if `config.sends` is true. */
 export const station = machine({
   id: "station",
   entry: logRestart,

@@ -1,4 +1,4 @@
-/** How nodes and messages show. */
+/** How the protocol's nodes and messages look on the canvas and in the inspector. */
 import {
   legendOf,
   messageView,
@@ -10,19 +10,20 @@ import {
 import { help, logEvents } from "./text.ts";
 import type { Bulletin, Station } from "./machine.ts";
 
+/** One style for each state of the machine. `ring` draws that timer as a countdown around the node. */
 const stateStyles = {
   sender: {
     role: "station",
     tone: "leader",
     shape: "hexagon",
     ring: "nextBulletin",
-    legend: "station, which sends bulletins",
+    legend: "station (sends bulletins)",
   },
   board: {
     role: "board",
     tone: "follower",
     shape: "circle",
-    legend: "board, which shows the newest",
+    legend: "board (shows the newest bulletin)",
   },
 } satisfies Record<string, StateStyle>;
 
@@ -31,7 +32,7 @@ const messages: MessageStyles<Bulletin> = {
     glyph: "square",
     tone: "leader",
     label: ({ number }) => `bulletin ${number}`,
-    legend: "bulletin, with its number",
+    legend: "numbered bulletin",
   },
 };
 
@@ -46,5 +47,6 @@ export const renderer = rendererOf<Station, Pick<Station, "number">>({
     caption: `${sends ? "sent" : "shows"} ${number === 0 ? "nothing" : `bulletin ${number}`}`,
     fields: onDisk({ bulletin: number }),
   }),
+  // A crashed node has no context, so this view is based on its disk.
   down: ({ number = 0 }) => ({ fields: onDisk({ bulletin: number }) }),
 });
