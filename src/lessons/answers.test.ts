@@ -1,4 +1,7 @@
-/** Of whatever did not work its client says whether anybody has answered: else “refused” and “no answer” look alike. */
+/**
+ * Tests that every unsuccessful operation reports whether it got a response, so that rejections and timeouts can be
+ * told apart.
+ */
 import { expect, test } from "vitest";
 import { SECOND, type LessonScenario } from "#sdk";
 import { emptyScript } from "../sim/intervention.ts";
@@ -7,14 +10,14 @@ import { Run } from "../sim/run.ts";
 
 const END = 20 * SECOND;
 
-/** A client that sees by its own clock that there is no time left gives up before anything is refused. */
+/** The one exception: a client that sees its own lease expire gives up without sending a request. */
 const OWN_DECISION = "the lease was over before the write";
 
 const lessons = Object.values(
   import.meta.glob<LessonScenario>("./*/scenario.ts", { import: "scenario", eager: true }),
 );
 
-/** What clients say of operations that were not done, where that leaves open whether anybody has answered. */
+/** Returns the unsuccessful operations that don't report whether they got a response. */
 function unclear(scenario: LessonScenario, seed: number) {
   const steps = randomFaults(scenario, seed, END);
   const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });

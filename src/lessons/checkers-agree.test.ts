@@ -1,7 +1,6 @@
 /**
- * One run has one truth: what a lesson's live monitor says of linearizability, what the judge of whole histories says, and
- * the count of stale reads never contradict each other, whatever breaks and whichever setting is changed on the way.
- * NETSPLIT_SEEDS changes the number of seeds.
+ * Tests that a lesson's live linearizability monitor, the history checker, and the stale read metric never contradict
+ * each other under random faults and setting changes. NETSPLIT_SEEDS sets the number of seeds.
  */
 import { expect, test } from "vitest";
 import {
@@ -30,7 +29,7 @@ const lessons = import.meta.glob<LessonScenario>(
   { import: "scenario", eager: true },
 );
 
-/** Knobs and rules that change at any moment. */
+/** Generates parameter and rule changes at random times. */
 function changes(scenario: LessonScenario, seed: number): TimedIntervention[] {
   let draws = 0;
   const random = () => drawAgain(mix(seed), draws++);
@@ -61,7 +60,7 @@ function faulty(scenario: LessonScenario, seed: number): Run {
   return run;
 }
 
-test.each(Object.entries(lessons))("%s: all judges of a run agree", (_, scenario) => {
+test.each(Object.entries(lessons))("%s: all checkers agree on each run", (_, scenario) => {
   const seen = { yes: 0, no: 0, unknown: 0 };
   for (let seed = 1; seed <= SEEDS; seed++) {
     const run = faulty(scenario, seed);

@@ -1,4 +1,4 @@
-/** What clients were told with all rules on, judged as a history by itself: as `run --history` and then `check` do. */
+/** Checks each lesson's client history with all rules on, like running `run --history` and then `check` in the CLI. */
 import { expect, test } from "vitest";
 import { SECOND, type LessonScenario, type Micros } from "#sdk";
 import { check } from "../checker/offline/check.ts";
@@ -17,7 +17,7 @@ const lessons = import.meta.glob<LessonScenario>("./*/scenario.ts", {
 
 const END = 20 * SECOND;
 
-/** Lessons whose clients ask for what no object of the judges is: to send, to book, to be served. */
+/** Lessons whose operations, such as sending or booking, match none of the checker's models. */
 const WITHOUT_MODEL = [
   "agents",
   "api-gateway",
@@ -34,7 +34,7 @@ const WITHOUT_MODEL = [
   "three-phase-commit",
   "two-phase-commit",
 ];
-/** Their copies may differ for a while, and nobody promises otherwise. */
+/** Lessons whose replicas can temporarily diverge, so linearizability isn't guaranteed. */
 const NOT_LINEARIZABLE = [
   "anti-entropy",
   "caching",
@@ -63,7 +63,7 @@ function answerOf(
 test.each(Object.values(lessons).map((scenario) => [scenario.id, scenario] as const))(
   "%s",
   (id, scenario) => {
-    expect(answerOf(scenario, 1, 0), "before anybody has asked").toBe("yes");
+    expect(answerOf(scenario, 1, 0), "before any request").toBe("yes");
     for (let seed = 1; seed <= 3; seed++)
       if (WITHOUT_MODEL.includes(id)) {
         expect(() => answerOf(scenario, seed, END)).toThrow(

@@ -1,4 +1,4 @@
-/** Which lessons there are. What each must be stands in `testing/`, and is tested in its own folder. */
+/** Tests the list of lessons. The requirements for each lesson are in `testing/`, and each lesson's folder runs them. */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { lessons } from "./catalog/lessons.ts";
@@ -13,6 +13,6 @@ test("every folder is a lesson in the catalog", () => {
   expect(lessons.map(({ id }) => id).toSorted()).toEqual(folders.toSorted());
 });
 
-test.each(folders)("%s is tested like all others", (folder) => {
+test.each(folders)("%s has the standard lesson tests", (folder) => {
   expect(readdirSync(new URL(`${folder}/`, here))).toContain("lesson.test.ts");
 });

@@ -1,4 +1,4 @@
-/** Runs that are longer than the trace that is kept of them. */
+/** Tests runs that outgrow their trace budget. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { emptyScript } from "../sim/intervention.ts";
@@ -7,7 +7,7 @@ import { stateHash } from "../sim/testing/state-hash.ts";
 import { isOfClient } from "../sim/trace-log.ts";
 import { scenario } from "./cap/scenario.ts";
 
-test("a seek in slices, a fork in the forgotten past and the history are as in a run that keeps all", () => {
+test("sliced seeks, forks in the evicted past, and the history all match a run with a full trace", () => {
   const script = emptyScript(scenario.id, 1);
   const [whole, short] = [new Run(scenario, script), new Run(scenario, script, 1_024)];
   whole.seek(200 * SECOND);

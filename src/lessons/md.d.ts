@@ -1,4 +1,4 @@
-/** A lesson in scenes, as `tools/vite/lessons.ts` reads it. */
+/** A `lesson.md` file, which the build compiles into scenes. */
 declare module "*/lesson.md" {
   import type { SceneLesson } from "#sdk";
 

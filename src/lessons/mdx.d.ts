@@ -1,9 +1,9 @@
 /**
- * What an `.mdx` text is once the build has compiled it: a component, and the front matter beside it.
+ * An `.mdx` file, which the build compiles into a component and its front matter.
  *
- * `components` replaces elements (`a`, `h2`, `table`) and supplies the ones that a text names itself
- * (glossary terms, figures). A link to a moment arrives at `a` as a percent-encoded
- * `href="open:seed%201"`: decode it with `decodeURIComponent`.
+ * `components` overrides HTML elements (`a`, `h2`, `table`) and supplies the custom components that the text uses
+ * (glossary terms, figures). A deep link reaches `a` as a percent-encoded `href="open:seed%201"`, so decode it with
+ * `decodeURIComponent`.
  */
 declare module "*.mdx" {
   import type { ComponentType, ElementType, ReactElement } from "react";

@@ -1,4 +1,4 @@
-/** A wiped disk or a wrong clock explains what it has broken, and nothing else. Each run here once had the wrong explanation. */
+/** Regression tests: a wiped disk or a wrong clock must explain only the violations that it caused. */
 import { expect, test } from "vitest";
 import type { CheckResult } from "#sdk";
 import { Run } from "../sim/run.ts";
@@ -15,7 +15,7 @@ function result(scenario: typeof cap, id: string, lines: string): CheckResult {
   return run.world.results[run.scenario.monitors.findIndex((monitor) => monitor.id === id)]!;
 }
 
-test("what these settings never promised needs no excuse", () => {
+test("a violation that the settings allow isn't blamed on a wiped disk", () => {
   const stale = result(
     cap,
     "linearizable",
@@ -31,7 +31,7 @@ test("what these settings never promised needs no excuse", () => {
   expect(stale.eli5).not.toContain("disk");
 });
 
-test("a first excuse does not hide what is broken later without one", () => {
+test("an out-of-model violation doesn't hide a later real one", () => {
   const lost = result(
     lockLease,
     "lost-update",
@@ -54,7 +54,7 @@ test("a first excuse does not hide what is broken later without one", () => {
   expect(lost.eli5).toContain("Alice");
 });
 
-test("where two wrong clocks do it, both are named, and no third", () => {
+test("if two wrong clocks cause a violation, the explanation names only those two", () => {
   const missed = result(
     quorum,
     "last-write",

@@ -1,4 +1,4 @@
-/** Every recording of a real system, with its twin. */
+/** Tests every recording of a real system together with its simulated counterpart. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { SECOND, type LessonScenario } from "#sdk";
@@ -21,7 +21,7 @@ const files = import.meta.glob<string>("./*/recordings/*", {
 const names = [...new Set(Object.keys(files).map((path) => path.replace(/\.\w+$/, "")))];
 const DOCUMENT = readFileSync("docs/recordings.md", "utf8").replaceAll(/ +/g, " ");
 
-/** When the network is first cut, when it heals and when a node crashes, to a tenth of a second. */
+/** Lists when a script cuts the network, heals it, or crashes a node, to a tenth of a second. */
 function faultsOf({ steps }: Script): string[] {
   const told = steps
     .filter(({ what }) => isCut(what) || what.type === "heal" || what.type === "crash")
@@ -43,14 +43,14 @@ test("the lessons' texts link to every recording, and to none that is missing", 
 describe.each(names)("%s", (name) => {
   const [text = "", twinText = ""] = [files[`${name}.jsonl`], files[`${name}.txt`]];
 
-  test("is small, and says what it is", () => {
+  test("is small and has a complete header", () => {
     const { title, release, date, what, guess, seen, capture, settings } =
       readRecording(text).header;
     expect([title, release, date, what, guess, seen, capture, settings.join()]).not.toContain("");
     expect(Buffer.byteLength(text)).toBeLessThanOrEqual(100_000);
   });
 
-  test("has a twin with the same fault, and all that the twin says is true", async () => {
+  test("has a simulated counterpart with the same faults, and all of its claims hold", async () => {
     const recording = playable(readRecording(text));
     const script = parseScript(readTwin(twinText).script);
     expect(faultsOf(script)).toEqual(faultsOf(recording.script));
@@ -58,7 +58,7 @@ describe.each(names)("%s", (name) => {
     expect(checkTwin(twinText, lesson, recording).filter(({ holds }) => !holds)).toEqual([]);
   });
 
-  test("stands in docs/recordings.md with its table and its verdict", () => {
+  test("appears in docs/recordings.md with its table and verdict", () => {
     const { rows } = readTwin(twinText);
     expect(rows.length).toBeGreaterThan(0);
     const table = rows.map(

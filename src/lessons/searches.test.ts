@@ -1,4 +1,7 @@
-/** The search on real lessons. How many walks it takes depends on the request alone, so no clock is needed to say that it is quick. */
+/**
+ * Tests the search on real lessons. The number of walks depends only on the request, so the tests limit walks instead
+ * of time.
+ */
 import { describe, expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";
 import { emptyScript } from "../sim/intervention.ts";
@@ -42,17 +45,20 @@ function find(scenario: LessonScenario, script: SearchRequest["script"], seed: n
   });
   let step = steps.next();
   while (!step.done) step = steps.next();
-  if (step.value.found === null) throw new Error("no bad run was found");
+  if (step.value.found === null) throw new Error("no counterexample was found");
   return step.value.found;
 }
 
-/** Shrinks a bad run as if the search had chosen all its knobs, and tells which are left. Each shorter run must be a script that can be read back. */
+/**
+ * Shrinks a counterexample as if the search had chosen all of its parameters, and returns the ones that remain. Also
+ * asserts that every intermediate run gives a valid script.
+ */
 function parametersAfterShrinking(scenario: LessonScenario, rule: string, text: string) {
   const { steps, ...start } = parseScript(text, scriptSchemaOf(scenario));
   const charge = new SearchTarget(scenario, without(scenario, rule), null);
   const trial = { scenario, start, target: charge, fault: false, base: null, limit: 60_000_000 };
   const first = replay(trial, steps);
-  if (first.failure === null) throw new Error("the run does not break a promise");
+  if (first.failure === null) throw new Error("the run violates no invariant");
   const shrinking = shrink(trial, first, {}, (better) =>
     expect(foundRun(scenario, better, 0)).not.toBe(null),
   );
@@ -62,7 +68,7 @@ function parametersAfterShrinking(scenario: LessonScenario, rule: string, text: 
 }
 
 describe("hints", () => {
-  test("tell the settings and the kinds of fault of a rule's record", () => {
+  test("include the settings and fault types of the rule's counterexample", () => {
     const script = without(reads, "lease-bounds-drift");
     const [hint] = hintsFor(reads, { script, target: null });
     expect(hint!.parameters).toEqual({ reads: "lease" });
@@ -71,18 +77,18 @@ describe("hints", () => {
     );
   });
 
-  test("tell what clients were asked for", () => {
+  test("include the client operations", () => {
     const script = without(reads, "read-index");
     expect(hintsFor(reads, { script, target: null })[0]!.operations).toEqual(["write"]);
   });
 
-  test("leave the learner's knobs alone, and are not given for another promise", () => {
+  test("keep the user's parameters, and don't apply to other invariants", () => {
     const script = { ...without(reads, "lease-bounds-drift"), parameters: { reads: "log" } };
     expect(hintsFor(reads, { script, target: null })[0]!.parameters).toEqual({ reads: "log" });
     expect(hintsFor(reads, { script, target: "election-safety" })).toEqual([]);
   });
 
-  test("lead to a run of the search's own, not to the recorded one", () => {
+  test("lead the search to a new run, not the recorded one", () => {
     const found = find(election, without(election, "durable-vote"), 4);
     const seedOf = (text: string) => parseScript(text, scriptSchemaOf(election)).seed;
     const record = election.counterexamples!.find(({ off }) => off === "durable-vote")!;
@@ -90,7 +96,7 @@ describe("hints", () => {
   });
 });
 
-test("a rule is missed where it would have acted, and nowhere else", () => {
+test("turning off a rule changes only the reactions that depend on it", () => {
   const script = without(election, "durable-vote");
   const play = new Play(election, script, new SearchTarget(election, script, null));
   play.begin();
@@ -103,7 +109,7 @@ test("a rule is missed where it would have acted, and nowhere else", () => {
   expect(withAllRules(whole)).toBe(null);
 });
 
-test("a knob goes back only together with the requests that need it", () => {
+test("shrinking keeps a parameter that the remaining requests need", () => {
   const record = hashing.counterexamples!.find(({ off }) => off === "handoff")!;
   const { seed } = parseScript(record.script.join("\n"), scriptSchemaOf(hashing));
   const keys = hashing.parameters.find(({ id }) => id === "keys")!.values.at(-1)!.value;
@@ -111,7 +117,7 @@ test("a knob goes back only together with the requests that need it", () => {
   expect(parametersAfterShrinking(hashing, "handoff", text)).toEqual({ keys });
 });
 
-test("a knob that is not needed goes back, unless the lesson refuses the settings then", () => {
+test("shrinking resets an unneeded parameter, unless that makes the settings invalid", () => {
   const rule = "merge-on-receive";
   const text = `scenario ${clocks.id}\nrule ${rule} off\nset workload busy`;
   const strict: LessonScenario = {
@@ -123,7 +129,7 @@ test("a knob that is not needed goes back, unless the lesson refuses the setting
   expect(parametersAfterShrinking(strict, rule, text)).toEqual({ workload: "busy" });
 });
 
-test("no move makes a partition with an empty side, also where there is only one server", () => {
+test("no move creates a partition with an empty side, even with only one server", () => {
   const script = emptyScript(oneServer.id, 1);
   const play = new Play(oneServer, script, new SearchTarget(oneServer, script, null));
   play.begin();

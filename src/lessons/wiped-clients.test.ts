@@ -1,4 +1,4 @@
-/** A client that has lost its disk begins anew: what it asks for is not taken for what it had asked before. */
+/** Tests that requests from a client with a wiped disk aren't mistaken for duplicates of its earlier requests. */
 import { expect, test } from "vitest";
 import { SECOND, type LessonScenario } from "#sdk";
 import { Run } from "../sim/run.ts";
@@ -10,7 +10,7 @@ const lessons = Object.values(
 ).filter(({ operations }) => ["read", "write"].every((f) => operations.some((op) => op.f === f)));
 
 test.each(lessons.map((scenario) => [scenario.id, scenario] as const))(
-  "%s: what it writes afterwards is read",
+  "%s: a write after the wipe can be read back",
   (id, scenario) => {
     const key = scenario.keys[0]!;
     const client = scriptSchemaOf(scenario).clients[0]!;

@@ -14,7 +14,7 @@ interface Memory {
   readonly talked: Micros;
 }
 
-/** A promise that lives on much: n1 is up and talks, n2 counts on, and its clock is right. */
+/** A deliberately fragile invariant: n1 is up and sending, n2's counter never decreases, and n2's clock is accurate. */
 const allIsWell: Monitor<Memory> = {
   id: "all-is-well",
   title: "All is well",
@@ -27,7 +27,7 @@ const allIsWell: Monitor<Memory> = {
     const talked = talks ? world.time : before;
     const lately =
       (world.node("n1").status !== "up" && "n1 is down.") ||
-      (count < last && "n2 counts anew.") ||
+      (count < last && "n2’s counter was reset.") ||
       (readClock(world.node("n2").clock, world.time) !== world.time && "n2’s clock is wrong.") ||
       (world.time - talked > SECOND / 2 && "n1 is silent.");
     return { broken: broken ?? (lately || null), count, talked };
@@ -48,8 +48,8 @@ function resultAt(second: number, steps: readonly string[], ...assumptions: Assu
   return run.world.results[0]!;
 }
 
-describe("a promise with an assumption", () => {
-  test("is broken while the assumption holds", () => {
+describe("an invariant with an assumption", () => {
+  test("can be violated while the assumption holds", () => {
     expect(resultAt(2, ["at 1s crash n1"], disksSurvive)).toEqual({
       verdict: "violated",
       eli5: "n1 is down.",
@@ -57,16 +57,16 @@ describe("a promise with an assumption", () => {
     });
   });
 
-  test("is nobody's fault where only the breach broke it, and says why", () => {
+  test("is inconclusive, with a reason, if only the violated assumption caused the failure", () => {
     const wiped = ["at 1s crash n2", "at 1.2s restart n2 wiped"];
     const { verdict, eli5 } = resultAt(3, wiped, disksSurvive);
     expect(verdict).toBe("unknown");
     expect(eli5).toBe(
-      "n2 counts anew. But n2’s disk was wiped at 1.20 s, and this holds only while disks survive. Nothing was promised.",
+      "n2’s counter was reset. But n2’s disk was wiped at 1.20 s, and this holds only while disks survive. Nothing was promised.",
     );
   });
 
-  test("is broken all the same where the breach has nothing to do with it", () => {
+  test("is still violated if the violated assumption is unrelated", () => {
     const other = ["at 1s crash n3", "at 1.2s restart n3 wiped"];
     expect(resultAt(3, [...other, "at 2s crash n1"], disksSurvive).verdict).toBe("violated");
     const { verdict, eli5 } = resultAt(
@@ -78,7 +78,7 @@ describe("a promise with an assumption", () => {
     expect(eli5).toContain("n2’s disk was wiped at 2.20 s");
   });
 
-  test("is not excused by what became of a client", () => {
+  test("is still violated if the wiped disk belongs to a client", () => {
     const scenario = chatterScenario();
     const [first, second, ...others] = scenario.nodes;
     const nodes = [first!, { ...second!, kind: "client" }, ...others];
@@ -93,27 +93,27 @@ describe("a promise with an assumption", () => {
     expect(run.world.results[0]!.verdict).toBe("violated");
   });
 
-  test("stays broken when the breach comes later", () => {
+  test("stays violated if the assumption is violated later", () => {
     const later = ["at 1s crash n1", "at 1.5s crash n2", "at 2s restart n2 wiped"];
     expect(resultAt(3, later, disksSurvive).verdict).toBe("violated");
   });
 
-  test("counts again some time after timers have been released", () => {
+  test("is guaranteed again some time after timers are released", () => {
     const held = ["at 1s hold timers", "at 1.8s crash n3"];
     expect(resultAt(3, held, timersRing(2 * SECOND))).toMatchObject({
       verdict: "unknown",
-      eli5: expect.stringMatching(/^n1 is silent\. But timers were held by hand from 1\.00 s on/),
+      eli5: expect.stringMatching(/^n1 is silent\. But timers were put on hold at 1\.00 s/),
     });
     const briefly = ["at 1s hold timers", "at 1.1s release timers"];
     expect(resultAt(6, [...briefly, "at 5s crash n1"], timersRing(2 * SECOND)).verdict).toBe(
       "violated",
     );
-    // What began while nothing was promised is not held against the system later.
+    // A violation that began while the invariant wasn't guaranteed doesn't count against the system later.
     const long = [...held, "at 2s release timers"];
     expect(resultAt(6, long, timersRing(2 * SECOND)).verdict).toBe("unknown");
   });
 
-  test("about clocks is breached by one that was wrong for a moment, where that broke it", () => {
+  test("is inconclusive after a brief clock error only if that error caused the failure", () => {
     const corrected = ["at 1s clock n2 +3s", "at 1.5s clock n2 +0s"];
     expect(resultAt(3, corrected, clocksAgree).verdict).toBe("unknown");
     const other = ["at 1s clock n3 +3s", "at 1.5s clock n3 +0s"];

@@ -1,6 +1,7 @@
 /**
- * What a promise takes for granted. A model that assumes durable disks promises nothing once a disk has been wiped: what
- * breaks afterwards is told with that reason, and nobody is blamed for it.
+ * Wraps a monitor so that its invariant is guaranteed only under stated assumptions. For example, a protocol that
+ * assumes durable disks guarantees nothing once a disk is wiped. A violation that the wipe causes is reported with that
+ * reason and doesn't count against the protocol.
  */
 import { TRUE_RATE } from "./clock.ts";
 import type { Intervention } from "./intervention.ts";
@@ -15,25 +16,27 @@ import { SECOND, formatSeconds, type Micros } from "./time.ts";
 import type { TraceEvent } from "./trace.ts";
 import type { World } from "./world.ts";
 
-/** An assumption that does not hold (any more). */
+/** A record of an assumption that no longer holds. */
 export interface AssumptionViolation {
-  /** What happened, as a part of a sentence that stays true: `n2’s disk was wiped at 1.20 s`. */
+  /** What happened, as a clause in the past tense: `n2’s disk was wiped at 1.20 s`. */
   readonly what: string;
-  /** What the promise needs: `this holds only while disks survive`. */
+  /** What the invariant assumes, as a clause: `this holds only while disks survive`. */
   readonly needs: string;
-  /** Until when it may explain a broken promise, in simulated µs; Infinity: for the rest of the run. */
+  /**
+   * The last time at which this can explain a violated invariant, in simulated µs. Infinity means the rest of the run.
+   */
   readonly until: Micros;
-  /** What would have been done instead had the assumption held; null: nothing. */
+  /** Rewrites an intervention so that it respects the assumption. Returns null to remove the intervention. */
   readonly amend: (what: Intervention) => Intervention | null;
 }
 
-/** A fold over trace events: the breaches after one more of them. The very same list when there is no other. */
+/** A reducer over trace events that collects violations of one assumption. Returns the same array if nothing changed. */
 export type Assumption = (
   breaches: readonly AssumptionViolation[],
   event: TraceEvent,
 ) => readonly AssumptionViolation[];
 
-/** What is on disk is there after a crash. */
+/** Assumes that data on disk survives a crash. */
 export const disksSurvive: Assumption = (breaches, event) => {
   if (event.type !== "restart" || !event.data.wiped) return breaches;
   const { node, time } = event;
@@ -49,7 +52,10 @@ export const disksSurvive: Assumption = (breaches, event) => {
   ];
 };
 
-/** All clocks show the same time and run at the same rate. A timestamp of a wrong clock outlives the repair. */
+/**
+ * Assumes that all clocks show the same time and run at the same rate. A violation is permanent, because timestamps
+ * from a wrong clock remain after the clock is corrected.
+ */
 export const clocksAgree: Assumption = (breaches, event) => {
   if (event.type !== "intervention") return breaches;
   const { what } = event.data;
@@ -59,7 +65,7 @@ export const clocksAgree: Assumption = (breaches, event) => {
   if (!wrong) return breaches;
   const { node } = what;
   const told = `${node}’s clock was set wrong`;
-  // All that was done to one clock counts as one breach.
+  // All changes to the same clock count as one violation.
   if (breaches.some((breach) => breach.what.startsWith(told))) return breaches;
   return [
     ...breaches,
@@ -73,7 +79,7 @@ export const clocksAgree: Assumption = (breaches, event) => {
   ];
 };
 
-/** No clock runs faster or slower than a lease reckons with. `bound`: a share of the true rate. */
+/** Assumes that no clock drifts more than a lease allows for. `bound` is a fraction of the true rate. */
 export function driftWithin(bound: number): Assumption {
   return (breaches, event) => {
     if (event.type !== "intervention" || event.data.what.type !== "drift") return breaches;
@@ -82,8 +88,8 @@ export function driftWithin(bound: number): Assumption {
     return [
       ...breaches,
       {
-        what: `${node}’s clock was made to run at ${rate / TRUE_RATE} times the true rate at ${formatSeconds(event.time)}`,
-        needs: `this lesson reckons with ${1 - bound} to ${1 + bound}`,
+        what: `${node}’s clock was set to run at ${rate / TRUE_RATE} times the true rate at ${formatSeconds(event.time)}`,
+        needs: `this lesson assumes a rate of ${1 - bound} to ${1 + bound}`,
         until: Infinity,
         amend: (what) => (what.type === "drift" && what.node === node ? null : what),
       },
@@ -92,9 +98,9 @@ export function driftWithin(bound: number): Assumption {
 }
 
 /**
- * Timers ring when they are due.
+ * Assumes that timers fire when they are due.
  *
- * @param settles how long after a hand has released them the nodes may need to catch up, in simulated µs.
+ * @param settles - How long the nodes may need to catch up after the user releases the timers, in simulated µs.
  */
 export function timersRing(settles: Micros): Assumption {
   return (breaches, event) => {
@@ -110,8 +116,8 @@ export function timersRing(settles: Micros): Assumption {
     return [
       ...breaches,
       {
-        what: `timers were held by hand from ${formatSeconds(event.time)} on`,
-        needs: "this holds only while they ring",
+        what: `timers were put on hold at ${formatSeconds(event.time)}`,
+        needs: "this holds only while timers fire on time",
         until: Infinity,
         amend: (each) =>
           (each.type === "hold" || each.type === "release") && each.link === "timers" ? null : each,
@@ -120,30 +126,31 @@ export function timersRing(settles: Micros): Assumption {
   };
 }
 
-/** A promise that is broken, but only because an assumption was. */
+/** The state of an invariant that is violated only because an assumption was violated. */
 interface OutOfModel<M> {
   readonly result: CheckResult;
-  /** The same promise, judged anew from the excuse on: it notices what else breaks it. */
+  /** The state of a second copy of the monitor, started at the out-of-model violation to detect later, unrelated ones. */
   readonly anew: M;
-  /** When that may be looked into at the earliest, and how long to wait after that: each look costs a run. */
+  /** The earliest time of the next recheck, and the current backoff interval. Each recheck replays the whole run. */
   readonly next: Micros;
   readonly wait: Micros;
 }
 
 interface Assumed<M> {
   readonly inner: M;
-  /** Of each assumption. */
+  /** One list per assumption. */
   readonly violations: readonly (readonly AssumptionViolation[])[];
   readonly result: CheckResult;
   readonly outOfModel: OutOfModel<M> | null;
 }
 
-/** So much later a promise may break in a run without the breach: restarts and answers shift a little. */
+/** How much longer a replay waits for the invariant to be violated, because amending a run shifts its timing a little. */
 const SPARE = SECOND;
 
 /**
- * The same promise, made only while these assumptions hold. A violation that would not be there without the breach of one of them
- * becomes `unknown`, with the reason; one that has nothing to do with it stays a violation.
+ * Returns a monitor that guarantees the invariant only while the assumptions hold. If the invariant is violated only
+ * because an assumption was, the verdict becomes `unknown` and gives the reason. Unrelated violations are still
+ * reported.
  */
 export function assuming<M>(
   monitor: Monitor<M>,
@@ -160,7 +167,7 @@ export function assuming<M>(
       let { violations } = state;
       for (const event of step.events) {
         if (event.type !== "intervention" && event.type !== "restart") continue;
-        // What clients remember, and what their clocks show, a service does not build on.
+        // A service can't rely on its clients' disks or clocks, so faults there violate no assumption.
         if (isAboutClient(event, world)) continue;
         const after = violations.map((known, i) => assumptions[i]!(known, event));
         if (after.some((known, i) => known !== violations[i])) violations = after;
@@ -177,7 +184,7 @@ export function assuming<M>(
       const result = monitor.check(inner, world);
       const next = { inner, violations, result, outOfModel: null };
       const began = result.verdict === "violated" && state.result.verdict !== "violated";
-      // What is not promised under these settings needs no excuse.
+      // An invariant that these settings don't guarantee needs no explanation.
       if (!began || !isGuaranteed(monitor, result, world.settings)) return next;
       const counts = violations.flat().filter(({ until }) => world.time <= until);
       const blamed = counts.length === 0 ? [] : blamedFor(monitor.id, counts, step.replay);
@@ -195,7 +202,7 @@ export function assuming<M>(
   };
 }
 
-/** After an excuse: whether something else breaks the promise, which no breach explains. */
+/** After an out-of-model violation, checks whether the invariant is also violated in a run where all assumptions hold. */
 function lookAgain<M>(
   monitor: Monitor<M>,
   excuse: OutOfModel<M>,
@@ -213,7 +220,7 @@ function lookAgain<M>(
     amendedBy(breaches.flat()),
     SPARE,
   );
-  // Its events are another run's.
+  // Leave out the result's event IDs, because they refer to the replay and not to this run.
   if (verdict === "violated")
     return {
       result: {
@@ -233,7 +240,10 @@ function amendedBy(breaches: readonly AssumptionViolation[]) {
     breaches.reduce<Intervention | null>((left, { amend }) => left && amend(left), what);
 }
 
-/** The breaches without which the promise would hold, and no more of them than it takes; none when it would be broken all the same. */
+/**
+ * Returns a minimal set of assumption violations that explains why the invariant was violated. The result is empty if
+ * the invariant is also violated in a replay without them.
+ */
 function blamedFor(
   monitor: string,
   breaches: readonly AssumptionViolation[],

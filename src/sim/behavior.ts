@@ -3,12 +3,12 @@ import type { Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
 import type { Chart } from "./chart.ts";
 
-/** A node's name, as scripts write it: `n1`, `c2`. */
+/** A node's ID, as written in scripts: `n1`, `c2`. */
 export type NodeId = string;
 
 /**
- * What travels on a link: plain, immutable data; `type` is the paper's name for it. The names that the kernel adds on
- * delivery are taken.
+ * A message between nodes: plain, immutable data. `type` is the name that the protocol's paper uses. The other fields
+ * are reserved, because the simulator adds them on delivery.
  */
 export interface Message {
   readonly type: string;
@@ -19,81 +19,87 @@ export interface Message {
 }
 
 /**
- * What a node reacts to, flat, so that a state machine can take it as its event: a message's own fields with
- * `from`, a timer's event, a client's command (`type: "command"`), changed settings (`type: "settings"`).
+ * An input to a node, as a flat object that a state machine can use as its event. It is a message's fields plus `from`,
+ * a timer's event, a client command (`type: "command"`), or a settings change (`type: "settings"`).
  */
 export interface NodeEvent {
   readonly type: string;
-  /** The node's wall clock, in its local µs: for timestamps. Hands may set it. */
+  /** The node's wall clock, in local µs. Use it for timestamps. The user can set it. */
   readonly now: Micros;
   /**
-   * The node's monotonic clock, in its local µs: for timeouts, leases and all that is measured. It runs at the node's rate,
-   * is never set, and goes on through a crash.
+   * The node's monotonic clock, in local µs. Use it for timeouts, leases, and other durations. It runs at the node's
+   * rate, can't be set, and keeps running through a crash.
    */
   readonly monotonic: Micros;
-  /** This step's chance; further draws by `drawAgain`. */
+  /** The random value for this step. Derive more values from it with `drawAgain`. */
   readonly random: RandomValue;
-  /** Who sent it, for messages. */
+  /** The sender, if the event is a message. */
   readonly from?: NodeId;
 }
 
-/** What a starting node is told. */
+/** The input that a node receives when it boots. */
 export interface Boot {
   readonly id: NodeId;
   /** Every other node of the same kind, in the scenario's order. */
   readonly peers: readonly NodeId[];
-  /** Every node of the scenario by kind, in order. */
+  /** The IDs of all nodes, grouped by kind, in the scenario's order. */
   readonly members: Readonly<Record<string, readonly NodeId[]>>;
-  /** What survived on disk; empty at the first start. */
+  /** The contents of the node's disk. At the first boot, it is empty unless the scenario provides one. */
   readonly disk: Disk;
   readonly settings: Settings;
-  /** The scenario's parameters for this node. */
+  /** The scenario's configuration for this node. */
   readonly config: unknown;
-  /** The wall clock and the monotonic one, as in a {@link NodeEvent}. */
+  /** The wall clock and the monotonic clock, as in {@link NodeEvent}. */
   readonly now: Micros;
   readonly monotonic: Micros;
   readonly random: RandomValue;
 }
 
-/** Durable state: named values that a crash leaves in place. */
+/** Durable state: named values that survive a crash. */
 export type Disk = Readonly<Record<string, unknown>>;
 
-/** A client operation in Jepsen's terms. `ok` had its effect, `fail` certainly had none, `unknown` may still. */
+/**
+ * The outcome of a client operation, as in Jepsen: `ok` took effect, `fail` definitely didn't, and `unknown` might
+ * have.
+ */
 export type Outcome = "ok" | "fail" | "unknown";
 
-/** What a client asks of the system: `f` is the function's name (`read`, `write`), the rest its arguments. */
+/** A client operation. `f` is the function name (`read`, `write`), and the other fields are its arguments. */
 export interface Operation {
   readonly f: string;
   readonly key?: string;
   readonly value?: unknown;
 }
 
-/** What a hand has a client ask. */
+/** An operation that the user tells a client to perform. */
 export interface Command extends Operation {
-  /** Whom it asks first; left out, the client chooses. */
+  /** The server to contact first. If omitted, the client chooses. */
   readonly via?: NodeId;
 }
 
-/** The parameters of each effect a node may ask for, by the effect's name. */
+/** The parameters of each effect that a node can request, by effect name. */
 export interface EffectParams {
-  /** One message to one node. */
+  /** Sends one message to one node. */
   send: { readonly to: NodeId; readonly message: Message };
-  /** The same message to several nodes. */
+  /** Sends the same message to several nodes. */
   broadcast: { readonly to: readonly NodeId[]; readonly message: Message };
-  /** To each its own message. */
+  /** Sends a separate message to each of several nodes. */
   sendEach: readonly EffectParams["send"][];
   /** Starts a timer, replacing one with the same id. `delay` is in the node's local µs. */
   setTimer: TimerParams;
-  /** Gives the timer with this label, running or just ringing, a new delay from now; nothing when there is none. */
+  /**
+   * Restarts the running or currently firing timer that has this label, with a new delay. Does nothing if there is
+   * none.
+   */
   restartTimer: { readonly label: string; readonly delay: Micros };
   cancelTimer: { readonly id: string };
   /** Writes these values to disk, durably, before anything later in the same step happens. */
   persist: Disk;
-  /** A client operation begins. `op` is unique for the client. */
+  /** Starts a client operation. `op` is unique per client. */
   call: { readonly op: number; readonly operation: Operation };
-  /** It ends. `value` is what it answered; `stale`, `reason` and such go into `about`. */
+  /** Completes a client operation. `value` is its result. Details such as `stale` and `reason` go in `data`. */
   return: ReturnParams;
-  /** Something worth a sentence; `text.ts` of the protocol has the sentence for `note`. */
+  /** Records a log event. The node's renderer turns `name` and `data` into a sentence. */
   log: { readonly name: string; readonly data?: Readonly<Record<string, unknown>> };
 }
 
@@ -112,7 +118,7 @@ export interface ReturnParams {
   readonly data?: Readonly<Record<string, unknown>>;
 }
 
-/** Something a node wants done, in the order it asked. */
+/** A side effect that a node requests. The simulator performs effects in the order requested. */
 export type Effect = {
   [T in keyof EffectParams]: { readonly type: T; readonly params: EffectParams[T] };
 }[keyof EffectParams];
@@ -123,18 +129,22 @@ export interface Step<S> {
 }
 
 /**
- * A node's program: two pure functions. The kernel owns time, chance and the network; the program only answers
- * with its next state and what it wants done. States must be immutable: the history keeps them by reference.
+ * A node's logic, as two pure functions, `boot` and `react`. The simulator controls time, randomness, and the network;
+ * a behavior only returns its next state and its effects. States must be immutable, because checkpoints keep them by
+ * reference.
  */
 export interface Behavior<S = unknown> {
   boot(input: Boot): Step<S>;
   react(state: S, event: NodeEvent): Step<S>;
-  /** The name of the state's mode, such as `follower`; a change of it becomes a trace event. */
+  /** Returns the name of the current state, such as `follower`. Every change of name becomes a trace event. */
   stateName(state: S): string;
-  /** The state as plain data, for fingerprints and inspection. */
+  /** Returns the state as plain data, for hashing and inspection. */
   data(state: S): unknown;
-  /** Whom a client may be told to ask for this, `client c1 read x via n2`; left out: it always chooses by itself. */
+  /**
+   * Returns the servers that `via` can name for operation `f`, as in `client c1 read x via n2`. If omitted, the client
+   * always chooses.
+   */
   servers?(f: string, node: Pick<Boot, "config" | "members">): readonly NodeId[];
-  /** The program as a statechart; a program that is none has none. */
+  /** Returns the statechart, if the behavior is defined by one. */
   chart?(): Chart;
 }

@@ -1,40 +1,41 @@
 /**
- * Lies given by hand: `lie g0>g1 order retreat`. A lesson says what can be lied about and what can be claimed instead, so a traitor
- * forges only what its model allows. A lie stands until it is taken back, and the receiver always knows who has sent the message.
+ * Lies that the user scripts for a Byzantine node: `lie g0>g1 order retreat`. Each lesson lists the topics and the
+ * possible false claims, so a node can forge only what the fault model allows. A lie stays in effect until it is
+ * withdrawn. The sender's identity can't be forged.
  */
 import type { Message, NodeId } from "./behavior.ts";
 import type { Scenario, ByzantineBehavior } from "./scenario.ts";
 import { unknownWord } from "./suggest.ts";
 
-/** How a node betrays that has been given lies. */
+/** The ID of the Byzantine behavior of a node whose lies the user has scripted. */
 export const MANUAL = "by-hand";
-/** The claim that takes a lie back. */
+/** The claim that withdraws a lie. */
 export const TRUTH = "truth";
-/** The claim that every topic has: no message is sent. */
+/** The claim that suppresses the message. It is available for every topic. */
 export const NOTHING = "nothing";
 
-/** Something that a traitor can lie about. */
+/** Something that a Byzantine node can lie about. */
 export interface Topic {
-  /** As scripts write it: `order`. */
+  /** The ID used in scripts: `order`. */
   readonly id: string;
-  /** As it follows “about”: `its order`. */
+  /** A phrase that can follow the word “about”: `its order`. */
   readonly label: string;
-  /** The kinds of node that speak of it, and that are told. */
+  /** The kinds of node that send and receive messages on this topic. */
   readonly from: string;
   readonly to: string;
   covers(message: Message): boolean;
-  /** What can be said in place of the truth. A label follows “tells g1”: `“retreat”`. */
+  /** The possible false claims. Each label is a phrase that can follow “tells g1”: `“retreat”`. */
   readonly claims: readonly Pick<ByzantineBehavior, "id" | "label" | "says">[];
 }
 
-/** What a traitor tells one receiver about one topic, by their ids. */
+/** The claim that a Byzantine node makes to one receiver about one topic. All three fields are IDs. */
 export interface Lie {
   readonly to: NodeId;
   readonly topic: string;
   readonly claim: string;
 }
 
-/** A topic as scripts and forms know it, with all its claims. */
+/** A topic as plain data for scripts and forms. Its claims include {@link TRUTH} and {@link NOTHING}. */
 export interface TopicInfo extends Pick<Topic, "id" | "label"> {
   readonly from: readonly NodeId[];
   readonly to: readonly NodeId[];
@@ -56,16 +57,16 @@ export function topicInfos({ topics = [], nodes }: Scenario): readonly TopicInfo
   }));
 }
 
-/** Why `from` cannot tell this lie, in one sentence; null when it can. */
+/** Returns an error message if `from` can't tell this lie, otherwise null. */
 export function wrongWithLie(cards: readonly TopicInfo[], from: NodeId, lie: Lie): string | null {
-  if (cards.length === 0) return "nobody can lie in this lesson";
+  if (cards.length === 0) return "this lesson doesn’t support lies";
   const own = cards.filter((card) => card.from.includes(from) && card.to.includes(lie.to));
-  if (own.length === 0) return `${from} tells ${lie.to} nothing that it could lie about`;
+  if (own.length === 0) return `${from} sends ${lie.to} nothing that it can lie about`;
   const topics = own.map(({ id }) => id);
   const card = own.find(({ id }) => id === lie.topic);
   if (!card)
     return cards.some(({ id }) => id === lie.topic)
-      ? `${from} sends ${lie.to} no “${lie.topic}”; it can lie about: ${topics.join(", ")}`
+      ? `${from} doesn’t send “${lie.topic}” to ${lie.to}; it can lie about: ${topics.join(", ")}`
       : unknownWord("topic", lie.topic, topics);
   const claims = card.claims.map(({ id }) => id);
   return claims.includes(lie.claim)
@@ -73,18 +74,18 @@ export function wrongWithLie(cards: readonly TopicInfo[], from: NodeId, lie: Lie
     : unknownWord(`lie about “${lie.topic}” called`, lie.claim, claims);
 }
 
-/** What `to` is told about a topic. */
+/** Returns the ID of the claim that `to` receives about a topic, which is {@link TRUTH} if there is no lie. */
 export function claimOf(lies: readonly Lie[], to: NodeId, topic: string): string {
   return lies.find((lie) => lie.to === to && lie.topic === topic)?.claim ?? TRUTH;
 }
 
-/** A node's lies with one more: at most one for each receiver and topic. */
+/** Returns `lies` with `lie` replacing any earlier lie for the same receiver and topic. */
 export function withLie(lies: readonly Lie[], lie: Lie): readonly Lie[] {
   const others = lies.filter(({ to, topic }) => to !== lie.to || topic !== lie.topic);
   return lie.claim === TRUTH ? others : [...others, lie];
 }
 
-/** What goes out in place of a message; null: nothing. */
+/** Applies a node's lies to an outgoing message. Returns the message to send, or null to send nothing. */
 export function told(
   { topics = [] }: Pick<Scenario, "topics">,
   lies: readonly Lie[],

@@ -5,7 +5,7 @@ export interface Chart {
 }
 
 export interface ChartState {
-  /** The path, dots between: `up.follower`. The node's `mode` is such a path. */
+  /** The state's dot-separated path, such as `up.follower`. A node's `stateName` has the same form. */
   readonly id: string;
   readonly name: string;
   readonly parent: string | null;
@@ -14,11 +14,11 @@ export interface ChartState {
 
 export interface ChartTransition {
   readonly from: string;
-  /** Equal to `from` where the state is not left. */
+  /** Equals `from` if the transition stays in the same state. */
   readonly to: string;
   /** A message's name, or `after electionTimeout`. */
   readonly event: string;
   readonly guard: string | null;
-  /** It neither leaves nor enters a state. */
+  /** True if the transition neither exits nor enters a state. */
   readonly internal: boolean;
 }

@@ -5,15 +5,16 @@ import type { World } from "./world.ts";
 export interface Checkpoint {
   readonly step: number;
   readonly time: Micros;
-  /** Never played on itself: copy it. */
+  /** Copy this world before you advance it. */
   readonly world: World;
-  /** How many of the lane's interventions had been applied. */
+  /** How many of the branch's interventions had been applied. */
   readonly applied: number;
 }
 
 /**
- * Moments to start from when the playhead jumps. Taken every `spacing` steps; when there are too many, every other
- * one goes and the spacing doubles, so that memory stays bounded and any moment stays within `spacing` steps.
+ * Saved worlds to replay from when the playhead jumps. A checkpoint is taken every `spacing` steps. When there are too
+ * many, every other one is discarded and the spacing doubles. This bounds memory and keeps every step within `spacing`
+ * steps of a checkpoint.
  */
 export class Checkpoints {
   private constructor(
@@ -22,7 +23,7 @@ export class Checkpoints {
     private readonly most: number,
   ) {}
 
-  /** A copy costs by the number of nodes, so in a crowd checkpoints lie further apart. */
+  /** Creates a list with one checkpoint. Copying a world takes time per node, so large clusters get a wider spacing. */
   static starting(
     first: Checkpoint,
     spacing = Math.max(256, 4 * first.world.nodes.length),
@@ -35,7 +36,7 @@ export class Checkpoints {
     return this.list.length;
   }
 
-  /** Whether a world that has come to `step` should be kept. */
+  /** Returns whether a checkpoint is due at `step`. */
   wants(step: number): boolean {
     return step - this.list.at(-1)!.step >= this.spacing;
   }
@@ -47,22 +48,22 @@ export class Checkpoints {
     this.spacing *= 2;
   }
 
-  /** The last one at or before a step. */
+  /** Returns the last checkpoint at or before a step. */
   beforeStep(step: number): Checkpoint {
     return this.list.findLast((checkpoint) => checkpoint.step <= step) ?? this.list[0]!;
   }
 
-  /** The last one at or before a time. */
+  /** Returns the last checkpoint at or before a time. */
   beforeTime(time: Micros): Checkpoint {
     return this.list.findLast((checkpoint) => checkpoint.time <= time) ?? this.list[0]!;
   }
 
-  /** The last one at which a trace event had not happened yet. */
+  /** Returns the last checkpoint before a trace event. */
   beforeEvent(id: EventId): Checkpoint {
     return this.list.findLast((checkpoint) => checkpoint.world.lastEvent < id) ?? this.list[0]!;
   }
 
-  /** Those up to a step, for a fork. */
+  /** Returns the checkpoints up to a step, for a new branch. */
   fork(step: number): Checkpoints {
     return new Checkpoints(
       this.list.filter((checkpoint) => checkpoint.step <= step),

@@ -1,23 +1,24 @@
 import type { Micros } from "./time.ts";
 
-/** Parts per million of a clock that runs true. */
+/** The rate of an accurate clock, in parts per million. */
 export const TRUE_RATE = 1_000_000;
 
 /**
- * A node's own clock: it showed `local` at simulated time `since` and has run at `rate` (parts per million of true
- * time) from there on. Setting it moves what it shows; timers and the monotonic clock run on its rate alone.
+ * A node's local clock. It showed `local` at simulated time `since` and has run at `rate` (parts per million of true
+ * time) since then. Setting the clock changes only the wall time. Timers and the monotonic clock depend only on the
+ * rate.
  */
 export interface Clock {
   readonly local: Micros;
   readonly since: Micros;
   readonly rate: number;
-  /** By how much it has been set forward so far, all in all; negative when back. */
+  /** The sum of all adjustments so far. Positive means that the clock was set forward. */
   readonly set: Micros;
 }
 
 export const TRUE_CLOCK: Clock = { local: 0, since: 0, rate: TRUE_RATE, set: 0 };
 
-/** What the clock shows at a simulated time. */
+/** Returns the node's wall clock time at a simulated time. */
 export function readClock(clock: Clock, time: Micros): Micros {
   const passed = time - clock.since;
   return (
@@ -26,29 +27,29 @@ export function readClock(clock: Clock, time: Micros): Micros {
   );
 }
 
-/** What the node's monotonic clock shows: the local time since the run began, which nobody can set. */
+/** Returns the node's monotonic time: the local µs since the run began, ignoring any adjustments. */
 export function readMonotonic(clock: Clock, time: Micros): Micros {
   return readClock(clock, time) - clock.set;
 }
 
-/** How far it is from simulated time. */
+/** Returns how far the clock is ahead of simulated time, in µs. */
 export function offsetOf(clock: Clock, time: Micros): Micros {
   return readClock(clock, time) - time;
 }
 
-/** The same clock, showing `time + offset` from now on. */
+/** Returns a copy of the clock that is set to `time + offset`. */
 export function withOffset(clock: Clock, time: Micros, offset: Micros): Clock {
   const local = time + offset;
   const set = clock.set + local - readClock(clock, time);
   return { local, since: time, rate: clock.rate, set };
 }
 
-/** The same clock, running at another rate from now on. */
+/** Returns a copy of the clock that runs at `rate` from `time` on. */
 export function withRate(clock: Clock, time: Micros, rate: number): Clock {
   return { ...clock, local: readClock(clock, time), since: time, rate };
 }
 
-/** Simulated µs until this many local µs have passed; at least 1. */
+/** Converts a delay in local µs to simulated µs. The result is at least 1. */
 export function realDelay(clock: Clock, local: Micros): Micros {
   if (clock.rate === TRUE_RATE) return Math.max(1, Math.round(local));
   return Math.max(1, Math.round((local * TRUE_RATE) / clock.rate));

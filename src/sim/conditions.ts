@@ -1,21 +1,21 @@
 import { between, exponential, type RandomValue } from "./random.ts";
 import { parseDuration, formatDuration, type Micros } from "./time.ts";
 
-/** How long a message travels, in simulated µs. Never below 1 µs, so that an instant always ends. */
+/** The distribution of message delays, in simulated µs. A delay is at least 1 µs, so that time always advances. */
 export type Latency =
   | { readonly type: "fixed"; readonly value: Micros }
   | { readonly type: "uniform"; readonly low: Micros; readonly high: Micros }
   /** A floor, plus an exponential tail with the given mean: the shape of a busy network. */
   | { readonly type: "exponential"; readonly floor: Micros; readonly mean: Micros };
 
-/** Everything that can be wrong with one direction of one link, short of being cut. Neutral by default. */
+/** The delay, loss, duplication, and ordering of one direction of a link. The defaults are {@link NEUTRAL}. */
 export interface LinkConditions {
   readonly latency: Latency;
-  /** Share of messages that never arrive, 0 to 1. */
+  /** The probability that a message is lost, from 0 to 1. */
   readonly loss: number;
-  /** Share of messages that arrive twice, 0 to 1. */
+  /** The probability that a message is duplicated, from 0 to 1. */
   readonly duplication: number;
-  /** `any`: each message takes its own time and may overtake. `fifo`: arrivals keep the order of sending. */
+  /** With `any`, delays are independent and messages can be reordered. With `fifo`, they arrive in the order sent. */
   readonly order: "any" | "fifo";
 }
 
@@ -26,7 +26,7 @@ export const NEUTRAL: LinkConditions = {
   order: "any",
 };
 
-/** One travel time. */
+/** Draws one message delay from the distribution, in simulated µs. */
 export function sampleLatency(latency: Latency, random: RandomValue): Micros {
   switch (latency.type) {
     case "fixed":
@@ -38,7 +38,7 @@ export function sampleLatency(latency: Latency, random: RandomValue): Micros {
   }
 }
 
-/** The longest that a message may travel; infinite where nothing bounds it. */
+/** Returns the longest possible delay in simulated µs, or Infinity if the distribution is unbounded. */
 export function longestOf(latency: Latency): Micros {
   switch (latency.type) {
     case "fixed":
@@ -50,7 +50,7 @@ export function longestOf(latency: Latency): Micros {
   }
 }
 
-/** Reads `80ms`, `20ms..40ms`, `20ms+10ms` (floor and mean of the tail); null when it is none of these. */
+/** Parses `80ms`, `20ms..40ms`, or `20ms+10ms` (the floor and the mean of the tail). Returns null for anything else. */
 export function parseLatency(text: string): Latency | null {
   const range = text.split("..");
   if (range.length === 2) {
@@ -68,7 +68,7 @@ export function parseLatency(text: string): Latency | null {
   return value === null ? null : { type: "fixed", value };
 }
 
-/** The text that {@link parseLatency} reads back. */
+/** Formats a latency in the syntax of {@link parseLatency}. */
 export function formatLatency(latency: Latency): string {
   switch (latency.type) {
     case "fixed":

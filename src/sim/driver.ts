@@ -7,5 +7,4 @@ export type Driver = Pick<
 >;
 
 /** The error message for an intervention in a scenario that has a `player`. */
-export const UNCHANGEABLE =
-  "this is a recording of a real system: what happened in it cannot be changed";
+export const UNCHANGEABLE = "this is a recording of a real system, so it cannot be changed";

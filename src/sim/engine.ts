@@ -24,7 +24,7 @@ import {
 
 const NO_DISK = {};
 
-/** What a node's program was given, and what it answered. */
+/** One step of a node's behavior, with its inputs and its result. */
 export interface Reaction {
   readonly behavior: Behavior;
   readonly before: unknown;
@@ -33,18 +33,18 @@ export interface Reaction {
 }
 
 /**
- * The simulation's clockwork: takes the earliest entry of the queue (or an intervention), lets the node concerned
- * react, and turns its effects into future entries and trace events. It holds one world and knows no history;
- * `run.ts` gives it one. The same scenario, seed, settings and interventions make the same trace, always.
+ * The discrete-event loop. Each step takes the earliest queue entry (or an intervention), lets the affected node react,
+ * and turns its effects into new queue entries and trace events. The engine holds one world; `run.ts` adds history. The
+ * same scenario, seed, settings, and interventions always produce the same trace.
  */
 export class Engine {
   world: World;
-  /** Set by a step that ended a promise or broke a machine; the driver clears it. */
+  /** Set when a step violates an invariant or a node throws. The caller clears it. */
   breakReason: BreakReason | null = null;
 
   /** Counts the reactions of nodes. */
   reaction = 0;
-  /** Is told of every reaction, before its effects are carried out. */
+  /** Called for every reaction, before its effects are performed. */
   onReaction: ((reaction: Reaction) => void) | null = null;
   /** Writes a trace event. */
   readonly emit: Emit;
@@ -52,9 +52,9 @@ export class Engine {
   private readonly journal: Journal;
   private readonly traffic: Traffic;
   private readonly members: Readonly<Record<string, readonly NodeId[]>>;
-  /** Fingerprints of message and timer types, which salt their luck. */
+  /** Caches the fingerprints of message and timer types, which salt their random draws. */
   private readonly salts = new Map<string, number>();
-  /** The timer whose ringing is being reacted to: `restartTimer` may start it again. */
+  /** The timer whose event is being handled. It has left the node's list, but `restartTimer` can still restart it. */
   private ringing: Timer | null = null;
 
   constructor(
@@ -72,7 +72,7 @@ export class Engine {
     this.journal.open();
   }
 
-  /** Starts every node, at time zero, under the conditions with which the run begins. */
+  /** Applies the initial conditions and boots the nodes at time zero. */
   start(initially: readonly Intervention[] = []): void {
     this.world.past = { ...this.world.past, initially };
     for (const what of initially) {
@@ -83,7 +83,7 @@ export class Engine {
     for (const node of this.world.nodes)
       if (node.status !== "crashed")
         this.boot(node, this.emit("boot", node.spec.id, null, 0, 0, { disk: false }));
-    // Judges and meters see them as they see what is done later.
+    // Report the initial conditions to monitors and metrics in the same way as later interventions.
     for (const what of initially) {
       const event = this.emit("intervention", null, null, 0, 0, { what, initially: true });
       if (what.type === "crash") this.emit("crash", what.node, null, 0, event, null);
@@ -91,7 +91,9 @@ export class Engine {
     }
   }
 
-  /** Processes the next entry that is due at `limit` or before. False when there is none; time then stands still. */
+  /**
+   * Processes the next entry that is due at or before `limit`. If there is none, returns false without advancing time.
+   */
   next(limit: Micros): boolean {
     const world = this.world;
     const queue = world.queue;
@@ -109,12 +111,12 @@ export class Engine {
     }
   }
 
-  /** Lets time pass to `time` where nothing is due before. */
+  /** Advances the clock to `time`. The caller must have processed all earlier entries. */
   idle(time: Micros): void {
     if (time > this.world.time) this.world.time = time;
   }
 
-  /** An entry counts as long as nothing has taken its place. */
+  /** Returns whether a queue entry is still valid. Canceled or replaced entries stay in the queue and are skipped. */
   private counts(entry: Entry): boolean {
     if (entry.type === "packet")
       return (
@@ -154,7 +156,7 @@ export class Engine {
     world.queue.push(timer);
   }
 
-  /** A timer is due. It rings, unless its node is paused or slow, or a hand holds it. */
+  /** Fires an expired timer, or defers it if the node is paused or slow, or the user has put timers on hold. */
   private comeDue(timer: Timer): void {
     const world = this.world;
     const node = world.nodes[timer.node]!;
@@ -171,7 +173,7 @@ export class Engine {
     } else this.ring(timer, timer.cause);
   }
 
-  /** When a slow node has handled one thing more than what has come already. */
+  /** Reserves a slow node's next processing slot and returns the time at which that slot ends. */
   turnOf(node: NodeState): Micros {
     node.busyUntil = Math.max(this.world.time, node.busyUntil) + node.slow;
     return node.busyUntil;
@@ -207,7 +209,7 @@ export class Engine {
     this.carryOut(node, () => spec.behavior.boot(input), cause);
   }
 
-  /** A message reaches a running node. */
+  /** Delivers a message to a running node. */
   deliver(node: NodeState, packet: InFlightMessage, from: NodeId, event: EventId): void {
     const { now, monotonic } = this.clocks(node);
     const random = drawAt(
@@ -230,7 +232,10 @@ export class Engine {
     this.carryOut(node, program, cause);
   }
 
-  /** Runs one step of a node's program and does what it asks. A program that throws takes its node down, seen. */
+  /**
+   * Runs one step of a node's behavior and performs its effects. If it throws, the node crashes and the trace shows the
+   * error.
+   */
   private carryOut(node: NodeState, program: () => Step<unknown>, cause: EventId): void {
     const before = node.state;
     this.reaction++;
@@ -292,7 +297,7 @@ export class Engine {
       case "cancelTimer": {
         const place = node.timers.findIndex((timer) => timer.id === effect.params.id);
         if (place >= 0) node.timers.splice(place, 1);
-        // A timer that rang while the node was paused has not been heard yet and can still be cancelled.
+        // A timer that expired while the node was paused hasn't been handled yet, so it can still be canceled.
         else if (node.backlog.length > 0)
           node.backlog = node.backlog.filter(
             (entry) => entry.type !== "timer" || entry.id !== effect.params.id,
@@ -320,7 +325,7 @@ export class Engine {
     }
   }
 
-  /** A message sets out, or what a traitor puts in its place. */
+  /** Sends a message. A Byzantine node may replace or suppress it. */
   private send(node: NodeState, to: NodeId, message: Message, cause: EventId): void {
     const sent =
       node.traitor === null
@@ -335,7 +340,7 @@ export class Engine {
     const found = this.scenario.byzantineBehaviors?.find(
       (byzantineBehavior) => byzantineBehavior.id === node.traitor,
     );
-    if (!found) throw new Error(`nobody here can betray by “${node.traitor}”`);
+    if (!found) throw new Error(`this scenario has no Byzantine behavior “${node.traitor}”`);
     return found;
   }
 
@@ -348,7 +353,7 @@ export class Engine {
     const open = node.calls[place];
     if (!open)
       throw new Error(
-        `${node.spec.id} returns from operation ${result.op}, which it has not called`,
+        `${node.spec.id} returned from operation ${result.op}, which isn’t in progress`,
       );
     node.calls.splice(place, 1);
     node.annotation = null;
@@ -371,7 +376,7 @@ export class Engine {
     );
   }
 
-  /** Everything volatile goes. What its client operations did by then nobody knows. */
+  /** Crashes a node. Its volatile state is discarded, and its open client operations end with the outcome `unknown`. */
   private down(node: NodeState, cause: EventId): void {
     const about = { reason: `${node.spec.id} crashed`, answered: false };
     for (const { op } of node.calls.slice())
@@ -393,12 +398,12 @@ export class Engine {
   // ── Interventions ───────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * A hand acts, after everything that was due at `time` or before. One that finds nothing to act on (a message
-   * long delivered) leaves its mark in the trace and changes nothing.
+   * Applies an intervention after processing everything due at or before `time`. An intervention whose target is gone,
+   * such as a message that was already delivered, appears in the trace but has no effect.
    */
   apply(time: Micros, what: Intervention): void {
     while (this.next(time)) {
-      // The instant is settled first, so that a replay finds the same world as the hand did.
+      // Process everything due at this time first, so that a replay sees the same world as the original run.
     }
     const world = this.world;
     const { past } = world;
@@ -410,14 +415,17 @@ export class Engine {
     this.conclude(null, undefined);
   }
 
-  /** Plays the run again, aside, for a monitor that wants to know what was to blame. */
+  /**
+   * Replays the run in a separate engine with amended interventions, so that a monitor can find the cause of a
+   * violation.
+   */
   private readonly replay: Replay = (monitor, amend, spare) => {
     const { time, past } = this.world;
     const aside = new Engine(this.scenario, this.seed, past.settings, { replays: false });
     const at = this.scenario.monitors.findIndex(({ id }) => id === monitor);
     const found = (): CheckResult => {
       const result = aside.world.results[at]!;
-      // What was never promised is no promise broken.
+      // Ignore violations of an invariant that wasn't guaranteed.
       return result.verdict === "violated" && result.guaranteed === false ? HOLDS : result;
     };
     aside.start(past.initially.flatMap((what) => amend(what) ?? []));
@@ -556,7 +564,9 @@ export class Engine {
     }
   }
 
-  /** Held timers wait when they are due; let go, those that waited ring one after the other, the first due first. */
+  /**
+   * Holds or releases all timers. On release, the timers that expired during the hold fire in order of their due times.
+   */
   private holdTimers(hold: boolean): void {
     const world = this.world;
     world.holdTimers = hold;
@@ -572,7 +582,7 @@ export class Engine {
     }
   }
 
-  /** What a paused node missed comes now, in the order in which it came. */
+  /** Requeues the messages and timers that a paused node missed, in their original order. */
   private catchUp(node: NodeState): void {
     const world = this.world;
     const backlog = node.backlog;
@@ -589,7 +599,7 @@ export class Engine {
     const world = this.world;
     const old = node.clock;
     node.clock = withRate(old, world.time, rate);
-    // Timers have so much local time left; at the new rate that takes another while.
+    // Reschedule each timer so that its remaining local time elapses at the new rate.
     for (const timer of node.timers.slice()) {
       if (timer.waits !== null) continue;
       const left = Math.round(((timer.time - world.time) * old.rate) / 1_000_000);
@@ -603,7 +613,9 @@ export class Engine {
     }
   }
 
-  /** Everybody who is up learns of new settings at once: a switch is the learner's, not a message. */
+  /**
+   * Gives the new settings to every node that hasn't crashed. They take effect immediately, without using the network.
+   */
   private change(settings: Settings, event: EventId): void {
     this.world.settings = settings;
     const told = { type: "settings", settings };
@@ -612,21 +624,21 @@ export class Engine {
     }
   }
 
-  /** A stimulus that no message brought. */
+  /** Adds the node's clocks and a random value to an event that isn't a message. */
   private event<T extends { type: string }>(node: NodeState, event: T): T & NodeEvent {
     const random = drawAt(node.stream, this.world.time, this.salt(event.type));
     const { now, monotonic } = this.clocks(node);
-    // Not `{ ...event, luck }`: V8 makes a new hidden class each time a field is added to a spread copy.
+    // Avoid `{ ...event, random }`, because V8 creates a new hidden class each time a field is added to a spread copy.
     return Object.assign({}, event, { now, monotonic, random });
   }
 
-  /** What a node's clocks show now. */
+  /** Reads the node's wall clock and monotonic clock. */
   private clocks({ clock }: NodeState): Pick<NodeEvent, "now" | "monotonic"> {
     const { time } = this.world;
     return { now: readClock(clock, time), monotonic: readMonotonic(clock, time) };
   }
 
-  /** Folds the step into monitors and meters and hands its events on. */
+  /** Ends a step: updates the monitors and metrics, then passes the step's events to the trace sink. */
   conclude(node: NodeState | null, before: unknown): void {
     this.journal.conclude(node, before);
   }
@@ -636,7 +648,7 @@ export class Engine {
     return runHash(this.world);
   }
 
-  /** A number for a type of message or timer, which salts its luck. */
+  /** Returns the salt for the random draws of a message or timer type. */
   salt(type: string): number {
     let salt = this.salts.get(type);
     if (salt === undefined) this.salts.set(type, (salt = fingerprint(type)));

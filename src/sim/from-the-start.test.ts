@@ -15,7 +15,7 @@ function played(...lines: string[]): Run {
   return run;
 }
 
-test("what a run begins with holds for all that happens, and is no step of it", () => {
+test("initial conditions apply to the whole run and aren't steps of it", () => {
   const run = played("latency all 100ms", "clock n1 +3s", "crash n2");
   const events = run.events(1, run.trace.last);
   const sends = events.flatMap((event) => (event.type === "send" ? [event] : []));
@@ -28,13 +28,13 @@ test("what a run begins with holds for all that happens, and is no step of it", 
   expect((run.world.node("n1").state as { wakes: number[] }).wakes).toEqual([3 * SECOND]);
 });
 
-test("a node that is down from the start can be started, from its disk", () => {
+test("a node that starts out crashed can be restarted", () => {
   const run = played("crash n2", "at 500ms restart n2");
   expect(run.world.node("n2").status).toBe("up");
   expect(run.record().initially).toEqual([{ type: "crash", node: "n2" }]);
 });
 
-test("a node that is there by a choice at the start may be meant", () => {
+test("an initial condition can name a node that exists only in a variant", () => {
   const chosen = scriptSchemaOf(chosenScenario());
   const lines = ["scenario chosen", "crash n5", "set talkers 5"];
   expect(parseScript(lines.join("\n"), chosen).initially).toHaveLength(1);

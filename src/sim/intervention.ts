@@ -3,28 +3,28 @@ import type { Command, NodeId } from "./behavior.ts";
 import type { Lie } from "./byzantine.ts";
 import type { Micros } from "./time.ts";
 
-/** One direction of a link (`n1>n2`), both directions (`n1-n2`), or every link (`null`). */
+/** One direction of a link (`n1>n2`) or both (`n1-n2`). Where it is nullable, `null` means every link. */
 export interface LinkRef {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly both: boolean;
 }
 
-/** A message's number; `m17` in scripts. */
+/** A message's sequential ID, written `m17` in scripts. */
 export type MessageId = number;
 
 /**
- * Everything a hand can do to a run. There is no other way to touch one: links, the terminal, scenes
- * and the page's own buttons all speak this union through one textual form (`script.ts`).
+ * Everything that the user can do to a run. Links, the CLI, lesson scenes, and the UI's buttons all change a run
+ * through this type, and they share one text format (`script.ts`).
  */
 export type Intervention =
   | { readonly type: "crash" | "pause" | "resume"; readonly node: NodeId }
-  /** `wiped`: the disk is lost too. */
+  /** If `wiped` is set, the node restarts with an empty disk. */
   | { readonly type: "restart"; readonly node: NodeId; readonly wiped: boolean }
   | { readonly type: "cut"; readonly link: LinkRef }
   /**
-   * A cut or a partition as TCP meets it (`stall.ts`): messages wait instead of being lost. `timeout`: how long a connection
-   * retransmits before it gives up, in simulated µs; left out, as long as Linux does.
+   * A cut or partition with TCP semantics (`stall.ts`): messages wait instead of being lost. `timeout` is how long a
+   * connection retransmits before it gives up, in simulated µs. It defaults to Linux's timeout.
    */
   | { readonly type: "stall"; readonly link: LinkRef; readonly timeout?: Micros }
   | {
@@ -34,34 +34,40 @@ export type Intervention =
     }
   /** `link: null` heals everything: cuts, stalls and the partition. */
   | { readonly type: "heal"; readonly link: LinkRef | null }
-  /** Nodes of different groups stop hearing each other; a node in no group is left alone. Replaces an earlier partition. */
+  /** Blocks messages between groups, replacing any earlier partition. Nodes in no group are unaffected. */
   | { readonly type: "partition"; readonly groups: readonly (readonly NodeId[])[] }
   /**
-   * Held links deliver nothing until a hand delivers it; `null`: every link. Held timers do not ring when they are
-   * due, but when a hand rings them (`fire`).
+   * A held link delivers a message only when the user does so (`deliver`); `null` means every link. Likewise, a held
+   * timer fires only when the user fires it (`fire`).
    */
   | { readonly type: "hold" | "release"; readonly link: LinkRef | "timers" | null }
   /**
-   * The node handles one thing after another and takes so long for each message and timer, in simulated µs; 0 for
-   * a node that is well. What comes meanwhile waits for its turn.
+   * Makes the node process its messages and timers one at a time, taking `by` simulated µs for each while the rest wait
+   * in a queue. A value of 0 restores normal speed.
    */
   | { readonly type: "slow"; readonly node: NodeId; readonly by: Micros }
-  /** The node says what a traitor of this kind would say; `null`: it is honest again. */
+  /** Gives the node the Byzantine behavior with the ID `as`. `null` makes it honest again. */
   | { readonly type: "traitor"; readonly node: NodeId; readonly as: string | null }
-  /** From now on the node tells this lie, in place of a ready-made treachery. Without any lie left it is honest again. */
+  /**
+   * Makes the node tell this lie from now on, replacing any predefined Byzantine behavior. A node with no lies is
+   * honest.
+   */
   | ({ readonly type: "lie"; readonly node: NodeId } & Lie)
   | { readonly type: "latency"; readonly link: LinkRef | null; readonly latency: Latency }
   | { readonly type: "loss" | "duplication"; readonly link: LinkRef | null; readonly share: number }
   | { readonly type: "order"; readonly link: LinkRef | null; readonly order: "any" | "fifo" }
   | { readonly type: "drop" | "duplicate" | "deliver"; readonly message: MessageId }
   | { readonly type: "delay"; readonly message: MessageId; readonly by: Micros }
-  /** Puts it at this share of its way, 0 to 1; it goes on from there at its own pace. */
+  /** Moves a message to this fraction of its link, from 0 to 1. It continues from there at the same speed. */
   | { readonly type: "move"; readonly message: MessageId; readonly to: number }
   /** Sets the clock's offset against simulated time. */
   | { readonly type: "clock"; readonly node: NodeId; readonly offset: Micros }
-  /** Sets the clock's rate in parts per million of true time; 1,000,000 is a true clock. */
+  /** Sets the clock's rate in parts per million of true time. An accurate clock has 1,000,000. */
   | { readonly type: "drift"; readonly node: NodeId; readonly rate: number }
-  /** A running timer rings now; without a name the one that is due next. `to`: whom it concerns, where the node would choose. */
+  /**
+   * Fires a running timer now. If `timer` is null, fires the one that is due next. `to` overrides the node's choice of
+   * recipient.
+   */
   | {
       readonly type: "fire";
       readonly node: NodeId;
@@ -78,25 +84,25 @@ export interface TimedIntervention {
 }
 
 /**
- * A run, whole: scenario, seed, settings at the start and interventions in the order of time. `until` and `hash`
- * make it a recording: how far it was played, and the fingerprint of everything that had happened by then.
+ * A complete description of a run: the scenario, seed, initial settings, and interventions in time order. A recorded
+ * script also has `until`, the time that it was played to, and `hash`, the run hash at that time.
  */
 export interface Script {
   readonly scenario: string;
-  /** The scenario's version at recording; a difference is said, not refused. */
+  /** The scenario's version when the script was recorded. A mismatch causes a warning, not an error. */
   readonly version?: number;
   readonly seed: number;
   readonly until?: Micros;
   readonly hash?: string;
-  /** Settings at the start, where they differ from the scenario's own. */
+  /** The initial settings that differ from the scenario's defaults. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly rules: Readonly<Record<string, boolean>>;
-  /** What else holds from the start. Left out where there is nothing. */
+  /** Other initial conditions, such as latencies or crashed nodes. Omitted if there are none. */
   readonly initially?: readonly Intervention[];
   readonly steps: readonly TimedIntervention[];
 }
 
-/** A script that does nothing but begin. */
+/** Returns a script with default settings and no interventions. */
 export function emptyScript(scenario: string, seed: number): Script {
   return { scenario, seed, parameters: {}, rules: {}, steps: [] };
 }

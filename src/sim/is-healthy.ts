@@ -1,4 +1,4 @@
-/** Whether anything is wrong at a moment, as promises of liveness want to know it. */
+/** Detects fault-free periods, which liveness properties depend on. */
 import { TRUE_RATE } from "./clock.ts";
 import { longestOf, type LinkConditions } from "./conditions.ts";
 import type { Network } from "./network.ts";
@@ -6,14 +6,16 @@ import type { Micros } from "./time.ts";
 import type { World } from "./world.ts";
 
 /**
- * Whether everybody is up and handles things at once by a clock that is nearly true, and whatever is sent arrives, in time.
- * @param inTime whether a direction whose messages take so long at most is quick enough for the protocol's patience. Where
- * doubled messages do harm it looks at the direction's other conditions too.
+ * Returns a predicate that is true when every node is up, honest, and at full speed, every clock is within 10% of the
+ * true rate, no timers are held, and every link delivers its messages in time.
+ *
+ * @param inTime - Returns whether a link direction with this worst-case delay is fast enough for the protocol's
+ * timeouts. It can also check the other conditions, for example if duplicates are harmful.
  */
 export function faultlessWhen(
   inTime: (slowest: Micros, world: World, conditions: LinkConditions) => boolean,
 ): (world: World) => boolean {
-  // A network is immutable and stands for many steps.
+  // Cache the result per network, which is immutable and rarely replaced.
   const known = new WeakMap<Network, boolean>();
   const isWhole = (world: World): boolean => {
     for (const [from, to] of world.network.directions()) {

@@ -14,25 +14,25 @@ import type { NodeState, World } from "./world.ts";
 
 const { send: SEND, deliver: DELIVER } = EVENT_TYPE_CODE;
 
-/** What may be left out where only speed counts; a run with a page or a verdict has all of it. */
+/** Options that turn off work for speed. A run that is displayed or checked uses all of the features. */
 export interface JournalOptions {
-  /** Takes every trace event, in order. Without it none is made unless a monitor needs it. */
+  /** Receives every trace event in order. Without a sink, events are allocated only if a monitor or metric needs them. */
   readonly sink?: (event: TraceEvent) => void;
-  /** Whether monitors and meters are folded. Default true. */
+  /** Whether to update monitors and metrics. Defaults to true. */
   readonly monitored?: boolean;
-  /** Whether meters are among them. Without meters there are no remarks, so events have other numbers. Default true. */
+  /** Whether to update metrics. Without them, there are no annotation events, so event IDs differ. Defaults to true. */
   readonly metered?: boolean;
-  /** Whether a monitor may have the run played again without something. Default true. */
+  /** Whether a monitor can replay the run with amended interventions. Defaults to true. */
   readonly replays?: boolean;
 }
 
-/** Why the engine asks its driver to stop and look. */
+/** The reason why playback should pause, and the trace event that caused it. */
 export interface BreakReason {
   readonly type: "violation" | "error";
   readonly event: EventId;
 }
 
-/** Writes a trace event, folds it into the world's fingerprint, and answers its number. */
+/** Records a trace event, adds it to the run hash, and returns its ID. */
 export type Emit = <K extends TraceEventType>(
   kind: K,
   node: NodeId | null,
@@ -42,7 +42,7 @@ export type Emit = <K extends TraceEventType>(
   data: TraceData[K],
 ) => EventId;
 
-/** Writes down what happens and lets monitors and meters see it, step by step. */
+/** Records trace events and passes them to the monitors and metrics after each step. */
 export class Journal {
   private readonly events: TraceEvent[] = [];
   private readonly sink: ((event: TraceEvent) => void) | null;
@@ -51,7 +51,7 @@ export class Journal {
   private readonly observed: boolean;
   private readonly replay: Replay | null;
   private readonly index: ReadonlyMap<NodeId, number>;
-  /** Where the last event happened, and that node's number: most events happen where the one before did. */
+  /** Caches the last event's node and its index, because consecutive events usually happen on the same node. */
   private node: NodeId | null = null;
   private place = -1;
 
@@ -70,7 +70,7 @@ export class Journal {
     this.index = new Map(scenario.nodes.map((node, i) => [node.id, i]));
   }
 
-  /** Monitors and meters begin, in a world where nothing has happened yet. */
+  /** Initializes the monitors and metrics. Call it before the first event. */
   open(): void {
     if (!this.monitored) return;
     const { world } = this.host;
@@ -106,13 +106,13 @@ export class Journal {
     return id;
   };
 
-  /** Folds what happened into monitors and meters and hands it to the sink. */
+  /** Ends a step: updates the monitors and metrics, then passes the step's events to the sink. */
   conclude(node: NodeState | null, before: unknown): void {
     if (!this.observed) return;
     const events = this.events;
     if (this.monitored) this.fold(node, before, events);
     if (this.sink) for (const event of events) this.sink(event);
-    // Setting the length to 0 would be a call into the runtime, and give the array's room away.
+    // Setting the length to 0 would call into the V8 runtime and release the array's storage.
     while (events.length > 0) events.pop();
   }
 
@@ -141,7 +141,7 @@ export class Journal {
       const last = world.results[i]!;
       let result = monitor.check(state, world);
       if (result.verdict === "violated" && result.guaranteed === undefined) {
-        // What it broke when it was found it has broken, whatever the settings say later.
+        // Whether a violated invariant was guaranteed is fixed when it is detected, even if the settings change later.
         const known = last.verdict === "violated" ? last : result;
         result = { ...result, guaranteed: isGuaranteed(monitor, known, world.settings) };
       }

@@ -1,6 +1,6 @@
 /**
- * How many characters a plain value takes as JSON: what a message weighs on the wire. Counted without writing it,
- * because every message is weighed; characters that JSON escapes count once.
+ * Returns the length of a plain value as JSON, which is used as a message's size. It runs for every message, so it
+ * counts characters without serializing. Characters that JSON escapes count as one.
  */
 export function jsonLength(value: unknown): number {
   switch (typeof value) {

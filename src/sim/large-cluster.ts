@@ -1,6 +1,6 @@
 /**
- * A thousand nodes have a million directions between them: too many to list. A scenario with more nodes than this links
- * everyone with everyone, both ways, and links are asked for one at a time.
+ * The node count above which a scenario is a large cluster. A thousand nodes have a million link directions, too many
+ * to list, so a large cluster must be fully connected and its links are looked up one at a time.
  */
 export const LARGE_CLUSTER = 150;
 

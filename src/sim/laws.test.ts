@@ -1,4 +1,4 @@
-/** What the kernel promises, whatever protocol runs on it: properties over random scripts of a scenario that only talks. */
+/** Property tests of the simulator's protocol-independent guarantees, using random scripts of the chatter scenario. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { propertyRuns } from "../../tools/vite/test-tiers.ts";
@@ -41,7 +41,7 @@ describe("determinism", () => {
     );
   });
 
-  test("hundreds of seeds of random trouble give as many different hashes, each of them twice", () => {
+  test("random faults give a distinct, repeatable hash for each of hundreds of seeds", () => {
     const hashes = new Set<string>();
     for (let seed = 1; seed <= propertyRuns(300); seed++) {
       const script = { ...emptyScript("chatter", seed), steps: randomFaults(scenario, seed, SPAN) };
@@ -52,14 +52,14 @@ describe("determinism", () => {
     expect(hashes.size).toBe(propertyRuns(300));
   });
 
-  test("random trouble survives being written down", () => {
+  test("random faults round-trip through script text", () => {
     for (let seed = 1; seed <= 50; seed++) {
       const script = { ...emptyScript("chatter", seed), steps: randomFaults(scenario, seed, SPAN) };
       expect(parseScript(formatScript(script), scriptSchemaOf(scenario))).toEqual(script);
     }
   });
 
-  test("how the playhead got there does not matter: in one go, in slices, step by step", () => {
+  test("seeking, advancing in slices, and single-stepping reach the same state", () => {
     fc.assert(
       fc.property(script, fc.array(moment, { maxLength: 8 }), (script, stops) => {
         const sliced = new Run(scenario, script);
@@ -77,7 +77,7 @@ describe("determinism", () => {
     );
   });
 
-  test("a further node that says nothing changes nobody's luck", () => {
+  test("adding a silent node doesn't change the other nodes' random draws", () => {
     const five = { ...chatterScenario(5) };
     const silent = {
       ...five,
@@ -130,12 +130,12 @@ describe("history", () => {
     );
   });
 
-  test("a step back and a step on lead to the same place", () => {
+  test("stepping back and then forward restores the same state", () => {
     fc.assert(
       fc.property(script, moment, fc.integer({ min: 1, max: 20 }), (script, at, count) => {
         const run = played(script);
         run.seek(at);
-        // Where all timers are held from the start nothing may ever be due.
+        // If all timers are held from the start, there may be no step to take.
         fc.pre(run.stepForward() !== false);
         const [steps, hash] = [run.world.steps, stateHash(run.world)];
         let back = 0;
@@ -148,7 +148,7 @@ describe("history", () => {
     );
   });
 
-  test("a visited event is the last that has happened", () => {
+  test("seeking to an event stops at the step that produced it", () => {
     const run = played({ ...emptyScript("chatter", 3), steps: randomFaults(scenario, 3, SPAN) });
     for (const id of [1, 5, 77, run.trace.last, 300, 12]) {
       run.seekEvent(id);
@@ -159,7 +159,7 @@ describe("history", () => {
     }
   });
 
-  test("an act in the past forks and leaves the original untouched; going back finds all of it", () => {
+  test("intervening in the past forks a branch and leaves the original intact", () => {
     fc.assert(
       fc.property(script, fc.nat(SPAN - 1), steps(SPAN, 3), (script, at, acts) => {
         const run = played(script);
@@ -175,7 +175,7 @@ describe("history", () => {
         }
         run.seek(SPAN);
         const fork = { hash: stateHash(run.world), id: run.branch.id, script: run.record() };
-        // A fork's future is empty: what was done later in the old one was not done here.
+        // A fork doesn't inherit the original branch's later interventions.
         if (fork.id !== first.id)
           expect(run.branch.steps.filter((step) => step.at > at)).toEqual([]);
         run.switchBranch(first.id);
@@ -191,7 +191,7 @@ describe("history", () => {
     );
   });
 
-  test("a recording replays to its hash wherever it was taken, in the middle of an instant too", () => {
+  test("a recorded script replays to its hash, even if recorded between simultaneous events", () => {
     fc.assert(
       fc.property(script, moment, fc.nat(5), (script, at, further) => {
         const run = played(script);
@@ -210,7 +210,7 @@ describe("history", () => {
     );
   });
 
-  test("an act announced for later happens then, and does not fork what has not been played", () => {
+  test("a scheduled intervention applies at its time, and forks only if that time was already played", () => {
     const run = new Run(scenario, emptyScript("chatter", 1));
     run.seek(SECOND);
     run.intervene({ at: 1.5 * SECOND, what: { type: "crash", node: "n1" } });
@@ -224,7 +224,7 @@ describe("history", () => {
     expect(run.time).toBe(SECOND);
   });
 
-  test("memory stays bounded and what was let go is made again", () => {
+  test("the trace stays within its budget, and evicted events are regenerated", () => {
     const script = { ...emptyScript("chatter", 9), steps: randomFaults(scenario, 9, 20 * SECOND) };
     const whole = new Run(scenario, script);
     const frugal = new Run(scenario, script, 4_096);
@@ -240,7 +240,7 @@ describe("history", () => {
 });
 
 describe("network laws", () => {
-  test("no message from nowhere, none delivered twice, none forgotten", () => {
+  test("every sent message is delivered once, dropped once, or still in flight, and no others appear", () => {
     fc.assert(
       fc.property(script, (script) => {
         const run = played(script);
@@ -281,7 +281,7 @@ describe("network laws", () => {
     );
   });
 
-  test("a link that keeps order delivers in the order of sending", () => {
+  test("a FIFO link delivers messages in the order sent", () => {
     fc.assert(
       fc.property(steps(SPAN), (more) => {
         const acts = more.filter(
@@ -307,7 +307,7 @@ describe("network laws", () => {
     );
   });
 
-  test("a held link delivers nothing but by hand", () => {
+  test("a held link delivers messages only when the user does", () => {
     const hold = { at: 0, what: { type: "hold", link: null } } as const;
     const run = played({ ...emptyScript("chatter", 2), steps: [hold] });
     expect(run.world.counters.delivered).toBe(0);
@@ -334,7 +334,7 @@ describe("network laws", () => {
 });
 
 describe("nodes", () => {
-  test("a crash loses exactly the volatile state: what comes back is the disk", () => {
+  test("a crash loses the volatile state and keeps the disk", () => {
     fc.assert(
       fc.property(
         fc.nat(1_000),
@@ -359,7 +359,7 @@ describe("nodes", () => {
     );
   });
 
-  test("a paused node does nothing, and on resuming handles all it missed, in the order in which it came", () => {
+  test("a paused node does nothing, then handles its backlog in order when it resumes", () => {
     fc.assert(
       fc.property(fc.nat(1_000), fc.integer({ min: 0, max: SECOND }), (seed, at) => {
         const run = played(emptyScript("chatter", seed), at);
@@ -384,7 +384,7 @@ describe("nodes", () => {
     );
   });
 
-  test("a timer that rang in a pause can still be cancelled by a switch of the settings", () => {
+  test("a settings change can cancel a timer that expired during a pause", () => {
     const rings: string[] = [];
     const waiting: Behavior<null> = {
       boot: () => ({
@@ -431,7 +431,7 @@ describe("nodes", () => {
     expect(Math.abs(state.wakes.at(-1)! - 30 * SECOND)).toBeLessThan(SECOND);
   });
 
-  test("a machine that throws takes its own node down, seen, and the run can go back before it", () => {
+  test("a machine that throws crashes its node and reports an error, and the run can rewind past it", () => {
     const bad = chatterScenario(4, "bad");
     const run = new Run(bad, emptyScript("chatter", 1));
     const breakReason = run.advance(60 * SECOND);
@@ -447,7 +447,7 @@ describe("nodes", () => {
     expect(run.time).toBe(61 * SECOND);
   });
 
-  test("an act that would do nothing is refused in a sentence, and nothing is done", () => {
+  test("an intervention that would have no effect is rejected with a reason and changes nothing", () => {
     const run = played(emptyScript("chatter", 1), SECOND);
     const hash = stateHash(run.world);
     expect(() => run.intervene({ at: run.time, what: { type: "resume", node: "n1" } })).toThrow(
@@ -464,7 +464,7 @@ describe("nodes", () => {
   });
 });
 
-test("every event but the first has a cause that happened before it", () => {
+test("every event comes after its cause", () => {
   const run = played({ ...emptyScript("chatter", 11), steps: randomFaults(scenario, 11, SPAN) });
   for (const event of traceOf(run)) expect(event.cause).toBeLessThan(event.id);
 });
@@ -478,7 +478,10 @@ function cutDirections(world: World): Set<string> {
   );
 }
 
-/** What a paused node had received already is handled when it resumes, cut or not. */
+/**
+ * Returns whether a delivery coincides with its node resuming. A paused node's backlog is delivered even over a cut
+ * link.
+ */
 function resumed(run: Run, event: TraceEvent): boolean {
   return run
     .events(Math.max(1, event.id - 2_000), event.id)
@@ -487,14 +490,14 @@ function resumed(run: Run, event: TraceEvent): boolean {
     );
 }
 
-/** What waited for its turn at a slow node had come through before the cut. */
+/** Returns whether the script slows this node. Its queue can hold messages that arrived before the cut. */
 function slowed(script: Script, node: string | null): boolean {
   return [...(script.initially ?? []), ...script.steps.map(({ what }) => what)].some(
     (what) => what.type === "slow" && what.node === node,
   );
 }
 
-/** Messages sent at the start, before the link was told to keep order. */
+/** Yields the IDs of messages sent at time zero, before the links became FIFO. */
 function* firstMessages(run: Run): Generator<number> {
   for (const event of run.events(1, run.trace.last))
     if (event.type === "send" && event.time === 0) yield event.message;

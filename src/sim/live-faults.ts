@@ -14,29 +14,29 @@ import type { Scenario } from "./scenario.ts";
 import { MILLISECOND, type Micros } from "./time.ts";
 import type { World } from "./world.ts";
 
-/** How much trouble: calm, rough, wild. */
+/** The chaos level: 1 is low, 2 is medium, and 3 is high. */
 export type Rate = 1 | 2 | 3;
 
-/** In each stretch of this length trouble strikes once. */
+/** The length of the intervals at each chaos level. One fault occurs at a random time in each interval. */
 const STRETCH: Readonly<Record<Rate, Micros>> = {
   1: 5_000 * MILLISECOND,
   2: 2_000 * MILLISECOND,
   3: 700 * MILLISECOND,
 };
-/** The share of strikes that make something good again, while something is broken. */
+/** The probability of repairing an active fault instead of adding a new one, at each chaos level. */
 const MERCY: Readonly<Record<Rate, number>> = { 1: 0.6, 2: 0.5, 3: 0.4 };
 
-/** Trouble that will strike: when, and what, in the world of that moment. */
+/** An upcoming random fault or repair. */
 export interface Strike {
   readonly at: Micros;
-  /** Lines that a hand might have written; none where nothing fits. */
+  /** Chooses the interventions for the world at time `at`. Returns none if nothing is possible. */
   what(world: World): readonly Intervention[];
 }
 
 /**
- * The next random trouble after a moment of a live run, within the scenario's fault model. Unlike `randomFaults`, which
- * writes a whole run's trouble beforehand, it looks at the world that it strikes, because hands strike it too. When and
- * what is drawn from the seed alone, so that the same run under the same dial meets the same trouble.
+ * Returns the next chaos mode fault after the time `after` (simulated µs), within the scenario's fault model. Unlike
+ * `randomFaults`, which plans a whole run in advance, it inspects the current world, because the user can intervene
+ * too. All draws depend only on the seed, so the same run at the same chaos level gets the same faults.
  */
 export function nextFault(scenario: Scenario, seed: Seed, after: Micros, rate: Rate): Strike {
   const stream = streamOf(seed, `trouble ${rate}`);
@@ -52,7 +52,7 @@ export function nextFault(scenario: Scenario, seed: Seed, after: Micros, rate: R
   };
 }
 
-/** Decides what one strike does. */
+/** Chooses one random fault or repair for a given world. */
 class Blow {
   private draws = 0;
   private readonly servers: readonly NodeId[];
@@ -77,7 +77,7 @@ class Blow {
     return drawAgain(this.random, this.draws++);
   }
 
-  /** What could be made good again. */
+  /** Lists the possible repairs. */
   private repairs(): (() => Intervention)[] {
     const { nodes, network } = this.world;
     const cut = [...network.directions()].some(([from, to]) => network.link(from, to)!.cut);
@@ -102,7 +102,7 @@ class Blow {
     ];
   }
 
-  /** What could be broken, each kind once. */
+  /** Lists the possible faults, with one entry per type. */
   private damages(): (() => Intervention)[] {
     const { faults } = this.scenario;
     const up = this.servers.filter((id) => this.world.node(id).status === "up");
@@ -144,7 +144,10 @@ class Blow {
     return kinds.filter((kind) => kind !== false);
   }
 
-  /** Each honest node with each treachery that its kind may; none while there are as many traitors as may be. */
+  /**
+   * Lists every pair of an honest node and a Byzantine behavior for its kind. Empty once the fault model's limit is
+   * reached.
+   */
   private waysToBetray(): readonly (readonly [NodeId, string])[] {
     const { faults, byzantineBehaviors = [] } = this.scenario;
     const honest = this.world.nodes.filter(({ traitor }) => traitor === null);
@@ -156,7 +159,7 @@ class Blow {
     );
   }
 
-  /** Two groups, neither of them empty. */
+  /** Splits the nodes into two random, nonempty groups. */
   private partition(): Intervention {
     const ids = this.scenario.nodes.map((node) => node.id);
     const alone = pick(this.draw(), ids);

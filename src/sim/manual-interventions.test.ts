@@ -1,4 +1,4 @@
-/** What hands can do to messages on their way, to timers, and to nodes that are slow or lie. */
+/** Tests interventions on in-flight messages and timers, and slow and Byzantine nodes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { emptyScript, type Intervention } from "./intervention.ts";
@@ -14,7 +14,7 @@ import { progressAt } from "./world.ts";
 
 const scenario = chatterScenario();
 
-/** A run in which every message takes 100 ms, at a moment when some are on their way. */
+/** Returns a run with 100 ms of latency on every link, stopped while some messages are in flight. */
 function slowLinks(...first: readonly Intervention[]): Run {
   const latency = { type: "fixed", value: 100 * MILLISECOND } as const;
   const all: Intervention[] = [{ type: "latency", link: null, latency }, ...first];
@@ -34,7 +34,7 @@ function deliveryOf(run: Run, message: number): Micros | undefined {
 }
 
 describe("a message that is moved", () => {
-  test("goes on from where it was put, at its own pace", () => {
+  test("continues from its new position at the same speed", () => {
     const run = slowLinks();
     const message = packetsOf(run)[0]!;
     now(run, { type: "move", message: message.id, to: 0.25 });
@@ -45,7 +45,7 @@ describe("a message that is moved", () => {
     expect(deliveryOf(run, message.id)).toBe(moved.arrives);
   });
 
-  test("at the end of its way has arrived, and overtakes what it is put before", () => {
+  test("arrives immediately if moved to the end, overtaking earlier messages", () => {
     const run = slowLinks();
     const behind = packetsOf(run).find((late) =>
       packetsOf(run).some(
@@ -61,7 +61,7 @@ describe("a message that is moved", () => {
     expect(deliveryOf(run, behind.id)!).toBeLessThan(deliveryOf(run, ahead.id)!);
   });
 
-  test("on a link that keeps order takes nothing over", () => {
+  test("never overtakes another message on a FIFO link", () => {
     const run = slowLinks({ type: "order", link: null, order: "fifo" });
     for (const { id } of packetsOf(run).toReversed())
       now(run, { type: "move", message: id, to: 0.99 });
@@ -81,7 +81,7 @@ describe("a message that is moved", () => {
 });
 
 describe("held timers", () => {
-  test("ring by hand alone, and when they are let go in the order in which they were due", () => {
+  test("fire only manually, and fire in due order when released", () => {
     const run = new Run(scenario, emptyScript("chatter", 3));
     run.seek(SECOND);
     now(run, { type: "hold", link: "timers" });
@@ -106,7 +106,7 @@ describe("held timers", () => {
 });
 
 describe("a slow node", () => {
-  test("handles one thing after another, in the order in which they came, and forgets nothing", () => {
+  test("handles events one at a time, in order of arrival, and loses none", () => {
     const by = 30 * MILLISECOND;
     const run = slowLinks();
     now(run, { type: "slow", node: "n1", by });
@@ -130,7 +130,7 @@ describe("a slow node", () => {
     expect(order.map((id) => deliveryOf(run, id))).not.toContain(undefined);
   });
 
-  test("that crashes loses what waited for its turn", () => {
+  test("loses its queued messages when it crashes", () => {
     const run = slowLinks();
     now(run, { type: "slow", node: "n1", by: 200 * MILLISECOND });
     run.seek(2 * SECOND);
@@ -146,8 +146,8 @@ describe("a slow node", () => {
   });
 });
 
-describe("a traitor", () => {
-  test("says what its treachery says, to each receiver, and is honest again when told", () => {
+describe("a Byzantine node", () => {
+  test("alters its messages per receiver until it is made honest again", () => {
     const run = slowLinks();
     now(run, { type: "traitor", node: "n2", as: "mumbles" });
     const from = run.trace.last;
@@ -171,7 +171,7 @@ describe("a traitor", () => {
   });
 });
 
-test("a setting under which nothing can run is refused, and changes nothing", () => {
+test("an invalid setting is rejected and changes nothing", () => {
   const moody = {
     ...scenario,
     validateSettings: ({ parameters }: Settings) =>
@@ -188,8 +188,8 @@ test("a setting under which nothing can run is refused, and changes nothing", ()
   expect(run.world.settings.parameters["mood"]).toBe("good");
 });
 
-describe("random trouble under a dial", () => {
-  test("stays within the fault model, strikes as often as the dial says, and the same each time", () => {
+describe("chaos mode", () => {
+  test("stays within the fault model, injects faults at the chosen rate, and is deterministic", () => {
     for (const rate of [1, 2, 3] as const) {
       const strikes: string[] = [];
       const again: string[] = [];
@@ -219,7 +219,7 @@ describe("random trouble under a dial", () => {
     }
   });
 
-  test("does nothing that the fault model does not know", () => {
+  test("injects only the fault types that the fault model allows", () => {
     const faults = {
       ...scenario.faults,
       cut: false,
@@ -244,7 +244,7 @@ describe("random trouble under a dial", () => {
 });
 
 describe("counting", () => {
-  test("a message weighs what it takes as JSON", () => {
+  test("a message's size is its length as JSON", () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
         const plain = JSON.parse(JSON.stringify(value).replaceAll(/\\./g, "x")) as unknown;
@@ -253,7 +253,7 @@ describe("counting", () => {
     );
   });
 
-  test("bytes add up over everything that was sent", () => {
+  test("the byte counter is the total size of all sent messages", () => {
     fc.assert(
       fc.property(scripts(SECOND), (script) => {
         const run = new Run(scenario, script);

@@ -1,26 +1,32 @@
 import type { Intervention, TimedIntervention } from "./intervention.ts";
 import type { World } from "./world.ts";
 
-/** What a message was that a hand acted on: in a run that differs by a step, its number may be another's. */
+/**
+ * Identifies a message by sender, receiver, and type. Message IDs are sequential, so they shift when a run is replayed
+ * with an intervention removed.
+ */
 export interface MessageRef {
   readonly from: number;
   readonly to: number;
   readonly type: string;
 }
 
-/** An intervention that finds its message again in a slightly different run. */
+/** An intervention with enough information to find its target message in a slightly different run. */
 export interface Step extends TimedIntervention {
   readonly aim?: MessageRef;
 }
 
-/** The step, with what it is aimed at in this world. Call it before it is carried out. */
+/** Adds a {@link MessageRef} to an intervention that targets a message. Call it before applying the intervention. */
 export function aimedStep(world: World, { at, what }: TimedIntervention): Step {
   const packet = "message" in what ? world.packets.get(what.message) : undefined;
   if (!packet) return { at, what };
   return { at, what, aim: { from: packet.from, to: packet.to, type: packet.message.type } };
 }
 
-/** The intervention about the message that is meant, by the number that it has in this world; null when it is not there. */
+/**
+ * Returns the step's intervention with its message ID updated for this world, or null if no matching message is in
+ * flight.
+ */
 export function aimed(world: World, { what, aim }: Step): Intervention | null {
   if (!("message" in what) || !aim) return what;
   const meant = world.packets.get(what.message);

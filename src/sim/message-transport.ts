@@ -12,24 +12,25 @@ import type { Micros } from "./time.ts";
 import type { DropReason, EventId } from "./trace.ts";
 import { progressAt, type InFlightMessage, type NodeState, type World } from "./world.ts";
 
-/** What messages need of the engine. */
+/** The parts of the engine that the message transport uses. */
 export interface TrafficHost {
   readonly world: World;
   readonly emit: Emit;
   conclude(node: NodeState | null, before: unknown): void;
-  /** Counts the nodes' reactions: messages of one reaction to one receiver have luck of their own. */
+  /** Counts node reactions, so that several messages to one receiver in the same reaction get different random values. */
   readonly reaction: number;
-  /** A number for a message's type, which salts its luck. */
+  /** Returns the salt for the random draws of a message type. */
   salt(type: string): number;
-  /** When a slow node has handled one thing more. */
+  /** Reserves a slow node's next processing slot and returns the time at which that slot ends. */
   turnOf(node: NodeState): Micros;
-  /** A message reaches a running node. */
+  /** Delivers a message to a running node. */
   deliver(node: NodeState, packet: InFlightMessage, from: NodeId, event: EventId): void;
 }
 
 /**
- * Messages from sending to arrival: latency, loss, duplication, order, cuts, holds, and hands that delay, drop, double or
- * deliver. A message's fate is decided when it is sent; it is lost when and where that shows.
+ * Carries messages from sender to receiver. It implements latency, loss, duplication, ordering, cuts, holds, and the
+ * user's interventions on messages. Whether a message is lost is decided when it is sent, but it is dropped partway
+ * along the link, where the user can see it.
  */
 export class Traffic {
   readonly stalls: Stalls;
@@ -50,13 +51,13 @@ export class Traffic {
     this.ordinalStep = new Float64Array(scenario.nodes.length);
   }
 
-  /** A node sends: chance decides here and now how long it takes and whether it is lost on the way or doubled. */
+  /** Sends a message, and immediately draws its delay and whether it will be lost or duplicated. */
   send(node: NodeState, to: NodeId, message: Message, cause: EventId): void {
     const world = this.host.world;
     const target = this.index.get(to);
     const link = target === undefined ? null : world.network.link(node.index, target);
     if (target === undefined || link === null)
-      throw new Error(`${node.spec.id} sends ${message.type} to ${to}, but no link leads there`);
+      throw new Error(`${node.spec.id} sent ${message.type} to ${to}, but they have no link`);
     const salt = this.host.salt(message.type);
     const random = drawAt(link.stream, world.time, salt + this.ordinal(target));
     hashMessage(world, salt, target);
@@ -74,7 +75,7 @@ export class Traffic {
     }
   }
 
-  /** A message's length as JSON; what is sent to several is measured once. */
+  /** Returns a message's length as JSON. The last result is cached, so a broadcast is measured only once. */
   private weigh(message: Message): number {
     if (message !== this.weighed) {
       this.weighed = message;
@@ -128,7 +129,7 @@ export class Traffic {
     let fate: InFlightMessage["fate"] = "arrives";
     let time = arrives;
     if (link.cut) {
-      // It sets out and dies at the fault line, half-way, where it can be seen.
+      // Drop the message halfway along the link, where the canvas draws the cut.
       fate = "cut";
       time = now + Math.ceil((arrives - now) / 2);
     } else if (isLost(link, random)) {
@@ -157,7 +158,7 @@ export class Traffic {
     world.queue.push(packet);
   }
 
-  /** A message has come as far as it comes by itself. */
+  /** Handles a message whose queue entry is due. It is dropped, held, delayed by the scheduler, or received. */
   arrive(packet: InFlightMessage): void {
     if (packet.waits === "turn") {
       this.handOver(packet, packet.cause);
@@ -194,7 +195,7 @@ export class Traffic {
     else this.receive(packet, packet.cause);
   }
 
-  /** A message is at its receiver, who may be slow. */
+  /** Passes a message to its receiver, or queues it if the receiver is slow. */
   private receive(packet: InFlightMessage, cause: EventId): void {
     const world = this.host.world;
     const node = world.nodes[packet.to]!;
@@ -214,7 +215,7 @@ export class Traffic {
     world.queue.push(waiting);
   }
 
-  /** A message comes to its receiver, who may be down or paused. */
+  /** Delivers a message. A paused receiver keeps it in its backlog, and a crashed receiver drops it. */
   private handOver(packet: InFlightMessage, cause: EventId): void {
     const world = this.host.world;
     const node = world.nodes[packet.to]!;
@@ -238,7 +239,7 @@ export class Traffic {
     this.host.deliver(node, packet, from, event);
   }
 
-  /** A message is lost, where it is. */
+  /** Drops a message at its current position. */
   drop(packet: InFlightMessage, reason: DropReason, cause: EventId): void {
     const world = this.host.world;
     world.packets.delete(packet.id);
@@ -253,7 +254,7 @@ export class Traffic {
     });
   }
 
-  /** The network is another from now on: what is on a direction that has been cut dies, what was held goes on. */
+  /** Switches to a new network. Messages on newly cut links are dropped, and messages on released links continue. */
   rewire(network: Network, event: EventId): void {
     const world = this.host.world;
     const old = world.network;
@@ -268,14 +269,14 @@ export class Traffic {
     }
   }
 
-  /** A hand hastens or delays a message. */
+  /** Delays a message by `by` simulated µs. A negative value makes it arrive sooner. */
   delay(packet: InFlightMessage, by: Micros): void {
     const world = this.host.world;
     if (world.network.link(packet.from, packet.to)?.conditions.order !== "fifo") {
       this.postpone(packet, by);
       return;
     }
-    // On a link that keeps order nothing overtakes: not what was sent before, nor what was sent after.
+    // On a FIFO link, the message can't overtake earlier ones, and later ones must wait for it.
     const queue = [...world.packets.values()].filter(
       (other) => other.from === packet.from && other.to === packet.to && other.waits === null,
     );
@@ -291,7 +292,7 @@ export class Traffic {
     world.tails.set(direction, Math.max(tail, world.tails.get(direction) ?? 0));
   }
 
-  /** A hand puts a message elsewhere on its link; from there it goes on at its own pace. */
+  /** Moves a message to the fraction `to` of its link. It continues from there at the same speed. */
   move(packet: InFlightMessage, to: number): void {
     const { time } = this.host.world;
     const left = packet.progress < 1 ? 1 - packet.progress : 0;
@@ -309,7 +310,7 @@ export class Traffic {
     });
   }
 
-  /** The flight goes on from where it is, or from where a hand has put it, to arrive at its new time. */
+  /** Requeues a message for its new arrival time. It continues from the position `from`, or else from where it is now. */
   private reschedule(packet: InFlightMessage, from?: number): void {
     const world = this.host.world;
     const progress = from ?? progressAt(world.packets.get(packet.id) ?? packet, world.time);
@@ -328,7 +329,7 @@ export class Traffic {
     world.queue.push(next);
   }
 
-  /** A hand delivers a message now; on a link that keeps order, with all that is ahead of it. */
+  /** Delivers a message immediately. On a FIFO link, the messages ahead of it are delivered first. */
   deliver(packet: InFlightMessage, event: EventId): void {
     const world = this.host.world;
     const link = world.network.link(packet.from, packet.to);
@@ -347,7 +348,7 @@ export class Traffic {
       if (world.packets.get(message.id) === message) this.receive(message, event);
   }
 
-  /** A hand doubles a message that is on its way. */
+  /** Duplicates an in-flight message. */
   duplicate(packet: InFlightMessage, event: EventId): void {
     const { from, to, message, id } = packet;
     const link = this.host.world.network.link(from, to);
@@ -368,7 +369,10 @@ export class Traffic {
   }
 }
 
-/** Whether a message has come to its receiver's door, or still waits at its sender: no hand and no cut reaches it there. */
+/**
+ * Returns whether a message is waiting at its receiver or its sender, where cuts and most interventions can't affect
+ * it.
+ */
 export function offTheLink(packet: InFlightMessage): boolean {
   return packet.waits !== null && packet.waits !== "hand";
 }
@@ -378,8 +382,9 @@ function isLost({ conditions: { loss } }: Link, random: RandomValue): boolean {
 }
 
 /**
- * Whether a link will lose a message of this type that is sent at `time`, in simulated µs. Chance has no state, so this is known
- * without playing the run. It holds for the first message that a reaction sends on the link.
+ * Returns a function that predicts whether a link will lose a message of this type sent at `time` (simulated µs).
+ * Random draws are stateless, so no run is needed. The prediction applies only to the first message that a reaction
+ * sends on the link.
  */
 export function willLose(type: string): (link: Link, time: Micros) => boolean {
   const salt = fingerprint(type);

@@ -5,15 +5,15 @@ import type { Micros } from "./time.ts";
 import type { EventId, TraceEvent } from "./trace.ts";
 import type { NodeState, World } from "./world.ts";
 
-/** What a monitor says of the run so far, with what proves it. */
+/** A monitor's verdict on the run so far, with its evidence. */
 export interface CheckResult {
   readonly verdict: "holds" | "violated" | "unknown";
-  /** One sentence each, when there is something to say. */
+  /** An optional one-sentence explanation for each reading level. */
   readonly eli5?: string;
   readonly expert?: string;
-  /** Of a violation: whether it broke a promise. A monitor may leave that to what the settings say when it is found. */
+  /** For a violation, whether the invariant was guaranteed. If omitted, the settings at the time of detection decide. */
   readonly guaranteed?: boolean;
-  /** The nodes and trace events that prove it. */
+  /** The nodes and trace events that serve as evidence. */
   readonly nodes?: readonly NodeId[];
   readonly events?: readonly EventId[];
 }
@@ -28,16 +28,17 @@ export interface StepView {
   readonly before: unknown;
   /** The trace events of this step, in order. */
   readonly events: readonly TraceEvent[];
-  /** Null within such a replay. */
+  /** Null if this run is itself a replay. */
   readonly replay: Replay | null;
 }
 
 /**
- * What would be found of a promise if some of what was done to the run had been done otherwise (`amend` answers how; null: not
- * at all). What a script says of later does not count. It costs a whole run: ask seldom.
+ * Replays the run with amended interventions and returns one monitor's result. Interventions scheduled after the
+ * current time are ignored. This costs a whole run, so call it rarely.
  *
- * @param monitor the promise, by its id.
- * @param spare how much longer than now it may take to break, in simulated µs.
+ * @param monitor - The monitor's ID.
+ * @param amend - Returns the replacement for an intervention, or null to remove it.
+ * @param spare - How far past the current time to keep looking for a violation, in simulated µs.
  */
 export type Replay = (
   monitor: string,
@@ -46,25 +47,31 @@ export type Replay = (
 ) => CheckResult;
 
 /**
- * A fold over the run, evaluated after every step: an invariant, a consistency check, a meter. The memory is
- * immutable and travels with checkpoints; return the very same one when nothing of interest happened, which
- * is what makes a check incremental and cheap.
+ * Checks an invariant incrementally, as a reducer that runs after every step. Its state is immutable and is saved in
+ * checkpoints. `observe` should return the same state object when nothing relevant happened, because the simulator then
+ * skips `check`.
  */
 export interface Monitor<M = unknown> {
   readonly id: string;
-  /** The promise, as the literature names it. */
+  /** The invariant's name in the literature. */
   readonly title: string;
-  /** The promise in one plain sentence. */
+  /** The invariant in one plain sentence. */
   readonly eli5: string;
   readonly source: string;
-  /** Whether the system promises this under these settings; when not, a violation is told but does not stop the run. Default: always. */
+  /**
+   * Returns whether these settings guarantee the invariant (by default, they do). If not, a violation is reported but
+   * doesn't pause the run.
+   */
   guaranteed?(settings: Settings): boolean;
   start(world: World): M;
   observe(state: M, step: StepView, world: World): M;
   check(state: M, world: World): CheckResult;
 }
 
-/** Whether a promise is spoken of: for a violation as it was when it was found, else as the settings say now. */
+/**
+ * Returns whether an invariant is guaranteed. A violation keeps the answer from when it was detected; otherwise, the
+ * current settings decide.
+ */
 export function isGuaranteed(
   monitor: Pick<Monitor, "guaranteed">,
   result: CheckResult,
@@ -73,37 +80,37 @@ export function isGuaranteed(
   return result.guaranteed ?? monitor.guaranteed?.(settings) ?? true;
 }
 
-/** A number worth watching, folded like a monitor but without a verdict. */
+/** Measures a run. It is a reducer like a monitor, but it produces values instead of a verdict. */
 export interface Metric<M = unknown> {
   readonly id: string;
   start(world: World): M;
   observe(state: M, step: StepView, world: World): M;
   read(state: M, world: World): readonly MetricValue[];
-  /** What the last step made it notice about a node; null when nothing. Asked whenever its memory has changed. */
+  /** Returns an annotation about the last step, or null. Called whenever the metric's state changes. */
   annotate?(state: M, before: M): Annotation | null;
 }
 
 /**
- * Something about a node that only an onlooker can know, such as that an answer was stale. It becomes a trace event, and
- * the node bears the word until its next operation ends.
+ * A fact about a node that only a global observer can know, such as that a response was stale. It becomes a trace
+ * event, and the node shows `word` until its next operation ends.
  */
 export interface Annotation {
   readonly node: NodeId;
-  /** One word under the node: `stale`. */
+  /** One word to show under the node, such as `stale`. */
   readonly word: string;
   readonly eli5: string;
   readonly expert: string;
-  /** The event that it is about. */
+  /** The event that the annotation refers to. */
   readonly cause: EventId;
 }
 
-/** One number on the stage. `value` null: nothing measured yet. */
+/** One number shown on the canvas. `value` is null until something has been measured. */
 export interface MetricValue {
   readonly id: string;
   readonly label: string;
   readonly value: number | null;
   readonly unit: "%" | "ms" | "";
   readonly tone: "good" | "bad" | "plain";
-  /** The nodes it speaks of (a side of a partition), if not all. */
+  /** The nodes that the value applies to, such as one side of a partition. Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
 }

@@ -1,4 +1,4 @@
-/** The monotonic clock of a node: what leases and timeouts are measured on. */
+/** Tests a node's monotonic clock, which leases and timeouts use. */
 import { expect, test } from "vitest";
 import type { Behavior, Boot, Step, NodeEvent } from "./behavior.ts";
 import type { Intervention } from "./intervention.ts";
@@ -12,7 +12,7 @@ interface Readings {
   readonly monotonic: Micros;
 }
 
-/** Reads both clocks every second of its own time. */
+/** A node that reads both clocks once per second of local time. */
 const reader: Behavior<Readings> = {
   boot: (input) => read(input),
   react: (_, event) => read(event),
@@ -30,7 +30,7 @@ const scenario = bareScenario({
   nodes: [{ id: "n1", kind: "server", behavior: reader }],
 });
 
-/** What n1 last read before `until`, with interventions at their times in seconds. */
+/** Returns n1's last clock readings at or before `until`. All times are in seconds. */
 function metricValues(
   until: number,
   ...hands: readonly (readonly [number, Intervention])[]
@@ -47,7 +47,7 @@ const set = (offset: number): Intervention => ({
   offset: offset * SECOND,
 });
 
-test("both clocks read the same until a hand sets the wall clock, which moves that one alone", () => {
+test("setting the wall clock doesn't affect the monotonic clock", () => {
   expect(metricValues(3)).toEqual({ now: 3 * SECOND, monotonic: 3 * SECOND });
   expect(metricValues(4, [1.5, set(-60)])).toEqual({ now: -56 * SECOND, monotonic: 4 * SECOND });
   expect(metricValues(6, [1.5, set(-60)], [4.5, set(0)])).toEqual({
@@ -56,13 +56,13 @@ test("both clocks read the same until a hand sets the wall clock, which moves th
   });
 });
 
-test("it goes on through a crash", () => {
+test("the monotonic clock keeps running through a crash", () => {
   const crash: Intervention = { type: "crash", node: "n1" };
   const restart: Intervention = { type: "restart", node: "n1", wiped: true };
   expect(metricValues(5, [1.5, set(60)], [2.5, crash], [5, restart]).monotonic).toBe(5 * SECOND);
 });
 
-test("it runs at the node's rate", () => {
+test("the monotonic clock runs at the node's rate", () => {
   const drift: Intervention = { type: "drift", node: "n1", rate: 500_000 };
   expect(metricValues(6, [2, drift], [3, set(-60)])).toEqual({
     now: -55.5 * SECOND,

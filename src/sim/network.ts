@@ -5,24 +5,27 @@ import type { Intervention, LinkRef } from "./intervention.ts";
 import type { Scenario } from "./scenario.ts";
 import { MILLISECOND, type Micros } from "./time.ts";
 
-/** How long Linux retransmits before it gives a connection up: `tcp_retries2` = 15 (ip-sysctl in the kernel's documentation). */
+/**
+ * How long Linux retransmits before it closes a connection, with `tcp_retries2` = 15 (ip-sysctl in the Linux
+ * documentation).
+ */
 const LINUX_TIMEOUT: Micros = 924_600 * MILLISECOND;
 
-/** One direction of one link, as it is now. */
+/** The current state of one direction of a link. */
 export interface Link {
   readonly conditions: LinkConditions;
-  /** As they were when the run began. */
+  /** The conditions at the start of the run. */
   readonly usual: LinkConditions;
-  /** Nothing gets through: it is cut, or stalled. */
+  /** True if the direction is cut or stalled. */
   readonly cut: boolean;
-  /** Where it is stalled, how long a connection over it retransmits, in simulated µs; else null. */
+  /** The retransmission timeout in simulated µs if the direction is stalled, otherwise null. */
   readonly stall: Micros | null;
   readonly held: boolean;
-  /** Whose luck decides its latencies and losses. */
+  /** The random stream for this direction's delays and losses. */
   readonly stream: number;
 }
 
-/** The conditions that scripts and hands have changed, over those of the scenario. */
+/** Link conditions set by interventions. They take precedence over the scenario's conditions. */
 interface Overrides {
   readonly all: Partial<LinkConditions>;
   readonly links: ReadonlyMap<number, Partial<LinkConditions>>;
@@ -30,8 +33,8 @@ interface Overrides {
 const NONE: Overrides = { all: {}, links: new Map() };
 
 /**
- * Who can reach whom, and how well. Immutable: an intervention makes a new one, and checkpoints share it. Nodes are
- * numbered in the scenario's order; a direction's number is `from * size + to`.
+ * The connectivity and conditions of all links. A network is immutable: interventions create new ones, and checkpoints
+ * share them. Nodes are indexed in the scenario's order, and a direction's key is `from * size + to`.
  */
 export class Network {
   readonly size: number;
@@ -45,15 +48,15 @@ export class Network {
     private readonly seed: Seed,
     private readonly index: ReadonlyMap<NodeId, number>,
     private readonly overrides: Overrides,
-    /** What was changed before the run began. */
+    /** The overrides that were in effect at the start of the run. */
     private readonly usual: Overrides,
-    /** With the timeout of those that are stalls. */
+    /** The cut directions. The value is the timeout for a stall, or null for a plain cut. */
     private readonly cuts: ReadonlyMap<number, Micros | null>,
     private readonly holds: ReadonlySet<number>,
     readonly holdAll: boolean,
-    /** The groups of the partition in force; null when there is none. */
+    /** The groups of the current partition, or null if there is none. */
     readonly partition: readonly (readonly NodeId[])[] | null,
-    /** Its timeout, where the partition is a stall. */
+    /** The partition's timeout if it is a stall, otherwise null. */
     readonly partitionStall: Micros | null,
     private readonly bridges: ReadonlySet<number>,
   ) {
@@ -78,12 +81,12 @@ export class Network {
     );
   }
 
-  /** The network of a run that begins now. */
+  /** Returns this network with its current conditions recorded as the run's baseline. */
   asUsual(): Network {
     return this.overrides === this.usual ? this : this.with({ usual: this.overrides });
   }
 
-  /** The direction between two nodes by number; null where the scenario has no link. */
+  /** Returns the direction between two node indexes, or null if the scenario has no such link. */
   link(from: number, to: number): Link | null {
     const direction = from * this.size + to;
     const known = this.cache.get(direction);
@@ -114,7 +117,7 @@ export class Network {
     };
   }
 
-  /** Whether the partition stands between two nodes. */
+  /** Returns whether the partition separates two nodes. */
   private separated(a: NodeId, b: NodeId): boolean {
     if (!this.partition) return false;
     const groupOfA = this.partition.findIndex((group) => group.includes(a));
@@ -122,21 +125,21 @@ export class Network {
     return groupOfA >= 0 && groupOfB >= 0 && groupOfA !== groupOfB;
   }
 
-  /** Every direction that exists, as pairs of node numbers. */
+  /** Yields every direction that exists, as a pair of node indexes. */
   *directions(): Generator<readonly [number, number]> {
     for (let from = 0; from < this.size; from++) {
       for (let to = 0; to < this.size; to++) if (this.link(from, to)) yield [from, to];
     }
   }
 
-  /** The directions that hands have cut, held or changed one by one, as pairs of node numbers. */
+  /** Yields the directions that were individually cut, held, or changed, as pairs of node indexes. */
   *touched(): Generator<readonly [number, number]> {
     const numbers = new Set([...this.cuts.keys(), ...this.holds, ...this.overrides.links.keys()]);
     for (const direction of numbers)
       yield [Math.floor(direction / this.size), direction % this.size];
   }
 
-  /** The network after an intervention that speaks of links; the same one when it does not. */
+  /** Returns the network after an intervention. Returns `this` if the intervention doesn't affect links. */
   after(what: Intervention): Network {
     switch (what.type) {
       case "cut":
@@ -191,7 +194,7 @@ export class Network {
   private conditioned(link: LinkRef | null, change: Partial<LinkConditions>): Network {
     const { all, links } = this.overrides;
     if (link === null) {
-      // What is set for every link replaces what was set for single ones.
+      // Setting a condition for all links clears the per-link overrides of that condition.
       const kept = new Map(
         [...links].map(([direction, own]) => [direction, without(own, change)] as const),
       );

@@ -1,6 +1,6 @@
 import type { Operation } from "./behavior.ts";
 
-/** An operation in a few words, as scripts write it: `write x 1`. */
+/** Formats an operation as it is written in scripts: `write x 1`. */
 export function describeOperation(operation: Operation): string {
   const { f, key, value } = operation;
   return [f, key, value === undefined ? undefined : formatValue(value)]
@@ -8,7 +8,7 @@ export function describeOperation(operation: Operation): string {
     .join(" ");
 }
 
-/** A client's value as people read it; nothing written yet is `nothing`. */
+/** Formats a client's value for display. Null and undefined become `nothing`. */
 export function formatValue(value: unknown): string {
   if (value === null || value === undefined) return "nothing";
   return typeof value === "object"

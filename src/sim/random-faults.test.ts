@@ -1,4 +1,6 @@
-/** Random trouble with traitors: as many as the fault model has at once, in the ways that the scenario knows, and honest in the end. */
+/**
+ * Tests that random Byzantine faults respect the fault model's limit, use the scenario's behaviors, and eventually end.
+ */
 import { expect, test } from "vitest";
 import { emptyScript } from "./intervention.ts";
 import { randomFaults } from "./random-faults.ts";
@@ -17,7 +19,7 @@ function traitors(run: Run): readonly string[] {
   return run.world.nodes.flatMap(({ traitor }) => traitor ?? []);
 }
 
-test("written beforehand: never more at once than may be, every way comes about, and in the end all are honest", () => {
+test("planned faults respect the Byzantine limit, use every behavior, and leave all nodes honest", () => {
   const seen = new Set<string>();
   let most = 0;
   for (const seed of SEEDS) {
@@ -35,7 +37,7 @@ test("written beforehand: never more at once than may be, every way comes about,
   expect([...seen].toSorted()).toEqual(["mumbles", "silent"]);
 });
 
-test("under the dial: it betrays, it repents, and never more at once than may be", () => {
+test("chaos mode makes nodes Byzantine and honest again, within the limit", () => {
   let betrayals = 0;
   let repentances = 0;
   for (const seed of SEEDS.slice(0, 20)) {
@@ -57,7 +59,7 @@ test("under the dial: it betrays, it repents, and never more at once than may be
   expect(repentances).toBeGreaterThan(5);
 });
 
-test("without traitors in the fault model nobody betrays", () => {
+test("no node becomes Byzantine unless the fault model allows it", () => {
   for (const seed of SEEDS)
     expect(randomFaults(chatter, seed, 20 * SECOND).map(({ what }) => what.type)).not.toContain(
       "traitor",

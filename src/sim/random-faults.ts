@@ -15,14 +15,14 @@ import { isLargeCluster } from "./large-cluster.ts";
 import { MILLISECOND, type Micros } from "./time.ts";
 
 /**
- * Seeded trouble within a scenario's fault model, as a hand would make it: crashes and restarts, hasty reboots, cuts of
- * one direction or both, partitions, pauses, loss, duplication, clocks that run fast or slow, traitors. At `until` everything
- * is made good again: nodes that are down restart, paused nodes resume, links heal, traitors are honest.
+ * Generates a seeded list of random faults within a scenario's fault model: crashes and restarts, quick reboots,
+ * one-way and two-way cuts, partitions, pauses, loss, duplication, clock drift, and Byzantine nodes. At `until`,
+ * crashed nodes restart, paused nodes resume, links heal, and Byzantine nodes become honest.
  *
- * Each seed draws weights of its own, some kinds of fault often and others never, soon or late (swarm testing,
- * Groce et al. 2012): a run with a bit of everything rarely gets far into any one corner.
+ * Each seed draws its own fault rate and weights, so some fault types are frequent and others never occur (swarm
+ * testing, Groce et al. 2012). A run that mixes every type rarely reaches the corner cases of any one.
  *
- * @param until when trouble ends, in simulated µs.
+ * @param until - When the faults end, in simulated µs.
  */
 export function randomFaults(scenario: Scenario, seed: Seed, until: Micros): TimedIntervention[] {
   const faults = new FaultInjector(scenario, streamOf(seed, "random trouble") >>> 0);
@@ -59,7 +59,7 @@ class FaultInjector {
   private readonly down = new Set<NodeId>();
   private readonly paused = new Set<NodeId>();
   private readonly traitors = new Set<NodeId>();
-  /** Empty in a crowd, where any two are linked. */
+  /** Empty in a large cluster, which is fully connected. */
   private readonly links: readonly (readonly [NodeId, NodeId])[];
 
   constructor(
@@ -110,7 +110,7 @@ class FaultInjector {
     return this.steps;
   }
 
-  /** The kinds of fault of this seed, each as often as it is likely. */
+  /** Returns the fault types for this seed, each repeated according to its weight. */
   private swarm(): Kind[] {
     const { faults } = this.scenario;
     const possible: Kind[][] = [
@@ -128,7 +128,10 @@ class FaultInjector {
     );
   }
 
-  /** Several nodes go down and come back at once, as after a blink of the power or a hasty upgrade. */
+  /**
+   * Crashes and quickly restarts up to three nodes in a row, as in a power glitch or a rushed upgrade. Returns the end
+   * time.
+   */
   private reboot(start: Micros, until: Micros): Micros {
     let at = start;
     const free = this.scenario.faults.down - this.down.size - this.paused.size;
@@ -199,7 +202,7 @@ class FaultInjector {
     return [from.id, to.id];
   }
 
-  /** A share up to the greatest allowed, in the steps that scripts can write. */
+  /** Returns a random fraction up to the given maximum, rounded to 0.1% so that a script can represent it exactly. */
   private share(most: number): number {
     return Math.round(most * fraction(this.random()) * 1_000) / 1_000;
   }
@@ -209,7 +212,7 @@ class FaultInjector {
     return fit.length === 0 ? null : pick(this.random(), fit);
   }
 
-  /** An honest node turns traitor, in any way that its kind may. */
+  /** Gives a random honest node one of the Byzantine behaviors for its kind. */
   private betray(): Intervention | null {
     const { nodes, faults, byzantineBehaviors = [] } = this.scenario;
     if (this.traitors.size >= (faults.traitors ?? 0)) return null;

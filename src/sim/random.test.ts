@@ -5,7 +5,7 @@ import { between, drawAgain, drawAt, exponential, fraction, streamOf } from "./r
 const draws = (name: string, count: number) =>
   Array.from({ length: count }, (_, i) => drawAt(streamOf(7, name), i * 1_000, 1));
 
-test("a draw depends on nothing but seed, stream, moment and purpose", () => {
+test("a draw depends only on the seed, stream, time, and salt", () => {
   fc.assert(
     fc.property(
       fc.maxSafeNat(),
@@ -22,28 +22,28 @@ test("a draw depends on nothing but seed, stream, moment and purpose", () => {
   );
 });
 
-test("draws are spread evenly: every tenth of the range gets its share", () => {
+test("draws are uniform across ten buckets", () => {
   const counts = Array.from({ length: 10 }, () => 0);
   for (const draw of draws("n1>n2", 100_000)) counts[Math.floor(fraction(draw) * 10)]!++;
   // Six standard deviations of a binomial with p = 1/10.
   for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(6 * Math.sqrt(9_000));
 });
 
-test("two streams know nothing of each other", () => {
+test("two streams are uncorrelated", () => {
   const a = draws("n1>n2", 50_000).map(fraction);
   const b = draws("n2>n1", 50_000).map(fraction);
   const covariance = a.reduce((sum, x, i) => sum + (x - 0.5) * (b[i]! - 0.5), 0) / a.length;
   expect(Math.abs(covariance / (1 / 12))).toBeLessThan(0.03);
 });
 
-test("successive moments of a stream know nothing of each other", () => {
+test("successive draws of a stream are uncorrelated", () => {
   const a = draws("n1", 50_000).map(fraction);
   const covariance =
     a.slice(1).reduce((sum, x, i) => sum + (x - 0.5) * (a[i]! - 0.5), 0) / a.length;
   expect(Math.abs(covariance / (1 / 12))).toBeLessThan(0.03);
 });
 
-test("between covers its ends and nothing beyond", () => {
+test("between includes both bounds and stays within them", () => {
   fc.assert(
     fc.property(fc.nat(1_000), fc.nat(1_000), fc.nat(0xffffffff), (low, span, random) => {
       const value = between(random, low, low + span);
@@ -55,7 +55,7 @@ test("between covers its ends and nothing beyond", () => {
   expect(between(0xffffffff, 3, 9)).toBe(9);
 });
 
-test("the exponential has mean 1, variance 1 and forgets its past", () => {
+test("the exponential distribution has mean 1 and variance 1, and is memoryless", () => {
   const values = Array.from({ length: 100_000 }, (_, i) => exponential(drawAgain(12_345, i)));
   const mean = values.reduce((sum, x) => sum + x, 0) / values.length;
   const variance = values.reduce((sum, x) => sum + (x - mean) ** 2, 0) / values.length;

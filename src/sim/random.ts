@@ -1,15 +1,15 @@
 import type { Micros } from "./time.ts";
 
 /**
- * Seeded chance without hidden state.
+ * Stateless, seeded random numbers.
  *
- * A draw is a pure function of the seed, whose luck it is (a link, a node), when it falls and for what. There is
- * no generator to advance: adding a node, or drawing once more elsewhere, leaves everybody else's luck alone, and a
- * checkpoint has no generator to save. The mixing is MurmurHash3's 32-bit finalizer (Appleby 2011), three rounds.
+ * A draw is a pure function of the seed, a stream (one per link or node), the time, and a salt. There is no generator
+ * to advance, so adding a node or a draw doesn't change any other draw, and checkpoints have no generator state to
+ * save. The mixing function is three rounds of MurmurHash3's 32-bit finalizer (Appleby 2011).
  */
 export type Seed = number;
 
-/** 32 evenly spread bits, as an unsigned integer. */
+/** A uniformly distributed, unsigned 32-bit integer. */
 export type RandomValue = number;
 
 const GOLDEN = 0x9e3779b9;
@@ -22,54 +22,54 @@ export function mix(value: number): number {
   return h ^ (h >>> 16);
 }
 
-/** A 32-bit fingerprint of a text (FNV-1a, then mixed). Not cryptographic. */
+/** Returns a 32-bit hash of a string (FNV-1a, then {@link mix}). Not cryptographic. */
 export function fingerprint(text: string): number {
   let h = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
   return mix(h);
 }
 
-/** The key of one stream: give each link and node its own name. */
+/** Returns the key of a named random stream. Give each link and node its own name. */
 export function streamOf(seed: Seed, name: string): number {
   return mix(mix((seed >>> 0) ^ GOLDEN) ^ fingerprint(name) ^ mix((seed / 0x1_0000_0000) | 0));
 }
 
-/** The stream's draw at a moment, for a purpose (`salt` tells apart draws of the same moment). */
+/** Returns the stream's random value at a simulated time. `salt` distinguishes draws at the same time. */
 export function drawAt(stream: number, time: Micros, salt: number): RandomValue {
   const high = (time / 0x1_0000_0000) | 0;
   return mix(mix(mix(stream ^ time) ^ salt) + high) >>> 0;
 }
 
-/** The n-th further draw from one draw: lets a pure function that was handed one number use several. */
+/** Derives the nth additional random value from `random`, so that a pure function can make several draws. */
 export function drawAgain(random: RandomValue, n: number): RandomValue {
   return mix(mix(random ^ 0x51ed270b) + Math.imul(n + 1, GOLDEN)) >>> 0;
 }
 
-/** A fraction in [0, 1). */
+/** Maps a random value to a fraction in [0, 1). */
 export function fraction(random: RandomValue): number {
   return random / 0x1_0000_0000;
 }
 
-/** An integer between `low` and `high`, both included. */
+/** Maps a random value to an integer from `low` to `high`, inclusive. */
 export function between(random: RandomValue, low: number, high: number): number {
   return low + Math.floor(fraction(random) * (high - low + 1));
 }
 
-/** True with the given probability in [0, 1]. */
+/** Returns true with the given probability, from 0 to 1. */
 export function happens(random: RandomValue, probability: number): boolean {
   return fraction(random) < probability;
 }
 
-/** One of the items, evenly. Throws on an empty list. */
+/** Picks an item uniformly at random. Throws a RangeError if the list is empty. */
 export function pick<T>(random: RandomValue, items: readonly T[]): T {
   const item = items[between(random, 0, items.length - 1)];
-  if (item === undefined) throw new RangeError("pick: nothing to pick from");
+  if (item === undefined) throw new RangeError("pick: the list is empty");
   return item;
 }
 
 /**
- * An exponentially distributed fraction with mean 1, by von Neumann's comparison method (1951): additions and
- * comparisons only, so that every engine agrees to the last bit where `Math.log` need not.
+ * Samples the exponential distribution with mean 1, using von Neumann's comparison method (1951). It needs only
+ * additions and comparisons, so all JavaScript engines give identical results, which `Math.log` doesn't guarantee.
  */
 export function exponential(random: RandomValue): number {
   let draws = 0;

@@ -6,7 +6,7 @@ import { applySetting } from "./settings.ts";
 import { formatDuration } from "./time.ts";
 import type { NodeState, World } from "./world.ts";
 
-/** Why an action would do nothing at this moment, in one sentence; null when it would do something. */
+/** Returns a one-sentence reason if the intervention would have no effect on this world, otherwise null. */
 export function rejectionReason(
   world: World,
   what: Intervention,
@@ -14,7 +14,7 @@ export function rejectionReason(
 ): string | null {
   switch (what.type) {
     case "crash":
-      return world.node(what.node).status === "crashed" ? `${what.node} is down already` : null;
+      return world.node(what.node).status === "crashed" ? `${what.node} is already crashed` : null;
     case "restart":
       return world.node(what.node).status === "crashed"
         ? null
@@ -30,8 +30,8 @@ export function rejectionReason(
       if (node.timers.some((timer) => what.timer === null || timer.label === what.timer))
         return null;
       return what.timer === null
-        ? `no timer of ${what.node} is running`
-        : `${what.node} has no ${what.timer} running`;
+        ? `${what.node} has no running timers`
+        : `${what.node} has no running “${what.timer}” timer`;
     }
     case "set":
     case "rule":
@@ -42,7 +42,7 @@ export function rejectionReason(
       return byzantineRejection(world, what.node, what.as);
     case "lie":
       return claimOf(world.node(what.node).lies, what.to, what.topic) === what.claim
-        ? `${what.node} already tells ${what.to} that`
+        ? `${what.node} is already telling ${what.to} that`
         : null;
     case "drop":
     case "duplicate":
@@ -80,12 +80,13 @@ function messageRejection(world: World, message: MessageId, act: string): string
   const packet = world.packets.get(message);
   if (!packet) return `m${message} is not in flight at ${formatDuration(world.time)}`;
   const receiver = world.nodes[packet.to]!.spec.id;
-  if (packet.waits === "node") return `m${message} has arrived and waits for ${receiver} to resume`;
+  if (packet.waits === "node")
+    return `m${message} has arrived and is waiting for ${receiver} to resume`;
   if (packet.waits === "turn")
-    return `m${message} has arrived and waits for its turn at ${receiver}, which is slow`;
+    return `m${message} has arrived and is waiting for its turn at ${receiver}, which is slow`;
   if (packet.waits === "retransmission" && act !== "duplicate")
-    return `m${message} waits at its sender until a retransmission gets through`;
+    return `m${message} is waiting at its sender until a retransmission gets through`;
   if (act === "deliver" && world.network.link(packet.from, packet.to)?.cut)
-    return `m${message} cannot be delivered: its link is cut`;
+    return `m${message} can’t be delivered because its link is cut`;
   return null;
 }

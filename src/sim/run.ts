@@ -13,22 +13,22 @@ import { isOfClient, TraceLog } from "./trace-log.ts";
 import { scenarioAt } from "./variant.ts";
 import type { World } from "./world.ts";
 
-/** One future: the interventions that lead through it and what has been played of it. */
+/** One timeline of a run: its interventions, and the checkpoints and trace of the part that has been played. */
 export interface Branch {
   readonly id: number;
   readonly parent: number | null;
-  /** Where it left its parent, and the last trace event that both share. */
+  /** The time at which it forked from its parent, and the last trace event that they share. */
   readonly from: Micros;
   readonly fromEvent: EventId;
-  /** What the hand did that started it (`crash n1`, `undo crash n1`); null for the first. */
+  /** The user action that created the branch (`crash n1`, `undo crash n1`). Null for the first branch. */
   readonly startedBy: string | null;
-  /** What the hand did that left it behind, if it did. */
+  /** The user action that last forked another branch from this one, or null. */
   leftFor: string | null;
-  /** What the learner calls it; null while it has no name of its own. */
+  /** The name that the user gave the branch, or null. */
   name: string | null;
-  /** It was only gone over to, by undo or redo, and nothing has been done in it. */
+  /** True if undo or redo created the branch and the user hasn't intervened in it yet. */
   untouched: boolean;
-  /** In the order of time; those beyond `end` are still to come. */
+  /** The interventions in time order. Those after `end` haven't been applied yet. */
   steps: readonly TimedIntervention[];
   readonly checkpoints: Checkpoints;
   readonly trace: TraceLog;
@@ -37,7 +37,7 @@ export interface Branch {
   endStep: number;
 }
 
-/** An action that makes no sense at this moment; nothing was done. The message is one sentence. */
+/** Thrown when an action isn't possible at the current time. The run is unchanged. The message is one sentence. */
 export class ActionError extends Error {
   override readonly name = "ActionError";
 }
@@ -48,7 +48,7 @@ function sharedSteps(a: readonly TimedIntervention[], b: readonly TimedIntervent
   return shared;
 }
 
-/** Whether two lists lead through the same future. */
+/** Returns whether two lists contain the same interventions at the same times. */
 export function sameSteps(
   a: readonly TimedIntervention[],
   b: readonly TimedIntervention[],
@@ -60,14 +60,14 @@ function sameStep(a: TimedIntervention, b: TimedIntervention): boolean {
   return a === b || (a.at === b.at && formatIntervention(a.what) === formatIntervention(b.what));
 }
 
-/** How many trace events a lane keeps at hand; older ones are made again when asked for. */
+/** How many trace events a branch keeps in memory. Older ones are regenerated on demand. */
 const TRACE_BUDGET = 400_000;
-/** How many futures are kept; beyond that the oldest is let go. */
+/** The maximum number of branches. Beyond that, the oldest one is discarded. */
 const MAX_BRANCHES = 40;
 
 /**
- * One step if it falls at `limit` or before: queue entries of an instant come before interventions of it. Answers
- * how many interventions have been applied then, or null when there was no step.
+ * Takes one step if one is due at or before `limit`. Queue entries run before interventions with the same time. Returns
+ * the new count of applied interventions, or null if no step was due.
  */
 function stepOnce(
   engine: Driver,
@@ -83,23 +83,23 @@ function stepOnce(
 }
 
 /**
- * A run with its past: plays on, goes to any moment, forks when a hand acts in the past, and returns to the
- * futures left behind. What it shows depends on the script and the playhead alone.
+ * A simulation with history. It can play forward, seek to any time, fork when the user intervenes in the past, and
+ * switch between branches. Its state depends only on the script and the playhead.
  */
 export class Run<S extends Scenario = Scenario> {
-  /** As it stands under the script's choices at the start. */
+  /** The scenario's variant for the script's initial settings and seed. */
   readonly scenario: S;
   readonly branches: Branch[];
   branch: Branch;
   private readonly engine: Driver;
   private readonly initial: Settings;
-  /** How many of the lane's interventions lie behind the playhead. */
+  /** How many of the branch's interventions have been applied at the playhead. */
   private applied = 0;
   private branchCount = 1;
-  /** Set while a stretch is played only to see where it leads. */
+  /** Suppresses trace events while `record` plays ahead to compute the hash. */
   private muted = false;
 
-  /** @param script must have been checked against the scenario's vocabulary. */
+  /** @param script - A script that has already been validated against the scenario's schema. */
   constructor(
     scenario: S,
     readonly script: Script,
@@ -144,7 +144,7 @@ export class Run<S extends Scenario = Scenario> {
     return scenario.player?.(options) ?? new Engine(scenario, script.seed, initial, options);
   }
 
-  /** Sends the trace to a lane's log. */
+  /** Directs new trace events to a branch's log. */
   private readonly follow: (branch: Branch) => void;
 
   /** The world at the playhead. Read only. */
@@ -160,7 +160,7 @@ export class Run<S extends Scenario = Scenario> {
     return this.branch.trace;
   }
 
-  /** The fingerprint of the run at the playhead. */
+  /** Returns the run hash at the playhead. */
   hash(): string {
     return this.engine.hash();
   }
@@ -168,8 +168,8 @@ export class Run<S extends Scenario = Scenario> {
   // ── Moving ──────────────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * Plays on to `to`. Stops early at an alarm (the step that raised it has happened), or when `enough`, which is asked
-   * after every 64 steps, says so: then the playhead stands where it got to.
+   * Plays forward to `to` (simulated µs). Stops early and returns the reason after a step that violates an invariant or
+   * throws. Also stops if `enough`, which is called every 64 steps, returns true.
    */
   advance(to: Micros, enough?: () => boolean): BreakReason | null {
     this.engine.breakReason = null;
@@ -183,8 +183,8 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   /**
-   * Goes to a time, past or future, whatever happens on the way. Everything due at that time has happened. False when `enough`,
-   * which is asked after every 64 steps, has stopped it before: the same call then goes on from there.
+   * Moves the playhead to any time, including all events due at that time, without stopping for violations. Returns
+   * false if `enough`, which is called every 64 steps, interrupted it. Call it again to continue.
    */
   seek(to: Micros, enough?: () => boolean): boolean {
     const checkpoint = this.branch.checkpoints.beforeTime(to);
@@ -195,14 +195,17 @@ export class Run<S extends Scenario = Scenario> {
     return true;
   }
 
-  /** One queue entry or intervention on. Answers what alarm it raised; false when nothing is ever due again. */
+  /**
+   * Processes one queue entry or intervention. Returns its break reason or null, or false if nothing is left to
+   * process.
+   */
   stepForward(): BreakReason | null | false {
     this.engine.breakReason = null;
     if (!this.stepWithin(Number.MAX_SAFE_INTEGER)) return false;
     return this.engine.breakReason;
   }
 
-  /** To before the last queue entry or intervention. False at the beginning. */
+  /** Rewinds to before the last queue entry or intervention. Returns false at the start of the run. */
   stepBack(): boolean {
     if (this.world.steps === 0) {
       if (this.time > 0) this.restore(this.branch.checkpoints.beforeStep(0));
@@ -212,14 +215,14 @@ export class Run<S extends Scenario = Scenario> {
     return true;
   }
 
-  /** To just after the given step. */
+  /** Moves the playhead to just after the given step. */
   seekStep(step: number): void {
     if (step < this.world.steps) this.restore(this.branch.checkpoints.beforeStep(step));
     while (this.world.steps < step && this.stepWithin(Number.MAX_SAFE_INTEGER)) continue;
     this.engine.breakReason = null;
   }
 
-  /** To just after a trace event that has been played. */
+  /** Moves the playhead to just after a trace event that has already been played. */
   seekEvent(id: EventId): void {
     const last = Math.min(id, this.trace.last);
     if (last <= this.world.lastEvent) this.restore(this.branch.checkpoints.beforeEvent(last));
@@ -266,9 +269,10 @@ export class Run<S extends Scenario = Scenario> {
   // ── Acting ──────────────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * A hand acts. At the playhead at once; at an earlier time the playhead goes back there; at a later one it is
-   * written into the script and the playhead stays. Where that would change what has been played, a new lane
-   * begins and the old one stays. @throws ActionError when it would do nothing at the playhead.
+   * Adds an intervention. If its time is now or earlier, seeks there and applies it. If its time is later, schedules it
+   * without moving the playhead. Forks a new branch if this would change what has already been played.
+   *
+   * @throws ActionError if the intervention is applied and would have no effect, or if the run is a recording.
    */
   intervene(action: TimedIntervention): BreakReason | null {
     if (this.scenario.player) throw new ActionError(UNCHANGEABLE);
@@ -295,7 +299,10 @@ export class Run<S extends Scenario = Scenario> {
     return this.engine.breakReason;
   }
 
-  /** What is due at this very instant happens before a hand acts in it. */
+  /**
+   * Processes one step that is due at the current time, since those come before a new intervention. Returns false if
+   * there is none.
+   */
   private settleInstant(): boolean {
     const next = this.branch.steps[this.applied];
     if (next !== undefined && next.at <= this.time) return this.stepWithin(this.time);
@@ -325,7 +332,7 @@ export class Run<S extends Scenario = Scenario> {
     this.fork(formatIntervention(what), old.steps.slice(0, this.applied));
   }
 
-  /** Begins a lane here; `because` says what the hand did. */
+  /** Starts a new branch at the playhead. `because` describes the user's action. */
   private fork(because: string, steps: readonly TimedIntervention[]): void {
     const old = this.branch;
     const world = this.world;
@@ -354,18 +361,21 @@ export class Run<S extends Scenario = Scenario> {
       );
   }
 
-  /** Goes over to another lane, at the same time where it reaches so far. @throws ActionError when there is none. */
+  /**
+   * Switches to another branch, at the current time or at its end if that is earlier.
+   * @throws ActionError if it doesn't exist.
+   */
   switchBranch(id: number): void {
     const branch = this.branchOf(id);
     this.goOver(branch, Math.min(this.time, branch.end));
   }
 
-  /** Gives a lane a name of its own, or with null takes it away. @throws ActionError when there is no such lane. */
+  /** Names a branch, or clears its name if `name` is null. @throws ActionError if the branch doesn't exist. */
   nameBranch(id: number, name: string | null): void {
     this.branchOf(id).name = name;
   }
 
-  /** Lets a lane go for good. @throws ActionError when it is the one that is shown. */
+  /** Deletes a branch. @throws ActionError if it is the current branch or doesn't exist. */
   dropBranch(id: number): void {
     const branch = this.branchOf(id);
     if (branch === this.branch)
@@ -376,9 +386,11 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   /**
-   * Goes to the future of exactly these interventions: a lane that has them, or else a new one that parts where they
-   * differ from the present lane's. A lane that was only gone over to in this way is let go when it is left.
-   * @param steps in the order of time. @param because what the hand did, for the lanes' names.
+   * Switches to the branch with exactly these interventions. If there is none, forks the current branch at the first
+   * difference. A branch created this way is discarded when `adopt` leaves it, unless the user intervened in it.
+   *
+   * @param steps - The interventions, in time order.
+   * @param because - The user's action, for the branch labels.
    */
   adopt(steps: readonly TimedIntervention[], time: Micros, because: string): void {
     const old = this.branch;
@@ -415,12 +427,12 @@ export class Run<S extends Scenario = Scenario> {
 
   // ── Telling ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** A trace event of this lane; one that was let go is made again. Null when it has not happened. */
+  /** Returns a trace event of this branch, regenerating it if it was evicted. Returns null if it hasn't happened. */
   event(id: EventId): TraceEvent | null {
     return this.trace.get(id) ?? this.events(id, id)[0] ?? null;
   }
 
-  /** The trace events numbered `from` to `to` that have been played. */
+  /** Returns the trace events with IDs from `from` to `to`, inclusive, that have been played. */
   events(from: EventId, to: EventId): TraceEvent[] {
     const kept = [...this.trace.range(from, to)];
     const missing = Math.min(to, this.trace.first - 1, this.trace.last);
@@ -428,7 +440,7 @@ export class Run<S extends Scenario = Scenario> {
     return [...this.remake(Math.max(1, from), missing), ...kept];
   }
 
-  /** The calls and returns of clients up to the playhead. */
+  /** Returns the clients' call and return events up to the playhead. */
   history(): readonly TraceEvent[] {
     const { lastEvent } = this.world;
     return this.trace.hasHistory(lastEvent)
@@ -436,7 +448,7 @@ export class Run<S extends Scenario = Scenario> {
       : this.events(1, lastEvent).filter(isOfClient);
   }
 
-  /** Plays a stretch again, aside, for its trace. */
+  /** Regenerates a range of trace events by replaying from a checkpoint in a separate engine. */
   private remake(from: EventId, to: EventId): TraceEvent[] {
     const found: TraceEvent[] = [];
     const sink = (event: TraceEvent) => {
@@ -452,7 +464,7 @@ export class Run<S extends Scenario = Scenario> {
     return found;
   }
 
-  /** The world one step before the playhead, looked at aside; null at the beginning. Read only. */
+  /** Returns the world one step before the playhead without moving it, or null at the start. Don't modify the result. */
   before(): World | null {
     const target = this.world.steps - 1;
     if (target < 0) return null;
@@ -465,13 +477,13 @@ export class Run<S extends Scenario = Scenario> {
     return aside.world;
   }
 
-  /** The script of a whole lane, with all that is still to come in it. */
+  /** Returns the script of a whole branch, including interventions that haven't been applied yet. */
   scriptOf(id: number): Script {
     const { steps } = this.branchOf(id);
     return { ...this.script, version: this.scenario.version, steps };
   }
 
-  /** The script up to the playhead, with the fingerprint of what it leads to. */
+  /** Returns the script up to the playhead, with its end time and run hash. */
   record(): Script {
     const here = this.world;
     this.muted = true;
@@ -494,7 +506,7 @@ export class Run<S extends Scenario = Scenario> {
     };
   }
 
-  /** The lane's name: what left it behind, or what started it. */
+  /** Returns the branch's name, or else a label based on the action that forked from it or created it. */
   labelOf(branch: Branch): string {
     if (branch.name !== null) return branch.name;
     if (branch !== this.branch && branch.leftFor !== null) return `before you ${branch.leftFor}`;

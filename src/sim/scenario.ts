@@ -9,77 +9,77 @@ import type { Micros } from "./time.ts";
 import type { Choices } from "./variant.ts";
 import type { InFlightMessage, World } from "./world.ts";
 
-/** One participant. */
+/** The definition of one node. */
 export interface NodeSpec {
   readonly id: NodeId;
-  /** Nodes of one kind know each other as peers and share a presenter: `server`, `client`, … */
+  /** The node's role, such as `server` or `client`. Nodes of the same kind are peers and share a renderer. */
   readonly kind: string;
   readonly behavior: Behavior;
   readonly config?: unknown;
-  /** What its disk holds at the first start; nothing by default. */
+  /** The contents of the disk at the first boot. Empty by default. */
   readonly disk?: Disk;
-  /** What another node hears when this one crashes: the operating system closes its connections. */
+  /** A message that is sent when this node crashes. It models the operating system closing the node's connections. */
   readonly closes?: { readonly to: NodeId; readonly message: Message };
 }
 
-/** The nodes' names by kind, in order: what a {@link Boot} tells of them. */
+/** Groups node IDs by kind, in order, for the `members` field of {@link Boot}. */
 export function membersOf(nodes: readonly NodeSpec[]): Readonly<Record<string, readonly NodeId[]>> {
   const members: Record<string, NodeId[]> = {};
   for (const { kind, id } of nodes) (members[kind] ??= []).push(id);
   return members;
 }
 
-/** What random trouble may do here; a fault outside the model is not held against the protocol. */
+/** The faults that can be injected at random. A fault outside this model doesn't count against the protocol. */
 export interface FaultModel {
   readonly crash: boolean;
-  /** Directions and whole links may be cut. */
+  /** Whether links can be cut, in one or both directions. */
   readonly cut: boolean;
   readonly partition: boolean;
-  /** Its real systems speak TCP: cuts and partitions may be stalls (`stall.ts`), too. */
+  /** Whether cuts and partitions can also be stalls (`stall.ts`). Set it if real implementations use TCP. */
   readonly stall?: boolean;
   readonly pause: boolean;
-  /** The largest share of lost messages, 0 to 1. */
+  /** The maximum loss rate, from 0 to 1. */
   readonly loss: number;
   readonly duplication: number;
-  /** Clock rates between 1 - drift and 1 + drift; 0 for true clocks. */
+  /** Clock rates range from 1 - drift to 1 + drift. Use 0 for accurate clocks. */
   readonly drift: number;
-  /** How many nodes may be down at once. */
+  /** How many nodes can be crashed or paused at the same time. */
   readonly down: number;
-  /** How many nodes may be traitors at once, by the scenario's treacheries; none where it is left out. */
+  /** How many nodes can be Byzantine at the same time. Defaults to 0. */
   readonly traitors?: number;
 }
 
-/** One way to betray: what a Byzantine node of this protocol says in place of the truth. */
+/** A predefined way for a Byzantine node to alter its outgoing messages. */
 export interface ByzantineBehavior {
-  /** As scripts write it: `lies`. */
+  /** The ID used in scripts: `lies`. */
   readonly id: string;
   readonly label: string;
   readonly help: string;
-  /** The kinds of node that may. */
+  /** The kinds of node that can have this behavior. */
   readonly kinds: readonly string[];
   /**
-   * What goes out in place of the message that the protocol wanted to send; null: nothing goes. Pure; asked for each
-   * receiver, so that a traitor may tell everybody something else.
+   * Returns the message to send instead of `message`, or null to send nothing. It must be pure. It is called once per
+   * receiver, so a node can send different messages to different receivers.
    */
   says(message: Message, about: { readonly from: NodeId; readonly to: NodeId }): Message | null;
 }
 
-/** An operation that a hand may ask of a client: `client c1 write x 1`. */
+/** An operation that the user can give a client: `client c1 write x 1`. */
 export interface OperationSpec {
   readonly f: string;
   readonly label: string;
   readonly arguments: readonly ("key" | "value")[];
 }
 
-/** The object that clients ask about, as judges of whole histories (`src/checker`) take it. */
+/** Describes the object that clients operate on, for the history checkers in `src/checker`. */
 export interface SharedObject {
-  /** What it was before the run, as operations that would have made it so, with their answers. Left out: it was empty. */
+  /** The object's initial state, as the operations and results that would produce it. If omitted, it starts empty. */
   readonly initially?: readonly { readonly operation: Operation; readonly value?: unknown }[];
-  /** A client's operation in the terms of the judges' models, where its own are others. */
+  /** Translates a client operation into the equivalent operation of the checker's model. */
   asModeled?(this: void, operation: Operation, client: NodeId): Operation;
 }
 
-/** What a choice at the start may change of a scenario. Its name, its settings and its rules stay. */
+/** The parts of a scenario that its initial settings can override. The ID, parameters, and rules are fixed. */
 export type Variant<S extends Scenario = Scenario> = Partial<
   Omit<
     S,
@@ -87,57 +87,57 @@ export type Variant<S extends Scenario = Scenario> = Partial<
   >
 >;
 
-/** Everything that a run is made of, but for seed and interventions. */
+/** Everything that defines a run, except for the seed and the interventions. */
 export interface Scenario {
   readonly id: string;
-  /** Goes up when the same script may give another run. */
+  /** Increment this when the same script could produce a different run. */
   readonly version: number;
   readonly nodes: readonly NodeSpec[];
   /**
-   * The conditions of a direction where they differ from neutral; null where there is no link, which in a crowd
-   * (`crowd.ts`) there always is.
+   * Returns the conditions of a link direction that differ from the defaults, or null if there is no link. It must
+   * never return null in a large cluster (`large-cluster.ts`).
    */
   links(from: NodeSpec, to: NodeSpec): Partial<LinkConditions> | null;
   /**
-   * An adversary that sees the whole world and chooses the order of messages: how much longer a message that has reached its receiver
-   * is held back, in simulated µs. Asked once for each message; it cannot lose one. Pure.
+   * An adversarial scheduler that sees the whole world. Returns how much longer to delay a message that has reached its
+   * receiver, in simulated µs. It is called once per message, can't drop messages, and must be pure.
    */
   scheduler?(packet: InFlightMessage, world: World): Micros;
   readonly parameters: readonly Parameter[];
   /**
-   * What is different under these choices of the knobs that are turned before the start (`Parameter.atStart`), each of which
-   * has its value here. Under their first values, the scenario as it stands. `seed` is the run's seed if
-   * `variantUsesSeed` is set, and 1 otherwise. Pure.
+   * Returns the overrides for these values of the `atStart` parameters. `choices` has a value for each of them. With
+   * the default values, the result must match the base scenario. `seed` is the run's seed if `variantUsesSeed` is set,
+   * and 1 otherwise. It must be pure.
    */
   variant?(choices: Choices, seed: number): Variant;
   /** Set this if `variant` depends on the seed, for example to choose a hidden fault. Variants are then cached per seed. */
   readonly variantUsesSeed?: boolean;
   readonly rules: readonly Rule[];
   /**
-   * Why nothing can run under these settings, in one sentence that names what to turn instead (R > N, a quorum of none);
-   * null, and by default, when it can. Such settings are refused, in the page and in scripts. Pure.
+   * Returns null if the settings are valid. Otherwise (R > N, for example), returns one sentence that says what to
+   * change, and both the UI and scripts reject the settings. It must be pure. By default, all settings are valid.
    */
   validateSettings?(settings: Settings): string | null;
   readonly monitors: readonly Monitor[];
   readonly metrics: readonly Metric[];
   readonly faults: FaultModel;
-  /** What a traitor may say here; nothing by default. */
+  /** The available Byzantine behaviors. None by default. */
   readonly byzantineBehaviors?: readonly ByzantineBehavior[];
-  /** What a hand may have a traitor lie about; nothing by default. */
+  /** The topics that the user can make a Byzantine node lie about. None by default. */
   readonly topics?: readonly Topic[];
   readonly operations: readonly OperationSpec[];
-  /** Left out: what clients ask is in the judges' terms, and there was nothing before. */
+  /** If omitted, the object starts empty and client operations already match the checker's models. */
   readonly object?: SharedObject;
-  /** Keys that hands and the workload use. */
+  /** The keys that the user and the workload operate on. */
   readonly keys: readonly string[];
   /** The labels of timers that `fire` may name. */
   readonly timers: readonly string[];
   /**
-   * Timers that a hand may tell whom they concern, with the words that may follow: `fire p nextLetter to q`. The timer's event then
-   * has `to`. No node is told to turn to itself.
+   * The timers that accept a recipient, and the valid recipients of each: `fire p nextLetter to q`. The timer's event
+   * then has a `to` field. A node can't be its own recipient.
    */
   readonly receivers?: Readonly<Record<string, readonly string[]>>;
-  /** How long after the last fault the system has to be well again, in simulated µs. */
+  /** How long the system has to recover after the last fault, in simulated µs. */
   readonly recovery: Micros;
   /** Creates a driver that replaces the engine, to play back a fixed run. Such a run rejects interventions. */
   player?(options: JournalOptions): Driver;

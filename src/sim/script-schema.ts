@@ -4,37 +4,37 @@ import { membersOf, type Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
 import { scenarioAt, type Choices } from "./variant.ts";
 
-/** The words that a script of one scenario may use. */
+/** The names and values that are valid in one scenario's scripts. */
 export interface ScriptSchema {
   readonly nodes: readonly NodeId[];
   readonly clients: readonly NodeId[];
   readonly parameters: Readonly<Record<string, readonly string[]>>;
-  /** The knobs that are turned before the start. */
+  /** The IDs of the parameters that can be set only before the run starts. */
   readonly atStart: readonly string[];
   readonly rules: readonly string[];
   readonly timers: readonly string[];
-  /** What may follow `to`, by the timer. */
+  /** The valid recipients after `to`, by timer. */
   readonly receivers: ReadonlyMap<string, readonly string[]>;
   /** The arguments of each client operation. */
   readonly operations: Readonly<Record<string, readonly ("key" | "value")[]>>;
   readonly keys: readonly string[];
-  /** Whom a client may be told to ask for an operation; nobody, where it chooses by itself. */
+  /** Returns the servers that `via` can name for an operation. Empty if the client always chooses its own. */
   servers(client: NodeId, f: string): readonly NodeId[];
-  /** Who may betray, by the treachery. */
+  /** The nodes that can have each Byzantine behavior, by behavior ID. */
   readonly byzantineBehaviors: Readonly<Record<string, readonly NodeId[]>>;
-  /** What can be lied about. */
+  /** The topics that a Byzantine node can lie about. */
   readonly topics: readonly TopicInfo[];
   /** Whether a direction exists. */
   linked(from: NodeId, to: NodeId): boolean;
-  /** How a run starts that is given these settings and no others. */
+  /** Returns the initial settings: the given ones, plus defaults for the rest. */
   start(given: Partial<Settings>): Settings;
-  /** Why nothing can run under these settings, in one sentence; null when it can. */
+  /** Returns a one-sentence error if the settings are invalid, otherwise null. */
   validateSettings(settings: Settings): string | null;
-  /** The words of a run with such choices at the start, and with this seed. */
+  /** Returns the schema of the variant for these choices and this seed. */
   under(choices: Choices, seed?: number): ScriptSchema;
 }
 
-/** The words of a scenario as it stands; `under` others, those of its variants. */
+/** Builds the script schema of a scenario. Use its `under` method to get the schema of a variant. */
 export function scriptSchemaOf(scenario: Scenario): ScriptSchema {
   const specs = new Map(scenario.nodes.map((node) => [node.id, node]));
   const words: ScriptSchema = {

@@ -1,13 +1,13 @@
-/** Scripts as text. What is printed here `script.ts` reads back to the same. */
+/** Formats scripts as text. `script.ts` parses the output back into equal values. */
 import { formatLatency } from "./conditions.ts";
 import type { Intervention, LinkRef, Script, TimedIntervention } from "./intervention.ts";
 import { describeOperation } from "./operation.ts";
 import { formatDuration, type Micros } from "./time.ts";
 
-/** The word that ends a treachery. */
+/** The keyword that ends a node's Byzantine behavior. */
 export const HONEST = "honest";
 
-/** The script's text, which `parseScript` reads back to an equal script. */
+/** Formats a script as text that `parseScript` parses back into an equal script. */
 export function formatScript(script: Script): string {
   const lines = [`scenario ${script.scenario}`];
   if (script.version !== undefined) lines.push(`version ${script.version}`);
@@ -23,12 +23,12 @@ export function formatScript(script: Script): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** `at 2s crash n1`. */
+/** Formats a timed intervention: `at 2s crash n1`. */
 export function formatStep(step: TimedIntervention): string {
   return `at ${formatDuration(step.at)} ${formatIntervention(step.what)}`;
 }
 
-/** The intervention as a script writes it after `at <time>`. */
+/** Formats an intervention without its time: `crash n1`. */
 export function formatIntervention(what: Intervention): string {
   switch (what.type) {
     case "crash":

@@ -8,12 +8,12 @@ import { MINUTE, parseDuration, formatDuration, type Micros } from "./time.ts";
 import type { ScriptSchema } from "./script-schema.ts";
 import { unknownWord } from "./suggest.ts";
 
-/** Longest script text read, in characters; more is refused before any of it is looked at. */
+/** The maximum length of a script, in characters. Longer text is rejected before parsing. */
 export const MAX_SCRIPT_LENGTH = 256 * 1024;
-/** Most interventions in one script. */
+/** The maximum number of interventions in a script. */
 export const MAX_STEPS = 5_000;
 
-/** What is wrong with a script, in one sentence that names the line. `line` is 1-based; 0 when it is not about one. */
+/** A syntax or validation error in a script. `line` is 1-based, or 0 if the error isn't about one line. */
 export class ScriptError extends Error {
   override readonly name = "ScriptError";
   constructor(
@@ -24,23 +24,23 @@ export class ScriptError extends Error {
   }
 }
 
-/** Thrown inside while the line is not known. */
+/** An internal error without a line number. `atLine` converts it to a {@link ScriptError}. */
 class Wrong extends Error {}
 
-/** The scenario that a script names, before anything else of it is read; null when it names none. */
+/** Returns the ID on a script's `scenario` line without parsing the rest, or null if there is no such line. */
 export function scenarioOf(text: string): string | null {
   return /^\s*scenario\s+(\S+)\s*(#.*)?$/m.exec(text.slice(0, MAX_SCRIPT_LENGTH))?.[1] ?? null;
 }
 
 /**
- * Reads a whole script. With a vocabulary every word is checked against the scenario's own.
- * @throws ScriptError with the line and what is wrong, and the nearest word that would have been right.
+ * Parses a complete script. If a schema is given, also validates every name against the scenario.
+ * @throws ScriptError with the line number, the problem, and the nearest valid word.
  */
 export function parseScript(text: string, schema?: ScriptSchema): Script {
   if (text.length > MAX_SCRIPT_LENGTH)
     throw new ScriptError(
       0,
-      `the script has ${text.length} characters; at most ${MAX_SCRIPT_LENGTH} are read`,
+      `the script has ${text.length} characters; the limit is ${MAX_SCRIPT_LENGTH}`,
     );
   const head: { -readonly [K in "scenario" | "version" | "seed" | "until" | "hash"]?: Script[K] } =
     {};
@@ -49,12 +49,12 @@ export function parseScript(text: string, schema?: ScriptSchema): Script {
   const initially: Intervention[] = [];
   const steps: TimedIntervention[] = [];
   let chosen: ScriptSchema | undefined;
-  /** The settings that the lines so far lead to, and the last line that sets how the run starts. */
+  /** The settings after the lines parsed so far, and the last line that changed the initial settings. */
   let settings: Settings | undefined;
   let settled = 0;
-  /** Lines with which the run begins, and which its settings may give a meaning: a node may be there by a choice. */
+  /** Initial conditions. They are parsed after the initial settings, which can determine which nodes exist. */
   const conditions: { readonly words: readonly string[]; readonly line: number }[] = [];
-  /** The lines that say how the run starts are all read: what stands below is about a run that goes on. */
+  /** Ends the script's header: validates the initial settings, then parses the initial conditions. */
   const begin = () => {
     if (schema && !settings) {
       settings = schema.start({ parameters, rules });
@@ -111,19 +111,19 @@ export function parseScript(text: string, schema?: ScriptSchema): Script {
           if (steps.length > 0) throw new Wrong(tooLate(verb!));
           conditions.push({ words, line });
           if (conditions.length > MAX_STEPS)
-            throw new Wrong(`more than ${MAX_STEPS} lines about the start`);
+            throw new Wrong(`more than ${MAX_STEPS} initial conditions`);
           return;
         }
         if (verb !== undefined && Object.hasOwn(USAGE, verb))
           throw new Wrong(`“${verb}” needs a time, like “at 2s ${words.join(" ")}”`);
-        throw new Wrong(unknownWord("line", verb ?? "", [...HEAD, ...INITIAL]));
+        throw new Wrong(unknownWord("keyword", verb ?? "", [...HEAD, ...INITIAL]));
       }
     }
   });
   if (head.scenario === undefined)
     throw new ScriptError(
       0,
-      "the script names no scenario; its first line should be like “scenario cap”",
+      "the script has no scenario; start it with a line like “scenario cap”",
     );
   begin();
   return {
@@ -137,7 +137,7 @@ export function parseScript(text: string, schema?: ScriptSchema): Script {
   };
 }
 
-/** What a run may begin with, written without `at`: nobody did it, it holds from the start. */
+/** The interventions that can be written without `at`, as initial conditions of a run. */
 export const INITIAL: readonly Intervention["type"][] = [
   "latency",
   "loss",
@@ -155,16 +155,17 @@ export const INITIAL: readonly Intervention["type"][] = [
   "crash",
 ];
 
-/** What other lines of a script begin with. */
+/** The other keywords that can start a line. */
 const HEAD = ["scenario", "version", "seed", "set", "rule", "at", "until", "hash"];
 
 function tooLate(verb: string): string {
-  return `“${verb}” without “at” sets how the run starts and stands before the first “at”`;
+  return `“${verb}” without “at” sets up the run, so it must come before the first “at”`;
 }
 
 /**
- * Reads lines that act on a run: `crash n1`, or with a time of their own `at 5s crash n1`; lines end at a line break
- * or a semicolon. Without `at` a line acts at `now`. @throws ScriptError
+ * Parses interventions for a run in progress, such as `crash n1` or `at 5s crash n1`, separated by line breaks or
+ * semicolons. A line without `at` applies at `now`, or at the previous line's time if that is later.
+ * @throws ScriptError
  */
 export function parseActions(
   text: string,
@@ -174,7 +175,7 @@ export function parseActions(
   if (text.length > MAX_SCRIPT_LENGTH)
     throw new ScriptError(
       0,
-      `the script has ${text.length} characters; at most ${MAX_SCRIPT_LENGTH} are read`,
+      `the script has ${text.length} characters; the limit is ${MAX_SCRIPT_LENGTH}`,
     );
   const steps: TimedIntervention[] = [];
   eachLine(text.replaceAll(";", "\n"), (words) => {
@@ -202,7 +203,7 @@ function eachLine(text: string, read: (words: string[], line: number) => void): 
   });
 }
 
-/** What is wrong with what is read here is wrong with this line. */
+/** Calls `read` and attaches the line number to any parse error that it throws. */
 function atLine(line: number, read: () => void): void {
   try {
     read();
@@ -223,12 +224,12 @@ function readStep(
   const at = time(when);
   if (at < previous)
     throw new Wrong(
-      `${when} lies before ${formatDuration(previous)}, the time of the line above; lines stand in the order of time`,
+      `${when} is earlier than ${formatDuration(previous)} on the previous line; lines must be in time order`,
     );
   return { at, what: readAction(rest, schema) };
 }
 
-/** What is done to a run that goes on. */
+/** Parses an intervention for a run in progress, where `atStart` parameters can no longer be set. */
 function readAction(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
   const what = readIntervention(words, schema);
   if (what.type === "set" && schema?.atStart.includes(what.parameter))
@@ -238,7 +239,7 @@ function readAction(words: readonly string[], schema: ScriptSchema | undefined):
   return what;
 }
 
-/** How each action is written; also what the error of a misspelt one shows. */
+/** Usage examples for each intervention. Error messages quote them. */
 export const USAGE: Readonly<Record<Intervention["type"], string>> = {
   crash: "crash n1",
   restart: "restart n1, or restart n1 wiped",
@@ -250,9 +251,9 @@ export const USAGE: Readonly<Record<Intervention["type"], string>> = {
   partition: "partition n1 n2 | n3 n4 n5",
   hold: "hold n1-n2, or hold all, or hold timers",
   release: "release n1-n2, or release all, or release timers",
-  slow: "slow n1 50ms, or slow n1 0ms to make it well",
+  slow: "slow n1 50ms, or slow n1 0ms to restore its speed",
   traitor: "traitor n1 lies, or traitor n1 honest",
-  lie: "lie g0>g1 order retreat (who to whom, about what, what it says), or lie g0>g1 order truth",
+  lie: "lie g0>g1 order retreat (sender>receiver, topic, claim), or lie g0>g1 order truth",
   latency: "latency n1>n2 80ms, or latency all 20ms..40ms",
   loss: "loss n1>n2 30%, or loss all 5%",
   duplication: "duplication n1>n2 10%",
@@ -279,11 +280,11 @@ function readIntervention(
     throw new Wrong(unknownWord("action", verb ?? "", Object.keys(USAGE)));
   const what = verb as Intervention["type"];
   const exactly = (count: number): void => {
-    if (rest.length !== count) throw new Wrong(`“${what}” is written ${USAGE[what]}`);
+    if (rest.length !== count) throw new Wrong(`invalid “${what}”; write ${USAGE[what]}`);
   };
   const word = (i: number): string => {
     const found = rest[i];
-    if (found === undefined) throw new Wrong(`“${what}” is written ${USAGE[what]}`);
+    if (found === undefined) throw new Wrong(`invalid “${what}”; write ${USAGE[what]}`);
     return found;
   };
   switch (what) {
@@ -294,7 +295,7 @@ function readIntervention(
       return { type: what, node: node(word(0), schema) };
     case "restart":
       if (rest.length === 2 && rest[1] !== "wiped")
-        throw new Wrong(`“restart” is written ${USAGE.restart}`);
+        throw new Wrong(`invalid “restart”; write ${USAGE.restart}`);
       exactly(rest.length === 2 ? 2 : 1);
       return { type: "restart", node: node(word(0), schema), wiped: rest.length === 2 };
     case "cut":
@@ -315,7 +316,7 @@ function readIntervention(
       exactly(2);
       const by = time(word(1));
       if (by > MINUTE)
-        throw new Wrong(`“${clip(word(1))}” is too slow; at most ${formatDuration(MINUTE)}`);
+        throw new Wrong(`“${clip(word(1))}” is too slow; the limit is ${formatDuration(MINUTE)}`);
       return { type: "slow", node: node(word(0), schema), by };
     }
     case "traitor":
@@ -324,7 +325,7 @@ function readIntervention(
     case "lie": {
       exactly(3);
       const { from, to, both } = link(word(0), schema);
-      if (both) throw new Wrong(`a lie goes one way; write ${from}>${to}`);
+      if (both) throw new Wrong(`a lie needs a direction; write ${from}>${to}`);
       const lie = { to, topic: word(1), claim: word(2) };
       const why = schema && wrongWithLie(schema.topics, from, lie);
       if (why) throw new Wrong(why);
@@ -334,7 +335,7 @@ function readIntervention(
       exactly(2);
       const latency = parseLatency(word(1));
       if (!latency)
-        throw new Wrong(`“${clip(word(1))}” is no latency; write 80ms, 20ms..40ms or 20ms+10ms`);
+        throw new Wrong(`“${clip(word(1))}” isn’t a latency; write 80ms, 20ms..40ms, or 20ms+10ms`);
       return { type: "latency", link: links(word(0), schema), latency };
     }
     case "loss":
@@ -382,7 +383,7 @@ function readIntervention(
           ? schema.parameters[parameter]!
           : null;
         if (!values)
-          throw new Wrong(unknownWord("knob", parameter, Object.keys(schema.parameters)));
+          throw new Wrong(unknownWord("setting", parameter, Object.keys(schema.parameters)));
         if (!values.includes(value))
           throw new Wrong(unknownWord(`value of ${parameter}`, value, values));
       }
@@ -394,7 +395,7 @@ function readIntervention(
       if (schema && !schema.rules.includes(rule))
         throw new Wrong(unknownWord("rule", rule, schema.rules));
       if (rest[1] !== "on" && rest[1] !== "off")
-        throw new Wrong(`a rule is “on” or “off”, not “${clip(word(1))}”`);
+        throw new Wrong(`a rule must be “on” or “off”, not “${clip(word(1))}”`);
       return { type: "rule", rule, on: rest[1] === "on" };
     }
     case "client":
@@ -407,10 +408,10 @@ function readStall(words: readonly string[], schema: ScriptSchema | undefined): 
   const where = timed ? words.slice(0, -2) : words;
   const limit = timed ? { timeout: time(words.at(-1)!) } : {};
   if (limit.timeout === 0)
-    throw new Wrong("a timeout is longer than 0s; a cut loses messages at once");
+    throw new Wrong("a timeout must be longer than 0s; use “cut” to drop messages immediately");
   if (where.some((word) => word.includes("|")))
     return { type: "stall", groups: groups(where, schema), ...limit };
-  if (where.length !== 1) throw new Wrong(`“stall” is written ${USAGE.stall}`);
+  if (where.length !== 1) throw new Wrong(`invalid “stall”; write ${USAGE.stall}`);
   return { type: "stall", link: link(where[0]!, schema), ...limit };
 }
 
@@ -419,10 +420,11 @@ function readTraitor(who: string, as: string, schema: ScriptSchema | undefined):
   const known = schema?.byzantineBehaviors;
   if (known) {
     const words = Object.keys(known);
-    if (words.length === 0) throw new Wrong("nobody can be a traitor in this lesson");
+    if (words.length === 0) throw new Wrong("this lesson has no Byzantine behaviors");
     if (!Object.hasOwn(known, as))
-      throw new Wrong(unknownWord("treachery", as, [...words, HONEST]));
-    if (!known[as]!.includes(who)) throw new Wrong(`${who} cannot be a traitor by “${as}”`);
+      throw new Wrong(unknownWord("Byzantine behavior", as, [...words, HONEST]));
+    if (!known[as]!.includes(who))
+      throw new Wrong(`${who} can’t use the Byzantine behavior “${as}”`);
   }
   return { type: "traitor", node: who, as };
 }
@@ -431,7 +433,7 @@ function readClient(words: readonly string[], schema: ScriptSchema | undefined):
   const told = words.length > 3 && words.at(-2) === "via";
   const [client, f, ...given] = told ? words.slice(0, -2) : words;
   if (client === undefined || f === undefined)
-    throw new Wrong(`“client” is written ${USAGE.client}`);
+    throw new Wrong(`invalid “client”; write ${USAGE.client}`);
   if (schema && !schema.clients.includes(client))
     throw new Wrong(unknownWord("client", client, schema.clients));
   let wanted: readonly ("key" | "value")[] =
@@ -446,7 +448,7 @@ function readClient(words: readonly string[], schema: ScriptSchema | undefined):
   if (given.length !== wanted.length)
     throw new Wrong(
       wanted.length === 0
-        ? `“${f}” takes nothing, like “${like}”`
+        ? `“${f}” takes no arguments, like “${like}”`
         : `“${f}” takes ${wanted.map(nameOfArgument).join(" and ")}, like “${like}”`,
     );
   const operation: { f: string; key?: string; value?: string; via?: string } = { f };
@@ -457,7 +459,7 @@ function readClient(words: readonly string[], schema: ScriptSchema | undefined):
   return { type: "client", client, operation };
 }
 
-/** Whom a node's timer is to concern. */
+/** Validates the recipient in `fire <node> <timer> to <recipient>`. */
 function receiver(
   word: string,
   node: string,
@@ -471,13 +473,11 @@ function receiver(
   return word;
 }
 
-/** Whom the client is to ask. */
+/** Validates the server in `client … via <server>`. */
 function server(word: string, client: string, f: string, schema: ScriptSchema | undefined): string {
   const known = schema?.servers(client, f);
   if (known?.length === 0)
-    throw new Wrong(
-      `${client} chooses by itself whom it asks to ${f}; leave out “via ${clip(word)}”`,
-    );
+    throw new Wrong(`${client} chooses its own server for “${f}”; leave out “via ${clip(word)}”`);
   if (known && !known.includes(word))
     throw new Wrong(unknownWord(`server of ${client}`, word, known));
   return word;
@@ -508,7 +508,7 @@ function readHash(words: readonly string[]): string | null {
 }
 
 function nameOfArgument(name: "key" | "value"): string {
-  return name === "key" ? "key" : "value";
+  return name === "key" ? "a key" : "a value";
 }
 
 function one(words: readonly string[], usage: string): string {
@@ -523,7 +523,7 @@ function clip(word: string): string {
 function time(word: string): Micros {
   const micros = parseDuration(word);
   if (micros === null)
-    throw new Wrong(`“${clip(word)}” is no time; write 2s, 2.5s, 200ms or 150us, at most a day`);
+    throw new Wrong(`“${clip(word)}” isn’t a time; write 2s, 2.5s, 200ms, or 150us, up to one day`);
   return micros;
 }
 
@@ -536,29 +536,27 @@ function signed(word: string): Micros {
 function wholeNumber(word: string, low: number, high: number, what: string): number {
   const value = /^\d+$/.test(word) ? Number(word) : Number.NaN;
   if (!(value >= low && value <= high))
-    throw new Wrong(`“${clip(word)}” is not ${what}: a whole number from ${low} to ${high}`);
+    throw new Wrong(`“${clip(word)}” isn’t ${what}; write a whole number from ${low} to ${high}`);
   return value;
 }
 
 function percent(word: string): number {
   const match = /^(\d+(?:\.\d{1,4})?)%$/.exec(word);
   const value = match ? Number(match[1]) : Number.NaN;
-  if (!(value <= 100)) throw new Wrong(`“${clip(word)}” is not a share; write 0% to 100%`);
+  if (!(value <= 100)) throw new Wrong(`“${clip(word)}” isn’t a percentage; write 0% to 100%`);
   return Math.round(value * 10_000) / 1_000_000;
 }
 
 function rate(word: string): number {
   const value = /^\d+(\.\d+)?$/.test(word) ? Math.round(Number(word) * 1_000_000) : Number.NaN;
   if (!(value >= 100_000 && value <= 10_000_000))
-    throw new Wrong(
-      `“${clip(word)}” is not a clock rate; 1 is a true clock, 0.1 to 10 are possible`,
-    );
+    throw new Wrong(`“${clip(word)}” isn’t a clock rate; write 0.1 to 10, where 1 is accurate`);
   return value;
 }
 
 function message(word: string): number {
   const match = /^m([1-9]\d{0,14})$/.exec(word);
-  if (!match) throw new Wrong(`“${clip(word)}” is no message; messages are called m1, m2, …`);
+  if (!match) throw new Wrong(`“${clip(word)}” isn’t a message ID; write m1, m2, …`);
   return Number(match[1]);
 }
 
@@ -571,11 +569,13 @@ function node(word: string, schema: ScriptSchema | undefined): string {
 function link(word: string, schema: ScriptSchema | undefined): LinkRef {
   const match = /^([^->]+)([->])([^->]+)$/.exec(word);
   if (!match)
-    throw new Wrong(`“${clip(word)}” is no link; write n1-n2 for both directions or n1>n2 for one`);
+    throw new Wrong(
+      `“${clip(word)}” isn’t a link; write n1-n2 for both directions or n1>n2 for one`,
+    );
   const from = node(match[1]!, schema);
   const to = node(match[3]!, schema);
-  if (from === to) throw new Wrong(`a link joins two different nodes, not ${from} with itself`);
-  if (schema && !schema.linked(from, to)) throw new Wrong(`no link leads from ${from} to ${to}`);
+  if (from === to) throw new Wrong(`a link needs two different nodes, but both are ${from}`);
+  if (schema && !schema.linked(from, to)) throw new Wrong(`there is no link from ${from} to ${to}`);
   return { from, to, both: match[2] === "-" };
 }
 
@@ -591,8 +591,8 @@ function groups(words: readonly string[], schema: ScriptSchema | undefined): str
   }
   const names = found.flat();
   const twice = names.find((name, i) => names.indexOf(name) !== i);
-  if (twice !== undefined) throw new Wrong(`${twice} stands in two groups of the partition`);
+  if (twice !== undefined) throw new Wrong(`${twice} appears twice in the partition`);
   if (found.length < 2 || found.some((group) => group.length === 0))
-    throw new Wrong(`a partition has two groups or more, like “${USAGE.partition}”`);
+    throw new Wrong(`a partition needs at least two groups, like “${USAGE.partition}”`);
   return found;
 }

@@ -1,25 +1,25 @@
 import type { Intervention } from "./intervention.ts";
 
 /**
- * What a learner may set while the run goes on: knobs (choices and numbers) and rules (named switches of the
- * protocol). All rules on is the correct protocol.
+ * The settings that the user can change: parameters (choices and numbers) and rules (switches for parts of the
+ * protocol). The protocol is correct when all rules are on.
  */
 export interface Settings {
   readonly parameters: Readonly<Record<string, string>>;
   readonly rules: Readonly<Record<string, boolean>>;
 }
 
-/** A choice or a number that the scenario offers. Values are texts, as scripts write them. */
+/** A choice or number that the user can set. Values are strings, as written in scripts. */
 export interface Parameter {
   readonly id: string;
   readonly label: string;
-  /** One sentence: what turning it does. */
+  /** One sentence that explains the parameter's effect. */
   readonly help: string;
-  /** The values it may take; the first is where it starts. */
+  /** The allowed values. The first is the default. */
   readonly values: readonly ParameterValue[];
-  /** It is turned before a run starts and never while one goes on: the scenario's `variant` depends on it. */
+  /** The parameter can be set only before a run starts, because the scenario's `variant` depends on it. */
   readonly atStart?: true;
-  /** It holds the learner's answer about this run: a new run begins without it. */
+  /** The parameter stores the learner's answer about this run, so a new run resets it. */
   readonly answer?: true;
   /** The search never changes this setting. */
   readonly excludeFromSearch?: true;
@@ -29,39 +29,43 @@ export interface ParameterValue {
   readonly value: string;
   readonly label: string;
   readonly help?: string;
-  /** A run with it takes seconds, like one of a crowd: the search does not choose it by itself, and tests play it briefly. */
+  /**
+   * Runs with this value take seconds, as with a large cluster. The search never picks it, and tests use shorter runs.
+   */
   readonly costly?: true;
 }
 
-/** A named rule of the protocol that guards consult. */
+/** A part of the protocol that the user can turn off. Guards check whether it is on. */
 export interface Rule {
   readonly id: string;
   readonly label: string;
-  /** What it is for, to a child and to an expert. */
+  /** The rule's purpose, explained for a child and for an expert. */
   readonly eli5: string;
   readonly expert: string;
-  /** Where the literature states it. */
+  /** The citation for the rule. */
   readonly source: string;
-  /** What history knows it by: systems that lacked it or keep it, and what came of that, each with its source. */
+  /** Real systems that follow the rule or lacked it, and the consequences, with sources. */
   readonly realWorld?: string;
 }
 
-/** A hand on a knob or a rule. */
+/** An intervention that sets a parameter or toggles a rule. */
 export type SettingChange = Extract<Intervention, { readonly type: "set" | "rule" }>;
 
-/** Whether a rule is followed: it is unless it was switched off. */
+/** Returns whether a rule is on. Rules are on by default. */
 export function ruleOn({ rules }: Pick<Settings, "rules">, rule: string): boolean {
   return rules[rule] !== false;
 }
 
-/** The settings after such a hand. */
+/** Returns a copy of the settings with the change applied. */
 export function applySetting(settings: Settings, turn: SettingChange): Settings {
   return turn.type === "set"
     ? { ...settings, parameters: { ...settings.parameters, [turn.parameter]: turn.value } }
     : { ...settings, rules: { ...settings.rules, [turn.rule]: turn.on } };
 }
 
-/** How a run starts: what is given, and else every knob at its first value and every rule on. */
+/**
+ * Returns a run's initial settings. Unless `given` overrides them, parameters have their first value and rules are on.
+ */
 export function startingSettings(
   {
     parameters,
@@ -80,7 +84,7 @@ export function startingSettings(
   };
 }
 
-/** Whether anything can run under these settings. */
+/** Returns whether the scenario accepts these settings. */
 export function canWork(
   scenario: { validateSettings?(settings: Settings): string | null },
   settings: Settings,

@@ -1,4 +1,4 @@
-/** What a stall promises, as TCP does: properties over a scenario that only talks. `laws.test.ts` has stalls in its random scripts, too. */
+/** Property tests of TCP stalls, using the chatter scenario. The random scripts in `laws.test.ts` also include stalls. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Run } from "./run.ts";
@@ -21,7 +21,7 @@ function played(lines: string, until: Micros, seed = 1): Run {
   return run;
 }
 
-/** The events of one kind about what a node sends. */
+/** Returns the events of one type for the messages that `sender` sends. */
 function of<K extends TraceEventType>(run: Run, kind: K, sender = "n1"): TraceEventOf<K>[] {
   return run
     .events(1, run.trace.last)
@@ -35,7 +35,7 @@ const ids = (events: readonly { readonly message: number }[]) =>
   events.map((event) => event.message);
 
 describe("a stalled link", () => {
-  test("loses nothing: what waited arrives in order, with the first retransmission after the heal, and nothing overtakes it", () => {
+  test("loses nothing, and delivers waiting messages first and in order at the first retransmission after healing", () => {
     const way = fc.constantFrom("n1-n2", "n1>n2", "n2>n1", "n1 | n2");
     fc.assert(
       fc.property(seed, way, ms(400, 4_000), (seed, way, lasts) => {
@@ -57,7 +57,7 @@ describe("a stalled link", () => {
     );
   });
 
-  test("is tried again as Linux does: after 200 ms, doubling up to 120 s, 15 times, until 924.6 s", () => {
+  test("retransmits like Linux: after 200 ms, doubling up to 120 s, 15 times, until 924.6 s", () => {
     const run = played("stall n1>n2; at 100ms pause n1; at 100ms pause n2", 1_000 * SECOND);
     const began = of(run, "stalled")[0]!.time;
     expect(of(run, "retransmit").map(({ time }) => (time - began) / SECOND)).toEqual([
@@ -69,7 +69,7 @@ describe("a stalled link", () => {
     });
   });
 
-  test("stops the way back, too: that delivers what is sent in 200 ms more", () => {
+  test("blocks the reverse direction after another 200 ms", () => {
     fc.assert(
       fc.property(seed, (seed) => {
         const run = played("at 1s stall n2>n1", 3 * SECOND, seed);
@@ -83,7 +83,7 @@ describe("a stalled link", () => {
     );
   });
 
-  test("after a timeout all that waited is gone, and the next message opens a new connection", () => {
+  test("drops all waiting messages at the timeout, and opens a new connection for the next message", () => {
     fc.assert(
       fc.property(seed, ms(1, 1_500), (seed, timeout) => {
         const run = played(`stall n1-n2 timeout ${timeout}us; at 2s heal`, 5 * SECOND, seed);
@@ -100,14 +100,14 @@ describe("a stalled link", () => {
     ["crash n1", "reset"],
     ["crash n2", "reset"],
     ["cut n1-n2", "cut"],
-  ])("%s takes what waits", (line, reason) => {
+  ])("%s drops the waiting messages", (line, reason) => {
     const run = played(`stall n1-n2; at 1s ${line}`, SECOND);
     expect(ids(of(run, "drop"))).toEqual(ids(of(run, "stalled")));
     expect(of(run, "drop")[0]!.data.reason).toBe(reason);
     expect(run.world.connections.size).toBe(0);
   });
 
-  test("asked why a message came late, the trace leads through its wait to its sending", () => {
+  test("records a causal chain from a late delivery through the stall to the send", () => {
     const run = played("stall n1-n2; at 1s heal", 2 * SECOND);
     const chain: string[] = [];
     for (let id = of(run, "deliver")[0]!.id; chain.length < 4; id = run.event(id)!.cause)
@@ -115,24 +115,24 @@ describe("a stalled link", () => {
     expect(chain).toEqual(["deliver", "resent", "stalled", "send"]);
   });
 
-  test("keeps its messages out of the reach of hands", () => {
+  test("rejects manual delivery of its waiting messages", () => {
     const run = played("stall n1-n2", SECOND);
     expect(() => run.intervene({ at: SECOND, what: { type: "deliver", message: 1 } })).toThrow(
-      "m1 waits at its sender until a retransmission gets through",
+      "m1 is waiting at its sender until a retransmission gets through",
     );
   });
 });
 
 describe("in a script", () => {
   test.each(["stall n1-n2", "stall n2>n1 timeout 10s", "stall n1 | n2 timeout 1.5s"])(
-    "%s is read and printed alike",
+    "%s round-trips through text",
     (line) => expect(formatIntervention(parseActions(line, words, 0)[0]!.what)).toBe(line),
   );
 
   test.each([
-    ["stall n1 n2", "“stall” is written stall n1-n2, or"],
-    ["stall n1-n2 timeout", "“stall” is written"],
-    ["stall n1-n2 timeout soon", "“soon” is no time"],
-    ["stall n1-n2 timeout 0s", "a timeout is longer than 0s"],
-  ])("%s is refused", (line, why) => expect(() => parseActions(line, words, 0)).toThrow(why));
+    ["stall n1 n2", "invalid “stall”; write stall n1-n2, or"],
+    ["stall n1-n2 timeout", "invalid “stall”"],
+    ["stall n1-n2 timeout soon", "“soon” isn’t a time"],
+    ["stall n1-n2 timeout 0s", "a timeout must be longer than 0s"],
+  ])("%s is rejected", (line, why) => expect(() => parseActions(line, words, 0)).toThrow(why));
 });

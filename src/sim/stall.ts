@@ -1,13 +1,14 @@
 /**
- * A cut as TCP meets it. What is sent over a stalled link is not lost: it waits at its sender, who retransmits at doubling
- * intervals (RFC 6298, §5.5). It arrives, in order, with the first retransmission after the heal, and what is sent until then
- * queues behind it. Or it is gone with the connection: after a timeout, or when either end crashes.
+ * Models a cut link under TCP. A message sent over a stalled link isn't lost. It waits at the sender, which retransmits
+ * with exponential backoff (RFC 6298, §5.5). After the link heals, the next retransmission delivers all waiting
+ * messages in order, and new messages queue behind them. They are dropped only if the connection times out or either
+ * end crashes.
  *
- * A stall of one direction stops the other one too, since its acknowledgements do not come: it delivers until its first
- * retransmission is due, and no more.
+ * Stalling one direction also blocks the reverse direction, whose acknowledgments can't get through. The reverse
+ * direction keeps delivering only until its first retransmission is due.
  *
- * Left out: the round-trip time in the first interval, the limits of buffers and windows, and telling a program that its
- * connection has ended. Each direction is a connection of its own, and the next message opens a new one.
+ * The model omits the round-trip time in the first interval, buffer and window limits, and notifying a node that its
+ * connection closed. Each direction is a separate connection, and the next message opens a new one.
  */
 import { drawAt } from "./random.ts";
 import { sampleLatency } from "./conditions.ts";
@@ -19,21 +20,24 @@ import type { Connection, InFlightMessage } from "./world.ts";
 /** The first and the longest interval between retransmissions: Linux's `TCP_RTO_MIN` and `TCP_RTO_MAX`. */
 const FIRST_INTERVAL: Micros = 200 * MILLISECOND;
 const MAX_INTERVAL: Micros = 120 * SECOND;
-/** What has waited sets out together, and each message takes this share of the latency longer than the one before, at most. */
+/** The maximum gap between messages that are resent together, as a fraction of the latency. */
 const SPACING = 0.1;
 
-/** The connections of a run that are stuck, from the first message that is not acknowledged until all has arrived or is gone. */
+/**
+ * Tracks each stalled connection from its first unacknowledged message until all of its messages are delivered or
+ * dropped.
+ */
 export class Stalls {
   constructor(
     private readonly host: TrafficHost,
     private readonly drop: (packet: InFlightMessage, reason: DropReason, cause: EventId) => void,
   ) {}
 
-  /** Takes a message that a stall keeps from going its way. False: it goes on as it is. */
+  /** Takes over a message if a stall blocks or delays it. Returns false if the message should travel normally. */
   takes(packet: InFlightMessage): boolean {
     const { world } = this.host;
     const link = world.network.link(packet.from, packet.to)!;
-    // Nobody retransmits for a node that is down, and nobody at all over a plain cut.
+    // A crashed node doesn't retransmit, and there are no retransmissions over a plain cut.
     if (world.nodes[packet.from]!.status === "crashed" || (link.cut && link.stall === null))
       return false;
     const known = world.connections.get(this.direction(packet));
@@ -49,7 +53,10 @@ export class Stalls {
     return true;
   }
 
-  /** The network has changed: what is on a stalled direction goes back to its sender, and a plain cut ends a connection. */
+  /**
+   * Handles a network change. Messages on a stalled direction return to their sender, and a plain cut closes the
+   * connection.
+   */
   rewire(event: EventId): void {
     const { world } = this.host;
     for (const connection of world.connections.values()) {
@@ -62,14 +69,14 @@ export class Stalls {
     }
   }
 
-  /** A node has crashed: its connections end, at both ends. */
+  /** Closes all connections to and from a crashed node. */
   reset(node: number, event: EventId): void {
     for (const connection of this.host.world.connections.values())
       if (connection.from === node || connection.to === node)
         this.close(connection, "reset", event);
   }
 
-  /** A connection's time has come: it retransmits, gives up, or has delivered all that waited. */
+  /** Handles a connection's timer. The connection retransmits, times out, or finishes draining. */
   comeDue(connection: Connection): void {
     const { world, emit } = this.host;
     const { from, to, state, givesUp, cause } = connection;
@@ -88,7 +95,7 @@ export class Stalls {
     this.host.conclude(null, undefined);
   }
 
-  /** A message will not be acknowledged, if a stall stands in its way or in the way back. */
+  /** Starts tracking a connection if either direction of the message's link is stalled. Otherwise, returns null. */
   private open(packet: InFlightMessage): Connection | null {
     const timeout = this.timeoutOf(packet);
     if (timeout === null) return null;
@@ -131,7 +138,7 @@ export class Stalls {
     });
   }
 
-  /** A retransmission gets through, and all that waited follows it. */
+  /** Resends all waiting messages in order after a retransmission succeeds. */
   private resume(connection: Connection): void {
     const { world, emit } = this.host;
     const { from, to } = connection;
@@ -170,13 +177,13 @@ export class Stalls {
       this.drop(packet, reason, reason === "timeout" ? packet.cause : cause);
   }
 
-  /** The timeout of the stall that stops a direction, its own or that of the way back; null where none does. */
+  /** Returns the timeout of the stall on this direction or its reverse, or null if neither is stalled. */
   private timeoutOf({ from, to }: Ends): Micros | null {
     const { network } = this.host.world;
     return network.link(from, to)!.stall ?? network.link(to, from)?.stall ?? null;
   }
 
-  /** In the order of sending. */
+  /** Returns the messages that are waiting for retransmission on a direction, in the order sent. */
   private waiting({ from, to }: Ends): InFlightMessage[] {
     return [...this.host.world.packets.values()].filter(
       (packet) => packet.waits === "retransmission" && packet.from === from && packet.to === to,

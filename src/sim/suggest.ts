@@ -1,7 +1,7 @@
 /**
- * The known word nearest to a mistyped one, if it is near enough to be meant; else null.
+ * Returns the known word that is closest to a mistyped one, or null if none is close enough.
  *
- * @param most so many letters may be wrong, left out, too many, or swapped with the next (Damerau 1964).
+ * @param maxDistance - The maximum number of substitutions, deletions, insertions, and adjacent swaps (Damerau 1964).
  */
 export function nearest(
   word: string,
@@ -38,8 +38,9 @@ function editDistance(a: string, b: string): number {
 }
 
 /**
- * `there is no node “n9”; did you mean “n5”?`, or the list of what there is.
- * @param what in the language that is spoken.
+ * Returns an error message for an unknown word, such as `there is no node “n9”; did you mean “n5”?`. If no known word
+ * is close, the message lists the valid ones.
+ * @param what - The noun for the kind of word, such as `node`.
  */
 export function unknownWord(what: string, word: string, known: readonly string[]): string {
   const shown = word.length > 40 ? `${word.slice(0, 40)}…` : word;

@@ -1,6 +1,4 @@
-/**
- * Simulated time: integer microseconds since the run began. Nothing in the simulation knows a wall clock.
- */
+/** Simulated time, in integer microseconds since the run began. The simulation never reads real time. */
 export type Micros = number;
 
 export const MILLISECOND: Micros = 1_000;
@@ -15,12 +13,12 @@ const UNIT: Readonly<Record<string, number>> = {
 };
 const DURATION = /^(\d+(?:\.\d+)?)(us|ms|s|min)$/;
 
-/** The longest moment a script may name: a simulated day. Keeps every sum of times far below 2^53. */
+/** The latest time that a script can use: one simulated day. This keeps every sum of times far below 2^53. */
 export const MAX_TIME: Micros = 86_400 * SECOND;
 
 /**
- * Reads `2s`, `2.5s`, `200ms`, `150us`, `1min`. Answers null when the text is no duration, is finer than a
- * microsecond, or is longer than {@link LONGEST}.
+ * Parses `2s`, `2.5s`, `200ms`, `150us`, or `1min` into µs. Returns null if the text isn't a duration, is more precise
+ * than a microsecond, or exceeds {@link MAX_TIME}.
  */
 export function parseDuration(text: string): Micros | null {
   const match = DURATION.exec(text);
@@ -31,7 +29,7 @@ export function parseDuration(text: string): Micros | null {
   return micros;
 }
 
-/** Prints so that {@link parseDuration} reads back the same number: `2s`, `2.5s`, `200ms`, `1.234567s`. */
+/** Formats µs so that {@link parseDuration} returns the same number: `2s`, `2.5s`, `200ms`, `1.234567s`. */
 export function formatDuration(time: Micros): string {
   if (time === 0) return "0s";
   if (time >= SECOND) return `${decimal(time, 6)}s`;
@@ -39,24 +37,24 @@ export function formatDuration(time: Micros): string {
   return `${time}us`;
 }
 
-/** A time at least so many seconds after a moment of the run, as scripts write it; on the half second. */
+/** Returns the time `seconds` after `time` in script syntax, rounded up to a half second. */
 export function later({ time }: { readonly time: Micros }, seconds: number): string {
   const half = SECOND / 2;
   return formatDuration(Math.ceil((time + seconds * SECOND) / half) * half);
 }
 
-/** A line of script so many ms after a moment of the run, or up to 50 ms later. */
+/** Returns a script line that is scheduled `wait` ms after `time`, rounded up to a multiple of 50 ms. */
 export function soon({ time }: { readonly time: Micros }, wait: number, line: string): string {
   const grid = 50 * MILLISECOND;
   return `at ${formatDuration(Math.ceil((time + wait * MILLISECOND) / grid) * grid)} ${line}`;
 }
 
-/** A time as sentences say it, to the hundredth of a second: `2.99 s`. */
+/** Formats a time for prose, to a hundredth of a second: `2.99 s`. */
 export function formatSeconds(time: Micros): string {
   return `${(Math.round(time / 10_000) / 100).toFixed(2)} s`;
 }
 
-/** How long something took, as sentences say it: `240 ms`, `1.3 s`. */
+/** Formats a duration for prose: `240 ms`, `1.3 s`. */
 export function formatSpan(span: Micros): string {
   return span < SECOND
     ? `${Math.round(span / MILLISECOND)} ms`

@@ -5,17 +5,17 @@ import { TraceRecord, type EventId, type TraceEvent, type TraceEventType } from 
 export const CHUNK = 512;
 
 /**
- * Consecutive trace events, stored field by field. Kept as objects, each message would leave four of them for the garbage
- * collector to move and to mark, and that costs more than all judges together.
+ * Consecutive trace events, packed into flat arrays. Stored as objects, every message would leave four of them for the
+ * garbage collector to move and mark, which costs more than all monitors combined.
  */
 export class TraceChunk {
   length = 0;
-  /** Of each event: time, message number, cause, and the arrival of what is sent. */
+  /** Four slots per event: the time, message ID, cause, and (for a send) arrival time. */
   private readonly numbers = new Float64Array(4 * CHUNK);
-  /** Of each event: kind, node, peer, and its data or only the message in it. */
+  /** Four slots per event: the type, node, peer, and data. A send or delivery stores only the message as its data. */
   private readonly values = Array<unknown>(4 * CHUNK);
 
-  /** @param first the number of its first event. */
+  /** @param first - The ID of the chunk's first event. */
   constructor(private readonly first: EventId) {}
 
   push(event: TraceEvent): void {
@@ -32,7 +32,7 @@ export class TraceChunk {
       event.type === "send" || event.type === "deliver" ? event.data.message : event.data;
   }
 
-  /** An event that has been pushed: equal to it, but another object each time. */
+  /** Reconstructs a stored event. Each call returns a new object. */
   get(id: EventId): TraceEvent {
     const { numbers, values } = this;
     const at = 4 * (id - this.first);

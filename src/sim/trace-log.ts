@@ -1,7 +1,7 @@
 import { CHUNK, TraceChunk } from "./trace-chunk.ts";
 import type { EventId, TraceEvent } from "./trace.ts";
 
-/** So many calls and returns are kept: a day of two operations a second. */
+/** The maximum number of calls and returns to keep: about a day at two operations per second. */
 const HISTORY = 400_000;
 
 export function isOfClient({ type }: TraceEvent): boolean {
@@ -9,16 +9,18 @@ export function isOfClient({ type }: TraceEvent): boolean {
 }
 
 /**
- * The trace of one lane in chunks. Full chunks never change and are shared between a lane and its forks. Old chunks
- * beyond the budget are let go: the run can always make them again.
+ * The trace of one branch, in chunks. Full chunks are immutable, so a branch shares them with its forks. Old chunks are
+ * evicted when the log exceeds its budget, because the run can regenerate them.
  */
 export class TraceLog {
   private constructor(
     private readonly chunks: (TraceChunk | null)[],
     private tail: TraceChunk,
-    /** How many events are kept at most, rounded to chunks. */
+    /** The maximum number of events to keep, rounded up to whole chunks. */
     private readonly budget: number,
-    /** Calls and returns from the start, kept apart: a history is judged whole, however old. Read only. */
+    /**
+     * The calls and returns since the start. They aren't evicted, because a checker needs the whole history. Read only.
+     */
     readonly history: TraceEvent[] = [],
     /** The events of the script's interventions, in order. Read only. */
     readonly interventions: EventId[] = [],
@@ -28,12 +30,12 @@ export class TraceLog {
     return new TraceLog([], new TraceChunk(1), budget);
   }
 
-  /** The number of the last event. */
+  /** The ID of the last event. */
   get last(): EventId {
     return this.chunks.length * CHUNK + this.tail.length;
   }
 
-  /** Takes the next event; one that is there already (a stretch played again) is passed over. */
+  /** Appends the next event. Ignores an event that is already in the log, which happens when a range is replayed. */
   append(event: TraceEvent): void {
     if (event.id <= this.last) return;
     if (event.id !== this.last + 1)
@@ -53,7 +55,7 @@ export class TraceLog {
     return this.history.length < HISTORY || upTo <= this.history.at(-1)!.id;
   }
 
-  /** An event; null when it was let go or has not happened. */
+  /** Returns an event, or null if it was evicted or hasn't happened. */
   get(id: EventId): TraceEvent | null {
     if (id < 1 || id > this.last) return null;
     const place = Math.floor((id - 1) / CHUNK);
@@ -61,19 +63,22 @@ export class TraceLog {
     return chunk?.get(id) ?? null;
   }
 
-  /** The lowest number that is still kept. */
+  /** The ID of the oldest event that hasn't been evicted. */
   get first(): EventId {
     const kept = this.chunks.findIndex((chunk) => chunk !== null);
     return (kept < 0 ? this.chunks.length : kept) * CHUNK + 1;
   }
 
-  /** The kept events numbered `from` to `to`, both included, in order. */
+  /** Yields the stored events with IDs from `from` to `to`, inclusive, in order. */
   *range(from: EventId, to: EventId): Generator<TraceEvent> {
     for (let id = Math.max(from, this.first); id <= Math.min(to, this.last); id++)
       yield this.get(id)!;
   }
 
-  /** A log that shares everything up to `last` and goes on by itself. @param events gives them, also those that were let go. */
+  /**
+   * Returns a new log that shares this log's events up to `last`.
+   * @param events - Returns a range of events, including evicted ones.
+   */
   fork(last: EventId, events: (from: EventId, to: EventId) => TraceEvent[]): TraceLog {
     const full = Math.floor(last / CHUNK);
     const tail = new TraceChunk(full * CHUNK + 1);

@@ -3,40 +3,46 @@ import type { Intervention, MessageId } from "./intervention.ts";
 import type { CheckResult } from "./monitor.ts";
 import type { Micros } from "./time.ts";
 
-/** A trace event's number, from 1 in the order of happening. 0 stands for "no cause: the run's beginning". */
+/** A trace event's sequential ID, starting at 1. As a cause, 0 means that no earlier event caused it. */
 export type EventId = number;
 
 /** Why a message was lost. */
 export type DropReason =
-  /** The link's loss. */
+  /** The link's random loss dropped it. */
   | "lost"
-  /** The direction was cut, before or while it travelled. */
+  /** The link was cut before the message was sent or while it was in flight. */
   | "cut"
   /** The receiver was down. */
   | "crashed"
-  /** A hand took it. */
+  /** The user dropped it. */
   | "hand"
   /** It waited on a stalled link until its connection gave up. */
   | "timeout"
   /** It waited on a stalled link, and one end of its connection crashed. */
   | "reset";
 
-/** What each kind of trace event carries besides time, place and cause. */
+/** The data of each type of trace event, in addition to its time, node, and cause. */
 export interface TraceData {
   boot: { readonly disk: boolean };
   send: { readonly message: Message; readonly arrives: Micros };
-  /** The network made a second copy, on its own or by a hand; `of` is the message it copies. */
+  /** The network or the user duplicated a message. `of` is the ID of the original. */
   duplicate: { readonly message: Message; readonly arrives: Micros; readonly of: MessageId };
   deliver: { readonly message: Message };
   /** `at`: how far along the link it got, 0 to 1. */
   drop: { readonly message: Message; readonly reason: DropReason; readonly at: number };
-  /** A held message reached the end of its link and waits for a hand. */
+  /** A message reached the end of a held link and is waiting for the user to deliver it. */
   held: { readonly message: Message };
-  /** A message waits at its sender: its link is stalled, or the way back is, or it is healed and no retransmission is due yet. */
+  /**
+   * A message is waiting at its sender. Its link or the reverse direction is stalled, or the next retransmission isn't
+   * due yet.
+   */
   stalled: { readonly message: Message; readonly by: "link" | "acknowledgements" | "backoff" };
-  /** A retransmission is not acknowledged. `next`: how long until the next one; null when the connection gives up before. */
+  /**
+   * A retransmission wasn't acknowledged. `next` is the delay until the next one, or null if the connection times out
+   * first.
+   */
   retransmit: { readonly waiting: number; readonly next: Micros | null };
-  /** A retransmission gets through: a message that has waited sets out. */
+  /** A retransmission succeeded, and a waiting message is now in flight. */
   resent: { readonly message: Message; readonly arrives: Micros; readonly waited: Micros };
   timer: { readonly label: string };
   stateName: { readonly from: string; readonly to: string };
@@ -57,11 +63,11 @@ export interface TraceData {
     readonly began: Micros;
   };
   log: { readonly name: string; readonly data?: Readonly<Record<string, unknown>> };
-  /** `initially`: nobody did it, the run began with it. */
+  /** `initially` marks an initial condition of the run, as opposed to a user action. */
   intervention: { readonly what: Intervention; readonly initially?: true };
-  /** `promised`: whether the system promises it under the settings of that moment. */
+  /** `guaranteed` says whether the settings at that time guarantee the invariant. */
   verdict: { readonly monitor: string; readonly result: CheckResult; readonly guaranteed: boolean };
-  /** An onlooker noticed something about the node. */
+  /** A metric annotated the node. */
   remark: { readonly word: string; readonly eli5: string; readonly expert: string };
   /** A protocol machine threw. */
   error: { readonly error: string };
@@ -73,13 +79,13 @@ interface Common<K extends TraceEventType> {
   readonly id: EventId;
   readonly time: Micros;
   readonly type: K;
-  /** Where it happened; the sender for what happens to a message on its way; null for network and judges. */
+  /** The node where the event happened, or the sender for an in-flight message. Null for interventions and verdicts. */
   readonly node: NodeId | null;
   /** The other end: the receiver of what is sent, duplicated, held or dropped, the sender of what is delivered. */
   readonly peer: NodeId | null;
-  /** The message's number, or 0. */
+  /** The message ID, or 0 if there is no message. */
   readonly message: MessageId;
-  /** What it happened because of. */
+  /** The event that caused this one. */
   readonly cause: EventId;
   readonly data: TraceData[K];
 }
@@ -87,7 +93,9 @@ interface Common<K extends TraceEventType> {
 export type TraceEvent = { [K in TraceEventType]: Common<K> }[TraceEventType];
 export type TraceEventOf<K extends TraceEventType> = Common<K>;
 
-/** One hidden class for all kinds: the engine writes several of these for every message. */
+/**
+ * A trace event. All types share this class, and so one V8 hidden class, because every message creates several events.
+ */
 export class TraceRecord {
   constructor(
     readonly id: EventId,

@@ -1,4 +1,4 @@
-/** Undo and redo: nothing is lost by either, and both come to the very same state. */
+/** Tests that undo and redo lose nothing and restore exactly the same states. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { stateHash } from "./testing/state-hash.ts";
@@ -15,7 +15,7 @@ const scenario = chatterScenario();
 const SPAN = 2 * SECOND;
 const moment = fc.integer({ min: 0, max: SPAN });
 
-/** Acts as the page does. False when the act made no sense at that moment. */
+/** Applies an undoable intervention, as the UI does. Returns false if it is rejected. */
 function act(run: Run, undoHistory: UndoHistory, action: TimedIntervention): boolean {
   try {
     undoHistory.doing(formatIntervention(action.what), () => run.intervene(action));
@@ -26,13 +26,13 @@ function act(run: Run, undoHistory: UndoHistory, action: TimedIntervention): boo
   }
 }
 
-/** Where the run is, whole: its moment, its fingerprint and the script that leads there. */
+/** Captures a run's time, state hash, and interventions for comparison. */
 function place(run: Run): unknown {
   return [run.time, stateHash(run.world), run.branch.steps];
 }
 
 describe("undo and redo", () => {
-  test("each comes to where it says, however many are undone and done again", () => {
+  test("restore the exact state after any number of undos and redos", () => {
     fc.assert(
       fc.property(
         scripts(SPAN),
@@ -47,7 +47,7 @@ describe("undo and redo", () => {
             if (!what) continue;
             run.seek(at);
             const here = place(run);
-            // A hand acts now; a script of one's own also earlier or later.
+            // The UI intervenes at the current time, but a user's script can also use an earlier or later time.
             if (!act(run, undoHistory, later ? what : { ...what, at: run.time })) continue;
             before.push(here);
             after.push(place(run));
@@ -68,7 +68,7 @@ describe("undo and redo", () => {
     );
   });
 
-  test("what has been undone stays as a future that can be returned to, and the way there leaves no trail", () => {
+  test("keep the undone branch available and discard the intermediate branches", () => {
     const run = new Run(scenario, emptyScript("chatter", 1));
     const undoHistory = new UndoHistory(run);
     run.seek(SECOND);
@@ -92,7 +92,7 @@ describe("undo and redo", () => {
     expect(stateHash(run.world)).toBe(hash);
   });
 
-  test("a new action after an undo leaves nothing to do again, and the lane it is in stays", () => {
+  test("a new action after an undo clears the redo stack and keeps both branches", () => {
     const run = new Run(scenario, emptyScript("chatter", 1));
     const undoHistory = new UndoHistory(run);
     run.seek(SECOND);
@@ -105,7 +105,7 @@ describe("undo and redo", () => {
     expect(undoHistory.next).toEqual({ undo: "crash n1", redo: null });
   });
 
-  test("several lines are one action; one that changes nothing is none", () => {
+  test("several lines count as one action, and a rejected action isn't recorded", () => {
     const run = new Run(scenario, emptyScript("chatter", 1));
     const undoHistory = new UndoHistory(run);
     run.seek(SECOND);
@@ -120,8 +120,8 @@ describe("undo and redo", () => {
   });
 });
 
-describe("lanes", () => {
-  test("take a name, give it back, and are let go but for the one that is shown", () => {
+describe("branches", () => {
+  test("can be named, unnamed, and deleted, but the current one can't be deleted", () => {
     const run = new Run(scenario, emptyScript("chatter", 1));
     run.seek(SPAN);
     run.intervene({ at: SECOND, what: { type: "crash", node: "n1" } });
@@ -138,7 +138,7 @@ describe("lanes", () => {
   });
 });
 
-test("the world before the playhead is what a step back shows, and looking disturbs nothing", () => {
+test("before() returns the same nodes as stepping back, without changing the run", () => {
   fc.assert(
     fc.property(scripts(SPAN), moment, (script, at) => {
       const run = new Run(scenario, script);

@@ -4,34 +4,34 @@ import type { Micros } from "./time.ts";
 
 type Steps = readonly TimedIntervention[];
 
-/** One thing that a hand did: it led from one list of interventions to another. */
+/** One user action, as the lists of interventions before and after it. */
 interface Change {
   readonly what: string;
   readonly before: Steps;
   readonly after: Steps;
-  /** Where the playhead stood, before and after. */
+  /** The playhead's time before and after the action. */
   readonly from: Micros;
   readonly to: Micros;
-  /** How many steps of the run had happened just after it. */
+  /** The run's step count just after the action. */
   readonly step: number;
 }
 
-/** How many changes can be undone at most. */
+/** The maximum number of changes that can be undone. */
 const MAX_UNDO_STEPS = 500;
 
 /**
- * What a hand has done to a run, so that it can be undone and done again. Nothing is lost by undoing: it goes over to
- * the future without the change, and the run keeps the other one as a lane. A change can be undone while the run is in the
- * future that it led to, also after one has been elsewhere.
+ * Undo and redo for the user's actions on a run. Undoing loses nothing: it switches to a branch without the change, and
+ * the run keeps the original branch. A change can be undone whenever the current branch is the one that it produced,
+ * even after the user has visited other branches.
  */
 export class UndoHistory {
-  /** Also what has been undone: its future can be returned to. */
+  /** Includes undone changes, because the user can switch back to their branches. */
   private readonly done: Change[] = [];
   private readonly undone: Change[] = [];
 
   constructor(private readonly run: Run) {}
 
-  /** Runs `act`, which acts on the run, as one change. @param what as the hand would say it: `crash n1`. */
+  /** Calls `act` and records its interventions as one undoable change. `what` is the label, such as `crash n1`. */
   doing<T>(what: string, act: () => T): T {
     const { branch, time: from } = this.run;
     const before = branch.steps;
@@ -48,7 +48,7 @@ export class UndoHistory {
     }
   }
 
-  /** What would be undone, and what done again; null where nothing would. */
+  /** The labels of the next changes to undo and redo. Each is null if there is none. */
   get next(): { readonly undo: string | null; readonly redo: string | null } {
     return { undo: this.toUndo?.what ?? null, redo: this.toRedo?.what ?? null };
   }
@@ -62,7 +62,7 @@ export class UndoHistory {
     return change && sameSteps(change.before, this.run.branch.steps) ? change : undefined;
   }
 
-  /** Goes back to where the hand was before its last change, in the future without it. @throws ActionError */
+  /** Undoes the last change and returns the playhead to where it was before. @throws ActionError if there is none. */
   undo(): void {
     const change = this.toUndo;
     if (!change) throw new ActionError("there is nothing to undo");
@@ -70,7 +70,7 @@ export class UndoHistory {
     this.undone.push(change);
   }
 
-  /** Does again what was undone last. @throws ActionError */
+  /** Redoes the last undone change. @throws ActionError if there is none. */
   redo(): void {
     const change = this.toRedo;
     if (!change) throw new ActionError("there is nothing to redo");

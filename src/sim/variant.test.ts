@@ -19,8 +19,8 @@ const choices = fc.record({
   disk: fc.constantFrom("empty", "notes"),
 });
 
-describe("what is chosen before the start", () => {
-  test("a scenario without such a knob is itself, whatever the settings", () => {
+describe("atStart parameters", () => {
+  test("a scenario without them is returned unchanged for any settings", () => {
     const plain = chatterScenario();
     expect(scenarioAt(plain, { mood: "bad", talkers: "5" })).toBe(plain);
     expect(choicesAt(plain, { mood: "bad" })).toEqual({});
@@ -38,7 +38,7 @@ describe("what is chosen before the start", () => {
     expect(scenarioAt(scenario, {})).toBe(scenarioAt(scenario, { talkers: "3", disk: "empty" }));
   });
 
-  test("a run consists of what was chosen, and its disks hold it", () => {
+  test("a run uses the chosen nodes and disks", () => {
     const run = new Run(scenario, {
       ...emptyScript("chosen", 1),
       parameters: { talkers: "5", disk: "notes" },
@@ -50,7 +50,7 @@ describe("what is chosen before the start", () => {
     expect(run.world.settings.parameters).toEqual({ talkers: "5", disk: "notes", mood: "good" });
   });
 
-  test("a recorded run of any variant is met again, trouble and all, however it is looked at", () => {
+  test("a recorded run with faults replays identically for any variant", () => {
     fc.assert(
       fc.property(choices, fc.nat({ max: 1_000 }), (parameters, seed) => {
         const variant = scenarioAt(scenario, parameters);
@@ -62,7 +62,7 @@ describe("what is chosen before the start", () => {
         again.seek(5 * SECOND);
         expect(`hash ${again.hash()}`).toBe(/^hash .*$/m.exec(text)![0]);
         expect(stateHash(again.world)).toBe(stateHash(run.world));
-        // Nobody notices when a variant is given in the scenario's place.
+        // Passing the variant instead of the base scenario gives the same run.
         const given = new Run(variant, parseScript(text, scriptSchemaOf(variant)));
         given.seek(5 * SECOND);
         expect(stateHash(given.world)).toBe(stateHash(again.world));
@@ -75,8 +75,8 @@ describe("what is chosen before the start", () => {
   });
 });
 
-describe("a scenario that is dealt by the seed", () => {
-  /** One of three talkers has said something already: which one, only the seed knows. */
+describe("a scenario whose variant depends on the seed", () => {
+  /** One of three nodes starts with a nonzero counter. The seed determines which one. */
   const dealt: Scenario = {
     ...chatterScenario(3),
     variantUsesSeed: true,
@@ -88,7 +88,7 @@ describe("a scenario that is dealt by the seed", () => {
   };
   const said = (run: Run) => run.world.nodes.map((node) => (node.state as ChatterState).said);
 
-  test("hides something else in each run, and the same again in a replay", () => {
+  test("differs between seeds and replays identically", () => {
     const words = scriptSchemaOf(dealt);
     for (const [seed, hidden] of [
       [3, [10, 0, 0]],
@@ -98,7 +98,7 @@ describe("a scenario that is dealt by the seed", () => {
       const run = new Run(dealt, parseScript(`scenario ${dealt.id}\nseed ${seed}`, words));
       expect(said(run)).toEqual(hidden);
       run.seek(SECOND);
-      // Read with the words of another seed's run.
+      // Parse with the schema of a different seed's variant.
       const recorded = parseScript(
         formatScript(run.record()),
         scriptSchemaOf(scenarioAt(dealt, {}, 9)),
@@ -109,7 +109,7 @@ describe("a scenario that is dealt by the seed", () => {
     }
   });
 
-  test("is the same object for the same seed, and one that does not ask for the seed for any", () => {
+  test("is cached per seed, whereas other scenarios share one variant across seeds", () => {
     expect(scenarioAt(dealt, {}, 3)).toBe(scenarioAt(scenarioAt(dealt, {}, 4), {}, 3));
     expect(scenarioAt(dealt, {}, 3)).not.toBe(scenarioAt(dealt, {}, 4));
     expect(scenarioAt(scenario, {}, 3)).toBe(scenarioAt(scenario, {}, 4));
@@ -122,11 +122,11 @@ describe("a scenario that is dealt by the seed", () => {
   });
 });
 
-describe("scripts speak of the run that their settings start", () => {
+describe("scripts are validated against the variant that their settings select", () => {
   const read = (...lines: string[]) =>
     parseScript(["scenario chosen", ...lines].join("\n"), schema);
 
-  test("nodes that only a variant has are known behind its setting", () => {
+  test("a variant's nodes are valid only if the script selects that variant", () => {
     expect(read("set talkers 5", "at 1s cut n4-n5").steps).toHaveLength(1);
     expect(() => read("set talkers 2", "at 1s crash n2", "at 2s crash n3")).toThrow(
       "line 4: there is no node “n3”; did you mean “n1”?",
@@ -135,7 +135,7 @@ describe("scripts speak of the run that their settings start", () => {
     expect(() => read("set talkers 2", "at 1s cut n1-n3")).toThrow("there is no node “n3”");
   });
 
-  test("what is chosen before the start is not turned later", () => {
+  test("an atStart parameter can't be changed during the run", () => {
     const later =
       "talkers is chosen before the run starts; write “set talkers 5” before the first “at”";
     expect(() => read("at 5s set talkers 5")).toThrow(`line 2: ${later}`);
@@ -146,7 +146,7 @@ describe("scripts speak of the run that their settings start", () => {
     expect(() => read("set talkers 4")).toThrow("line 2: there is no value of talkers “4”");
   });
 
-  test("the words of a run that is open are those of its variant", () => {
+  test("the schema of a run in progress is that of its variant", () => {
     const run = new Run(scenario, read("set talkers 5"));
     const words = scriptSchemaOf(run.scenario);
     expect(parseActions("crash n5", words, 0)).toHaveLength(1);

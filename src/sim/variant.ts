@@ -1,10 +1,11 @@
 /**
- * Some knobs are turned before a run starts, because they decide what it consists of: how many servers there are, what
- * stands on their disks. Everything that speaks of one run speaks of its scenario under those choices.
+ * Some parameters must be set before a run starts, because they determine its structure, such as the number of servers
+ * or the contents of their disks. The scenario with those choices applied is a variant. Code that handles a run should
+ * use the run's variant.
  */
 import type { Scenario } from "./scenario.ts";
 
-/** The choices at the start, by the knobs' ids. */
+/** The values of the `atStart` parameters, by parameter ID. */
 export type Choices = Readonly<Record<string, string>>;
 
 /** A scenario and its cached variants, so that the same choices give the same object. */
@@ -16,7 +17,7 @@ interface Family<S extends Scenario> {
 /** The family of every scenario and variant that `scenarioAt` has seen. */
 const families = new WeakMap<Scenario, Family<Scenario>>();
 
-/** The value of every knob that is turned before the start; those not given stand at their first value. */
+/** Returns the value of every `atStart` parameter. Those missing from `parameters` get their default. */
 export function choicesAt(scenario: Scenario, parameters: Choices): Choices {
   return Object.fromEntries(
     scenario.parameters
@@ -28,12 +29,12 @@ export function choicesAt(scenario: Scenario, parameters: Choices): Choices {
   );
 }
 
-/** A search tries thousands of seeds: of a scenario that is dealt by them, no more variants than this are kept. */
+/** The maximum number of cached variants. A search tries thousands of seeds, and each can have its own variant. */
 const KEPT = 500;
 
 /**
- * The scenario as it stands under these settings at the start. One without such knobs is itself; a variant may be given
- * too, and stands for the scenario that it was made from. `seed` is ignored unless the scenario sets `variantUsesSeed`.
+ * Returns the scenario's variant for these initial parameters, or the scenario itself if it has no variants. Passing a
+ * variant is the same as passing its base scenario. `seed` is ignored unless the scenario sets `variantUsesSeed`.
  */
 export function scenarioAt<S extends Scenario>(scenario: S, parameters: Choices, seed = 1): S {
   const family = familyOf(scenario);

@@ -11,63 +11,73 @@ import type { Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
 import type { EventId } from "./trace.ts";
 
-/** Events of one instant happen in the order of their sequence numbers: the order of the queue is total. */
+/** An entry in the event queue. Entries with the same time run in `sequence` order, so the order is total. */
 interface Queued {
   readonly time: Micros;
   readonly sequence: number;
 }
 
-/** A message on its way. Immutable: a change puts another in its place, and the queue's old entry counts no more. */
+/** A message in flight. It is immutable: a change replaces the object, which invalidates its old queue entry. */
 export interface InFlightMessage extends Queued {
   readonly type: "packet";
   readonly id: MessageId;
   readonly from: number;
   readonly to: number;
   readonly message: Message;
-  /** Its `send` event; the last that a stall has added to it, if any. */
+  /** The message's `send` event, or its latest `stalled` or `resent` event. */
   readonly cause: EventId;
   readonly sent: Micros;
-  /** When it is, or would have been, there. `time` is earlier when it gets lost on the way. */
+  /** The scheduled arrival time. `time` is earlier than this if the message will be dropped on the way. */
   readonly arrives: Micros;
   readonly fate: "arrives" | "lost" | "cut";
-  /** It moves evenly from `progress` (0 to 1 of the link) at `since` to the end at `arrives`. */
+  /**
+   * The message moves at constant speed from `progress` (a fraction of the link) at time `since` to the end at
+   * `arrives`.
+   */
   readonly since: Micros;
   readonly progress: number;
   /**
-   * It has reached the end and waits there: for a hand, for a paused node, or for its turn at a slow one. Or it waits at its
-   * sender, for a retransmission that gets through.
+   * What the message is waiting for, if anything. At the receiver, it can wait for the user to deliver it (`hand`), for
+   * a paused node (`node`), or in a slow node's queue (`turn`). At the sender, it can wait for a successful
+   * `retransmission`.
    */
   readonly waits: "hand" | "node" | "turn" | "retransmission" | null;
 }
 
-/** A timer that runs. */
+/** A running timer. */
 export interface Timer extends Queued {
   readonly type: "timer";
   readonly node: number;
   readonly id: string;
   readonly label: string;
   readonly event: { readonly type: string };
-  /** When it was started, and the event that did so. */
+  /** When the timer was started, and the event that started it. */
   readonly set: Micros;
   readonly cause: EventId;
-  /** It is due and waits: for a hand, or for its turn at a slow node. */
+  /** What an expired timer is waiting for: the user to fire it (`hand`), or its turn in a slow node's queue (`turn`). */
   readonly waits: "hand" | "turn" | null;
 }
 
-/** A direction whose messages are not acknowledged, because of a stall (`stall.ts`). `time` is its next retransmission, or its end. */
+/**
+ * A link direction whose messages aren't acknowledged because of a stall (`stall.ts`). `time` is its next
+ * retransmission or its end.
+ */
 export interface Connection extends Queued {
   readonly type: "connection";
   readonly from: number;
   readonly to: number;
-  /** Its messages still arrive; they wait; what has waited is on its way. */
+  /**
+   * Messages still arrive while `unacknowledged`, wait at the sender while `stuck`, and are being resent while
+   * `draining`.
+   */
   readonly state: "unacknowledged" | "stuck" | "draining";
-  /** When the interval that now runs began, and how long it is. */
+  /** The start time and length of the current retransmission interval. */
   readonly set: Micros;
   readonly interval: Micros;
   readonly givesUp: Micros;
-  /** When the last message that has waited arrives: none overtakes it. */
+  /** When the last resent message arrives. Newer messages can't arrive before then. */
   readonly clear: Micros;
-  /** The sending of the first message that was not acknowledged. */
+  /** The `send` event of the first unacknowledged message. */
   readonly cause: EventId;
 }
 
@@ -83,34 +93,34 @@ export interface OpenCall {
   readonly began: Micros;
 }
 
-/** A node at one moment. */
+/** The current state of a node. */
 export interface NodeState {
   readonly spec: NodeSpec;
   readonly index: number;
   status: "up" | "paused" | "crashed";
-  /** What the program holds in memory; undefined while it is down. Immutable. */
+  /** The behavior's volatile state, or undefined while the node is crashed. Immutable. */
   state: unknown;
   stateName: string;
   disk: Disk;
   clock: Clock;
   timers: Timer[];
-  /** What came while it was paused. */
+  /** The messages that arrived and the timers that expired while the node was paused. */
   backlog: (InFlightMessage | Timer)[];
   calls: OpenCall[];
-  /** What an onlooker has remarked of its last operation, in a word. */
+  /** A one-word annotation of the node's last operation, such as `stale`. */
   annotation: string | null;
-  /** How long it takes for each thing that it handles; 0 when it is well. */
+  /** The processing time per message or timer, in simulated µs. It is 0 at normal speed. */
   slow: Micros;
-  /** When a slow node will have handled everything that has come. */
+  /** When a slow node will finish processing its current queue. */
   busyUntil: Micros;
-  /** How it betrays; null while it is honest. */
+  /** The ID of the node's Byzantine behavior, or null if it is honest. */
   traitor: string | null;
-  /** What a hand has given it to say. Immutable. */
+  /** The lies that the user has scripted for the node. Immutable. */
   lies: readonly Lie[];
   readonly stream: number;
 }
 
-/** What has happened so far, in numbers. */
+/** Running totals for a run. */
 export interface Counters {
   sent: number;
   delivered: number;
@@ -120,24 +130,24 @@ export interface Counters {
   timers: number;
   calls: number;
   returns: number;
-  /** Of the operations that returned: how many were ok, certainly failed, or may still have their effect. */
+  /** The number of completed operations with each outcome. */
   ok: number;
   failed: number;
   unknown: number;
-  /** How long those that were ok took, all together, in simulated µs. */
+  /** The total latency of all successful operations, in simulated µs. */
   latency: Micros;
-  /** What was sent, written as JSON. */
+  /** The total size of all sent messages as JSON. */
   bytes: number;
 }
 
-/** What was done to a run so far: with its scenario and seed enough to play it again. */
+/** A run's inputs so far. Together with the scenario and seed, they are enough to replay it. */
 export interface Past {
   readonly settings: Settings;
   readonly initially: readonly Intervention[];
   readonly steps: readonly Step[];
 }
 
-/** Places of all nodes, what travels, what is due: everything that the future depends on. */
+/** The complete simulation state: the nodes, the network, the messages in flight, and the event queue. */
 export class World {
   time: Micros = 0;
   /** How many queue entries and interventions have been processed. */
@@ -145,7 +155,7 @@ export class World {
   sequence = 0;
   lastEvent: EventId = 0;
   lastMessage: MessageId = 0;
-  /** Two lanes of the rolling fingerprint of the trace. */
+  /** The two 32-bit halves of the rolling run hash. */
   hashA = 0x811c9dc5 | 0;
   hashB = 0x1b873593 | 0;
   counters: Counters = {
@@ -163,13 +173,13 @@ export class World {
     latency: 0,
     bytes: 0,
   };
-  /** Timers that are due wait for a hand. */
+  /** If true, expired timers wait for the user to fire them. */
   holdTimers = false;
   packets = new Map<MessageId, InFlightMessage>();
   queue: TinyQueue<Entry> = new TinyQueue<Entry>([], soonest);
-  /** On links that keep order: when the last message sent so far arrives. */
+  /** The arrival time of the latest message on each FIFO link direction. */
   tails = new Map<number, Micros>();
-  /** By the number of their direction. Immutable, and empty in a run without stalls. */
+  /** The stalled connections, by direction key. Immutable, and empty in a run without stalls. */
   connections = NO_CONNECTIONS;
   memories: unknown[] = [];
   results: CheckResult[] = [];
@@ -184,14 +194,14 @@ export class World {
     this.past = { settings, initially: [], steps: [] };
   }
 
-  /** The node of that name. Throws when there is none. */
+  /** Returns the node with this ID. Throws a RangeError if there is none. */
   node(id: NodeId): NodeState {
     const found = this.nodes.find((node) => node.spec.id === id);
-    if (!found) throw new RangeError(`no node is called ${id}`);
+    if (!found) throw new RangeError(`there is no node “${id}”`);
     return found;
   }
 
-  /** Messages that will still be received: on their way, or kept while their receiver is paused. */
+  /** Returns the messages that are still on course to be received, either in flight or in a paused node's backlog. */
   arriving(): readonly Message[] {
     const packets = [...this.packets.values()].filter(({ fate }) => fate === "arrives");
     const kept = this.nodes.flatMap(({ backlog }) =>
@@ -200,11 +210,11 @@ export class World {
     return [...packets, ...kept].map(({ message }) => message);
   }
 
-  /** A world that goes on by itself. Everything immutable is shared; what is left is small. */
+  /** Returns a copy that can advance independently. Immutable parts are shared, so copying is cheap. */
   copy(): World {
     const copy = new World(
       this.nodes.map((node) => ({
-        // Written out, so that all nodes of all copies have one hidden class in V8.
+        // List the fields explicitly, so that the nodes of all copies share one hidden class in V8.
         spec: node.spec,
         index: node.index,
         status: node.status,
@@ -247,7 +257,7 @@ export class World {
   }
 }
 
-/** A node before its first start. */
+/** Returns the state of a node before its first boot. */
 export function freshNode(spec: NodeSpec, index: number, stream: number): NodeState {
   return {
     spec,
@@ -273,7 +283,7 @@ function soonest(a: Entry, b: Entry): number {
   return a.time - b.time || a.sequence - b.sequence;
 }
 
-/** How far along its link a message is at a time, 0 to 1. */
+/** Returns how far along its link a message is at `time`, from 0 to 1. */
 export function progressAt(packet: InFlightMessage, time: Micros): number {
   if (packet.waits === "retransmission") return 0;
   const length = packet.arrives - packet.since;

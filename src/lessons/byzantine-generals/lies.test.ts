@@ -42,7 +42,7 @@ test.each(["lie g0>g1 order truth", "traitor g0 honest"])(
     expect(run.world.node("g0")).toMatchObject({ traitor: null, lies: [] });
     run.seek(1);
     expect(rejectionReason(run.world, read("lie g0>g1 order retreat").what, scenario)).toBe(
-      "g0 already tells g1 that",
+      "g0 is already telling g1 that",
     );
   },
 );
@@ -53,12 +53,12 @@ test("a lie is printed as it was read", () => {
 });
 
 test.each([
-  ["lie g0-g1 order attack", "a lie goes one way; write g0>g1"],
-  ["lie g0>g1 attack", "“lie” is written lie g0>g1 order retreat"],
+  ["lie g0-g1 order attack", "a lie needs a direction; write g0>g1"],
+  ["lie g0>g1 attack", "invalid “lie”; write lie g0>g1 order retreat"],
   ["lie g0>g1 ordre attack", "there is no topic “ordre”; did you mean “order”?"],
   ["lie g0>g1 order atack", "there is no lie about “order” called “atack”; did you mean “attack”?"],
-  ["lie g2>g1 order attack", "g2 sends g1 no “order”; it can lie about: report, second-report"],
-  ["lie g1>g0 report attack", "g1 tells g0 nothing that it could lie about"],
+  ["lie g2>g1 order attack", "g2 doesn’t send “order” to g1; it can lie about: report, second-report"],
+  ["lie g1>g0 report attack", "g1 sends g0 nothing that it can lie about"],
 ])("“%s” is refused", (line, why) => {
   expect(() => read(line)).toThrow(why);
 });

@@ -1,4 +1,4 @@
-/** What a node wants done, in words. */
+/** Describes a node's effects in words. */
 import type { Effect, EffectParams, Message, NodeId } from "../../sim/behavior.ts";
 import { describeOperation, formatValue } from "../../sim/operation.ts";
 import type { NodeSpec } from "../../sim/scenario.ts";
@@ -6,10 +6,10 @@ import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { formatSpan } from "../../sim/time.ts";
 import { timerName } from "../../sim/text/timer-name.ts";
 
-/** A value longer than this is told by its name alone. */
+/** The longest value to show, in characters. For longer values, only the field name is shown. */
 const SHORT = 24;
 
-/** Each effect as a line: `sends “RequestVote 1” to n2, n3`, `sets a timer: electionTimeout, 1.2 s`. Notes are told apart. */
+/** Returns one line per effect, such as `sends “RequestVote 1” to n2, n3`. Log events are left to `describeLogEvents`. */
 export function describeEffects(
   effects: readonly Effect[],
   { kind }: NodeSpec,
@@ -46,7 +46,7 @@ export function describeEffects(
   });
 }
 
-/** What the node says of itself, in the sentences of its lesson. */
+/** Returns the lesson's expert-level sentence for each log event among the effects. */
 export function describeLogEvents(
   effects: readonly Effect[],
   { id, kind }: NodeSpec,
@@ -58,7 +58,7 @@ export function describeLogEvents(
   });
 }
 
-/** Those that get the same kind of message stand in one line. */
+/** Describes a `sendEach` effect, with one line for all receivers of messages that have the same label. */
 function describeEach(
   all: EffectParams["sendEach"],
   nameOf: (message: Message) => string,
@@ -76,8 +76,8 @@ function formatEntry([name, value]: readonly [string, unknown]): string {
   return text.length > SHORT ? name : `${name} ${text}`;
 }
 
-const OUTCOMES = { ok: "done", fail: "not done", unknown: "nobody knows whether it is done" };
+const OUTCOMES = { ok: "succeeded", fail: "failed", unknown: "outcome unknown" };
 
 function describeReturn({ outcome, value }: EffectParams["return"]): string {
-  return `is told: ${OUTCOMES[outcome]}${value === undefined ? "" : `, ${formatValue(value)}`}`;
+  return `gets the result: ${OUTCOMES[outcome]}${value === undefined ? "" : `, ${formatValue(value)}`}`;
 }

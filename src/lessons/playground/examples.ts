@@ -1,4 +1,4 @@
-/** What really comes to a node of some kind, taken from runs of the lesson itself. */
+/** A sample message for the playground, collected from real runs of the lesson. */
 import type { Message, NodeId, Operation } from "../../sim/behavior.ts";
 import { emptyScript } from "../../sim/intervention.ts";
 import { randomFaults } from "../../sim/random-faults.ts";
@@ -13,19 +13,19 @@ interface Example {
 }
 
 export interface Examples {
-  /** Messages by the receiver's kind and their type, in the order in which they came. */
+  /** The messages in order of arrival, keyed by the receiver's kind and the message type. */
   readonly messages: ReadonlyMap<string, readonly Example[]>;
-  /** What clients asked for, by the operation's name. */
+  /** One sample client operation per function name. */
   readonly requests: ReadonlyMap<string, Operation>;
 }
 
-/** So long are the runs that examples are taken from. The first is a quiet one. */
+/** The length of each sample run. The first run has no faults. */
 const LENGTH = 12 * SECOND;
 const SEEDS = [1, 2, 3];
-/** So many messages of one type are kept of each run. */
+/** The maximum number of messages to keep per type, receiver kind, and run. */
 const KEPT = 12;
 
-/** @param settings under which the lesson is played. */
+/** Collects sample messages and client operations from a few short runs of the lesson with these settings. */
 export function examplesOf(scenario: LessonScenario, settings: Settings): Examples {
   const kinds = new Map(scenario.nodes.map(({ id, kind }) => [id, kind]));
   const messages = new Map<string, Example[]>();
@@ -53,14 +53,14 @@ export function examplesOf(scenario: LessonScenario, settings: Settings): Exampl
   return { messages, requests };
 }
 
-/** Under which name {@link Examples} keeps what nodes of a kind get of a type. */
+/** Returns the key in {@link Examples} for a receiver kind and a message type. */
 export function examplesFor(kind: string, type: string): string {
   return `${kind} ${type}`;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The example with the numbers and names that `other` has under the same name: its term, its operation. */
+/** Returns a copy of `message` whose number and string fields, such as the term, come from the same fields of `other`. */
 function like(message: Message, other: unknown): Message {
   if (typeof other !== "object" || other === null) return message;
   const own = message as unknown as Fields;
@@ -75,8 +75,8 @@ function like(message: Message, other: unknown): Message {
 }
 
 /**
- * An example as it could come now: as an answer to what the node has sent last, for the term or operation that the node is
- * at, or just as it came in its own run.
+ * Adapts a sample message to the node's current state. Returns three versions: one that matches the last message that
+ * the node sent, one that matches its context (such as its term), and the original.
  */
 export function fitted(
   message: Message,

@@ -1,4 +1,4 @@
-/** Fetches the code of the lesson whose machine is tried. */
+/** Lazy loaders for every lesson's scenario. */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import type { Settings } from "../../sim/settings.ts";
@@ -10,7 +10,7 @@ const found = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
   import: "scenario",
 });
 
-/** A node of a lesson, ready to be tried under these settings. @throws Error when there is no such lesson or node */
+/** Loads a lesson and creates a playground for one of its nodes. @throws Error if the lesson or node doesn't exist. */
 export async function nodeAlone(
   lesson: string,
   id: NodeId,

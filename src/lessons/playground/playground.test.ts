@@ -16,23 +16,26 @@ describe.each(Object.values(lessons).map((scenario) => [scenario.id, scenario] a
     const examples = examplesOf(scenario, settings);
     const kinds = new Map(scenario.nodes.map((node) => [node.kind, node]));
 
-    test.each([...kinds])("a %s starts alone and takes whatever it is offered", (_kind, node) => {
-      const alone = new MachinePlayground(scenario, node, settings, examples);
-      const start = alone.begin();
-      expect(start.stateName).not.toBe("");
-      expect(start.offers).not.toEqual([]);
-      for (const offer of start.offers) {
-        const next = alone.press(start, offer);
-        expect(next.reactions.map(({ cause }) => cause)).toEqual([
-          `${node.id} starts`,
-          offer.label,
-        ]);
-      }
-    });
+    test.each([...kinds])(
+      "a %s boots in isolation and accepts every offered input",
+      (_kind, node) => {
+        const alone = new MachinePlayground(scenario, node, settings, examples);
+        const start = alone.begin();
+        expect(start.stateName).not.toBe("");
+        expect(start.offers).not.toEqual([]);
+        for (const offer of start.offers) {
+          const next = alone.press(start, offer);
+          expect(next.reactions.map(({ cause }) => cause)).toEqual([
+            `${node.id} starts`,
+            offer.label,
+          ]);
+        }
+      },
+    );
   },
 );
 
-test("a Raft server that nobody hears becomes a candidate, and the leader with the votes", () => {
+test("an isolated Raft server becomes a candidate, then the leader once it gets enough votes", () => {
   const scenario = Object.values(lessons).find(({ id }) => id === "raft-election")!;
   const settings = startingSettings(scenario, { rules: { "pre-vote": false } });
   const server = scenario.nodes.find(({ id }) => id === "n1")!;

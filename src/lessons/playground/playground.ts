@@ -1,6 +1,6 @@
 /**
- * One node alone: its program, as the simulation runs it, with a hand in the place of network, clock and clients. Pure: each
- * step gives another {@link Trial}.
+ * Runs one node's behavior in isolation, with the user acting as the network, the clock, and the clients. It is pure:
+ * each step returns a new {@link PlaygroundState}.
  */
 import type {
   Behavior,
@@ -22,22 +22,22 @@ import { examplesFor, fitted, type Examples } from "./examples.ts";
 import { describeEffects, describeLogEvents } from "./describe.ts";
 import { timerName } from "../../sim/text/timer-name.ts";
 
-/** What can come next. */
+/** An input that the user can give the node next. */
 export interface Offer {
   readonly by: "message" | "timer" | "request";
-  /** `AppendEntries from n2`. */
+  /** The text of the button, such as `AppendEntries from n2`. */
   readonly label: string;
-  /** What it carries: `term 2`. */
+  /** Details of the input, such as `term 2`. */
   readonly about: string;
   readonly event: { readonly type: string; readonly from?: NodeId };
-  /** The timer that rings. */
+  /** The ID of the timer to fire. */
   readonly timer?: string;
 }
 
-/** What has come, and what the node did about it. */
+/** An input and the node's response to it. */
 export interface Reaction {
   readonly cause: string;
-  /** In the sentences of its lesson. */
+  /** The lesson's sentences for the events that the node logged. */
   readonly notes: readonly string[];
   readonly effects: readonly string[];
 }
@@ -52,9 +52,9 @@ interface Timer {
 export interface PlaygroundState {
   /** The state's name, as in the chart. */
   readonly stateName: string;
-  /** What it knows, in a few words: `term 2, 2 of 5 votes`. */
+  /** A short summary of the node's context: `term 2, 2 of 5 votes`. */
   readonly knows: string;
-  /** From the first to the latest. */
+  /** All reactions so far, oldest first. */
   readonly reactions: readonly Reaction[];
   readonly offers: readonly Offer[];
   readonly moment: Moment;
@@ -65,18 +65,18 @@ interface Moment {
   readonly disk: Disk;
   readonly timers: readonly Timer[];
   readonly time: Micros;
-  /** What it has sent last: answers to it carry the same numbers. */
+  /** The last message that the node sent. Sample replies copy its field values. */
   readonly sent: Message | null;
 }
 
-/** How long after the step before a message or a request comes. */
+/** The simulated time between the previous step and a message or request. */
 const PAUSE = 20 * MILLISECOND;
-/** What a message carries is shown where it is no longer than this. */
+/** The longest message field value to show, in characters. */
 const SHORT = 16;
-/** At most so many examples of one type of message are offered. */
+/** The maximum number of samples to offer per message type. */
 const OF_A_KIND = 3;
 
-/** The node of a lesson that is tried, under these settings. */
+/** Lets the user step through one node's state machine with the given settings. */
 export class MachinePlayground {
   private readonly behavior: Behavior;
   private readonly chart: Chart;
@@ -93,7 +93,7 @@ export class MachinePlayground {
     this.stream = streamOf(1, node.id);
   }
 
-  /** The node has just started, with the disk that the lesson gives it. */
+  /** Boots the node with its initial disk and returns the first state. */
   begin(): PlaygroundState {
     const { id, kind, config, disk = {} } = this.node;
     const members = membersOf(this.scenario.nodes);
@@ -113,7 +113,7 @@ export class MachinePlayground {
     return this.after(before, null, state, effects, `${id} starts`, []);
   }
 
-  /** What comes of it when this happens next. */
+  /** Gives the node an input and returns the resulting state. */
   press({ moment, reactions }: PlaygroundState, offer: Offer): PlaygroundState {
     const rings = moment.timers.find(({ id }) => id === offer.timer) ?? null;
     const time = rings ? Math.max(moment.time, rings.due) : moment.time + PAUSE;
@@ -171,7 +171,7 @@ export class MachinePlayground {
     };
   }
 
-  /** What the present state knows: the chart says which events, running timers and the lesson's own runs what they are like. */
+  /** Lists the possible inputs: the running timers, plus sample messages and requests that the active states handle. */
   private offersAt(moment: Moment): readonly Offer[] {
     const { value } = this.dataOf(moment.state);
     const here = new Set(["", ...pathsIn(value)]);
@@ -194,7 +194,7 @@ export class MachinePlayground {
     return [...messages, ...timers, ...(known.has("command") ? this.requests() : [])];
   }
 
-  /** Examples of one type of message: each says something else, or is answered in another way. */
+  /** Returns samples of one message type that differ in their labels or in how the node responds. */
   private messagesAt(moment: Moment, type: string): readonly Offer[] {
     const { context } = this.dataOf(moment.state);
     const found = new Map<string, Offer>();
@@ -223,7 +223,10 @@ export class MachinePlayground {
     return found.size > 0 ? [...found.values()] : idle ? [idle] : [];
   }
 
-  /** What the node would do, in short: nothing is an empty text. Null when such a message cannot come now. */
+  /**
+   * Summarizes how the node would respond to an event. Returns "" if it would ignore the event, or null if it would
+   * throw.
+   */
   private tryOut({ state, time }: Moment, event: Offer["event"]): string | null {
     try {
       const step = this.behavior.react(state, this.event(event, time + PAUSE));
@@ -263,7 +266,7 @@ export class MachinePlayground {
   }
 }
 
-/** The states that a machine is in, each with all that it is nested in: `up`, `up.leader`. */
+/** Returns the paths of a machine's active states and their ancestors: `up`, `up.leader`. */
 function pathsIn(value: unknown, above = ""): readonly string[] {
   if (typeof value === "string") return [`${above}${value}`];
   return Object.entries(value as object).flatMap(([name, inner]) => [
@@ -272,7 +275,7 @@ function pathsIn(value: unknown, above = ""): readonly string[] {
   ]);
 }
 
-/** Whether two memories hold the same. */
+/** Returns whether two contexts are equal as JSON. */
 function same(a: unknown, b: unknown): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);
 }

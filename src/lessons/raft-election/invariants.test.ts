@@ -23,7 +23,7 @@ test("a leader whose timers are held by hand is not blamed for staying", () => {
     "at 9s fire n3 heartbeatInterval",
   );
   expect(verdict).toBe("unknown");
-  expect(expert).toContain("timers were held by hand from 5.00 s on");
+  expect(expert).toContain("timers were put on hold at 5.00 s");
 });
 
 test("a leader that sleeps is not blamed for what it cannot know, even when a knob is turned meanwhile", () => {

@@ -1,4 +1,4 @@
-/** What every lesson must be, whatever it teaches. */
+/** Conformance tests that every lesson must pass. */
 import { expect, test } from "vitest";
 import { MILLISECOND, SECOND, type Choices, type LessonScenario, type TraceEvent } from "#sdk";
 import { IS_SLOW_TIER, testSize } from "../../../tools/vite/test-tiers.ts";
@@ -16,21 +16,23 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import type { MachineBehavior } from "../../sdk/protocol/machine.ts";
 import { checkedByXState } from "../../sim/statechart/testing/oracle.ts";
 
-/** Keys that the page itself uses. */
+/** The keyboard shortcuts that the app reserves. */
 const PAGE_KEYS = ["C", "X", "P", "H", "G", "E", "F", "B"];
 
-/** A year, a version or a name: a capital that does not merely begin a sentence, or a product that has none. */
+/**
+ * Matches a year, a version, or a proper name (a capital that doesn't start a sentence, or a known lowercase product).
+ */
 const NAME_OR_YEAR = /\d{4}|\d\.\d|[^.?!] [“(]?[A-Z]|\w[A-Z]|[A-Z]\w+’s|\b(etcd|nginx)\b/;
 
 /** How many steps of each run are compared with XState. */
 const ORACLE_STEPS = Number(process.env["NETSPLIT_ORACLE_STEPS"] ?? testSize(100, 500));
 
-/** Why these choices cannot work; null when they can. */
+/** Returns the scenario's error for these parameters, or null if they are valid. */
 function refused(scenario: LessonScenario, parameters: Choices): string | null {
   return scenario.validateSettings?.(startingSettings(scenario, { parameters })) ?? null;
 }
 
-/** The lesson as it opens, and each knob at each of its values, as far as they can work. */
+/** Returns the default parameters, plus every valid change of a single parameter. */
 function settingsOf(scenario: LessonScenario): Choices[] {
   const single = scenario.parameters.flatMap(({ id, values }) =>
     values.slice(1).map(({ value }) => ({ [id]: value })),
@@ -59,7 +61,7 @@ function faulty(scenario: LessonScenario, seconds: number): Run<LessonScenario>[
   });
 }
 
-/** Checks a lesson against all that the page, scripts and readers expect of one. */
+/** Registers the tests that check a lesson against what the UI, scripts, and readers expect. */
 export function testConformance(scenario: LessonScenario): void {
   const folder = scenario.id;
   const schema = scriptSchemaOf(scenario);
@@ -74,7 +76,7 @@ export function testConformance(scenario: LessonScenario): void {
         .map((event): [TraceEvent, LessonScenario] => [event, run.scenario]),
     );
 
-  test("its card, its folder and its scenario bear the same name, and what comes before it exists", () => {
+  test("the metadata, folder, and scenario have the same ID, and all prerequisites exist", () => {
     const card = lessons.find((lesson) => lesson.id === folder);
     expect(scenario.id).toBe(folder);
     expect(card, "meta.ts").toBeDefined();
@@ -83,7 +85,7 @@ export function testConformance(scenario: LessonScenario): void {
       expect(lessons.map((lesson) => lesson.id)).toContain(prerequisite);
   });
 
-  test("every node has its place on the stage and somebody who presents it", () => {
+  test("every node has a position on the canvas, a renderer, and a statechart", () => {
     for (const { layout, nodes, renderers } of variants) {
       const ids = nodes.map((node) => node.id);
       expect(Object.keys(layout).toSorted()).toEqual(ids.toSorted());
@@ -97,7 +99,7 @@ export function testConformance(scenario: LessonScenario): void {
     }
   });
 
-  test("what is chosen before the start makes the lesson what it is, and nothing else does", () => {
+  test("variants exist only for atStart parameters or seeds, and the default variant matches the scenario", () => {
     const chosen = Object.keys(choicesAt(scenario, {}));
     const dealt = scenario.variantUsesSeed === true;
     expect(scenario.variant !== undefined).toBe(dealt || chosen.length > 0);
@@ -108,14 +110,14 @@ export function testConformance(scenario: LessonScenario): void {
     expect(opens.layout).toEqual(scenario.layout);
   });
 
-  test("knobs, rules and monitors say what they are for", () => {
+  test("parameters, rules, and monitors have descriptions", () => {
     for (const parameter of scenario.parameters) {
       expect(parameter.help, parameter.id).toMatch(/\.$/);
       expect(parameter.values.length, parameter.id).toBeGreaterThan(1);
     }
     for (const rule of scenario.rules)
       for (const text of [rule.eli5, rule.expert, rule.source]) expect(text, rule.id).not.toBe("");
-    // Why somebody should care: where it was forgotten, or who keeps it. With a year or a name, to be looked up.
+    // Every rule needs a real-world example, with a year or a name that the reader can look up.
     for (const rule of scenario.rules) expect(rule.realWorld ?? "", rule.id).toMatch(NAME_OR_YEAR);
     for (const monitor of scenario.monitors)
       for (const text of [monitor.title, monitor.eli5, monitor.source])
@@ -125,7 +127,7 @@ export function testConformance(scenario: LessonScenario): void {
     );
   });
 
-  test("settings that cannot work are refused in one sentence, and all others run", () => {
+  test("invalid settings are rejected with one sentence, and valid settings run", () => {
     expect(refused(scenario, {})).toBeNull();
     const pairs = scenario.validateSettings
       ? scenario.parameters.flatMap((one, i) =>
@@ -155,7 +157,7 @@ export function testConformance(scenario: LessonScenario): void {
     }
   });
 
-  test("in a crowd everyone is linked with everyone", () => {
+  test("a large cluster is fully connected", () => {
     const missing = variants
       .filter(({ nodes }) => isLargeCluster(nodes))
       .flatMap((crowd) =>
@@ -167,7 +169,7 @@ export function testConformance(scenario: LessonScenario): void {
     expect(missing).toEqual([]);
   });
 
-  test("presets do something in a run that is under way, by keys that are free", () => {
+  test("presets are valid in a run in progress, and their shortcuts don't conflict", () => {
     const keys = scenario.presets.flatMap((preset) =>
       preset.key === undefined ? [] : [preset.key],
     );
@@ -192,7 +194,7 @@ export function testConformance(scenario: LessonScenario): void {
     }
   });
 
-  test("a client that is told whom to ask asks there first", () => {
+  test("a client contacts the server named by `via` first", () => {
     for (const client of schema.clients)
       for (const { f, arguments: wanted } of scenario.operations) {
         const given = wanted.map((name) => (name === "key" ? (scenario.keys[0] ?? "x") : "1"));
@@ -210,7 +212,7 @@ export function testConformance(scenario: LessonScenario): void {
       }
   });
 
-  test("every timer that rings has a name that scripts know, and every name a timer", () => {
+  test("every timer that fires is declared, and every declared timer exists", () => {
     const rung = new Set(
       events().flatMap(([event]) => (event.type === "timer" ? [event.data.label] : [])),
     );
@@ -225,7 +227,7 @@ export function testConformance(scenario: LessonScenario): void {
       expect(rung.has(label) || charted.includes(label), label).toBe(true);
   });
 
-  test("every note has its sentence at both levels, and every message its look", () => {
+  test("every log event has a sentence at both levels, and every message has a label", () => {
     const notes = new Set<string>();
     for (const [event, { nodes, renderers }] of events()) {
       const renderer = renderers[nodes.find((node) => node.id === event.node)?.kind ?? ""];
@@ -245,7 +247,7 @@ export function testConformance(scenario: LessonScenario): void {
     if (IS_SLOW_TIER) expect(notes.size).toBeGreaterThan(3);
   });
 
-  test("every node shows itself, up and down, without holes", () => {
+  test("every node renders without missing values, whether it is up or crashed", () => {
     for (const run of (runs ??= faulty(scenario, 30))) {
       for (const node of run.world.nodes) {
         const renderer = run.scenario.renderers[node.spec.kind]!;
@@ -259,7 +261,7 @@ export function testConformance(scenario: LessonScenario): void {
     }
   });
 
-  test("at every step the compiled statecharts do what XState does", () => {
+  test("the compiled statecharts match XState at every step", () => {
     for (const run of (runs ??= faulty(scenario, 30))) {
       const played = { ...run.scenario };
       delete played.variant;
@@ -273,7 +275,7 @@ export function testConformance(scenario: LessonScenario): void {
     }
   });
 
-  test("the same seed twice gives the same hash, and its script survives being written down", () => {
+  test("a recorded script replays to the same hash after formatting and parsing", () => {
     for (const run of (runs ??= faulty(scenario, 30))) {
       const recording = run.record();
       const again = new Run(scenario, parseScript(formatScript(recording), schema));

@@ -1,4 +1,7 @@
-/** All that is tested of every lesson. A lesson’s own `lesson.test.ts` calls it, so one lesson can be tested alone. */
+/**
+ * The standard test suite for a lesson. Each lesson's `lesson.test.ts` calls it, so that lessons can be tested
+ * separately.
+ */
 import { describe } from "vitest";
 import type { LessonScenario } from "#sdk";
 import { IS_SLOW_TIER } from "../../../tools/vite/test-tiers.ts";
@@ -9,21 +12,21 @@ import { testRuns } from "./runs.ts";
 import { testRules, testSeeds, type FaultOptions } from "./seeds.ts";
 import { testScenes } from "./scenes.ts";
 
-/** @param trouble what is particular to its random faults. */
+/** @param faults - Lesson-specific options for the random fault tests. */
 export function testLesson(scenario: LessonScenario, faults?: FaultOptions): void {
-  describe("is whole", () => {
+  describe("conformance", () => {
     testConformance(scenario);
   });
-  describe("survives its faults", () => {
+  describe("random faults", () => {
     testSeeds(scenario, faults);
   });
   // The remaining tests have only one size, so the slow tier doesn't repeat them.
   if (IS_SLOW_TIER) return;
-  describe("needs its rules", () => {
+  describe("rules", () => {
     testRules(scenario);
     testRecords(scenario);
   });
-  describe("teaches", () => {
+  describe("lesson content", () => {
     testScenes(scenario);
     testReference(scenario);
     testRuns(scenario);

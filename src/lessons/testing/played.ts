@@ -1,11 +1,14 @@
-/** Runs for a lesson’s own tests, and the figures that they show. */
+/** Helpers for lesson-specific tests that play a script and inspect its figures. */
 import { readFileSync } from "node:fs";
 import { SECOND, type Figure, type LessonScenario } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
-/** Plays a script for so many simulated seconds: a file of the lesson’s `runs` (`2-slow.txt`), or lines parted by “; ”. */
+/**
+ * Plays a script for `seconds` of simulated time. `script` is a file in the lesson's `runs` folder (`2-slow.txt`) or
+ * lines separated by “; ”.
+ */
 export function play(
   scenario: LessonScenario,
   script: string,
@@ -19,7 +22,7 @@ export function play(
   return run;
 }
 
-/** What the meter with this id draws at the playhead. */
+/** Returns the figure that the metric with this ID draws at the playhead. */
 export function figureOf(
   { scenario: { metrics }, world }: Run<LessonScenario>,
   id: string,

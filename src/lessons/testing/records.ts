@@ -1,4 +1,4 @@
-/** Each rule’s record can be reached by hand as the search has done it. */
+/** Tests that a user can match each rule's best known counterexample by repeating the search's interventions. */
 import { expect, test } from "vitest";
 import { SECOND, type LessonScenario } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,14 +7,14 @@ import { Attempt } from "../../sdk/teaching/attempt.ts";
 import { recordsOf } from "../../sdk/teaching/record.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
-/** The promise is broken within so long. */
+/** The invariant must be violated within this much simulated time. */
 const TIMEOUT = 60 * SECOND;
 
 export function testRecords(scenario: LessonScenario): void {
   const records = recordsOf(scenario).map((record) => [record.rule, record] as const);
 
   test.each(records)(
-    "without %s, the search’s run is the record, and an attempt by hand is judged against it",
+    "without %s, replaying the best known counterexample solves the challenge",
     (rule, { opens, actions, breaks }) => {
       const script = [`scenario ${scenario.id}`, ...opens, ...actions].join("\n");
       const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
@@ -23,7 +23,7 @@ export function testRecords(scenario: LessonScenario): void {
       const met = { actions: actions.length };
       expect(attempt.look()).toMatchObject({ unfit: null, forbidden: null, met });
       expect(scenario.monitors.map(({ id }) => id)).toContain(breaks);
-      // Judged again from what a link carries.
+      // A run restored from a shared link must get the same result.
       const linked = new Run(scenario, run.record());
       linked.seek(run.time);
       expect(new Attempt(linked, { type: "record", rule }).look()).toEqual(attempt.look());

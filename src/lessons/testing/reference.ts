@@ -1,4 +1,4 @@
-/** The long text for experts: it is there, and each of its links leads to a moment that exists. */
+/** Tests that a lesson's reference text exists and that its deep links are valid. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";
@@ -9,7 +9,7 @@ import { parseScript } from "../../sim/script.ts";
 import { recordsOf } from "../../sdk/teaching/record.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
-/** The places in a lesson's scenes, as links write them: `2.3`. */
+/** Returns the position of every beat in a lesson, in the `scene.beat` form that links use: `2.3`. */
 function placesIn(scenario: string): readonly string[] {
   const file = new URL(`../${scenario}/lesson.md`, import.meta.url);
   const { scenes } = readLesson(readFileSync(file, "utf8"), runsBeside(file.pathname));
@@ -22,7 +22,7 @@ export function testReference(scenario: LessonScenario): void {
   const file = new URL(`../${scenario.id}/reference.mdx`, import.meta.url);
   const text = readFileSync(file, "utf8");
 
-  test("its reference is there, and its links lead to what exists", () => {
+  test("the reference exists, and all of its deep links are valid", () => {
     const links = [...text.matchAll(/\]\((scene|open|without):([^)]*)\)/g)];
     expect(links).not.toEqual([]);
     const places = placesIn(scenario.id);

@@ -1,4 +1,4 @@
-/** The prepared runs of a lesson's scenes: what their comments claim is true. */
+/** Tests the claims in the comments of a lesson's prepared runs. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";
@@ -11,7 +11,7 @@ export function testRuns(scenario: LessonScenario): void {
   const files = existsSync(folder)
     ? readdirSync(folder).filter((file) => file.endsWith(".txt"))
     : [];
-  test.each(files)("what %s says is true", async (file) => {
+  test.each(files)("the claims in %s hold", async (file) => {
     const text = readFileSync(new URL(file, folder), "utf8");
     const claims = checkClaims(await scenarioNamedIn(text), text);
     expect(claims.length).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-/** Plays a lesson's scenes: each beat comes to its end, each turn can be done, and not by doing nothing. */
+/** Plays a lesson's scenes to test that every beat ends and that every exercise is solvable but requires an action. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { SECOND, type Intervention, type LessonScenario } from "#sdk";
@@ -11,9 +11,9 @@ import { stopsOf, stretchesOf, type StopEvent } from "../../sdk/teaching/stops.t
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenarioNamedIn } from "./named.ts";
 
-/** A caption fits under the stage in two lines. */
+/** The maximum caption length, in characters, that fits on two lines under the canvas. */
 const CAPTION = 110;
-/** A turn is over within so long. */
+/** An exercise must finish within this much simulated time. */
 const TIMEOUT = 60 * SECOND;
 
 function lessonOf(scenario: LessonScenario): SceneLesson {
@@ -48,7 +48,7 @@ async function play(script: string): Promise<Run<LessonScenario>> {
 export function testScenes(scenario: LessonScenario): void {
   const lesson = lessonOf(scenario);
 
-  test("it ends with what to remember and with exam questions", () => {
+  test("the lesson has at least three practice questions with answers", () => {
     expect(lesson.exam.length).toBeGreaterThanOrEqual(3);
     for (const { answer } of lesson.exam) expect(answer).not.toBe("");
   });
@@ -58,7 +58,7 @@ export function testScenes(scenario: LessonScenario): void {
 
     const runs = stretchesOf(scene).map((stretch) => [stretch.first + 1, stretch] as const);
     test.each(runs)(
-      "from part %i on each beat ends, lights what is there, and has its words",
+      "from part %i on, every beat ends, highlights only existing nodes, and has a caption",
       async (_first, stretch) => {
         const { script, opens, parts } = stretch;
         const run = await play(script);
@@ -102,7 +102,7 @@ export function testScenes(scenario: LessonScenario): void {
       run.seek(TIMEOUT);
       return attempted.look();
     };
-    test("its turn offers the tools that its solution takes", async () => {
+    test("the exercise offers the tools that its solution needs", async () => {
       const schema = scriptSchemaOf((await play(turn.script)).scenario);
       const steps = parseActions(turn.solution.join("\n"), schema, 0);
       const isOffered = (what: Intervention): boolean =>
@@ -115,7 +115,7 @@ export function testScenes(scenario: LessonScenario): void {
         });
       expect(steps.filter(({ what }) => !isOffered(what))).toEqual([]);
     });
-    test("its turn can be taken, and not by doing nothing", async () => {
+    test("the solution solves the exercise, and doing nothing doesn't", async () => {
       expect(await attempt(turn, turn.solution), turn.title).toMatchObject({
         unfit: null,
         forbidden: null,

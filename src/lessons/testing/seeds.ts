@@ -1,6 +1,7 @@
 /**
- * Random trouble, seed by seed: with all rules on no promise is broken, and the system recovers. And each rule's recorded bad run:
- * with the rule off it breaks its promise, with the rule on the same run breaks none. NETSPLIT_SEEDS changes the number of seeds.
+ * Tests that with all rules on, random faults violate no invariant and the system recovers. Also tests that each rule's
+ * counterexample violates its invariant with the rule off, and none with the rule on. NETSPLIT_SEEDS sets the number of
+ * seeds.
  */
 import { describe, expect, test } from "vitest";
 import type { LessonScenario, Micros, Settings } from "#sdk";
@@ -18,17 +19,17 @@ import { reproduceAgain } from "../../search/counterexample.ts";
 const SEEDS = seedCount(200);
 const STALLED_SEEDS = Math.ceil(SEEDS / 10);
 
-/** What is particular to a lesson's random trouble. */
+/** Lesson-specific options for the random fault tests. */
 export interface FaultOptions {
-  /** How long it lasts, in simulated µs; 30 s by default. */
+  /** How long faults are injected, in simulated µs. Defaults to 30 s. */
   readonly lasts?: Micros;
-  /** Another setting for each seed, so that each knob is tried at each of its values; the lesson's own by default. */
+  /** Returns the parameters for a seed, so that the seeds cover every value. Defaults to the lesson's own settings. */
   settings?(seed: number): Settings["parameters"];
-  /** What hands do beside the faults. */
+  /** Returns interventions to apply in addition to the random faults. */
   hands?(seed: number): readonly TimedIntervention[];
-  /** When the clients stop asking, if they must for the system to come to rest. */
+  /** When to turn off the workload, for systems that can't converge while clients send requests. */
   readonly quietFrom?: Micros;
-  /** What must be so once the time to recover has passed. */
+  /** Makes assertions about the run after the recovery period. */
   recovered?(run: Run, seed: number): void;
 }
 
@@ -47,7 +48,7 @@ export function testSeeds(scenario: LessonScenario, faults: FaultOptions = {}): 
     return { ...emptyScript(scenario.id, seed), parameters, steps };
   };
 
-  test(`${SEEDS} seeds of random faults break no promise, and the system recovers`, () => {
+  test(`${SEEDS} seeds of random faults violate no invariant, and the system recovers`, () => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const run = new Run(scenario, scriptOf(seed));
       expect(brokenInvariant(run, lasts + scenario.recovery), `seed ${seed}`).toBe(null);
@@ -57,12 +58,12 @@ export function testSeeds(scenario: LessonScenario, faults: FaultOptions = {}): 
 
   // The next test applies only to lessons whose links can stall.
   if (!scenario.faults.stall) return;
-  test(`nor do ${STALLED_SEEDS} seeds over TCP, where cuts are stalls`, () => {
+  test(`${STALLED_SEEDS} seeds with TCP stalls instead of cuts violate no invariant, and the system recovers`, () => {
     for (let seed = 1; seed <= STALLED_SEEDS; seed++) {
       const script = scriptOf(seed);
       const run = new Run(scenario, { ...script, steps: overTcp(script.steps) });
       expect(brokenInvariant(run, lasts), `seed ${seed}`).toBe(null);
-      // The trouble ends with the last retransmission, not with the heal.
+      // The recovery period starts at the last retransmission, not when the link heals.
       const ends = Math.max(lasts, ...[...run.world.connections.values()].map(({ time }) => time));
       expect(brokenInvariant(run, ends + scenario.recovery), `seed ${seed}`).toBe(null);
       faults.recovered?.(run, seed);
@@ -70,35 +71,40 @@ export function testSeeds(scenario: LessonScenario, faults: FaultOptions = {}): 
   });
 }
 
-/** Every rule matters: its recorded run breaks a promise without it, and none with it. */
+/**
+ * Tests that every rule is necessary: its counterexample violates an invariant with the rule off, and none with it on.
+ */
 export function testRules(scenario: LessonScenario): void {
   const { counterexamples = [] } = scenario;
 
-  test("for each rule there is a bad run without it", () => {
+  test("every rule has a counterexample", () => {
     expect(counterexamples.map(({ off }) => off)).toEqual(
       expect.arrayContaining(scenario.rules.map(({ id }) => id)),
     );
   });
 
-  test.each(counterexamples)("$off: its recorded run breaks $breaks", ({ off, breaks, script }) => {
-    const text = script.join("\n");
-    expect(`hash ${reproduceAgain(scenario, text, breaks)?.hash()}`).toBe(script.at(-1));
-    const { steps, rules } = parseScript(text, scriptSchemaOf(scenario));
-    expect(steps.length).toBeLessThanOrEqual(12);
-    expect(rules).toEqual(scenario.rules.some(({ id }) => id === off) ? { [off]: false } : {});
-  });
+  test.each(counterexamples)(
+    "$off: the counterexample violates $breaks",
+    ({ off, breaks, script }) => {
+      const text = script.join("\n");
+      expect(`hash ${reproduceAgain(scenario, text, breaks)?.hash()}`).toBe(script.at(-1));
+      const { steps, rules } = parseScript(text, scriptSchemaOf(scenario));
+      expect(steps.length).toBeLessThanOrEqual(12);
+      expect(rules).toEqual(scenario.rules.some(({ id }) => id === off) ? { [off]: false } : {});
+    },
+  );
 
   const ofRules = counterexamples.filter(({ off }) => scenario.rules.some(({ id }) => id === off));
   describe.each(ofRules.map((ofRule) => [ofRule.off, ofRule] as const))(
     "%s",
     (rule, { breaks, script }) => {
-      test("asked why, the page names the rule first", () => {
+      test("the explanation lists the rule as the first cause", () => {
         const reproduced = parseScript(script.join("\n"), scriptSchemaOf(scenario));
         const [first] = causesOf(scenario, { ...reproduced, until: reproduced.until! }, breaks);
         expect(first?.suspect).toEqual({ type: "rule", rule });
       });
 
-      test("on: the same run breaks no promise", () => {
+      test("with the rule on, the same run violates no invariant", () => {
         const lines = script.filter((line) => line !== `rule ${rule} off`);
         const safe = parseScript(lines.join("\n"), scriptSchemaOf(scenario));
         expect(brokenInvariant(new Run(scenario, safe), safe.until!)).toBe(null);

@@ -19,7 +19,7 @@ test("a hand says to whom one letter goes, and the next ones go in turn again", 
 test.each([
   ["fire p nextLetter to p", "receiver for p"],
   ["fire p nextEvent to q", "nextEvent takes no receiver; leave out “to q”"],
-  ["fire p nextLetter to", "“fire” is written"],
+  ["fire p nextLetter to", "invalid “fire”"],
 ])("%s is refused", (line, why) => {
   expect(() => read(line)).toThrow(why);
 });

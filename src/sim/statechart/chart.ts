@@ -2,7 +2,7 @@ import type { AnyStateMachine, AnyStateNode } from "xstate";
 import type { Chart, ChartState, ChartTransition } from "../chart.ts";
 import { AFTER, timerLabel } from "./stepper.ts";
 
-/** The machine as plain data, so that the chart on the page is the machine that runs. */
+/** Converts a machine to plain data, so that the diagram in the UI always matches the machine that runs. */
 export function chartOf(machine: AnyStateMachine): Chart {
   const states: ChartState[] = [];
   const transitions: ChartTransition[] = [];

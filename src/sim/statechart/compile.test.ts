@@ -1,4 +1,7 @@
-/** Random statecharts under random events: the compiled chart does what XState does. The lessons' own charts: `conformance.ts`. */
+/**
+ * Tests that compiled statecharts match XState on random charts and events. `conformance.ts` covers the lessons'
+ * charts.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { propertyRuns } from "../../../tools/vite/test-tiers.ts";
@@ -29,13 +32,13 @@ const note = (what: string) => ({
 const count = assign(({ context }) => ({ count: context["count"] + 1 }));
 const countToOdd = assign(({ context }) => ({ count: (context["count"] + 1) | 1 }));
 
-/** Where a chart's transitions may lead, and which of them may leave their own state and enter it again. */
+/** Constrains a random chart: the allowed targets of each state's transitions, and whether they can reenter. */
 interface Shape {
   targets(id: string): readonly string[];
   reenters(id: string): boolean;
 }
 const NESTED: Shape = { targets: () => STATES, reenters: (id) => id !== "root" };
-/** The root's children are regions, and no transition leaves its own. */
+/** The root's children are regions, and no transition leaves its region. */
 const PARALLEL: Shape = {
   targets: (id) => STATES.filter((candidate) => candidate.length > 1 && candidate[0] === id[0]),
   reenters: (id) => id !== "root" && id.length > 1,
@@ -46,7 +49,7 @@ const transitions = (shape: Shape, id: string, actions: readonly unknown[]) =>
     fc.record({
       target: fc.constantFrom(undefined, ...shape.targets(id).map((target) => `#${target}`)),
       reenter: shape.reenters(id) ? fc.boolean() : fc.constant(false),
-      // An odd count enables nothing, so eventless transitions, which make it odd, come to an end.
+      // No guard passes on an odd count. Eventless transitions make the count odd, so they can't loop forever.
       guard: fc
         .constantFrom(2, 4, 6)
         .map((every) => (args: Args) => args.context.count % every === 0),
@@ -103,7 +106,7 @@ test.each([
   },
 );
 
-test("a step that changes nothing gives back the very same state", () => {
+test("a step that changes nothing returns the same state object", () => {
   const node = compile(machineOf({ on: { X: { actions: note("x") } } }))!;
   const before = node.boot(CLOCKS as Boot).state;
   expect(node.react(before, { type: "X", ...CLOCKS }).state).toBe(before);
@@ -135,6 +138,6 @@ test.each<[string, object]>([
   ["wildcards", { on: { "*": { actions: count } } }],
   ["combined guards", { on: { X: { guard: not(() => true), actions: count } } }],
   ["assignments by property", { entry: assign({ count: 1 }) }],
-])("%s are left to XState", (_, config) => {
+])("%s fall back to XState", (_, config) => {
   expect(compile(machineOf(config))).toBeNull();
 });

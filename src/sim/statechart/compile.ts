@@ -1,9 +1,11 @@
 /**
- * Compiles an XState machine into direct transitions. XState works out at every step which transitions an event may take, and which
- * states they exit and enter (the SCXML algorithm). That depends on the chart alone, so here it is worked out once.
+ * Compiles an XState machine into a transition table. On every step, XState computes which transitions an event can
+ * take and which states they exit and enter (the SCXML algorithm). That depends only on the chart, so this module
+ * computes it once.
  *
- * Covered: nested states, parallel regions at the root, guards, `always`, `after`, `reenter`, `raise`, `assign` by a function, sequential actions, and the kernel's effects.
- * XState is the oracle: the tests of every lesson give each stimulus to both, and compare states and effects.
+ * It supports nested states, parallel regions at the root, guards, `always`, `after`, `reenter`, `raise`, `assign` with
+ * a function, sequential actions, and the simulator's effects. Every lesson's tests send the same events to the
+ * compiled machine and to XState, then compare the states and effects.
  */
 import type { AnyStateMachine, AnyStateNode, EventObject, StateValue } from "xstate";
 import type { Effect, Step } from "../behavior.ts";
@@ -17,7 +19,7 @@ import {
 } from "./microsteps.ts";
 import { effects, stateNameOf, timerLabel, type Snapshot, type Stepper } from "./stepper.ts";
 
-/** A step in the making. Guards and actions get it in place of XState's `{ context, event }`. */
+/** The step in progress. Guards and actions receive it instead of XState's `{ context, event }`. */
 interface Frame {
   context: object;
   readonly draft: Draft;
@@ -31,12 +33,12 @@ type Expression<T> = (frame: Frame) => T;
 
 interface Transition {
   readonly guard: Expression<boolean> | null;
-  /** Exit actions, the transition's own, entry actions. */
+  /** The exit actions, transition actions, and entry actions, in that order. */
   readonly actions: readonly Expression<void>[];
   readonly target: Leaf;
 }
 
-/** An atomic state, or one of each region, with all transitions that can be taken in it: its own first, then its ancestors'. */
+/** An atomic state (one per region in a parallel chart) and its transitions. Its own come before its ancestors'. */
 interface Leaf {
   readonly value: StateValue;
   readonly stateName: string;
@@ -67,10 +69,13 @@ class Compiled implements Snapshot {
   }
 }
 
-/** Parallel regions multiply their states. A chart with more combinations than these is left to XState. */
+/** The maximum number of state combinations across parallel regions. Larger charts fall back to XState. */
 const MAX_LEAVES = 200;
 
-/** Null when the chart uses what is not covered, such as final states. Its steps throw what guards and actions throw. */
+/**
+ * Compiles a machine, or returns null if it uses an unsupported feature, such as final states. Errors from guards and
+ * actions propagate to the stepper's caller.
+ */
 export function compile(machine: AnyStateMachine): Stepper | null {
   let start: Transition;
   try {
@@ -110,7 +115,10 @@ function takeFirst(candidates: readonly Transition[] | undefined, frame: Frame):
   }
 }
 
-/** Takes eventless transitions as long as they change something, then the next raised event, until nothing is left. */
+/**
+ * Finishes a step by taking eventless transitions until nothing changes, then handling each raised event in the same
+ * way.
+ */
 function settle(frame: Frame, before: Compiled | null): Step<Snapshot> {
   for (;;) {
     const { context, leaf } = frame;
@@ -126,7 +134,7 @@ function settle(frame: Frame, before: Compiled | null): Step<Snapshot> {
   }
 }
 
-/** The transition that starts the machine; all else is reached from its target. @throws NotCovered */
+/** Returns the machine's initial transition. Every compiled state is reachable from its target. @throws NotCovered */
 function compileChart(machine: AnyStateMachine): Transition {
   const leaves = new Map<string, Leaf>();
 
@@ -158,12 +166,12 @@ function compileChart(machine: AnyStateMachine): Transition {
 
 function compileGuard(machine: AnyStateMachine, guard: unknown): Expression<boolean> {
   const test: unknown = typeof guard === "string" ? machine.implementations.guards[guard] : guard;
-  // `and`, `or`, `not` and `stateIn` do their work in `check`.
+  // XState's `and`, `or`, `not`, and `stateIn` guards are implemented in a `check` property, which isn't supported.
   if (typeof test !== "function" || "check" in test) throw new NotCovered();
   return test as Expression<boolean>;
 }
 
-/** What XState's built-in actions, sequential actions, and effects carry, each some of it. */
+/** The fields of XState's built-in actions, sequential actions, and effects. Each action has only some of them. */
 interface Action {
   readonly type: string;
   /** A sequential action, which works directly on the frame. */

@@ -1,8 +1,10 @@
 /**
- * Runs a statechart by XState's own interpreter: for charts that `compile.ts` does not cover, and as the oracle of its tests.
+ * Runs a statechart with XState's interpreter. It is the fallback for charts that `compile.ts` doesn't support, and the
+ * oracle in that module's tests.
  *
- * The kernel owns time, so no actor ever runs: the machine's pure `transition` is called with one inert scope. (XState's exported
- * `transition()` builds an actor for every call and costs four to seven times as much.) So machines must neither invoke nor spawn.
+ * The simulator controls time, so no actor is ever started, and machines can't invoke or spawn actors. Instead, the
+ * machine's pure `transition` method is called with one inert scope. (XState's exported `transition()` creates an actor
+ * for every call and is four to seven times slower.)
  */
 import { createActor, type AnyMachineSnapshot, type AnyStateMachine } from "xstate";
 import type { Boot, Effect, EffectParams, Step } from "../behavior.ts";
@@ -11,21 +13,21 @@ import { effects, stateNameOf, timerLabel, type Snapshot, type Stepper } from ".
 type Scope = Parameters<AnyStateMachine["transition"]>[2];
 type Raised = Pick<EffectParams["setTimer"], "event"> & Partial<EffectParams["setTimer"]>;
 
-/** The kernel's effect for an action that XState has resolved; null when nothing is left to do. */
+/** Converts an action that XState has resolved into a simulator effect. Returns null if there is nothing to do. */
 function effectOf({ type, params }: { type: string; params: unknown }): Effect | null {
   if (type === "xstate.cancel")
     return { type: "cancelTimer", params: { id: (params as { sendId: string }).sendId } };
   if (type === "xstate.raise") {
     const { event, id = event.type, delay } = params as Raised;
-    // Without a delay XState has raised it within this very step.
+    // XState has already handled an undelayed event within this step.
     if (delay === undefined) return null;
     return { type: "setTimer", params: { id, label: timerLabel(id), delay, event } };
   }
-  if (!Object.hasOwn(effects, type)) throw new Error(`action ${type} is no effect of the kernel`);
+  if (!Object.hasOwn(effects, type)) throw new Error(`action ${type} isn’t a simulator effect`);
   return params === null ? null : ({ type, params } as Effect);
 }
 
-/** Its steps throw what the machine's guards and actions throw. */
+/** Returns a stepper backed by XState. Errors from guards and actions propagate to the stepper's caller. */
 export function interpret(machine: AnyStateMachine): Stepper {
   let collected: Effect[] = [];
   let scope: Scope | null = null;

@@ -1,25 +1,25 @@
 /**
- * What a statechart can do from where it stands, by the SCXML algorithm: which transitions an event may take, and which states they exit
- * and enter. A chart stands in one atomic state, or, where its root is parallel, in one of each region.
+ * Uses the SCXML algorithm to compute which transitions an event can take from the active states, and which states they
+ * exit and enter. A chart has one active atomic state, or one per region if its root is parallel.
  *
- * Such states are listed in the order in which they were entered. XState takes the regions' eventless transitions in that order, where
- * SCXML has the order of the document (`findings/xstate-eventless-region-order.sh`).
+ * Active states are listed in the order they were entered. XState takes the regions' eventless transitions in that
+ * order, whereas SCXML specifies document order (`findings/xstate-eventless-region-order.sh`).
  */
 import type { AnyStateNode, AnyTransitionDefinition, StateValue } from "xstate";
 
-/** The chart uses something that is left to XState. */
+/** Thrown when a chart uses a feature that the compiler doesn't support. The chart then runs on XState's interpreter. */
 export class NotCovered extends Error {}
 
 /** Transitions that are taken together when all their guards hold, at most one in each region. */
 export interface Microstep {
   readonly guards: readonly unknown[];
-  /** Exit actions, the transitions' own, entry actions. */
+  /** The exit actions, transition actions, and entry actions, in that order. */
   readonly actions: readonly unknown[];
-  /** The atomic states afterwards. */
+  /** The active atomic states after the microstep. */
   readonly targets: readonly AnyStateNode[];
 }
 
-/** What one region does in a microstep. Without a definition it stays where it is. */
+/** One region's part of a microstep. If `definition` is missing, the region takes no transition. */
 interface Part {
   readonly definition?: AnyTransitionDefinition;
   readonly exits: readonly AnyStateNode[];
@@ -27,7 +27,10 @@ interface Part {
   readonly target: AnyStateNode;
 }
 
-/** The choices of parallel regions multiply: a chart with more regions than these is left to XState. */
+/**
+ * The maximum number of parallel regions, because their combinations grow exponentially. Larger charts fall back to
+ * XState.
+ */
 const MAX_REGIONS = 4;
 
 /** The microstep that starts a chart. @throws NotCovered */
@@ -38,7 +41,10 @@ export function firstMicrostep(root: AnyStateNode): Microstep {
   return { guards: [], actions: [...entered].flatMap(({ entry }) => entry), targets };
 }
 
-/** The microsteps from these atomic states, by event and without one. The first whose guards hold is taken. @throws NotCovered */
+/**
+ * Lists the microsteps from these atomic states, both by event and eventless. The first one whose guards hold is taken.
+ * @throws NotCovered
+ */
 export function microstepsFrom(root: AnyStateNode, states: readonly AnyStateNode[]) {
   const parallel = root.type === "parallel" ? root : undefined;
   const all = states.flatMap((state) => upFrom(state, parallel));
@@ -60,7 +66,7 @@ export function microstepsFrom(root: AnyStateNode, states: readonly AnyStateNode
       const parts = [...moves.map((definition) => partOf(state, definition)), staying(state)];
       choices = choices.flatMap((chosen) => parts.map((part) => [...chosen, part]));
     }
-    // In the last choice no region moves: only then has a parallel root its turn.
+    // In the last choice, no region takes a transition. Only then do a parallel root's own transitions apply.
     const ofRoot = (parallel ? listed(parallel) : []).map((definition) => {
       if (definition.target?.length) throw new NotCovered();
       return states.map((state, i) => ({ ...staying(state), ...(i === 0 && { definition }) }));
@@ -78,7 +84,7 @@ export function microstepsFrom(root: AnyStateNode, states: readonly AnyStateNode
   return { on, always: microsteps(states, ({ always }) => always ?? []) };
 }
 
-/** XState's name for standing in these atomic states. */
+/** Returns XState's state value for these active atomic states. */
 export function valueOf(states: readonly AnyStateNode[]): StateValue {
   const nested = ([name, ...inner]: readonly string[]): StateValue => {
     if (name === undefined) return {};
@@ -134,7 +140,7 @@ function partOf(state: AnyStateNode, definition: AnyTransitionDefinition): Part 
   return { definition, exits: upFrom(state, domain), entries, target };
 }
 
-/** A state and its ancestors, the innermost first, up to `until` and without it. */
+/** Returns a state and its ancestors, innermost first, up to but excluding `until`. */
 function upFrom(node: AnyStateNode | undefined, until?: AnyStateNode): AnyStateNode[] {
   return node === undefined || node === until ? [] : [node, ...upFrom(node.parent, until)];
 }

@@ -1,9 +1,9 @@
-/** What both ways of running a statechart share: XState's interpreter (`interpret.ts`) and direct transitions (`compile.ts`). */
+/** Types and helpers shared by XState's interpreter (`interpret.ts`) and the compiled transitions (`compile.ts`). */
 import type { AnyEventObject, StateValue } from "xstate";
 import type { Behavior, Effect, EffectParams } from "../behavior.ts";
 import type { Draft } from "./draft.ts";
 
-/** A running node: where its statechart stands, and its memory. Immutable. */
+/** A running node's active state and context. Immutable. */
 export interface Snapshot<C = unknown> {
   readonly value: StateValue;
   readonly context: C;
@@ -17,18 +17,18 @@ export interface ActionFrame<C = object> {
   readonly draft: Draft;
 }
 
-/** Runs a statechart one step at a time. A step that changes nothing gives back the very same snapshot. */
+/** Runs a statechart one step at a time. A step that changes nothing returns the same snapshot object. */
 export type Stepper = Pick<Behavior<Snapshot>, "boot" | "react" | "stateName">;
 
 /**
- * The kernel's effects as XState actions: `{ type: "send", params: ({ context }) => ({ to, message }) }`. Where `params` come
- * out as null, nothing is done.
+ * The simulator's effects as XState actions: `{ type: "send", params: ({ context }) => ({ to, message }) }`. An effect
+ * is skipped if its `params` evaluate to null.
  */
 export const effects = {
   send: (_: unknown, _params: EffectParams["send"] | null) => {},
   sendEach: (_: unknown, _params: EffectParams["sendEach"]) => {},
   broadcast: (_: unknown, _params: EffectParams["broadcast"] | null) => {},
-  /** A timer of its own name, where a state's `after` would not do: one for each of several workers. */
+  /** Starts a named timer. Use it when a state's `after` isn't enough, such as for one timer per worker. */
   setTimer: (_: unknown, _params: EffectParams["setTimer"] | null) => {},
   cancelTimer: (_: unknown, _params: EffectParams["cancelTimer"] | null) => {},
   restartTimer: (_: unknown, _params: EffectParams["restartTimer"]) => {},
@@ -38,15 +38,18 @@ export const effects = {
   log: (_: unknown, _params: EffectParams["log"] | null) => {},
 };
 
-/** How XState's names for the events of `after` transitions begin. */
+/** The prefix of XState's event types for `after` transitions. */
 export const AFTER = "xstate.after.";
 
-/** `xstate.after.electionTimeout.raft.follower` is the timer that learners know as `electionTimeout`. */
+/**
+ * Returns the label that learners see for a timer: `xstate.after.electionTimeout.raft.follower` becomes
+ * `electionTimeout`.
+ */
 export function timerLabel(id: string): string {
   return (id.startsWith(AFTER) ? id.slice(AFTER.length) : id).split(".")[0]!;
 }
 
-/** `follower`, `up.follower`; the regions of a parallel state joined by `+`. */
+/** Formats a state value as a path, such as `follower` or `up.follower`. Parallel regions are joined with `+`. */
 export function stateNameOf(value: StateValue): string {
   if (typeof value === "string") return value;
   return Object.entries(value)

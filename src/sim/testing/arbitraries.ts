@@ -95,7 +95,7 @@ export const intervention: fc.Arbitrary<Intervention> = fc.oneof(
   fc.record({ type: fc.constant("rule" as const), rule: fc.constant("manners"), on: fc.boolean() }),
 );
 
-/** Interventions in the order of time, within the first `span`. */
+/** Generates interventions in time order, within the first `span` simulated µs. */
 export function steps(span: Micros, most = 20): fc.Arbitrary<TimedIntervention[]> {
   return fc
     .array(
@@ -111,13 +111,13 @@ export function steps(span: Micros, most = 20): fc.Arbitrary<TimedIntervention[]
     .map((list) => list.sort((a, b) => a.at - b.at));
 }
 
-/** What a run may begin with. */
+/** Generates a run's initial conditions. */
 const conditions = fc.array(
   intervention.filter((what) => INITIAL.includes(what.type)),
   { minLength: 1, maxLength: 4 },
 );
 
-/** Whole scripts of the chatter scenario. */
+/** Generates complete scripts for the chatter scenario. */
 export function scripts(span: Micros, most = 20): fc.Arbitrary<Script> {
   const all = {
     scenario: fc.constant("chatter"),

@@ -1,7 +1,7 @@
 import type { Scenario } from "../scenario.ts";
 import type { Parameter, Rule } from "../settings.ts";
 
-/** A scenario for tests: what is given, neutral links, and nothing else. */
+/** Returns a minimal test scenario with default links, no faults, and the given fields. */
 export function bareScenario(given: Pick<Scenario, "id" | "nodes"> & Partial<Scenario>): Scenario {
   return {
     version: 1,
@@ -28,12 +28,12 @@ export function bareScenario(given: Pick<Scenario, "id" | "nodes"> & Partial<Sce
   };
 }
 
-/** A knob without words. */
+/** Returns a test parameter with placeholder text. */
 export function bareParameter(id: string, ...values: readonly string[]): Parameter {
   return { id, label: id, help: "", values: values.map((value) => ({ value, label: value })) };
 }
 
-/** A rule without words. */
+/** Returns a test rule with placeholder text. */
 export function bareRule(id: string): Rule {
   return { id, label: id, eli5: "", expert: "", source: "" };
 }

@@ -1,4 +1,4 @@
-/** A scenario without a protocol, for the kernel's own laws: nodes that talk at random, count, and write some of it down. */
+/** A scenario for testing the simulator itself. Its nodes send messages at random and keep a message counter on disk. */
 import { between, drawAgain, happens, pick } from "../random.ts";
 import type { Behavior, Boot, Effect, NodeId, NodeEvent } from "../behavior.ts";
 import type { Scenario } from "../scenario.ts";
@@ -8,13 +8,13 @@ import { bareScenario } from "./bare.ts";
 export interface ChatterState {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
-  /** Everything heard since the last start, in order: message numbers by sender. */
+  /** The last 64 messages received since boot, in order, as `sender:number`. */
   readonly heard: readonly string[];
-  /** Numbers its messages; on disk. */
+  /** The number of the last message sent. Stored on disk. */
   readonly said: number;
-  /** Numbers its steps; in memory only. */
+  /** The number of steps since boot. Not stored on disk. */
   readonly steps: number;
-  /** What the disk held when it started. */
+  /** The contents of the disk at boot. */
   readonly woke: unknown;
   readonly wakes: readonly number[];
 }
@@ -77,7 +77,7 @@ const chatter: Behavior<ChatterState> = {
   data: (state) => state,
 };
 
-/** The scenario with so many talkers, `n1` to `nN`; further ids replace the last ones. */
+/** Returns the scenario with `count` nodes, `n1` to `nN`. If `last` is given, it replaces the last node's ID. */
 export function chatterScenario(count = 4, last: NodeId | null = null): Scenario {
   const ids = Array.from({ length: count }, (_, i) =>
     last !== null && i === count - 1 ? last : `n${i + 1}`,
@@ -122,8 +122,8 @@ export function chatterScenario(count = 4, last: NodeId | null = null): Scenario
 }
 
 /**
- * Talkers of whom there are as many as is chosen before the start, three or two or five; with `notes` on their disks say
- * so, and n1 has said ten things already.
+ * Returns a chatter scenario with two `atStart` parameters. `talkers` is the node count (3, 2, or 5), and setting
+ * `disk` to `notes` starts n1 with a message counter of 10.
  */
 export function chosenScenario(): Scenario {
   const values = (...all: string[]) => all.map((value) => ({ value, label: value }));

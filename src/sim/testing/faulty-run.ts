@@ -1,4 +1,4 @@
-/** Runs under random trouble, for the tests of lessons. */
+/** Helpers for lesson tests that use random faults. */
 import { emptyScript, type TimedIntervention } from "../intervention.ts";
 import { randomFaults } from "../random-faults.ts";
 import { Run } from "../run.ts";
@@ -7,10 +7,10 @@ import type { Settings } from "../settings.ts";
 import { SECOND, type Micros } from "../time.ts";
 import { scenarioAt } from "../variant.ts";
 
-/** How long trouble lasts. */
+/** How long random faults are injected, in simulated µs. */
 export const FAULT_DURATION: Micros = 30 * SECOND;
 
-/** A run of the scenario with this seed's trouble, under such settings. */
+/** Creates a run with the given settings and this seed's random faults. */
 export function runWithFaults<S extends Scenario>(
   scenario: S,
   seed: number,
@@ -20,7 +20,7 @@ export function runWithFaults<S extends Scenario>(
   return new Run(scenario, { ...emptyScript(scenario.id, seed), parameters, rules, steps });
 }
 
-/** The same trouble over TCP: stalls in the place of cuts and partitions, every third of them with a short timeout. */
+/** Converts cuts and partitions to TCP stalls. A stall at every third position in the list gets a short timeout. */
 export function overTcp(steps: readonly TimedIntervention[]): TimedIntervention[] {
   return steps.map(({ at, what }, i) => {
     if (what.type !== "cut" && what.type !== "partition") return { at, what };
@@ -28,7 +28,7 @@ export function overTcp(steps: readonly TimedIntervention[]): TimedIntervention[
   });
 }
 
-/** The first promise that a run breaks before a time, by name; null when none. @throws when a node's program failed. */
+/** Plays a run to `until` and returns the ID of the first violated invariant, or null. @throws Error if a node throws. */
 export function brokenInvariant(run: Run, until: Micros): string | null {
   while (run.time < until) {
     const breakReason = run.advance(until);

@@ -5,7 +5,7 @@ import type { Step } from "../../behavior.ts";
 import { interpret } from "../interpret.ts";
 import type { Snapshot, Stepper } from "../stepper.ts";
 
-/** The same steps, each also taken by XState. A step throws when state, mode or effects differ. */
+/** Wraps a stepper so that XState also takes every step. A step throws if the states, contexts, or effects differ. */
 export function checkedByXState(stepper: Stepper, machine: AnyStateMachine): Stepper {
   const oracle = interpret(machine);
   const twins = new WeakMap<Snapshot, Snapshot>();
