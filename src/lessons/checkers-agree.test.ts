@@ -64,9 +64,9 @@ test.each(Object.entries(lessons))("%s: all checkers agree on each run", (_, sce
   const seen = { yes: 0, no: 0, unknown: 0 };
   for (let seed = 1; seed <= SEEDS; seed++) {
     const run = faulty(scenario, seed);
-    const place = (list: readonly { readonly id: string }[], id: string) =>
+    const indexOf = (list: readonly { readonly id: string }[], id: string) =>
       list.findIndex((item) => item.id === id);
-    const { verdict } = run.world.results[place(run.scenario.monitors, "linearizable")]!;
+    const { verdict } = run.world.results[indexOf(run.scenario.monitors, "linearizable")]!;
     const operations = operationsIn(run.events(1, run.trace.last)).filter(
       ({ operation: { f } }) => f === "read" || f === "write",
     );
@@ -74,7 +74,7 @@ test.each(Object.entries(lessons))("%s: all checkers agree on each run", (_, sce
     seen[answer]++;
     if (answer === "unknown" || verdict === "unknown") continue;
     expect(verdict, `seed ${seed}`).toBe(answer === "yes" ? "holds" : "violated");
-    const stale = place(run.scenario.metrics, "stale");
+    const stale = indexOf(run.scenario.metrics, "stale");
     const metricValues =
       run.scenario.metrics[stale]?.read(run.world.metrics[stale], run.world) ?? [];
     for (const { value } of metricValues)

@@ -4,7 +4,7 @@ import { SECOND } from "#sdk";
 import { emptyScript } from "../sim/intervention.ts";
 import { Run } from "../sim/run.ts";
 import { stateHash } from "../sim/testing/state-hash.ts";
-import { isOfClient } from "../sim/trace-log.ts";
+import { isClientEvent } from "../sim/trace-log.ts";
 import { scenario } from "./cap/scenario.ts";
 
 test("sliced seeks, forks in the evicted past, and the history all match a run with a full trace", () => {
@@ -21,5 +21,5 @@ test("sliced seeks, forks in the evicted past, and the history all match a run w
     run.seek(80 * SECOND);
   }
   expect(stateHash(short.world)).toBe(stateHash(whole.world));
-  expect(short.history()).toEqual(whole.events(1, whole.world.lastEvent).filter(isOfClient));
+  expect(short.history()).toEqual(whole.events(1, whole.world.lastEvent).filter(isClientEvent));
 });

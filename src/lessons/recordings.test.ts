@@ -23,10 +23,10 @@ const DOCUMENT = readFileSync("docs/recordings.md", "utf8").replaceAll(/ +/g, " 
 
 /** Lists when a script cuts the network, heals it, or crashes a node, to a tenth of a second. */
 function faultsOf({ steps }: Script): string[] {
-  const told = steps
+  const faults = steps
     .filter(({ what }) => isCut(what) || what.type === "heal" || what.type === "crash")
     .map(({ at, what }) => `${(at / SECOND).toFixed(1)} ${isCut(what) ? "cut" : what.type}`);
-  return [...new Set(told)];
+  return [...new Set(faults)];
 }
 
 test("the lessons' texts link to every recording, and to none that is missing", () => {
@@ -41,7 +41,7 @@ test("the lessons' texts link to every recording, and to none that is missing", 
 });
 
 describe.each(names)("%s", (name) => {
-  const [text = "", twinText = ""] = [files[`${name}.jsonl`], files[`${name}.txt`]];
+  const [text = "", counterpartText = ""] = [files[`${name}.jsonl`], files[`${name}.txt`]];
 
   test("is small and has a complete header", () => {
     const { title, release, date, what, guess, seen, capture, settings } =
@@ -52,14 +52,14 @@ describe.each(names)("%s", (name) => {
 
   test("has a simulated counterpart with the same faults, and all of its claims hold", async () => {
     const recording = playable(readRecording(text));
-    const script = parseScript(readTwin(twinText).script);
+    const script = parseScript(readTwin(counterpartText).script);
     expect(faultsOf(script)).toEqual(faultsOf(recording.script));
     const lesson = await scenarios[`./${script.scenario}/scenario.ts`]!();
-    expect(checkTwin(twinText, lesson, recording).filter(({ holds }) => !holds)).toEqual([]);
+    expect(checkTwin(counterpartText, lesson, recording).filter(({ holds }) => !holds)).toEqual([]);
   });
 
   test("appears in docs/recordings.md with its table and verdict", () => {
-    const { rows } = readTwin(twinText);
+    const { rows } = readTwin(counterpartText);
     expect(rows.length).toBeGreaterThan(0);
     const table = rows.map(
       ({ what, real, simulated }) => `| ${what} | ${real.text} | ${simulated.text} |`,

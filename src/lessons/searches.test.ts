@@ -55,11 +55,11 @@ function find(scenario: LessonScenario, script: SearchRequest["script"], seed: n
  */
 function parametersAfterShrinking(scenario: LessonScenario, rule: string, text: string) {
   const { steps, ...start } = parseScript(text, scriptSchemaOf(scenario));
-  const charge = new SearchTarget(scenario, without(scenario, rule), null);
-  const trial = { scenario, start, target: charge, fault: false, base: null, limit: 60_000_000 };
-  const first = replay(trial, steps);
+  const target = new SearchTarget(scenario, without(scenario, rule), null);
+  const config = { scenario, start, target, fault: false, base: null, limit: 60_000_000 };
+  const first = replay(config, steps);
   if (first.failure === null) throw new Error("the run violates no invariant");
-  const shrinking = shrink(trial, first, {}, (better) =>
+  const shrinking = shrink(config, first, {}, (better) =>
     expect(foundRun(scenario, better, 0)).not.toBe(null),
   );
   let step = shrinking.next();
@@ -135,11 +135,11 @@ test("no move creates a partition with an empty side, even with only one server"
   play.begin();
   const { scenario, world } = play;
   const holdings = () => new Signatures(scenario).holdings(world);
-  const aims = { focus: null, fixed: {}, operations: [], holdings };
+  const hints = { focus: null, fixed: {}, operations: [], holdings };
   const allowance = { ...neutralFaultBudget(scenario), partitions: 1, drifts: 2 };
   const sides = Array.from({ length: 50 }, (_, random) => new Rng(random))
     .flatMap((rng) =>
-      MOVES.map((move) => new Moves(scenario, world, allowance, rng, aims).make(move)),
+      MOVES.map((move) => new Moves(scenario, world, allowance, rng, hints).make(move)),
     )
     .flatMap((action) => [action?.what, action?.after?.what])
     .flatMap((what) => (what?.type === "partition" ? what.groups : []));

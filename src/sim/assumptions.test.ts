@@ -8,14 +8,14 @@ import { chatterScenario } from "./testing/chatter.ts";
 import { SECOND, type Micros } from "./time.ts";
 import { scriptSchemaOf } from "./script-schema.ts";
 
-interface Memory {
+interface MonitorState {
   readonly broken: string | null;
   readonly count: number;
   readonly talked: Micros;
 }
 
 /** A deliberately fragile invariant: n1 is up and sending, n2's counter never decreases, and n2's clock is accurate. */
-const allIsWell: Monitor<Memory> = {
+const allIsWell: Monitor<MonitorState> = {
   id: "all-is-well",
   title: "All is well",
   eli5: "All is well.",

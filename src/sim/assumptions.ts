@@ -32,16 +32,16 @@ export interface AssumptionViolation {
 
 /** A reducer over trace events that collects violations of one assumption. Returns the same array if nothing changed. */
 export type Assumption = (
-  breaches: readonly AssumptionViolation[],
+  violations: readonly AssumptionViolation[],
   event: TraceEvent,
 ) => readonly AssumptionViolation[];
 
 /** Assumes that data on disk survives a crash. */
-export const disksSurvive: Assumption = (breaches, event) => {
-  if (event.type !== "restart" || !event.data.wiped) return breaches;
+export const disksSurvive: Assumption = (violations, event) => {
+  if (event.type !== "restart" || !event.data.wiped) return violations;
   const { node, time } = event;
   return [
-    ...breaches,
+    ...violations,
     {
       what: `${node}’s disk was wiped at ${formatSeconds(time)}`,
       needs: "this holds only while disks survive",
@@ -56,37 +56,40 @@ export const disksSurvive: Assumption = (breaches, event) => {
  * Assumes that all clocks show the same time and run at the same rate. A violation is permanent, because timestamps
  * from a wrong clock remain after the clock is corrected.
  */
-export const clocksAgree: Assumption = (breaches, event) => {
-  if (event.type !== "intervention") return breaches;
+export const clocksAgree: Assumption = (violations, event) => {
+  if (event.type !== "intervention") return violations;
   const { what } = event.data;
   const wrong =
     (what.type === "clock" && what.offset !== 0) ||
     (what.type === "drift" && what.rate !== TRUE_RATE);
-  if (!wrong) return breaches;
+  if (!wrong) return violations;
   const { node } = what;
-  const told = `${node}’s clock was set wrong`;
+  const description = `${node}’s clock was set wrong`;
   // All changes to the same clock count as one violation.
-  if (breaches.some((breach) => breach.what.startsWith(told))) return breaches;
+  if (violations.some((violation) => violation.what.startsWith(description))) return violations;
   return [
-    ...breaches,
+    ...violations,
     {
-      what: `${told} at ${formatSeconds(event.time)}`,
+      what: `${description} at ${formatSeconds(event.time)}`,
       needs: "this holds only while clocks agree",
       until: Infinity,
-      amend: (each) =>
-        (each.type === "clock" || each.type === "drift") && each.node === node ? null : each,
+      amend: (intervention) =>
+        (intervention.type === "clock" || intervention.type === "drift") &&
+        intervention.node === node
+          ? null
+          : intervention,
     },
   ];
 };
 
 /** Assumes that no clock drifts more than a lease allows for. `bound` is a fraction of the true rate. */
 export function driftWithin(bound: number): Assumption {
-  return (breaches, event) => {
-    if (event.type !== "intervention" || event.data.what.type !== "drift") return breaches;
+  return (violations, event) => {
+    if (event.type !== "intervention" || event.data.what.type !== "drift") return violations;
     const { node, rate } = event.data.what;
-    if (Math.abs(rate / TRUE_RATE - 1) <= bound + 1e-6) return breaches;
+    if (Math.abs(rate / TRUE_RATE - 1) <= bound + 1e-6) return violations;
     return [
-      ...breaches,
+      ...violations,
       {
         what: `${node}’s clock was set to run at ${rate / TRUE_RATE} times the true rate at ${formatSeconds(event.time)}`,
         needs: `this lesson assumes a rate of ${1 - bound} to ${1 + bound}`,
@@ -103,24 +106,27 @@ export function driftWithin(bound: number): Assumption {
  * @param settles - How long the nodes may need to catch up after the user releases the timers, in simulated µs.
  */
 export function timersRing(settles: Micros): Assumption {
-  return (breaches, event) => {
-    if (event.type !== "intervention") return breaches;
+  return (violations, event) => {
+    if (event.type !== "intervention") return violations;
     const { what } = event.data;
     if ((what.type !== "hold" && what.type !== "release") || what.link !== "timers")
-      return breaches;
+      return violations;
     if (what.type === "release")
-      return breaches.map((breach) => ({
-        ...breach,
-        until: Math.min(breach.until, event.time + settles),
+      return violations.map((violation) => ({
+        ...violation,
+        until: Math.min(violation.until, event.time + settles),
       }));
     return [
-      ...breaches,
+      ...violations,
       {
         what: `timers were put on hold at ${formatSeconds(event.time)}`,
         needs: "this holds only while timers fire on time",
         until: Infinity,
-        amend: (each) =>
-          (each.type === "hold" || each.type === "release") && each.link === "timers" ? null : each,
+        amend: (intervention) =>
+          (intervention.type === "hold" || intervention.type === "release") &&
+          intervention.link === "timers"
+            ? null
+            : intervention,
       },
     ];
   };
@@ -130,7 +136,7 @@ export function timersRing(settles: Micros): Assumption {
 interface OutOfModel<M> {
   readonly result: CheckResult;
   /** The state of a second copy of the monitor, started at the out-of-model violation to detect later, unrelated ones. */
-  readonly anew: M;
+  readonly restarted: M;
   /** The earliest time of the next recheck, and the current backoff interval. Each recheck replays the whole run. */
   readonly next: Micros;
   readonly wait: Micros;
@@ -145,7 +151,7 @@ interface Assumed<M> {
 }
 
 /** How much longer a replay waits for the invariant to be violated, because amending a run shifts its timing a little. */
-const SPARE = SECOND;
+const REPLAY_MARGIN = SECOND;
 
 /**
  * Returns a monitor that guarantees the invariant only while the assumptions hold. If the invariant is violated only
@@ -176,7 +182,7 @@ export function assuming<M>(
       if (state.outOfModel) {
         const result = monitor.check(inner, world);
         if (result.verdict !== "violated") return { inner, violations, result, outOfModel: null };
-        const again = lookAgain(monitor, state.outOfModel, violations, step, world);
+        const again = recheck(monitor, state.outOfModel, violations, step, world);
         return { inner, violations, ...again };
       }
       if (inner === state.inner)
@@ -186,39 +192,42 @@ export function assuming<M>(
       const began = result.verdict === "violated" && state.result.verdict !== "violated";
       // An invariant that these settings don't guarantee needs no explanation.
       if (!began || !isGuaranteed(monitor, result, world.settings)) return next;
-      const counts = violations.flat().filter(({ until }) => world.time <= until);
-      const blamed = counts.length === 0 ? [] : blamedFor(monitor.id, counts, step.replay);
+      const active = violations.flat().filter(({ until }) => world.time <= until);
+      const blamed = active.length === 0 ? [] : blamedFor(monitor.id, active, step.replay);
       if (blamed.length === 0) return next;
-      const excused = excusedBy(result, blamed);
-      const excuse = {
-        result: excused,
-        anew: monitor.start(world),
+      const explained = explainOutOfModel(result, blamed);
+      const outOfModel = {
+        result: explained,
+        restarted: monitor.start(world),
         next: world.time + SECOND,
         wait: SECOND,
       };
-      return { ...next, result: excused, outOfModel: excuse };
+      return { ...next, result: explained, outOfModel };
     },
     check: (state) => state.result,
   };
 }
 
 /** After an out-of-model violation, checks whether the invariant is also violated in a run where all assumptions hold. */
-function lookAgain<M>(
+function recheck<M>(
   monitor: Monitor<M>,
-  excuse: OutOfModel<M>,
-  breaches: readonly (readonly AssumptionViolation[])[],
+  outOfModel: OutOfModel<M>,
+  violations: readonly (readonly AssumptionViolation[])[],
   step: StepView,
   world: World,
 ): Pick<Assumed<M>, "outOfModel" | "result"> {
-  const { result, next, wait } = excuse;
-  const anew = monitor.observe(excuse.anew, step, world);
-  const found = monitor.check(anew, world);
+  const { result, next, wait } = outOfModel;
+  const restarted = monitor.observe(outOfModel.restarted, step, world);
+  const found = monitor.check(restarted, world);
   if (found.verdict !== "violated" || world.time < next || !step.replay)
-    return { result, outOfModel: anew === excuse.anew ? excuse : { ...excuse, anew } };
+    return {
+      result,
+      outOfModel: restarted === outOfModel.restarted ? outOfModel : { ...outOfModel, restarted },
+    };
   const { verdict, eli5, expert, nodes } = step.replay(
     monitor.id,
-    amendedBy(breaches.flat()),
-    SPARE,
+    amendedBy(violations.flat()),
+    REPLAY_MARGIN,
   );
   // Leave out the result's event IDs, because they refer to the replay and not to this run.
   if (verdict === "violated")
@@ -231,13 +240,13 @@ function lookAgain<M>(
       },
       outOfModel: null,
     };
-  const later = { anew: monitor.start(world), next: world.time + 2 * wait, wait: 2 * wait };
+  const later = { restarted: monitor.start(world), next: world.time + 2 * wait, wait: 2 * wait };
   return { result, outOfModel: { result, ...later } };
 }
 
-function amendedBy(breaches: readonly AssumptionViolation[]) {
+function amendedBy(violations: readonly AssumptionViolation[]) {
   return (what: Intervention): Intervention | null =>
-    breaches.reduce<Intervention | null>((left, { amend }) => left && amend(left), what);
+    violations.reduce<Intervention | null>((left, { amend }) => left && amend(left), what);
 }
 
 /**
@@ -246,16 +255,16 @@ function amendedBy(breaches: readonly AssumptionViolation[]) {
  */
 function blamedFor(
   monitor: string,
-  breaches: readonly AssumptionViolation[],
+  violations: readonly AssumptionViolation[],
   replay: Replay | null,
 ): readonly AssumptionViolation[] {
-  if (replay === null) return breaches.slice(0, 1);
+  if (replay === null) return violations.slice(0, 1);
   const without = (amended: readonly AssumptionViolation[]) =>
-    replay(monitor, amendedBy(amended), SPARE).verdict;
-  if (without(breaches) === "violated") return [];
-  let blamed = breaches;
-  for (const breach of breaches) {
-    const fewer = blamed.filter((violation) => violation !== breach);
+    replay(monitor, amendedBy(amended), REPLAY_MARGIN).verdict;
+  if (without(violations) === "violated") return [];
+  let blamed = violations;
+  for (const candidate of violations) {
+    const fewer = blamed.filter((violation) => violation !== candidate);
     if (fewer.length > 0 && without(fewer) === "holds") blamed = fewer;
   }
   return blamed;
@@ -267,15 +276,18 @@ function isAboutClient(event: TraceEvent, world: World): boolean {
   return id !== null && world.node(id).spec.kind === "client";
 }
 
-function excusedBy(result: CheckResult, blamed: readonly AssumptionViolation[]): CheckResult {
+function explainOutOfModel(
+  result: CheckResult,
+  blamed: readonly AssumptionViolation[],
+): CheckResult {
   const happened = blamed.map(({ what }) => what).join(", ");
-  const needs = [...new Set(blamed.map((breach) => breach.needs))].join(", and ");
-  const told = `But ${happened}, and ${needs}. Nothing was promised.`;
+  const needs = [...new Set(blamed.map((violation) => violation.needs))].join(", and ");
+  const description = `But ${happened}, and ${needs}. Nothing was promised.`;
   return {
     ...result,
     verdict: "unknown",
     guaranteed: false,
-    eli5: [result.eli5, told].filter(Boolean).join(" "),
-    expert: [result.expert, told].filter(Boolean).join(" "),
+    eli5: [result.eli5, description].filter(Boolean).join(" "),
+    expert: [result.expert, description].filter(Boolean).join(" "),
   };
 }

@@ -58,17 +58,17 @@ export function topicInfos({ topics = [], nodes }: Scenario): readonly TopicInfo
 }
 
 /** Returns an error message if `from` can't tell this lie, otherwise null. */
-export function wrongWithLie(cards: readonly TopicInfo[], from: NodeId, lie: Lie): string | null {
-  if (cards.length === 0) return "this lesson doesn’t support lies";
-  const own = cards.filter((card) => card.from.includes(from) && card.to.includes(lie.to));
+export function validateLie(infos: readonly TopicInfo[], from: NodeId, lie: Lie): string | null {
+  if (infos.length === 0) return "this lesson doesn’t support lies";
+  const own = infos.filter((info) => info.from.includes(from) && info.to.includes(lie.to));
   if (own.length === 0) return `${from} sends ${lie.to} nothing that it can lie about`;
   const topics = own.map(({ id }) => id);
-  const card = own.find(({ id }) => id === lie.topic);
-  if (!card)
-    return cards.some(({ id }) => id === lie.topic)
+  const info = own.find(({ id }) => id === lie.topic);
+  if (!info)
+    return infos.some(({ id }) => id === lie.topic)
       ? `${from} doesn’t send “${lie.topic}” to ${lie.to}; it can lie about: ${topics.join(", ")}`
       : unknownWord("topic", lie.topic, topics);
-  const claims = card.claims.map(({ id }) => id);
+  const claims = info.claims.map(({ id }) => id);
   return claims.includes(lie.claim)
     ? null
     : unknownWord(`lie about “${lie.topic}” called`, lie.claim, claims);
@@ -86,14 +86,14 @@ export function withLie(lies: readonly Lie[], lie: Lie): readonly Lie[] {
 }
 
 /** Applies a node's lies to an outgoing message. Returns the message to send, or null to send nothing. */
-export function told(
+export function applyLies(
   { topics = [] }: Pick<Scenario, "topics">,
   lies: readonly Lie[],
   message: Message,
-  way: { readonly from: NodeId; readonly to: NodeId },
+  direction: { readonly from: NodeId; readonly to: NodeId },
 ): Message | null {
   const topic = topics.find((candidate) => candidate.covers(message));
-  const claim = topic ? claimOf(lies, way.to, topic.id) : TRUTH;
+  const claim = topic ? claimOf(lies, direction.to, topic.id) : TRUTH;
   if (claim === TRUTH) return message;
-  return topic?.claims.find(({ id }) => id === claim)?.says(message, way) ?? null;
+  return topic?.claims.find(({ id }) => id === claim)?.says(message, direction) ?? null;
 }

@@ -20,16 +20,16 @@ export class Checkpoints {
   private constructor(
     private list: Checkpoint[],
     private spacing: number,
-    private readonly most: number,
+    private readonly maxCount: number,
   ) {}
 
   /** Creates a list with one checkpoint. Copying a world takes time per node, so large clusters get a wider spacing. */
   static starting(
     first: Checkpoint,
     spacing = Math.max(256, 4 * first.world.nodes.length),
-    most = 448,
+    maxCount = 448,
   ): Checkpoints {
-    return new Checkpoints([first], spacing, most);
+    return new Checkpoints([first], spacing, maxCount);
   }
 
   get count(): number {
@@ -43,7 +43,7 @@ export class Checkpoints {
 
   add(checkpoint: Checkpoint): void {
     this.list.push(checkpoint);
-    if (this.list.length <= this.most) return;
+    if (this.list.length <= this.maxCount) return;
     this.list = this.list.filter((_, i) => i % 2 === 0);
     this.spacing *= 2;
   }
@@ -68,7 +68,7 @@ export class Checkpoints {
     return new Checkpoints(
       this.list.filter((checkpoint) => checkpoint.step <= step),
       this.spacing,
-      this.most,
+      this.maxCount,
     );
   }
 }

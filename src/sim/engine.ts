@@ -4,7 +4,7 @@ import { drawAt, fingerprint, streamOf, type Seed } from "./random.ts";
 import { readClock, readMonotonic, realDelay, withOffset, withRate } from "./clock.ts";
 import type { Intervention } from "./intervention.ts";
 import { Journal, type BreakReason, type Emit, type JournalOptions } from "./journal.ts";
-import { MANUAL, told, withLie } from "./byzantine.ts";
+import { MANUAL, applyLies, withLie } from "./byzantine.ts";
 import { Network } from "./network.ts";
 import { hashCall, hashResult, runHash } from "./run-hash.ts";
 import { membersOf, type Scenario, type ByzantineBehavior } from "./scenario.ts";
@@ -12,7 +12,7 @@ import { applySetting, type Settings } from "./settings.ts";
 import { HOLDS, type CheckResult, type Replay } from "./monitor.ts";
 import type { Micros } from "./time.ts";
 import type { EventId } from "./trace.ts";
-import { offTheLink, Traffic } from "./message-transport.ts";
+import { isOffLink, MessageTransport } from "./message-transport.ts";
 import {
   freshNode,
   World,
@@ -50,12 +50,12 @@ export class Engine {
   readonly emit: Emit;
 
   private readonly journal: Journal;
-  private readonly traffic: Traffic;
+  private readonly transport: MessageTransport;
   private readonly members: Readonly<Record<string, readonly NodeId[]>>;
   /** Caches the fingerprints of message and timer types, which salt their random draws. */
   private readonly salts = new Map<string, number>();
   /** The timer whose event is being handled. It has left the node's list, but `restartTimer` can still restart it. */
-  private ringing: Timer | null = null;
+  private firing: Timer | null = null;
 
   constructor(
     readonly scenario: Scenario,
@@ -67,7 +67,7 @@ export class Engine {
     this.world = new World(nodes, Network.of(scenario, seed), settings);
     this.journal = new Journal(this, scenario, options, this.replay);
     this.emit = this.journal.emit;
-    this.traffic = new Traffic(this, scenario);
+    this.transport = new MessageTransport(this, scenario);
     this.members = membersOf(scenario.nodes);
     this.journal.open();
   }
@@ -79,7 +79,7 @@ export class Engine {
       if (what.type === "crash") this.world.node(what.node).status = "crashed";
       else this.intervene(what, 0);
     }
-    this.world.network = this.world.network.asUsual();
+    this.world.network = this.world.network.asBaseline();
     for (const node of this.world.nodes)
       if (node.status !== "crashed")
         this.boot(node, this.emit("boot", node.spec.id, null, 0, 0, { disk: false }));
@@ -101,12 +101,12 @@ export class Engine {
       const entry = queue.peek();
       if (entry === undefined || entry.time > limit) return false;
       queue.pop();
-      if (!this.counts(entry)) continue;
+      if (!this.isValid(entry)) continue;
       world.time = entry.time;
       world.steps++;
-      if (entry.type === "packet") this.traffic.arrive(entry);
-      else if (entry.type === "timer") this.comeDue(entry);
-      else this.traffic.stalls.comeDue(entry);
+      if (entry.type === "packet") this.transport.arrive(entry);
+      else if (entry.type === "timer") this.handleTimer(entry);
+      else this.transport.stalls.handleTimer(entry);
       return true;
     }
   }
@@ -117,7 +117,7 @@ export class Engine {
   }
 
   /** Returns whether a queue entry is still valid. Canceled or replaced entries stay in the queue and are skipped. */
-  private counts(entry: Entry): boolean {
+  private isValid(entry: Entry): boolean {
     if (entry.type === "packet")
       return (
         this.world.packets.get(entry.id) === entry &&
@@ -150,14 +150,14 @@ export class Engine {
       cause,
       waits: null,
     };
-    const place = node.timers.findIndex((other) => other.id === id);
-    if (place < 0) node.timers.push(timer);
-    else node.timers[place] = timer;
+    const index = node.timers.findIndex((other) => other.id === id);
+    if (index < 0) node.timers.push(timer);
+    else node.timers[index] = timer;
     world.queue.push(timer);
   }
 
   /** Fires an expired timer, or defers it if the node is paused or slow, or the user has put timers on hold. */
-  private comeDue(timer: Timer): void {
+  private handleTimer(timer: Timer): void {
     const world = this.world;
     const node = world.nodes[timer.node]!;
     if (node.status === "paused") {
@@ -166,29 +166,29 @@ export class Engine {
     } else if (world.holdTimers) {
       replace(node.timers, timer, { ...timer, waits: "hand" });
     } else if (timer.waits === null && (node.slow > 0 || node.busyUntil > world.time)) {
-      const time = this.turnOf(node);
+      const time = this.reserveSlot(node);
       const waiting: Timer = { ...timer, waits: "turn", time, sequence: ++world.sequence };
       replace(node.timers, timer, waiting);
       world.queue.push(waiting);
-    } else this.ring(timer, timer.cause);
+    } else this.fire(timer, timer.cause);
   }
 
   /** Reserves a slow node's next processing slot and returns the time at which that slot ends. */
-  turnOf(node: NodeState): Micros {
+  reserveSlot(node: NodeState): Micros {
     node.busyUntil = Math.max(this.world.time, node.busyUntil) + node.slow;
     return node.busyUntil;
   }
 
-  private ring(timer: Timer, cause: EventId, told = timer.event): void {
+  private fire(timer: Timer, cause: EventId, payload = timer.event): void {
     const world = this.world;
     const node = world.nodes[timer.node]!;
-    const place = node.timers.indexOf(timer);
-    if (place >= 0) node.timers.splice(place, 1);
+    const index = node.timers.indexOf(timer);
+    if (index >= 0) node.timers.splice(index, 1);
     world.counters.timers++;
     const event = this.emit("timer", node.spec.id, null, 0, cause, { label: timer.label });
-    this.ringing = timer;
-    this.react(node, this.event(node, told), event);
-    this.ringing = null;
+    this.firing = timer;
+    this.react(node, this.event(node, payload), event);
+    this.firing = null;
   }
 
   // ── Nodes ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -206,7 +206,7 @@ export class Engine {
       ...this.clocks(node),
       random: drawAt(node.stream, this.world.time, this.salt("boot")),
     };
-    this.carryOut(node, () => spec.behavior.boot(input), cause);
+    this.runStep(node, () => spec.behavior.boot(input), cause);
   }
 
   /** Delivers a message to a running node. */
@@ -224,23 +224,23 @@ export class Engine {
   private react(node: NodeState, event: NodeEvent, cause: EventId): void {
     const { behavior } = node.spec;
     const before = node.state;
-    const program = (): Step<unknown> => {
+    const react = (): Step<unknown> => {
       const step = behavior.react(before, event);
       this.onReaction?.({ behavior, before, event, step });
       return step;
     };
-    this.carryOut(node, program, cause);
+    this.runStep(node, react, cause);
   }
 
   /**
    * Runs one step of a node's behavior and performs its effects. If it throws, the node crashes and the trace shows the
    * error.
    */
-  private carryOut(node: NodeState, program: () => Step<unknown>, cause: EventId): void {
+  private runStep(node: NodeState, step: () => Step<unknown>, cause: EventId): void {
     const before = node.state;
     this.reaction++;
     try {
-      const { state, effects } = program();
+      const { state, effects } = step();
       if (state !== before) {
         node.state = state;
         const stateName = node.spec.behavior.stateName(state);
@@ -286,8 +286,9 @@ export class Engine {
         return;
       case "restartTimer": {
         const { label, delay } = effect.params;
-        const rung = this.ringing;
-        if (rung?.label === label) this.startTimer(node, rung.id, label, delay, rung.event, cause);
+        const fired = this.firing;
+        if (fired?.label === label)
+          this.startTimer(node, fired.id, label, delay, fired.event, cause);
         for (const timer of node.timers) {
           if (timer.label === label)
             this.startTimer(node, timer.id, label, delay, timer.event, cause);
@@ -295,8 +296,8 @@ export class Engine {
         return;
       }
       case "cancelTimer": {
-        const place = node.timers.findIndex((timer) => timer.id === effect.params.id);
-        if (place >= 0) node.timers.splice(place, 1);
+        const index = node.timers.findIndex((timer) => timer.id === effect.params.id);
+        if (index >= 0) node.timers.splice(index, 1);
         // A timer that expired while the node was paused hasn't been handled yet, so it can still be canceled.
         else if (node.backlog.length > 0)
           node.backlog = node.backlog.filter(
@@ -331,12 +332,14 @@ export class Engine {
       node.traitor === null
         ? message
         : this.byzantineBehavior(node).says(message, { from: node.spec.id, to });
-    if (sent !== null) this.traffic.send(node, to, sent, cause);
+    if (sent !== null) this.transport.send(node, to, sent, cause);
   }
 
   private byzantineBehavior(node: NodeState): Pick<ByzantineBehavior, "says"> {
     if (node.traitor === MANUAL)
-      return { says: (message, way) => told(this.scenario, node.lies, message, way) };
+      return {
+        says: (message, direction) => applyLies(this.scenario, node.lies, message, direction),
+      };
     const found = this.scenario.byzantineBehaviors?.find(
       (byzantineBehavior) => byzantineBehavior.id === node.traitor,
     );
@@ -349,13 +352,13 @@ export class Engine {
     result: Extract<Effect, { type: "return" }>["params"],
     cause: EventId,
   ): void {
-    const place = node.calls.findIndex((open) => open.op === result.op);
-    const open = node.calls[place];
+    const index = node.calls.findIndex((open) => open.op === result.op);
+    const open = node.calls[index];
     if (!open)
       throw new Error(
         `${node.spec.id} returned from operation ${result.op}, which isn’t in progress`,
       );
-    node.calls.splice(place, 1);
+    node.calls.splice(index, 1);
     node.annotation = null;
     const { operation, call, began } = open;
     const { counters } = this.world;
@@ -378,15 +381,15 @@ export class Engine {
 
   /** Crashes a node. Its volatile state is discarded, and its open client operations end with the outcome `unknown`. */
   private down(node: NodeState, cause: EventId): void {
-    const about = { reason: `${node.spec.id} crashed`, answered: false };
+    const details = { reason: `${node.spec.id} crashed`, answered: false };
     for (const { op } of node.calls.slice())
-      this.finish(node, { op, outcome: "unknown", data: about }, cause);
+      this.finish(node, { op, outcome: "unknown", data: details }, cause);
     for (const entry of node.backlog)
-      if (entry.type === "packet") this.traffic.drop(entry, "crashed", cause);
+      if (entry.type === "packet") this.transport.drop(entry, "crashed", cause);
     for (const packet of [...this.world.packets.values()])
       if (packet.waits === "turn" && packet.to === node.index)
-        this.traffic.drop(packet, "crashed", cause);
-    this.traffic.stalls.reset(node.index, cause);
+        this.transport.drop(packet, "crashed", cause);
+    this.transport.stalls.reset(node.index, cause);
     node.status = "crashed";
     node.state = undefined;
     node.stateName = "";
@@ -421,22 +424,22 @@ export class Engine {
    */
   private readonly replay: Replay = (monitor, amend, spare) => {
     const { time, past } = this.world;
-    const aside = new Engine(this.scenario, this.seed, past.settings, { replays: false });
+    const replayEngine = new Engine(this.scenario, this.seed, past.settings, { replays: false });
     const at = this.scenario.monitors.findIndex(({ id }) => id === monitor);
     const found = (): CheckResult => {
-      const result = aside.world.results[at]!;
+      const result = replayEngine.world.results[at]!;
       // Ignore violations of an invariant that wasn't guaranteed.
       return result.verdict === "violated" && result.guaranteed === false ? HOLDS : result;
     };
-    aside.start(past.initially.flatMap((what) => amend(what) ?? []));
+    replayEngine.start(past.initially.flatMap((what) => amend(what) ?? []));
     for (const step of past.steps) {
-      while (aside.next(step.at)) continue;
-      const what = aimed(aside.world, step);
+      while (replayEngine.next(step.at)) continue;
+      const what = aimed(replayEngine.world, step);
       const amended = what && amend(what);
-      if (amended) aside.apply(step.at, amended);
+      if (amended) replayEngine.apply(step.at, amended);
     }
-    while (aside.next(time)) continue;
-    while (found().verdict === "holds" && aside.next(time + spare)) continue;
+    while (replayEngine.next(time)) continue;
+    while (found().verdict === "holds" && replayEngine.next(time + spare)) continue;
     return found();
   };
 
@@ -450,7 +453,7 @@ export class Engine {
         const crash = this.emit("crash", node.spec.id, null, 0, event, null);
         this.down(node, crash);
         const { closes } = node.spec;
-        if (closes) this.traffic.send(node, closes.to, closes.message, crash);
+        if (closes) this.transport.send(node, closes.to, closes.message, crash);
         this.conclude(node, before);
         return;
       }
@@ -480,7 +483,7 @@ export class Engine {
       case "hold":
       case "release":
         if (what.link === "timers") this.holdTimers(what.type === "hold");
-        else this.traffic.rewire(world.network.after(what), event);
+        else this.transport.rewire(world.network.after(what), event);
         return;
       case "slow":
         world.node(what.node).slow = what.by;
@@ -503,31 +506,31 @@ export class Engine {
       case "loss":
       case "duplication":
       case "order":
-        this.traffic.rewire(world.network.after(what), event);
+        this.transport.rewire(world.network.after(what), event);
         return;
       case "drop": {
         const packet = world.packets.get(what.message);
-        if (packet && !offTheLink(packet)) this.traffic.drop(packet, "hand", event);
+        if (packet && !isOffLink(packet)) this.transport.drop(packet, "hand", event);
         return;
       }
       case "delay": {
         const packet = world.packets.get(what.message);
-        if (packet && !offTheLink(packet)) this.traffic.delay(packet, what.by);
+        if (packet && !isOffLink(packet)) this.transport.delay(packet, what.by);
         return;
       }
       case "move": {
         const packet = world.packets.get(what.message);
-        if (packet && !offTheLink(packet)) this.traffic.move(packet, what.to);
+        if (packet && !isOffLink(packet)) this.transport.move(packet, what.to);
         return;
       }
       case "duplicate": {
         const packet = world.packets.get(what.message);
-        if (packet) this.traffic.duplicate(packet, event);
+        if (packet) this.transport.duplicate(packet, event);
         return;
       }
       case "deliver": {
         const packet = world.packets.get(what.message);
-        if (packet && !offTheLink(packet)) this.traffic.deliver(packet, event);
+        if (packet && !isOffLink(packet)) this.transport.deliver(packet, event);
         return;
       }
       case "clock": {
@@ -545,14 +548,14 @@ export class Engine {
         );
         const first = timers.sort((a, b) => a.time - b.time || a.sequence - b.sequence)[0];
         if (!first || node.status !== "up") return;
-        this.ring(first, event, { ...first.event, ...(what.to !== undefined && { to: what.to }) });
+        this.fire(first, event, { ...first.event, ...(what.to !== undefined && { to: what.to }) });
         return;
       }
       case "set":
       case "rule": {
         const settings = applySetting(world.settings, what);
         if ((this.scenario.validateSettings?.(settings) ?? null) === null)
-          this.change(settings, event);
+          this.applySettings(settings, event);
         return;
       }
       case "client": {
@@ -616,11 +619,11 @@ export class Engine {
   /**
    * Gives the new settings to every node that hasn't crashed. They take effect immediately, without using the network.
    */
-  private change(settings: Settings, event: EventId): void {
+  private applySettings(settings: Settings, event: EventId): void {
     this.world.settings = settings;
-    const told = { type: "settings", settings };
+    const payload = { type: "settings", settings };
     for (const node of this.world.nodes) {
-      if (node.status !== "crashed") this.react(node, this.event(node, told), event);
+      if (node.status !== "crashed") this.react(node, this.event(node, payload), event);
     }
   }
 

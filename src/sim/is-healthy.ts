@@ -16,8 +16,8 @@ export function faultlessWhen(
   inTime: (slowest: Micros, world: World, conditions: LinkConditions) => boolean,
 ): (world: World) => boolean {
   // Cache the result per network, which is immutable and rarely replaced.
-  const known = new WeakMap<Network, boolean>();
-  const isWhole = (world: World): boolean => {
+  const cache = new WeakMap<Network, boolean>();
+  const isNetworkHealthy = (world: World): boolean => {
     for (const [from, to] of world.network.directions()) {
       const { cut, held, conditions } = world.network.link(from, to)!;
       if (cut || held || conditions.loss > 0) return false;
@@ -26,10 +26,10 @@ export function faultlessWhen(
     return true;
   };
   return (world) => {
-    let whole = known.get(world.network);
-    if (whole === undefined) known.set(world.network, (whole = isWhole(world)));
+    let healthy = cache.get(world.network);
+    if (healthy === undefined) cache.set(world.network, (healthy = isNetworkHealthy(world)));
     return (
-      whole &&
+      healthy &&
       !world.holdTimers &&
       world.connections.size === 0 &&
       world.nodes.every(

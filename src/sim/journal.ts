@@ -53,7 +53,7 @@ export class Journal {
   private readonly index: ReadonlyMap<NodeId, number>;
   /** Caches the last event's node and its index, because consecutive events usually happen on the same node. */
   private node: NodeId | null = null;
-  private place = -1;
+  private nodeIndex = -1;
 
   constructor(
     private readonly host: { readonly world: World; breakReason: BreakReason | null },
@@ -92,10 +92,10 @@ export class Journal {
     const id = ++world.lastEvent;
     if (node !== this.node) {
       this.node = node;
-      this.place = node === null ? -1 : this.index.get(node)!;
+      this.nodeIndex = node === null ? -1 : this.index.get(node)!;
     }
     const number = kind === "send" ? SEND : kind === "deliver" ? DELIVER : EVENT_TYPE_CODE[kind];
-    const a = Math.imul(world.hashA ^ (number + (this.place << 8)), 0x01000193);
+    const a = Math.imul(world.hashA ^ (number + (this.nodeIndex << 8)), 0x01000193);
     const b = Math.imul(world.hashB ^ message, 0x85ebca6b);
     world.hashA = Math.imul(a ^ world.time, 0x01000193) ^ (b >>> 15);
     world.hashB = Math.imul(b ^ cause, 0xc2b2ae35) ^ (a >>> 13);
@@ -129,9 +129,9 @@ export class Journal {
       world.metrics[i] = state;
       const annotation = metric.annotate?.(state, before);
       if (!annotation) continue;
-      const { node: about, word, eli5, expert, cause } = annotation;
-      world.node(about).annotation = word;
-      this.emit("remark", about, null, 0, cause, { word, eli5, expert });
+      const { node: nodeId, word, eli5, expert, cause } = annotation;
+      world.node(nodeId).annotation = word;
+      this.emit("remark", nodeId, null, 0, cause, { word, eli5, expert });
     }
     for (let i = 0; i < monitors.length; i++) {
       const monitor = monitors[i]!;

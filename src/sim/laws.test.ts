@@ -18,7 +18,7 @@ import type { World } from "./world.ts";
 
 const scenario = chatterScenario();
 const SPAN = 2 * SECOND;
-const moment = fc.integer({ min: 0, max: SPAN });
+const anyTime = fc.integer({ min: 0, max: SPAN });
 const script = scripts(SPAN);
 
 function played(script: Script, until = SPAN): Run {
@@ -61,7 +61,7 @@ describe("determinism", () => {
 
   test("seeking, advancing in slices, and single-stepping reach the same state", () => {
     fc.assert(
-      fc.property(script, fc.array(moment, { maxLength: 8 }), (script, stops) => {
+      fc.property(script, fc.array(anyTime, { maxLength: 8 }), (script, stops) => {
         const sliced = new Run(scenario, script);
         for (const stop of stops.toSorted((a, b) => a - b)) sliced.advance(stop);
         sliced.advance(SPAN);
@@ -118,9 +118,9 @@ describe("determinism", () => {
 describe("history", () => {
   test("seek equals replay from the start, anywhere and in any order", () => {
     fc.assert(
-      fc.property(script, fc.array(moment, { minLength: 1, maxLength: 6 }), (script, moments) => {
+      fc.property(script, fc.array(anyTime, { minLength: 1, maxLength: 6 }), (script, times) => {
         const run = played(script);
-        for (const at of moments) {
+        for (const at of times) {
           run.seek(at);
           expect(run.time).toBe(at);
           expect(stateHash(run.world)).toBe(stateHash(played(script, at).world));
@@ -132,7 +132,7 @@ describe("history", () => {
 
   test("stepping back and then forward restores the same state", () => {
     fc.assert(
-      fc.property(script, moment, fc.integer({ min: 1, max: 20 }), (script, at, count) => {
+      fc.property(script, anyTime, fc.integer({ min: 1, max: 20 }), (script, at, count) => {
         const run = played(script);
         run.seek(at);
         // If all timers are held from the start, there may be no step to take.
@@ -161,12 +161,12 @@ describe("history", () => {
 
   test("intervening in the past forks a branch and leaves the original intact", () => {
     fc.assert(
-      fc.property(script, fc.nat(SPAN - 1), steps(SPAN, 3), (script, at, acts) => {
+      fc.property(script, fc.nat(SPAN - 1), steps(SPAN, 3), (script, at, interventions) => {
         const run = played(script);
         const [hash, trace] = [stateHash(run.world), traceOf(run)];
         const first = run.branch;
         run.seek(at);
-        for (const { what } of acts) {
+        for (const { what } of interventions) {
           try {
             run.intervene({ at: run.time, what });
           } catch (error) {
@@ -193,7 +193,7 @@ describe("history", () => {
 
   test("a recorded script replays to its hash, even if recorded between simultaneous events", () => {
     fc.assert(
-      fc.property(script, moment, fc.nat(5), (script, at, further) => {
+      fc.property(script, anyTime, fc.nat(5), (script, at, further) => {
         const run = played(script);
         run.seek(at);
         for (let i = 0; i < further; i++) run.stepForward();
@@ -284,13 +284,13 @@ describe("network laws", () => {
   test("a FIFO link delivers messages in the order sent", () => {
     fc.assert(
       fc.property(steps(SPAN), (more) => {
-        const acts = more.filter(
+        const interventions = more.filter(
           ({ what }) =>
             what.type !== "order" && what.type !== "duplication" && what.type !== "duplicate",
         );
         const run = played({
           ...emptyScript("chatter", 4),
-          steps: [{ at: 0, what: { type: "order", link: null, order: "fifo" } }, ...acts],
+          steps: [{ at: 0, what: { type: "order", link: null, order: "fifo" } }, ...interventions],
         });
         const last = new Map<string, number>();
         const early = new Set([...firstMessages(run)]);
@@ -338,7 +338,7 @@ describe("nodes", () => {
     fc.assert(
       fc.property(
         fc.nat(1_000),
-        moment,
+        anyTime,
         fc.integer({ min: 1, max: 500 * MILLISECOND }),
         fc.boolean(),
         (seed, at, gap, wiped) => {
@@ -385,7 +385,7 @@ describe("nodes", () => {
   });
 
   test("a settings change can cancel a timer that expired during a pause", () => {
-    const rings: string[] = [];
+    const fired: string[] = [];
     const waiting: Behavior<null> = {
       boot: () => ({
         state: null,
@@ -397,7 +397,7 @@ describe("nodes", () => {
         ],
       }),
       react(state, event) {
-        rings.push(event.type);
+        fired.push(event.type);
         return {
           state,
           effects:
@@ -413,7 +413,7 @@ describe("nodes", () => {
     };
     const text = "scenario chatter\nat 50us pause n1\nat 200us set mood bad\nat 300us resume n1";
     new Run(alone, parseScript(text)).seek(SECOND);
-    expect(rings).toEqual(["settings"]);
+    expect(fired).toEqual(["settings"]);
   });
 
   test("timers run on the node's own clock: at half speed they take twice as long", () => {

@@ -18,16 +18,16 @@ import type { World } from "./world.ts";
 export type Rate = 1 | 2 | 3;
 
 /** The length of the intervals at each chaos level. One fault occurs at a random time in each interval. */
-const STRETCH: Readonly<Record<Rate, Micros>> = {
+const INTERVAL: Readonly<Record<Rate, Micros>> = {
   1: 5_000 * MILLISECOND,
   2: 2_000 * MILLISECOND,
   3: 700 * MILLISECOND,
 };
 /** The probability of repairing an active fault instead of adding a new one, at each chaos level. */
-const MERCY: Readonly<Record<Rate, number>> = { 1: 0.6, 2: 0.5, 3: 0.4 };
+const REPAIR_PROBABILITY: Readonly<Record<Rate, number>> = { 1: 0.6, 2: 0.5, 3: 0.4 };
 
 /** An upcoming random fault or repair. */
-export interface Strike {
+export interface UpcomingFault {
   readonly at: Micros;
   /** Chooses the interventions for the world at time `at`. Returns none if nothing is possible. */
   what(world: World): readonly Intervention[];
@@ -38,22 +38,28 @@ export interface Strike {
  * `randomFaults`, which plans a whole run in advance, it inspects the current world, because the user can intervene
  * too. All draws depend only on the seed, so the same run at the same chaos level gets the same faults.
  */
-export function nextFault(scenario: Scenario, seed: Seed, after: Micros, rate: Rate): Strike {
+export function nextFault(
+  scenario: Scenario,
+  seed: Seed,
+  after: Micros,
+  rate: Rate,
+): UpcomingFault {
   const stream = streamOf(seed, `trouble ${rate}`);
-  const length = STRETCH[rate];
-  const strikeIn = (stretch: number): Micros =>
-    stretch * length + 1 + Math.floor(fraction(drawAt(stream, stretch, 1)) * (length - 1));
-  let stretch = Math.floor(after / length);
-  while (strikeIn(stretch) <= after) stretch++;
-  const at = strikeIn(stretch);
+  const length = INTERVAL[rate];
+  const faultTime = (interval: number): Micros =>
+    interval * length + 1 + Math.floor(fraction(drawAt(stream, interval, 1)) * (length - 1));
+  let interval = Math.floor(after / length);
+  while (faultTime(interval) <= after) interval++;
+  const at = faultTime(interval);
   return {
     at,
-    what: (world) => new Blow(scenario, world, drawAt(stream, at, 2)).strike(MERCY[rate]),
+    what: (world) =>
+      new FaultChooser(scenario, world, drawAt(stream, at, 2)).choose(REPAIR_PROBABILITY[rate]),
   };
 }
 
 /** Chooses one random fault or repair for a given world. */
-class Blow {
+class FaultChooser {
   private draws = 0;
   private readonly servers: readonly NodeId[];
 
@@ -65,10 +71,10 @@ class Blow {
     this.servers = scenario.nodes.filter((node) => node.kind !== "client").map((node) => node.id);
   }
 
-  strike(mercy: number): readonly Intervention[] {
+  choose(repairProbability: number): readonly Intervention[] {
     const repairs = this.repairs();
-    const damages = this.damages();
-    const kind = repairs.length > 0 && happens(this.draw(), mercy) ? repairs : damages;
+    const faults = this.newFaults();
+    const kind = repairs.length > 0 && happens(this.draw(), repairProbability) ? repairs : faults;
     const chosen = kind.length > 0 ? kind : repairs;
     return chosen.length === 0 ? [] : [pick(this.draw(), chosen)()];
   }
@@ -103,7 +109,7 @@ class Blow {
   }
 
   /** Lists the possible faults, with one entry per type. */
-  private damages(): (() => Intervention)[] {
+  private newFaults(): (() => Intervention)[] {
     const { faults } = this.scenario;
     const up = this.servers.filter((id) => this.world.node(id).status === "up");
     const spare = faults.down - (this.servers.length - up.length);
@@ -111,9 +117,9 @@ class Blow {
       ([from, to]) => !this.world.network.link(from, to)!.cut,
     );
     const name = (index: number): NodeId => this.scenario.nodes[index]!.id;
-    const ways = this.waysToBetray();
-    const share = (most: number): number =>
-      Math.max(0.001, Math.round(most * fraction(this.draw()) * 1_000) / 1_000);
+    const choices = this.byzantineChoices();
+    const share = (max: number): number =>
+      Math.max(0.001, Math.round(max * fraction(this.draw()) * 1_000) / 1_000);
     const kinds: (false | (() => Intervention))[] = [
       faults.crash && spare > 0 && (() => ({ type: "crash", node: pick(this.draw(), up) })),
       faults.pause && spare > 0 && (() => ({ type: "pause", node: pick(this.draw(), up) })),
@@ -135,9 +141,9 @@ class Blow {
           const rate = Math.round(1_000 * (1 + skew)) * 1_000;
           return { type: "drift", node: pick(this.draw(), up), rate };
         }),
-      ways.length > 0 &&
+      choices.length > 0 &&
         (() => {
-          const [node, as] = pick(this.draw(), ways);
+          const [node, as] = pick(this.draw(), choices);
           return { type: "traitor", node, as };
         }),
     ];
@@ -148,7 +154,7 @@ class Blow {
    * Lists every pair of an honest node and a Byzantine behavior for its kind. Empty once the fault model's limit is
    * reached.
    */
-  private waysToBetray(): readonly (readonly [NodeId, string])[] {
+  private byzantineChoices(): readonly (readonly [NodeId, string])[] {
     const { faults, byzantineBehaviors = [] } = this.scenario;
     const honest = this.world.nodes.filter(({ traitor }) => traitor === null);
     if (this.world.nodes.length - honest.length >= (faults.traitors ?? 0)) return [];

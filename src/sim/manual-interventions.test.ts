@@ -85,21 +85,21 @@ describe("held timers", () => {
     const run = new Run(scenario, emptyScript("chatter", 3));
     run.seek(SECOND);
     now(run, { type: "hold", link: "timers" });
-    const rung = run.world.counters.timers;
+    const fired = run.world.counters.timers;
     run.seek(2 * SECOND);
-    expect(run.world.counters.timers).toBe(rung);
+    expect(run.world.counters.timers).toBe(fired);
     const due = run.world.nodes
       .flatMap((node) => node.timers)
       .toSorted((a, b) => a.time - b.time || a.sequence - b.sequence);
     expect(due.map((timer) => timer.waits)).toEqual(["hand", "hand", "hand", "hand"]);
     now(run, { type: "fire", node: "n3", timer: "chat" });
-    expect(run.world.counters.timers).toBe(rung + 1);
+    expect(run.world.counters.timers).toBe(fired + 1);
     const last = run.trace.last;
     now(run, { type: "release", link: "timers" });
     run.seek(run.time);
-    const rings = run.events(last, run.trace.last).filter((event) => event.type === "timer");
+    const firings = run.events(last, run.trace.last).filter((event) => event.type === "timer");
     const waited = due.filter((timer) => timer.node !== 2);
-    expect(rings.slice(0, 3).map((event) => event.node)).toEqual(
+    expect(firings.slice(0, 3).map((event) => event.node)).toEqual(
       waited.map((timer) => scenario.nodes[timer.node]!.id),
     );
   });
@@ -191,19 +191,19 @@ test("an invalid setting is rejected and changes nothing", () => {
 describe("chaos mode", () => {
   test("stays within the fault model, injects faults at the chosen rate, and is deterministic", () => {
     for (const rate of [1, 2, 3] as const) {
-      const strikes: string[] = [];
+      const injected: string[] = [];
       const again: string[] = [];
-      for (const told of [strikes, again]) {
+      for (const log of [injected, again]) {
         const run = new Run(scenario, emptyScript("chatter", 11));
         for (;;) {
-          const strike = nextFault(scenario, 11, run.time, rate);
-          expect(strike.at).toBeGreaterThan(run.time);
-          if (strike.at > 30 * SECOND) break;
-          run.seek(strike.at);
-          for (const what of strike.what(run.world)) {
+          const fault = nextFault(scenario, 11, run.time, rate);
+          expect(fault.at).toBeGreaterThan(run.time);
+          if (fault.at > 30 * SECOND) break;
+          run.seek(fault.at);
+          for (const what of fault.what(run.world)) {
             expect(rejectionReason(run.world, what, scenario)).toBeNull();
             now(run, what);
-            told.push(`${run.time} ${JSON.stringify(what)}`);
+            log.push(`${run.time} ${JSON.stringify(what)}`);
           }
           const down = run.world.nodes.filter((node) => node.status !== "up");
           expect(down.length).toBeLessThanOrEqual(scenario.faults.down);
@@ -214,8 +214,8 @@ describe("chaos mode", () => {
           }
         }
       }
-      expect(again).toEqual(strikes);
-      expect(strikes.length).toBeGreaterThanOrEqual({ 1: 5, 2: 14, 3: 40 }[rate]);
+      expect(again).toEqual(injected);
+      expect(injected.length).toBeGreaterThanOrEqual({ 1: 5, 2: 14, 3: 40 }[rate]);
     }
   });
 
@@ -232,9 +232,9 @@ describe("chaos mode", () => {
     const run = new Run(calm, emptyScript("chatter", 4));
     const kinds = new Set<string>();
     for (let i = 0; i < 200; i++) {
-      const strike = nextFault(calm, 4, run.time, 3);
-      run.seek(strike.at);
-      for (const what of strike.what(run.world)) {
+      const fault = nextFault(calm, 4, run.time, 3);
+      run.seek(fault.at);
+      for (const what of fault.what(run.world)) {
         kinds.add(what.type);
         now(run, what);
       }

@@ -13,7 +13,7 @@ import type { DropReason, EventId } from "./trace.ts";
 import { progressAt, type InFlightMessage, type NodeState, type World } from "./world.ts";
 
 /** The parts of the engine that the message transport uses. */
-export interface TrafficHost {
+export interface TransportHost {
   readonly world: World;
   readonly emit: Emit;
   conclude(node: NodeState | null, before: unknown): void;
@@ -22,7 +22,7 @@ export interface TrafficHost {
   /** Returns the salt for the random draws of a message type. */
   salt(type: string): number;
   /** Reserves a slow node's next processing slot and returns the time at which that slot ends. */
-  turnOf(node: NodeState): Micros;
+  reserveSlot(node: NodeState): Micros;
   /** Delivers a message to a running node. */
   deliver(node: NodeState, packet: InFlightMessage, from: NodeId, event: EventId): void;
 }
@@ -32,17 +32,17 @@ export interface TrafficHost {
  * user's interventions on messages. Whether a message is lost is decided when it is sent, but it is dropped partway
  * along the link, where the user can see it.
  */
-export class Traffic {
+export class MessageTransport {
   readonly stalls: Stalls;
   private readonly index: ReadonlyMap<NodeId, number>;
   /** How many messages this reaction has sent to each node. */
   private readonly ordinals: Int32Array;
   private readonly ordinalStep: Float64Array;
-  private weighed: Message | null = null;
-  private weight = 0;
+  private lastMeasured: Message | null = null;
+  private lastSize = 0;
 
   constructor(
-    private readonly host: TrafficHost,
+    private readonly host: TransportHost,
     private readonly scenario: Scenario,
   ) {
     this.index = new Map(scenario.nodes.map((node, i) => [node.id, i]));
@@ -63,7 +63,7 @@ export class Traffic {
     hashMessage(world, salt, target);
     const id = ++world.lastMessage;
     world.counters.sent++;
-    world.counters.bytes += this.weigh(message);
+    world.counters.bytes += this.measure(message);
     const arrives = this.arrival(link, node.index, target, random);
     const event = this.host.emit("send", node.spec.id, to, id, cause, { message, arrives });
     this.launch(link, id, node.index, target, message, event, arrives, random);
@@ -76,12 +76,12 @@ export class Traffic {
   }
 
   /** Returns a message's length as JSON. The last result is cached, so a broadcast is measured only once. */
-  private weigh(message: Message): number {
-    if (message !== this.weighed) {
-      this.weighed = message;
-      this.weight = jsonLength(message);
+  private measure(message: Message): number {
+    if (message !== this.lastMeasured) {
+      this.lastMeasured = message;
+      this.lastSize = jsonLength(message);
     }
-    return this.weight;
+    return this.lastSize;
   }
 
   private copy(
@@ -153,7 +153,8 @@ export class Traffic {
       progress: 0,
       waits: null,
     };
-    if ((world.network.stalls || world.connections.size > 0) && this.stalls.takes(packet)) return;
+    if ((world.network.stalls || world.connections.size > 0) && this.stalls.intercept(packet))
+      return;
     world.packets.set(id, packet);
     world.queue.push(packet);
   }
@@ -206,7 +207,7 @@ export class Traffic {
     const waiting: InFlightMessage = {
       ...packet,
       waits: "turn",
-      time: this.host.turnOf(node),
+      time: this.host.reserveSlot(node),
       sequence: ++world.sequence,
       since: world.time,
       progress: 1,
@@ -262,7 +263,7 @@ export class Traffic {
     if (network.stalls || world.connections.size > 0) this.stalls.rewire(event);
     for (const packet of [...world.packets.values()]) {
       const link = network.link(packet.from, packet.to);
-      if (link?.cut && !old.link(packet.from, packet.to)?.cut && !offTheLink(packet))
+      if (link?.cut && !old.link(packet.from, packet.to)?.cut && !isOffLink(packet))
         this.drop(packet, "cut", event);
       else if (packet.waits === "hand" && !link?.held)
         this.reschedule({ ...packet, waits: null, arrives: world.time });
@@ -341,7 +342,7 @@ export class Traffic {
               other.from === packet.from &&
               other.to === packet.to &&
               other.id < packet.id &&
-              !offTheLink(other),
+              !isOffLink(other),
           )
         : [];
     for (const message of [...ahead, packet])
@@ -373,7 +374,7 @@ export class Traffic {
  * Returns whether a message is waiting at its receiver or its sender, where cuts and most interventions can't affect
  * it.
  */
-export function offTheLink(packet: InFlightMessage): boolean {
+export function isOffLink(packet: InFlightMessage): boolean {
   return packet.waits !== null && packet.waits !== "hand";
 }
 

@@ -31,11 +31,11 @@ const scenario = bareScenario({
 });
 
 /** Returns n1's last clock readings at or before `until`. All times are in seconds. */
-function metricValues(
+function readClocks(
   until: number,
-  ...hands: readonly (readonly [number, Intervention])[]
+  ...interventions: readonly (readonly [number, Intervention])[]
 ): Readings {
-  const steps = hands.map(([at, what]) => ({ at: at * SECOND, what }));
+  const steps = interventions.map(([at, what]) => ({ at: at * SECOND, what }));
   const run = new Run(scenario, { ...emptyScript("clocks", 1), steps });
   run.seek(until * SECOND);
   return run.world.node("n1").state as Readings;
@@ -48,9 +48,9 @@ const set = (offset: number): Intervention => ({
 });
 
 test("setting the wall clock doesn't affect the monotonic clock", () => {
-  expect(metricValues(3)).toEqual({ now: 3 * SECOND, monotonic: 3 * SECOND });
-  expect(metricValues(4, [1.5, set(-60)])).toEqual({ now: -56 * SECOND, monotonic: 4 * SECOND });
-  expect(metricValues(6, [1.5, set(-60)], [4.5, set(0)])).toEqual({
+  expect(readClocks(3)).toEqual({ now: 3 * SECOND, monotonic: 3 * SECOND });
+  expect(readClocks(4, [1.5, set(-60)])).toEqual({ now: -56 * SECOND, monotonic: 4 * SECOND });
+  expect(readClocks(6, [1.5, set(-60)], [4.5, set(0)])).toEqual({
     now: 6 * SECOND,
     monotonic: 6 * SECOND,
   });
@@ -59,12 +59,12 @@ test("setting the wall clock doesn't affect the monotonic clock", () => {
 test("the monotonic clock keeps running through a crash", () => {
   const crash: Intervention = { type: "crash", node: "n1" };
   const restart: Intervention = { type: "restart", node: "n1", wiped: true };
-  expect(metricValues(5, [1.5, set(60)], [2.5, crash], [5, restart]).monotonic).toBe(5 * SECOND);
+  expect(readClocks(5, [1.5, set(60)], [2.5, crash], [5, restart]).monotonic).toBe(5 * SECOND);
 });
 
 test("the monotonic clock runs at the node's rate", () => {
   const drift: Intervention = { type: "drift", node: "n1", rate: 500_000 };
-  expect(metricValues(6, [2, drift], [3, set(-60)])).toEqual({
+  expect(readClocks(6, [2, drift], [3, set(-60)])).toEqual({
     now: -55.5 * SECOND,
     monotonic: 4 * SECOND,
   });

@@ -82,7 +82,7 @@ export class Network {
   }
 
   /** Returns this network with its current conditions recorded as the run's baseline. */
-  asUsual(): Network {
+  asBaseline(): Network {
     return this.overrides === this.usual ? this : this.with({ usual: this.overrides });
   }
 

@@ -21,42 +21,42 @@ function traitors(run: Run): readonly string[] {
 
 test("planned faults respect the Byzantine limit, use every behavior, and leave all nodes honest", () => {
   const seen = new Set<string>();
-  let most = 0;
+  let max = 0;
   for (const seed of SEEDS) {
     const steps = randomFaults(byzantine, seed, 20 * SECOND);
     const run = new Run(byzantine, { ...emptyScript(byzantine.id, seed), steps });
     for (let at = 0; at < 20; at++) {
       run.seek(at * SECOND);
-      most = Math.max(most, traitors(run).length);
+      max = Math.max(max, traitors(run).length);
       for (const way of traitors(run)) seen.add(way);
     }
     run.seek(21 * SECOND);
     expect(traitors(run), `seed ${seed}`).toEqual([]);
   }
-  expect(most).toBe(MAX_COUNT);
+  expect(max).toBe(MAX_COUNT);
   expect([...seen].toSorted()).toEqual(["mumbles", "silent"]);
 });
 
 test("chaos mode makes nodes Byzantine and honest again, within the limit", () => {
-  let betrayals = 0;
-  let repentances = 0;
+  let turnedByzantine = 0;
+  let turnedHonest = 0;
   for (const seed of SEEDS.slice(0, 20)) {
     const run = new Run(byzantine, emptyScript(byzantine.id, seed));
     for (let i = 0; i < 20; i++) {
-      const strike = nextFault(byzantine, seed, run.time, 3);
-      run.seek(strike.at);
-      for (const what of strike.what(run.world)) {
+      const fault = nextFault(byzantine, seed, run.time, 3);
+      run.seek(fault.at);
+      for (const what of fault.what(run.world)) {
         if (what.type === "traitor") {
-          if (what.as === null) repentances++;
-          else betrayals++;
+          if (what.as === null) turnedHonest++;
+          else turnedByzantine++;
         }
         run.intervene({ at: run.time, what });
       }
       expect(traitors(run).length).toBeLessThanOrEqual(MAX_COUNT);
     }
   }
-  expect(betrayals).toBeGreaterThan(10);
-  expect(repentances).toBeGreaterThan(5);
+  expect(turnedByzantine).toBeGreaterThan(10);
+  expect(turnedHonest).toBeGreaterThan(5);
 });
 
 test("no node becomes Byzantine unless the fault model allows it", () => {

@@ -41,8 +41,8 @@ type Kind =
   | "heal all"
   | "loss"
   | "duplication"
-  | "betray"
-  | "repent";
+  | "byzantine"
+  | "honest";
 
 /** Mean time between two faults. */
 const PACES: readonly Micros[] = [
@@ -58,7 +58,7 @@ class FaultInjector {
   private readonly servers: readonly NodeId[];
   private readonly down = new Set<NodeId>();
   private readonly paused = new Set<NodeId>();
-  private readonly traitors = new Set<NodeId>();
+  private readonly byzantine = new Set<NodeId>();
   /** Empty in a large cluster, which is fully connected. */
   private readonly links: readonly (readonly [NodeId, NodeId])[];
 
@@ -100,7 +100,7 @@ class FaultInjector {
     for (const node of this.down)
       this.steps.push({ at: until, what: { type: "restart", node, wiped: false } });
     for (const node of this.paused) this.steps.push({ at: until, what: { type: "resume", node } });
-    for (const node of this.traitors)
+    for (const node of this.byzantine)
       this.steps.push({ at: until, what: { type: "traitor", node, as: null } });
     this.steps.push({ at: until, what: { type: "heal", link: null } });
     if (faults.loss > 0)
@@ -120,7 +120,7 @@ class FaultInjector {
       ...(faults.partition ? [["partition", "heal all"] as Kind[]] : []),
       ...(faults.loss > 0 ? [["loss"] as Kind[]] : []),
       ...(faults.duplication > 0 ? [["duplication"] as Kind[]] : []),
-      ...((faults.traitors ?? 0) > 0 ? [["betray", "repent"] as Kind[]] : []),
+      ...((faults.traitors ?? 0) > 0 ? [["byzantine", "honest"] as Kind[]] : []),
     ];
     const weights = possible.map(() => pick(this.random(), [0, 1, 1, 4]));
     return possible.flatMap((kinds, i) =>
@@ -136,7 +136,7 @@ class FaultInjector {
     let at = start;
     const free = this.scenario.faults.down - this.down.size - this.paused.size;
     for (let i = 0; i < 3 && free > 0; i++) {
-      const node = this.fit();
+      const node = this.pickRunningServer();
       const back = at + between(this.random(), 20 * MILLISECOND, 300 * MILLISECOND);
       if (node === null || back >= until) break;
       this.steps.push(
@@ -156,7 +156,7 @@ class FaultInjector {
     const { faults } = this.scenario;
     switch (kind) {
       case "crash": {
-        const node = this.fit();
+        const node = this.pickRunningServer();
         if (node === null || this.down.size + this.paused.size >= faults.down) return null;
         this.down.add(node);
         return { type: "crash", node };
@@ -164,7 +164,7 @@ class FaultInjector {
       case "restart":
         return this.takeFrom(this.down, (node) => ({ type: "restart", node, wiped: false }));
       case "pause": {
-        const node = this.fit();
+        const node = this.pickRunningServer();
         if (node === null || this.down.size + this.paused.size >= faults.down) return null;
         this.paused.add(node);
         return { type: "pause", node };
@@ -184,10 +184,10 @@ class FaultInjector {
         return { type: "loss", link: null, share: this.share(faults.loss) };
       case "duplication":
         return { type: "duplication", link: null, share: this.share(faults.duplication) };
-      case "betray":
-        return this.betray();
-      case "repent":
-        return this.takeFrom(this.traitors, (node) => ({ type: "traitor", node, as: null }));
+      case "byzantine":
+        return this.makeByzantine();
+      case "honest":
+        return this.takeFrom(this.byzantine, (node) => ({ type: "traitor", node, as: null }));
     }
   }
 
@@ -203,29 +203,29 @@ class FaultInjector {
   }
 
   /** Returns a random fraction up to the given maximum, rounded to 0.1% so that a script can represent it exactly. */
-  private share(most: number): number {
-    return Math.round(most * fraction(this.random()) * 1_000) / 1_000;
+  private share(max: number): number {
+    return Math.round(max * fraction(this.random()) * 1_000) / 1_000;
   }
 
-  private fit(): NodeId | null {
-    const fit = this.servers.filter((node) => !this.down.has(node) && !this.paused.has(node));
-    return fit.length === 0 ? null : pick(this.random(), fit);
+  private pickRunningServer(): NodeId | null {
+    const running = this.servers.filter((node) => !this.down.has(node) && !this.paused.has(node));
+    return running.length === 0 ? null : pick(this.random(), running);
   }
 
   /** Gives a random honest node one of the Byzantine behaviors for its kind. */
-  private betray(): Intervention | null {
+  private makeByzantine(): Intervention | null {
     const { nodes, faults, byzantineBehaviors = [] } = this.scenario;
-    if (this.traitors.size >= (faults.traitors ?? 0)) return null;
-    const ways = nodes.flatMap(({ id, kind }) =>
-      this.traitors.has(id)
+    if (this.byzantine.size >= (faults.traitors ?? 0)) return null;
+    const choices = nodes.flatMap(({ id, kind }) =>
+      this.byzantine.has(id)
         ? []
         : byzantineBehaviors
             .filter(({ kinds }) => kinds.includes(kind))
-            .map((way) => [id, way.id] as const),
+            .map((behavior) => [id, behavior.id] as const),
     );
-    if (ways.length === 0) return null;
-    const [node, as] = pick(this.random(), ways);
-    this.traitors.add(node);
+    if (choices.length === 0) return null;
+    const [node, as] = pick(this.random(), choices);
+    this.byzantine.add(node);
     return { type: "traitor", node, as };
   }
 

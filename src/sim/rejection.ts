@@ -76,7 +76,7 @@ function byzantineRejection(world: World, node: NodeId, as: string | null): stri
   return as === null ? `${node} is honest` : `${node} is already Byzantine`;
 }
 
-function messageRejection(world: World, message: MessageId, act: string): string | null {
+function messageRejection(world: World, message: MessageId, type: string): string | null {
   const packet = world.packets.get(message);
   if (!packet) return `m${message} is not in flight at ${formatDuration(world.time)}`;
   const receiver = world.nodes[packet.to]!.spec.id;
@@ -84,9 +84,9 @@ function messageRejection(world: World, message: MessageId, act: string): string
     return `m${message} has arrived and is waiting for ${receiver} to resume`;
   if (packet.waits === "turn")
     return `m${message} has arrived and is waiting for its turn at ${receiver}, which is slow`;
-  if (packet.waits === "retransmission" && act !== "duplicate")
+  if (packet.waits === "retransmission" && type !== "duplicate")
     return `m${message} is waiting at its sender until a retransmission gets through`;
-  if (act === "deliver" && world.network.link(packet.from, packet.to)?.cut)
+  if (type === "deliver" && world.network.link(packet.from, packet.to)?.cut)
     return `m${message} can’t be delivered because its link is cut`;
   return null;
 }

@@ -9,7 +9,7 @@ import type { Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
 import type { EventId, TraceEvent } from "./trace.ts";
-import { isOfClient, TraceLog } from "./trace-log.ts";
+import { isClientEvent, TraceLog } from "./trace-log.ts";
 import { scenarioAt } from "./variant.ts";
 import type { World } from "./world.ts";
 
@@ -317,9 +317,9 @@ export class Run<S extends Scenario = Scenario> {
       this.seek(action.at);
       this.forkIfPlayed(action.what);
     }
-    const place = this.branch.steps.findIndex((step) => step.at > action.at);
+    const index = this.branch.steps.findIndex((step) => step.at > action.at);
     const steps = this.branch.steps.slice();
-    steps.splice(place < 0 ? steps.length : place, 0, action);
+    steps.splice(index < 0 ? steps.length : index, 0, action);
     this.branch.steps = steps;
     this.branch.untouched = false;
     if (this.time !== back) this.seek(back);
@@ -366,18 +366,18 @@ export class Run<S extends Scenario = Scenario> {
    * @throws ActionError if it doesn't exist.
    */
   switchBranch(id: number): void {
-    const branch = this.branchOf(id);
-    this.goOver(branch, Math.min(this.time, branch.end));
+    const branch = this.getBranch(id);
+    this.enterBranch(branch, Math.min(this.time, branch.end));
   }
 
   /** Names a branch, or clears its name if `name` is null. @throws ActionError if the branch doesn't exist. */
   nameBranch(id: number, name: string | null): void {
-    this.branchOf(id).name = name;
+    this.getBranch(id).name = name;
   }
 
   /** Deletes a branch. @throws ActionError if it is the current branch or doesn't exist. */
   dropBranch(id: number): void {
-    const branch = this.branchOf(id);
+    const branch = this.getBranch(id);
     if (branch === this.branch)
       throw new ActionError(
         "you’re viewing this branch. Switch to another one before you delete it",
@@ -399,11 +399,11 @@ export class Run<S extends Scenario = Scenario> {
       return;
     }
     const known = this.branches.find((branch) => sameSteps(branch.steps, steps));
-    if (known) this.goOver(known, time);
+    if (known) this.enterBranch(known, time);
     else {
       const shared = sharedSteps(old.steps, steps);
-      const parting = Math.min(time, old.steps[shared]?.at ?? time, steps[shared]?.at ?? time);
-      if (parting > 0) this.seek(parting - 1);
+      const forkTime = Math.min(time, old.steps[shared]?.at ?? time, steps[shared]?.at ?? time);
+      if (forkTime > 0) this.seek(forkTime - 1);
       else this.restore(old.checkpoints.beforeStep(0));
       this.fork(because, steps);
       this.branch.untouched = true;
@@ -412,13 +412,13 @@ export class Run<S extends Scenario = Scenario> {
     if (old.untouched) this.branches.splice(this.branches.indexOf(old), 1);
   }
 
-  private branchOf(id: number): Branch {
+  private getBranch(id: number): Branch {
     const branch = this.branches.find((candidate) => candidate.id === id);
     if (!branch) throw new ActionError(`there is no branch ${id}`);
     return branch;
   }
 
-  private goOver(branch: Branch, time: Micros): void {
+  private enterBranch(branch: Branch, time: Micros): void {
     this.branch = branch;
     this.follow(branch);
     this.restore(branch.checkpoints.beforeTime(time));
@@ -437,7 +437,7 @@ export class Run<S extends Scenario = Scenario> {
     const kept = [...this.trace.range(from, to)];
     const missing = Math.min(to, this.trace.first - 1, this.trace.last);
     if (from > missing) return kept;
-    return [...this.remake(Math.max(1, from), missing), ...kept];
+    return [...this.regenerate(Math.max(1, from), missing), ...kept];
   }
 
   /** Returns the clients' call and return events up to the playhead. */
@@ -445,22 +445,22 @@ export class Run<S extends Scenario = Scenario> {
     const { lastEvent } = this.world;
     return this.trace.hasHistory(lastEvent)
       ? this.trace.history.filter(({ id }) => id <= lastEvent)
-      : this.events(1, lastEvent).filter(isOfClient);
+      : this.events(1, lastEvent).filter(isClientEvent);
   }
 
   /** Regenerates a range of trace events by replaying from a checkpoint in a separate engine. */
-  private remake(from: EventId, to: EventId): TraceEvent[] {
+  private regenerate(from: EventId, to: EventId): TraceEvent[] {
     const found: TraceEvent[] = [];
     const sink = (event: TraceEvent) => {
       if (event.id >= from && event.id <= to) found.push(event);
     };
-    const aside = this.newEngine({ sink });
+    const replayEngine = this.newEngine({ sink });
     const start = this.branch.checkpoints.beforeEvent(from);
     let applied: number | null = start.applied;
-    if (start.world.lastEvent >= from) aside.start(this.script.initially);
-    else aside.world = start.world.copy();
-    while (applied !== null && aside.world.lastEvent < to)
-      applied = stepOnce(aside, this.branch.steps, applied, this.branch.end);
+    if (start.world.lastEvent >= from) replayEngine.start(this.script.initially);
+    else replayEngine.world = start.world.copy();
+    while (applied !== null && replayEngine.world.lastEvent < to)
+      applied = stepOnce(replayEngine, this.branch.steps, applied, this.branch.end);
     return found;
   }
 
@@ -468,18 +468,18 @@ export class Run<S extends Scenario = Scenario> {
   before(): World | null {
     const target = this.world.steps - 1;
     if (target < 0) return null;
-    const aside = this.newEngine();
+    const replayEngine = this.newEngine();
     const start = this.branch.checkpoints.beforeStep(target);
-    aside.world = start.world.copy();
+    replayEngine.world = start.world.copy();
     let applied: number | null = start.applied;
-    while (applied !== null && aside.world.steps < target)
-      applied = stepOnce(aside, this.branch.steps, applied, this.branch.end);
-    return aside.world;
+    while (applied !== null && replayEngine.world.steps < target)
+      applied = stepOnce(replayEngine, this.branch.steps, applied, this.branch.end);
+    return replayEngine.world;
   }
 
   /** Returns the script of a whole branch, including interventions that haven't been applied yet. */
   scriptOf(id: number): Script {
-    const { steps } = this.branchOf(id);
+    const { steps } = this.getBranch(id);
     return { ...this.script, version: this.scenario.version, steps };
   }
 

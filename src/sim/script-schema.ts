@@ -37,7 +37,7 @@ export interface ScriptSchema {
 /** Builds the script schema of a scenario. Use its `under` method to get the schema of a variant. */
 export function scriptSchemaOf(scenario: Scenario): ScriptSchema {
   const specs = new Map(scenario.nodes.map((node) => [node.id, node]));
-  const words: ScriptSchema = {
+  const schema: ScriptSchema = {
     nodes: scenario.nodes.map((node) => node.id),
     clients: scenario.nodes.filter((node) => node.kind === "client").map((node) => node.id),
     parameters: Object.fromEntries(
@@ -75,9 +75,9 @@ export function scriptSchemaOf(scenario: Scenario): ScriptSchema {
     start: (given) => startingSettings(scenario, given),
     validateSettings: (settings) => scenario.validateSettings?.(settings) ?? null,
     under(choices, seed) {
-      const there = scenarioAt(scenario, choices, seed);
-      return there === scenario ? words : scriptSchemaOf(there);
+      const variant = scenarioAt(scenario, choices, seed);
+      return variant === scenario ? schema : scriptSchemaOf(variant);
     },
   };
-  return words;
+  return schema;
 }

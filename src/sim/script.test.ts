@@ -113,9 +113,9 @@ describe("an error is one sentence with the line number and the nearest valid wo
       "at 1s crash n1\nset mood bad",
       "line 4: “set” without “at” sets up the run, so it must come before the first “at”",
     ],
-  ])("%s", (line, sentence) => {
+  ])("%s", (line, message) => {
     expect(() => parseScript(head + line, schema)).toThrow(
-      new ScriptError(Number(/line (\d+)/.exec(sentence)![1]), sentence.replace(/^line \d+: /, "")),
+      new ScriptError(Number(/line (\d+)/.exec(message)![1]), message.replace(/^line \d+: /, "")),
     );
   });
 
@@ -225,5 +225,5 @@ describe("a client operation with `via`", () => {
     ["client c1 read x via n3", "there is no server of c1 “n3”; did you mean “n1”?"],
     ["client c2 read x via n1", "c2 chooses its own server for “read”; leave out “via n1”"],
     ["client c1 read via n1", "“read” takes a key, like “client c1 read x”"],
-  ])("%s is rejected", (line, sentence) => expect(() => read(line)).toThrow(sentence));
+  ])("%s is rejected", (line, message) => expect(() => read(line)).toThrow(message));
 });

@@ -1,6 +1,6 @@
 import { parseLatency } from "./conditions.ts";
 import type { Intervention, LinkRef, Script, TimedIntervention } from "./intervention.ts";
-import { wrongWithLie } from "./byzantine.ts";
+import { validateLie } from "./byzantine.ts";
 import { RUN_HASH_PREFIX } from "./run-hash.ts";
 import { HONEST } from "./script-text.ts";
 import { applySetting, type Settings } from "./settings.ts";
@@ -25,7 +25,7 @@ export class ScriptError extends Error {
 }
 
 /** An internal error without a line number. `atLine` converts it to a {@link ScriptError}. */
-class Wrong extends Error {}
+class LineError extends Error {}
 
 /** Returns the ID on a script's `scenario` line without parsing the rest, or null if there is no such line. */
 export function scenarioOf(text: string): string | null {
@@ -87,7 +87,7 @@ export function parseScript(text: string, schema?: ScriptSchema): Script {
       }
       case "set":
       case "rule": {
-        if (steps.length > 0) throw new Wrong(tooLate(verb));
+        if (steps.length > 0) throw new LineError(tooLate(verb));
         const what = readIntervention(words, schema);
         if (what.type === "set") parameters[what.parameter] = what.value;
         else if (what.type === "rule") rules[what.rule] = what.on;
@@ -100,23 +100,23 @@ export function parseScript(text: string, schema?: ScriptSchema): Script {
         if (settings && (step.what.type === "set" || step.what.type === "rule")) {
           settings = applySetting(settings, step.what);
           const why = schema!.validateSettings(settings);
-          if (why !== null) throw new Wrong(why);
+          if (why !== null) throw new LineError(why);
         }
         steps.push(step);
-        if (steps.length > MAX_STEPS) throw new Wrong(`more than ${MAX_STEPS} interventions`);
+        if (steps.length > MAX_STEPS) throw new LineError(`more than ${MAX_STEPS} interventions`);
         return;
       }
       default: {
         if (INITIAL.some((item) => item === verb)) {
-          if (steps.length > 0) throw new Wrong(tooLate(verb!));
+          if (steps.length > 0) throw new LineError(tooLate(verb!));
           conditions.push({ words, line });
           if (conditions.length > MAX_STEPS)
-            throw new Wrong(`more than ${MAX_STEPS} initial conditions`);
+            throw new LineError(`more than ${MAX_STEPS} initial conditions`);
           return;
         }
         if (verb !== undefined && Object.hasOwn(USAGE, verb))
-          throw new Wrong(`“${verb}” needs a time, like “at 2s ${words.join(" ")}”`);
-        throw new Wrong(unknownWord("keyword", verb ?? "", [...HEAD, ...INITIAL]));
+          throw new LineError(`“${verb}” needs a time, like “at 2s ${words.join(" ")}”`);
+        throw new LineError(unknownWord("keyword", verb ?? "", [...HEAD, ...INITIAL]));
       }
     }
   });
@@ -185,7 +185,7 @@ export function parseActions(
         at: Math.max(now, steps.at(-1)?.at ?? 0),
         what: readAction(words, schema),
       });
-    if (steps.length > MAX_STEPS) throw new Wrong(`more than ${MAX_STEPS} interventions`);
+    if (steps.length > MAX_STEPS) throw new LineError(`more than ${MAX_STEPS} interventions`);
   });
   if (steps.length === 0)
     throw new ScriptError(0, "nothing to do: write an action such as “crash n1”");
@@ -208,7 +208,7 @@ function atLine(line: number, read: () => void): void {
   try {
     read();
   } catch (error) {
-    if (error instanceof Wrong) throw new ScriptError(line, error.message);
+    if (error instanceof LineError) throw new ScriptError(line, error.message);
     throw error;
   }
 }
@@ -220,10 +220,10 @@ function readStep(
 ): TimedIntervention {
   const [when, ...rest] = words;
   if (when === undefined || rest.length === 0)
-    throw new Wrong("“at” needs a time and an action, like “at 2s crash n1”");
+    throw new LineError("“at” needs a time and an action, like “at 2s crash n1”");
   const at = time(when);
   if (at < previous)
-    throw new Wrong(
+    throw new LineError(
       `${when} is earlier than ${formatDuration(previous)} on the previous line; lines must be in time order`,
     );
   return { at, what: readAction(rest, schema) };
@@ -233,7 +233,7 @@ function readStep(
 function readAction(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
   const what = readIntervention(words, schema);
   if (what.type === "set" && schema?.atStart.includes(what.parameter))
-    throw new Wrong(
+    throw new LineError(
       `${what.parameter} is chosen before the run starts; write “set ${what.parameter} ${what.value}” before the first “at”`,
     );
   return what;
@@ -277,14 +277,14 @@ function readIntervention(
 ): Intervention {
   const [verb, ...rest] = words;
   if (verb === undefined || !Object.hasOwn(USAGE, verb))
-    throw new Wrong(unknownWord("action", verb ?? "", Object.keys(USAGE)));
+    throw new LineError(unknownWord("action", verb ?? "", Object.keys(USAGE)));
   const what = verb as Intervention["type"];
   const exactly = (count: number): void => {
-    if (rest.length !== count) throw new Wrong(`invalid “${what}”; write ${USAGE[what]}`);
+    if (rest.length !== count) throw new LineError(`invalid “${what}”; write ${USAGE[what]}`);
   };
   const word = (i: number): string => {
     const found = rest[i];
-    if (found === undefined) throw new Wrong(`invalid “${what}”; write ${USAGE[what]}`);
+    if (found === undefined) throw new LineError(`invalid “${what}”; write ${USAGE[what]}`);
     return found;
   };
   switch (what) {
@@ -295,7 +295,7 @@ function readIntervention(
       return { type: what, node: node(word(0), schema) };
     case "restart":
       if (rest.length === 2 && rest[1] !== "wiped")
-        throw new Wrong(`invalid “restart”; write ${USAGE.restart}`);
+        throw new LineError(`invalid “restart”; write ${USAGE.restart}`);
       exactly(rest.length === 2 ? 2 : 1);
       return { type: "restart", node: node(word(0), schema), wiped: rest.length === 2 };
     case "cut":
@@ -316,7 +316,9 @@ function readIntervention(
       exactly(2);
       const by = time(word(1));
       if (by > MINUTE)
-        throw new Wrong(`“${clip(word(1))}” is too slow; the limit is ${formatDuration(MINUTE)}`);
+        throw new LineError(
+          `“${clip(word(1))}” is too slow; the limit is ${formatDuration(MINUTE)}`,
+        );
       return { type: "slow", node: node(word(0), schema), by };
     }
     case "traitor":
@@ -325,17 +327,19 @@ function readIntervention(
     case "lie": {
       exactly(3);
       const { from, to, both } = link(word(0), schema);
-      if (both) throw new Wrong(`a lie needs a direction; write ${from}>${to}`);
+      if (both) throw new LineError(`a lie needs a direction; write ${from}>${to}`);
       const lie = { to, topic: word(1), claim: word(2) };
-      const why = schema && wrongWithLie(schema.topics, from, lie);
-      if (why) throw new Wrong(why);
+      const why = schema && validateLie(schema.topics, from, lie);
+      if (why) throw new LineError(why);
       return { type: "lie", node: from, ...lie };
     }
     case "latency": {
       exactly(2);
       const latency = parseLatency(word(1));
       if (!latency)
-        throw new Wrong(`“${clip(word(1))}” isn’t a latency; write 80ms, 20ms..40ms, or 20ms+10ms`);
+        throw new LineError(
+          `“${clip(word(1))}” isn’t a latency; write 80ms, 20ms..40ms, or 20ms+10ms`,
+        );
       return { type: "latency", link: links(word(0), schema), latency };
     }
     case "loss":
@@ -346,7 +350,7 @@ function readIntervention(
       exactly(2);
       const order = word(1);
       if (order !== "any" && order !== "fifo")
-        throw new Wrong(unknownWord("order", order, ["any", "fifo"]));
+        throw new LineError(unknownWord("order", order, ["any", "fifo"]));
       return { type: "order", link: links(word(0), schema), order };
     }
     case "drop":
@@ -370,7 +374,7 @@ function readIntervention(
       exactly(rest[2] === "to" ? 4 : Math.min(2, Math.max(1, rest.length)));
       const timer = rest[1] ?? null;
       if (timer !== null && schema && !schema.timers.includes(timer))
-        throw new Wrong(unknownWord("timer", timer, schema.timers));
+        throw new LineError(unknownWord("timer", timer, schema.timers));
       const fire = { type: "fire", node: node(word(0), schema), timer } as const;
       return rest.length < 4 ? fire : { ...fire, to: receiver(word(3), word(0), word(1), schema) };
     }
@@ -383,9 +387,9 @@ function readIntervention(
           ? schema.parameters[parameter]!
           : null;
         if (!values)
-          throw new Wrong(unknownWord("setting", parameter, Object.keys(schema.parameters)));
+          throw new LineError(unknownWord("setting", parameter, Object.keys(schema.parameters)));
         if (!values.includes(value))
-          throw new Wrong(unknownWord(`value of ${parameter}`, value, values));
+          throw new LineError(unknownWord(`value of ${parameter}`, value, values));
       }
       return { type: "set", parameter, value };
     }
@@ -393,9 +397,9 @@ function readIntervention(
       exactly(2);
       const rule = currentRuleId(word(0), schema);
       if (schema && !schema.rules.includes(rule))
-        throw new Wrong(unknownWord("rule", rule, schema.rules));
+        throw new LineError(unknownWord("rule", rule, schema.rules));
       if (rest[1] !== "on" && rest[1] !== "off")
-        throw new Wrong(`a rule must be “on” or “off”, not “${clip(word(1))}”`);
+        throw new LineError(`a rule must be “on” or “off”, not “${clip(word(1))}”`);
       return { type: "rule", rule, on: rest[1] === "on" };
     }
     case "client":
@@ -408,10 +412,10 @@ function readStall(words: readonly string[], schema: ScriptSchema | undefined): 
   const where = timed ? words.slice(0, -2) : words;
   const limit = timed ? { timeout: time(words.at(-1)!) } : {};
   if (limit.timeout === 0)
-    throw new Wrong("a timeout must be longer than 0s; use “cut” to drop messages immediately");
+    throw new LineError("a timeout must be longer than 0s; use “cut” to drop messages immediately");
   if (where.some((word) => word.includes("|")))
     return { type: "stall", groups: groups(where, schema), ...limit };
-  if (where.length !== 1) throw new Wrong(`invalid “stall”; write ${USAGE.stall}`);
+  if (where.length !== 1) throw new LineError(`invalid “stall”; write ${USAGE.stall}`);
   return { type: "stall", link: link(where[0]!, schema), ...limit };
 }
 
@@ -420,33 +424,33 @@ function readTraitor(who: string, as: string, schema: ScriptSchema | undefined):
   const known = schema?.byzantineBehaviors;
   if (known) {
     const words = Object.keys(known);
-    if (words.length === 0) throw new Wrong("this lesson has no Byzantine behaviors");
+    if (words.length === 0) throw new LineError("this lesson has no Byzantine behaviors");
     if (!Object.hasOwn(known, as))
-      throw new Wrong(unknownWord("Byzantine behavior", as, [...words, HONEST]));
+      throw new LineError(unknownWord("Byzantine behavior", as, [...words, HONEST]));
     if (!known[as]!.includes(who))
-      throw new Wrong(`${who} can’t use the Byzantine behavior “${as}”`);
+      throw new LineError(`${who} can’t use the Byzantine behavior “${as}”`);
   }
   return { type: "traitor", node: who, as };
 }
 
 function readClient(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
-  const told = words.length > 3 && words.at(-2) === "via";
-  const [client, f, ...given] = told ? words.slice(0, -2) : words;
+  const hasVia = words.length > 3 && words.at(-2) === "via";
+  const [client, f, ...given] = hasVia ? words.slice(0, -2) : words;
   if (client === undefined || f === undefined)
-    throw new Wrong(`invalid “client”; write ${USAGE.client}`);
+    throw new LineError(`invalid “client”; write ${USAGE.client}`);
   if (schema && !schema.clients.includes(client))
-    throw new Wrong(unknownWord("client", client, schema.clients));
+    throw new LineError(unknownWord("client", client, schema.clients));
   let wanted: readonly ("key" | "value")[] =
     given.length > 1 ? ["key", "value"] : given.length === 1 ? ["key"] : [];
   if (schema) {
     if (!Object.hasOwn(schema.operations, f))
-      throw new Wrong(unknownWord("operation", f, Object.keys(schema.operations)));
+      throw new LineError(unknownWord("operation", f, Object.keys(schema.operations)));
     wanted = schema.operations[f]!;
   }
   const example = { key: schema?.keys[0] ?? "x", value: "1" };
   const like = ["client", client, f, ...wanted.map((item) => example[item])].join(" ");
   if (given.length !== wanted.length)
-    throw new Wrong(
+    throw new LineError(
       wanted.length === 0
         ? `“${f}” takes no arguments, like “${like}”`
         : `“${f}” takes ${wanted.map(nameOfArgument).join(" and ")}, like “${like}”`,
@@ -454,8 +458,8 @@ function readClient(words: readonly string[], schema: ScriptSchema | undefined):
   const operation: { f: string; key?: string; value?: string; via?: string } = { f };
   wanted.forEach((name, i) => (operation[name] = given[i]!));
   if (schema && operation.key !== undefined && !schema.keys.includes(operation.key))
-    throw new Wrong(unknownWord("key", operation.key, schema.keys));
-  if (told) operation.via = server(words.at(-1)!, client, f, schema);
+    throw new LineError(unknownWord("key", operation.key, schema.keys));
+  if (hasVia) operation.via = server(words.at(-1)!, client, f, schema);
   return { type: "client", client, operation };
 }
 
@@ -468,8 +472,8 @@ function receiver(
 ): string {
   if (!schema) return word;
   const known = schema.receivers.get(timer)?.filter((item) => item !== node);
-  if (!known) throw new Wrong(`${timer} takes no receiver; leave out “to ${clip(word)}”`);
-  if (!known.includes(word)) throw new Wrong(unknownWord(`receiver for ${node}`, word, known));
+  if (!known) throw new LineError(`${timer} takes no receiver; leave out “to ${clip(word)}”`);
+  if (!known.includes(word)) throw new LineError(unknownWord(`receiver for ${node}`, word, known));
   return word;
 }
 
@@ -477,9 +481,11 @@ function receiver(
 function server(word: string, client: string, f: string, schema: ScriptSchema | undefined): string {
   const known = schema?.servers(client, f);
   if (known?.length === 0)
-    throw new Wrong(`${client} chooses its own server for “${f}”; leave out “via ${clip(word)}”`);
+    throw new LineError(
+      `${client} chooses its own server for “${f}”; leave out “via ${clip(word)}”`,
+    );
   if (known && !known.includes(word))
-    throw new Wrong(unknownWord(`server of ${client}`, word, known));
+    throw new LineError(unknownWord(`server of ${client}`, word, known));
   return word;
 }
 
@@ -501,7 +507,7 @@ function readHash(words: readonly string[]): string | null {
   const hash = one(words, `hash ${RUN_HASH_PREFIX}0123456789abcdef`);
   const isCurrent = hash.startsWith(RUN_HASH_PREFIX);
   if (!/^[0-9a-f]{16}$/.test(isCurrent ? hash.slice(RUN_HASH_PREFIX.length) : hash))
-    throw new Wrong(
+    throw new LineError(
       `“${clip(hash)}” is not a run hash; expected “${RUN_HASH_PREFIX}” and 16 hexadecimal digits`,
     );
   return isCurrent ? hash : null;
@@ -512,7 +518,7 @@ function nameOfArgument(name: "key" | "value"): string {
 }
 
 function one(words: readonly string[], usage: string): string {
-  if (words.length !== 1) throw new Wrong(`write it like “${usage}”`);
+  if (words.length !== 1) throw new LineError(`write it like “${usage}”`);
   return words[0]!;
 }
 
@@ -523,7 +529,9 @@ function clip(word: string): string {
 function time(word: string): Micros {
   const micros = parseDuration(word);
   if (micros === null)
-    throw new Wrong(`“${clip(word)}” isn’t a time; write 2s, 2.5s, 200ms, or 150us, up to one day`);
+    throw new LineError(
+      `“${clip(word)}” isn’t a time; write 2s, 2.5s, 200ms, or 150us, up to one day`,
+    );
   return micros;
 }
 
@@ -536,46 +544,49 @@ function signed(word: string): Micros {
 function wholeNumber(word: string, low: number, high: number, what: string): number {
   const value = /^\d+$/.test(word) ? Number(word) : Number.NaN;
   if (!(value >= low && value <= high))
-    throw new Wrong(`“${clip(word)}” isn’t ${what}; write a whole number from ${low} to ${high}`);
+    throw new LineError(
+      `“${clip(word)}” isn’t ${what}; write a whole number from ${low} to ${high}`,
+    );
   return value;
 }
 
 function percent(word: string): number {
   const match = /^(\d+(?:\.\d{1,4})?)%$/.exec(word);
   const value = match ? Number(match[1]) : Number.NaN;
-  if (!(value <= 100)) throw new Wrong(`“${clip(word)}” isn’t a percentage; write 0% to 100%`);
+  if (!(value <= 100)) throw new LineError(`“${clip(word)}” isn’t a percentage; write 0% to 100%`);
   return Math.round(value * 10_000) / 1_000_000;
 }
 
 function rate(word: string): number {
   const value = /^\d+(\.\d+)?$/.test(word) ? Math.round(Number(word) * 1_000_000) : Number.NaN;
   if (!(value >= 100_000 && value <= 10_000_000))
-    throw new Wrong(`“${clip(word)}” isn’t a clock rate; write 0.1 to 10, where 1 is accurate`);
+    throw new LineError(`“${clip(word)}” isn’t a clock rate; write 0.1 to 10, where 1 is accurate`);
   return value;
 }
 
 function message(word: string): number {
   const match = /^m([1-9]\d{0,14})$/.exec(word);
-  if (!match) throw new Wrong(`“${clip(word)}” isn’t a message ID; write m1, m2, …`);
+  if (!match) throw new LineError(`“${clip(word)}” isn’t a message ID; write m1, m2, …`);
   return Number(match[1]);
 }
 
 function node(word: string, schema: ScriptSchema | undefined): string {
   if (schema && !schema.nodes.includes(word))
-    throw new Wrong(unknownWord("node", word, schema.nodes));
+    throw new LineError(unknownWord("node", word, schema.nodes));
   return word;
 }
 
 function link(word: string, schema: ScriptSchema | undefined): LinkRef {
   const match = /^([^->]+)([->])([^->]+)$/.exec(word);
   if (!match)
-    throw new Wrong(
+    throw new LineError(
       `“${clip(word)}” isn’t a link; write n1-n2 for both directions or n1>n2 for one`,
     );
   const from = node(match[1]!, schema);
   const to = node(match[3]!, schema);
-  if (from === to) throw new Wrong(`a link needs two different nodes, but both are ${from}`);
-  if (schema && !schema.linked(from, to)) throw new Wrong(`there is no link from ${from} to ${to}`);
+  if (from === to) throw new LineError(`a link needs two different nodes, but both are ${from}`);
+  if (schema && !schema.linked(from, to))
+    throw new LineError(`there is no link from ${from} to ${to}`);
   return { from, to, both: match[2] === "-" };
 }
 
@@ -591,8 +602,8 @@ function groups(words: readonly string[], schema: ScriptSchema | undefined): str
   }
   const names = found.flat();
   const twice = names.find((name, i) => names.indexOf(name) !== i);
-  if (twice !== undefined) throw new Wrong(`${twice} appears twice in the partition`);
+  if (twice !== undefined) throw new LineError(`${twice} appears twice in the partition`);
   if (found.length < 2 || found.some((group) => group.length === 0))
-    throw new Wrong(`a partition needs at least two groups, like “${USAGE.partition}”`);
+    throw new LineError(`a partition needs at least two groups, like “${USAGE.partition}”`);
   return found;
 }

@@ -57,10 +57,10 @@ export function ruleOn({ rules }: Pick<Settings, "rules">, rule: string): boolea
 }
 
 /** Returns a copy of the settings with the change applied. */
-export function applySetting(settings: Settings, turn: SettingChange): Settings {
-  return turn.type === "set"
-    ? { ...settings, parameters: { ...settings.parameters, [turn.parameter]: turn.value } }
-    : { ...settings, rules: { ...settings.rules, [turn.rule]: turn.on } };
+export function applySetting(settings: Settings, change: SettingChange): Settings {
+  return change.type === "set"
+    ? { ...settings, parameters: { ...settings.parameters, [change.parameter]: change.value } }
+    : { ...settings, rules: { ...settings.rules, [change.rule]: change.on } };
 }
 
 /**

@@ -10,13 +10,13 @@ import type { TraceEvent, TraceEventOf, TraceEventType } from "./trace.ts";
 import { scriptSchemaOf } from "./script-schema.ts";
 
 const scenario = chatterScenario(2);
-const words = scriptSchemaOf(scenario);
+const schema = scriptSchemaOf(scenario);
 const seed = fc.nat(10_000);
 const ms = (min: number, max: number) => fc.integer({ min, max }).map((n) => n * MILLISECOND);
 
 function played(lines: string, until: Micros, seed = 1): Run {
   const text = `scenario chatter; seed ${seed}; ${lines}`.replaceAll("; ", "\n");
-  const run = new Run(scenario, parseScript(text, words));
+  const run = new Run(scenario, parseScript(text, schema));
   run.seek(until);
   return run;
 }
@@ -126,7 +126,7 @@ describe("a stalled link", () => {
 describe("in a script", () => {
   test.each(["stall n1-n2", "stall n2>n1 timeout 10s", "stall n1 | n2 timeout 1.5s"])(
     "%s round-trips through text",
-    (line) => expect(formatIntervention(parseActions(line, words, 0)[0]!.what)).toBe(line),
+    (line) => expect(formatIntervention(parseActions(line, schema, 0)[0]!.what)).toBe(line),
   );
 
   test.each([
@@ -134,5 +134,5 @@ describe("in a script", () => {
     ["stall n1-n2 timeout", "invalid “stall”"],
     ["stall n1-n2 timeout soon", "“soon” isn’t a time"],
     ["stall n1-n2 timeout 0s", "a timeout must be longer than 0s"],
-  ])("%s is rejected", (line, why) => expect(() => parseActions(line, words, 0)).toThrow(why));
+  ])("%s is rejected", (line, why) => expect(() => parseActions(line, schema, 0)).toThrow(why));
 });

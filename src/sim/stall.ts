@@ -14,7 +14,7 @@ import { drawAt } from "./random.ts";
 import { sampleLatency } from "./conditions.ts";
 import { MILLISECOND, SECOND, type Micros } from "./time.ts";
 import type { DropReason, EventId } from "./trace.ts";
-import type { TrafficHost } from "./message-transport.ts";
+import type { TransportHost } from "./message-transport.ts";
 import type { Connection, InFlightMessage } from "./world.ts";
 
 /** The first and the longest interval between retransmissions: Linux's `TCP_RTO_MIN` and `TCP_RTO_MAX`. */
@@ -29,12 +29,12 @@ const SPACING = 0.1;
  */
 export class Stalls {
   constructor(
-    private readonly host: TrafficHost,
+    private readonly host: TransportHost,
     private readonly drop: (packet: InFlightMessage, reason: DropReason, cause: EventId) => void,
   ) {}
 
   /** Takes over a message if a stall blocks or delays it. Returns false if the message should travel normally. */
-  takes(packet: InFlightMessage): boolean {
+  intercept(packet: InFlightMessage): boolean {
     const { world } = this.host;
     const link = world.network.link(packet.from, packet.to)!;
     // A crashed node doesn't retransmit, and there are no retransmissions over a plain cut.
@@ -65,7 +65,7 @@ export class Stalls {
     }
     for (const packet of [...world.packets.values()]) {
       if (packet.fate !== "arrives" || (packet.waits !== null && packet.waits !== "hand")) continue;
-      if (world.network.link(packet.from, packet.to)!.stall !== null) this.takes(packet);
+      if (world.network.link(packet.from, packet.to)!.stall !== null) this.intercept(packet);
     }
   }
 
@@ -77,7 +77,7 @@ export class Stalls {
   }
 
   /** Handles a connection's timer. The connection retransmits, times out, or finishes draining. */
-  comeDue(connection: Connection): void {
+  handleTimer(connection: Connection): void {
     const { world, emit } = this.host;
     const { from, to, state, givesUp, cause } = connection;
     if (state === "draining") this.forget(connection);

@@ -6,10 +6,10 @@
 export function nearest(
   word: string,
   known: readonly string[],
-  most = Math.max(2, Math.ceil(word.length / 2)),
+  maxDistance = Math.max(2, Math.ceil(word.length / 2)),
 ): string | null {
   let best: string | null = null;
-  let least = most + 1;
+  let least = maxDistance + 1;
   for (const candidate of known) {
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
     if (distance < least) {

@@ -2,9 +2,9 @@ import { CHUNK, TraceChunk } from "./trace-chunk.ts";
 import type { EventId, TraceEvent } from "./trace.ts";
 
 /** The maximum number of calls and returns to keep: about a day at two operations per second. */
-const HISTORY = 400_000;
+const MAX_HISTORY = 400_000;
 
-export function isOfClient({ type }: TraceEvent): boolean {
+export function isClientEvent({ type }: TraceEvent): boolean {
   return type === "call" || type === "return";
 }
 
@@ -41,7 +41,7 @@ export class TraceLog {
     if (event.id !== this.last + 1)
       throw new RangeError(`trace event ${event.id} follows ${this.last}`);
     this.tail.push(event);
-    if (isOfClient(event) && this.history.length < HISTORY) this.history.push(event);
+    if (isClientEvent(event) && this.history.length < MAX_HISTORY) this.history.push(event);
     if (event.type === "intervention" && !event.data.initially) this.interventions.push(event.id);
     if (this.tail.length < CHUNK) return;
     this.chunks.push(this.tail);
@@ -52,14 +52,14 @@ export class TraceLog {
 
   /** Whether `history` is complete up to an event. */
   hasHistory(upTo: EventId): boolean {
-    return this.history.length < HISTORY || upTo <= this.history.at(-1)!.id;
+    return this.history.length < MAX_HISTORY || upTo <= this.history.at(-1)!.id;
   }
 
   /** Returns an event, or null if it was evicted or hasn't happened. */
   get(id: EventId): TraceEvent | null {
     if (id < 1 || id > this.last) return null;
-    const place = Math.floor((id - 1) / CHUNK);
-    const chunk = place < this.chunks.length ? this.chunks[place] : this.tail;
+    const index = Math.floor((id - 1) / CHUNK);
+    const chunk = index < this.chunks.length ? this.chunks[index] : this.tail;
     return chunk?.get(id) ?? null;
   }
 

@@ -13,7 +13,7 @@ import { chatterScenario } from "./testing/chatter.ts";
 
 const scenario = chatterScenario();
 const SPAN = 2 * SECOND;
-const moment = fc.integer({ min: 0, max: SPAN });
+const anyTime = fc.integer({ min: 0, max: SPAN });
 
 /** Applies an undoable intervention, as the UI does. Returns false if it is rejected. */
 function act(run: Run, undoHistory: UndoHistory, action: TimedIntervention): boolean {
@@ -27,7 +27,7 @@ function act(run: Run, undoHistory: UndoHistory, action: TimedIntervention): boo
 }
 
 /** Captures a run's time, state hash, and interventions for comparison. */
-function place(run: Run): unknown {
+function snapshot(run: Run): unknown {
   return [run.time, stateHash(run.world), run.branch.steps];
 }
 
@@ -36,30 +36,30 @@ describe("undo and redo", () => {
     fc.assert(
       fc.property(
         scripts(SPAN),
-        fc.array(fc.tuple(moment, steps(SPAN, 1), fc.boolean()), { minLength: 1, maxLength: 6 }),
-        (script, acts) => {
+        fc.array(fc.tuple(anyTime, steps(SPAN, 1), fc.boolean()), { minLength: 1, maxLength: 6 }),
+        (script, interventions) => {
           const run = new Run(scenario, script);
           const undoHistory = new UndoHistory(run);
           run.seek(SPAN);
           const before: unknown[] = [];
           const after: unknown[] = [];
-          for (const [at, [what], later] of acts) {
+          for (const [at, [what], later] of interventions) {
             if (!what) continue;
             run.seek(at);
-            const here = place(run);
+            const here = snapshot(run);
             // The UI intervenes at the current time, but a user's script can also use an earlier or later time.
             if (!act(run, undoHistory, later ? what : { ...what, at: run.time })) continue;
             before.push(here);
-            after.push(place(run));
+            after.push(snapshot(run));
           }
           for (const expected of before.toReversed()) {
             undoHistory.undo();
-            expect(place(run)).toEqual(expected);
+            expect(snapshot(run)).toEqual(expected);
           }
           expect(() => undoHistory.undo()).toThrow(ActionError);
           for (const expected of after) {
             undoHistory.redo();
-            expect(place(run)).toEqual(expected);
+            expect(snapshot(run)).toEqual(expected);
           }
           expect(() => undoHistory.redo()).toThrow(ActionError);
         },
@@ -140,7 +140,7 @@ describe("branches", () => {
 
 test("before() returns the same nodes as stepping back, without changing the run", () => {
   fc.assert(
-    fc.property(scripts(SPAN), moment, (script, at) => {
+    fc.property(scripts(SPAN), anyTime, (script, at) => {
       const run = new Run(scenario, script);
       run.seek(at);
       const hash = stateHash(run.world);

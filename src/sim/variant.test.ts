@@ -77,7 +77,7 @@ describe("atStart parameters", () => {
 
 describe("a scenario whose variant depends on the seed", () => {
   /** One of three nodes starts with a nonzero counter. The seed determines which one. */
-  const dealt: Scenario = {
+  const seeded: Scenario = {
     ...chatterScenario(3),
     variantUsesSeed: true,
     variant: (_, seed) => ({
@@ -89,36 +89,36 @@ describe("a scenario whose variant depends on the seed", () => {
   const said = (run: Run) => run.world.nodes.map((node) => (node.state as ChatterState).said);
 
   test("differs between seeds and replays identically", () => {
-    const words = scriptSchemaOf(dealt);
+    const words = scriptSchemaOf(seeded);
     for (const [seed, hidden] of [
       [3, [10, 0, 0]],
       [4, [0, 10, 0]],
       [5, [0, 0, 10]],
     ] as const) {
-      const run = new Run(dealt, parseScript(`scenario ${dealt.id}\nseed ${seed}`, words));
+      const run = new Run(seeded, parseScript(`scenario ${seeded.id}\nseed ${seed}`, words));
       expect(said(run)).toEqual(hidden);
       run.seek(SECOND);
       // Parse with the schema of a different seed's variant.
       const recorded = parseScript(
         formatScript(run.record()),
-        scriptSchemaOf(scenarioAt(dealt, {}, 9)),
+        scriptSchemaOf(scenarioAt(seeded, {}, 9)),
       );
-      const again = new Run(dealt, recorded);
+      const again = new Run(seeded, recorded);
       again.seek(SECOND);
       expect(stateHash(again.world)).toBe(stateHash(run.world));
     }
   });
 
   test("is cached per seed, whereas other scenarios share one variant across seeds", () => {
-    expect(scenarioAt(dealt, {}, 3)).toBe(scenarioAt(scenarioAt(dealt, {}, 4), {}, 3));
-    expect(scenarioAt(dealt, {}, 3)).not.toBe(scenarioAt(dealt, {}, 4));
+    expect(scenarioAt(seeded, {}, 3)).toBe(scenarioAt(scenarioAt(seeded, {}, 4), {}, 3));
+    expect(scenarioAt(seeded, {}, 3)).not.toBe(scenarioAt(seeded, {}, 4));
     expect(scenarioAt(scenario, {}, 3)).toBe(scenarioAt(scenario, {}, 4));
   });
 
   test("gets seed 1 in every run unless it sets variantUsesSeed", () => {
-    const unseeded = { ...dealt, variantUsesSeed: false };
+    const unseeded = { ...seeded, variantUsesSeed: false };
     for (const seed of [3, 4, 5])
-      expect(said(new Run(unseeded, emptyScript(dealt.id, seed)))).toEqual([0, 10, 0]);
+      expect(said(new Run(unseeded, emptyScript(seeded.id, seed)))).toEqual([0, 10, 0]);
   });
 });
 

@@ -30,7 +30,7 @@ export function choicesAt(scenario: Scenario, parameters: Choices): Choices {
 }
 
 /** The maximum number of cached variants. A search tries thousands of seeds, and each can have its own variant. */
-const KEPT = 500;
+const MAX_CACHED_VARIANTS = 500;
 
 /**
  * Returns the scenario's variant for these initial parameters, or the scenario itself if it has no variants. Passing a
@@ -45,7 +45,7 @@ export function scenarioAt<S extends Scenario>(scenario: S, parameters: Choices,
   const key = JSON.stringify([choices, variantSeed]);
   let variant = variants.get(key);
   if (!variant) {
-    if (variants.size >= KEPT) variants.clear();
+    if (variants.size >= MAX_CACHED_VARIANTS) variants.clear();
     variants.set(key, (variant = { ...origin, ...origin.variant(choices, variantSeed) }));
     families.set(variant, family);
   }

@@ -57,7 +57,10 @@ test.each([
   ["lie g0>g1 attack", "invalid “lie”; write lie g0>g1 order retreat"],
   ["lie g0>g1 ordre attack", "there is no topic “ordre”; did you mean “order”?"],
   ["lie g0>g1 order atack", "there is no lie about “order” called “atack”; did you mean “attack”?"],
-  ["lie g2>g1 order attack", "g2 doesn’t send “order” to g1; it can lie about: report, second-report"],
+  [
+    "lie g2>g1 order attack",
+    "g2 doesn’t send “order” to g1; it can lie about: report, second-report",
+  ],
   ["lie g1>g0 report attack", "g1 sends g0 nothing that it can lie about"],
 ])("“%s” is refused", (line, why) => {
   expect(() => read(line)).toThrow(why);

@@ -7,7 +7,7 @@ import { formatSpan } from "../../sim/time.ts";
 import { timerName } from "../../sim/text/timer-name.ts";
 
 /** The longest value to show, in characters. For longer values, only the field name is shown. */
-const SHORT = 24;
+const MAX_VALUE_LENGTH = 24;
 
 /** Returns one line per effect, such as `sends “RequestVote 1” to n2, n3`. Log events are left to `describeLogEvents`. */
 export function describeEffects(
@@ -53,8 +53,9 @@ export function describeLogEvents(
   { renderers }: LessonScenario,
 ): readonly string[] {
   return effects.flatMap(({ type, params }) => {
-    const told = type === "log" && renderers[kind]?.narrate(params.name, params.data ?? {}, id);
-    return told ? [told.expert] : [];
+    const narration =
+      type === "log" && renderers[kind]?.narrate(params.name, params.data ?? {}, id);
+    return narration ? [narration.expert] : [];
   });
 }
 
@@ -73,7 +74,7 @@ function describeEach(
 
 function formatEntry([name, value]: readonly [string, unknown]): string {
   const text = formatValue(value);
-  return text.length > SHORT ? name : `${name} ${text}`;
+  return text.length > MAX_VALUE_LENGTH ? name : `${name} ${text}`;
 }
 
 const OUTCOMES = { ok: "succeeded", fail: "failed", unknown: "outcome unknown" };

@@ -23,7 +23,7 @@ export interface Examples {
 const LENGTH = 12 * SECOND;
 const SEEDS = [1, 2, 3];
 /** The maximum number of messages to keep per type, receiver kind, and run. */
-const KEPT = 12;
+const MAX_PER_TYPE = 12;
 
 /** Collects sample messages and client operations from a few short runs of the lesson with these settings. */
 export function examplesOf(scenario: LessonScenario, settings: Settings): Examples {
@@ -41,9 +41,9 @@ export function examplesOf(scenario: LessonScenario, settings: Settings): Exampl
         if (!requests.has(operation.f)) requests.set(operation.f, operation);
       } else if (event.type === "deliver") {
         const { message } = event.data;
-        const name = examplesFor(kinds.get(event.node!)!, message.type);
+        const name = examplesKey(kinds.get(event.node!)!, message.type);
         const count = kept.get(name) ?? 0;
-        if (count === KEPT) continue;
+        if (count === MAX_PER_TYPE) continue;
         kept.set(name, count + 1);
         const example = { from: event.peer!, message };
         messages.set(name, [...(messages.get(name) ?? []), example]);
@@ -54,14 +54,14 @@ export function examplesOf(scenario: LessonScenario, settings: Settings): Exampl
 }
 
 /** Returns the key in {@link Examples} for a receiver kind and a message type. */
-export function examplesFor(kind: string, type: string): string {
+export function examplesKey(kind: string, type: string): string {
   return `${kind} ${type}`;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Returns a copy of `message` whose number and string fields, such as the term, come from the same fields of `other`. */
-function like(message: Message, other: unknown): Message {
+function withFieldsFrom(message: Message, other: unknown): Message {
   if (typeof other !== "object" || other === null) return message;
   const own = message as unknown as Fields;
   const theirs = other as Fields;
@@ -78,10 +78,14 @@ function like(message: Message, other: unknown): Message {
  * Adapts a sample message to the node's current state. Returns three versions: one that matches the last message that
  * the node sent, one that matches its context (such as its term), and the original.
  */
-export function fitted(
+export function adaptExample(
   message: Message,
   sent: Message | null,
   context: unknown,
 ): readonly Message[] {
-  return [like(like(message, context), sent), like(message, context), message];
+  return [
+    withFieldsFrom(withFieldsFrom(message, context), sent),
+    withFieldsFrom(message, context),
+    message,
+  ];
 }

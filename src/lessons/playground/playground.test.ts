@@ -19,12 +19,12 @@ describe.each(Object.values(lessons).map((scenario) => [scenario.id, scenario] a
     test.each([...kinds])(
       "a %s boots in isolation and accepts every offered input",
       (_kind, node) => {
-        const alone = new MachinePlayground(scenario, node, settings, examples);
-        const start = alone.begin();
+        const playground = new MachinePlayground(scenario, node, settings, examples);
+        const start = playground.begin();
         expect(start.stateName).not.toBe("");
         expect(start.offers).not.toEqual([]);
         for (const offer of start.offers) {
-          const next = alone.press(start, offer);
+          const next = playground.press(start, offer);
           expect(next.reactions.map(({ cause }) => cause)).toEqual([
             `${node.id} starts`,
             offer.label,
@@ -39,13 +39,18 @@ test("an isolated Raft server becomes a candidate, then the leader once it gets 
   const scenario = Object.values(lessons).find(({ id }) => id === "raft-election")!;
   const settings = startingSettings(scenario, { rules: { "pre-vote": false } });
   const server = scenario.nodes.find(({ id }) => id === "n1")!;
-  const alone = new MachinePlayground(scenario, server, settings, examplesOf(scenario, settings));
-  const press = (trial: PlaygroundState, label: RegExp) =>
-    alone.press(
-      trial,
-      trial.offers.find((offer) => label.test(offer.label))!,
+  const playground = new MachinePlayground(
+    scenario,
+    server,
+    settings,
+    examplesOf(scenario, settings),
+  );
+  const press = (state: PlaygroundState, label: RegExp) =>
+    playground.press(
+      state,
+      state.offers.find((offer) => label.test(offer.label))!,
     );
-  const candidate = press(alone.begin(), /^election timeout fires/);
+  const candidate = press(playground.begin(), /^election timeout fires/);
   expect(candidate.stateName).toBe("candidate");
   expect(candidate.reactions.at(-1)!.effects).toEqual(
     expect.arrayContaining([

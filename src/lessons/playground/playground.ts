@@ -18,7 +18,7 @@ import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import type { Settings } from "../../sim/settings.ts";
 import { MILLISECOND, formatSpan, type Micros } from "../../sim/time.ts";
 import type { Chart } from "../../sim/chart.ts";
-import { examplesFor, fitted, type Examples } from "./examples.ts";
+import { examplesKey, adaptExample, type Examples } from "./examples.ts";
 import { describeEffects, describeLogEvents } from "./describe.ts";
 import { timerName } from "../../sim/text/timer-name.ts";
 
@@ -57,10 +57,10 @@ export interface PlaygroundState {
   /** All reactions so far, oldest first. */
   readonly reactions: readonly Reaction[];
   readonly offers: readonly Offer[];
-  readonly moment: Moment;
+  readonly snapshot: NodeSnapshot;
 }
 
-interface Moment {
+interface NodeSnapshot {
   readonly state: unknown;
   readonly disk: Disk;
   readonly timers: readonly Timer[];
@@ -72,9 +72,9 @@ interface Moment {
 /** The simulated time between the previous step and a message or request. */
 const PAUSE = 20 * MILLISECOND;
 /** The longest message field value to show, in characters. */
-const SHORT = 16;
+const MAX_VALUE_LENGTH = 16;
 /** The maximum number of samples to offer per message type. */
-const OF_A_KIND = 3;
+const MAX_PER_TYPE = 3;
 
 /** Lets the user step through one node's state machine with the given settings. */
 export class MachinePlayground {
@@ -109,16 +109,16 @@ export class MachinePlayground {
       random: drawAt(this.stream, 0, 0),
     };
     const { state, effects } = this.behavior.boot(boot);
-    const before: Moment = { state, disk, timers: [], time: 0, sent: null };
+    const before: NodeSnapshot = { state, disk, timers: [], time: 0, sent: null };
     return this.after(before, null, state, effects, `${id} starts`, []);
   }
 
   /** Gives the node an input and returns the resulting state. */
-  press({ moment, reactions }: PlaygroundState, offer: Offer): PlaygroundState {
-    const rings = moment.timers.find(({ id }) => id === offer.timer) ?? null;
-    const time = rings ? Math.max(moment.time, rings.due) : moment.time + PAUSE;
-    const { state, effects } = this.behavior.react(moment.state, this.event(offer.event, time));
-    return this.after({ ...moment, time }, rings, state, effects, offer.label, reactions);
+  press({ snapshot, reactions }: PlaygroundState, offer: Offer): PlaygroundState {
+    const fired = snapshot.timers.find(({ id }) => id === offer.timer) ?? null;
+    const time = fired ? Math.max(snapshot.time, fired.due) : snapshot.time + PAUSE;
+    const { state, effects } = this.behavior.react(snapshot.state, this.event(offer.event, time));
+    return this.after({ ...snapshot, time }, fired, state, effects, offer.label, reactions);
   }
 
   private event(event: Offer["event"], time: Micros): NodeEvent {
@@ -126,15 +126,15 @@ export class MachinePlayground {
   }
 
   private after(
-    before: Moment,
-    rung: Timer | null,
+    before: NodeSnapshot,
+    fired: Timer | null,
     state: unknown,
     effects: readonly Effect[],
     cause: string,
     reactions: readonly Reaction[],
   ): PlaygroundState {
     const { time } = before;
-    let timers = before.timers.filter((timer) => timer !== rung);
+    let timers = before.timers.filter((timer) => timer !== fired);
     let { disk, sent } = before;
     for (const { type, params } of effects) {
       if (type === "setTimer") {
@@ -155,7 +155,7 @@ export class MachinePlayground {
       else if (type === "send" || type === "broadcast") sent = params.message;
       else if (type === "sendEach") sent = params.at(-1)?.message ?? sent;
     }
-    const moment: Moment = { state, disk, timers, time, sent };
+    const snapshot: NodeSnapshot = { state, disk, timers, time, sent };
     const reaction: Reaction = {
       cause,
       notes: describeLogEvents(effects, this.node, this.scenario),
@@ -166,22 +166,22 @@ export class MachinePlayground {
       stateName: this.behavior.stateName(state),
       knows: [badge?.title, caption].filter(Boolean).join(", "),
       reactions: [...reactions, reaction],
-      offers: this.offersAt(moment),
-      moment,
+      offers: this.offersAt(snapshot),
+      snapshot,
     };
   }
 
   /** Lists the possible inputs: the running timers, plus sample messages and requests that the active states handle. */
-  private offersAt(moment: Moment): readonly Offer[] {
-    const { value } = this.dataOf(moment.state);
+  private offersAt(snapshot: NodeSnapshot): readonly Offer[] {
+    const { value } = this.dataOf(snapshot.state);
     const here = new Set(["", ...pathsIn(value)]);
     const known = new Set(
       this.chart.transitions.filter(({ from }) => here.has(from)).map(({ event }) => event),
     );
-    const timers = moment.timers
+    const timers = snapshot.timers
       .toSorted((a, b) => a.due - b.due)
       .map(({ id, label, event, due }): Offer => {
-        const left = Math.max(0, due - moment.time);
+        const left = Math.max(0, due - snapshot.time);
         return {
           by: "timer",
           label: `${timerName(label)} fires`,
@@ -190,34 +190,34 @@ export class MachinePlayground {
           timer: id,
         };
       });
-    const messages = [...known].flatMap((type) => this.messagesAt(moment, type));
+    const messages = [...known].flatMap((type) => this.messagesAt(snapshot, type));
     return [...messages, ...timers, ...(known.has("command") ? this.requests() : [])];
   }
 
   /** Returns samples of one message type that differ in their labels or in how the node responds. */
-  private messagesAt(moment: Moment, type: string): readonly Offer[] {
-    const { context } = this.dataOf(moment.state);
+  private messagesAt(snapshot: NodeSnapshot, type: string): readonly Offer[] {
+    const { context } = this.dataOf(snapshot.state);
     const found = new Map<string, Offer>();
     let idle: Offer | null = null;
-    const examples = this.examples.messages.get(examplesFor(this.node.kind, type)) ?? [];
+    const examples = this.examples.messages.get(examplesKey(this.node.kind, type)) ?? [];
     for (const { from, message: example } of examples) {
       if (from === this.node.id) continue;
-      for (const message of fitted(example, moment.sent, context)) {
+      for (const message of adaptExample(example, snapshot.sent, context)) {
         const { label, fields } = this.rendererOf(from).message(message);
         const offer: Offer = {
           by: "message",
           label: `${label} from ${from}`,
           about: fields
-            .filter(({ value }) => value.length <= SHORT)
+            .filter(({ value }) => value.length <= MAX_VALUE_LENGTH)
             .map(({ name, value }) => `${name} ${value}`)
             .join(", "),
           event: { ...message, from } as Offer["event"],
         };
-        const does = this.tryOut(moment, offer.event);
+        const does = this.tryOut(snapshot, offer.event);
         if (does === null) continue;
         const sort = `${does} ${label.replaceAll(/\d+/g, "")}`;
         if (does === "") idle ??= offer;
-        else if (!found.has(sort) && found.size < OF_A_KIND) found.set(sort, offer);
+        else if (!found.has(sort) && found.size < MAX_PER_TYPE) found.set(sort, offer);
       }
     }
     return found.size > 0 ? [...found.values()] : idle ? [idle] : [];
@@ -227,7 +227,7 @@ export class MachinePlayground {
    * Summarizes how the node would respond to an event. Returns "" if it would ignore the event, or null if it would
    * throw.
    */
-  private tryOut({ state, time }: Moment, event: Offer["event"]): string | null {
+  private tryOut({ state, time }: NodeSnapshot, event: Offer["event"]): string | null {
     try {
       const step = this.behavior.react(state, this.event(event, time + PAUSE));
       const kinds = step.effects.map(({ type, params }) =>

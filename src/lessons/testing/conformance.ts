@@ -28,7 +28,7 @@ const NAME_OR_YEAR = /\d{4}|\d\.\d|[^.?!] [“(]?[A-Z]|\w[A-Z]|[A-Z]\w+’s|\b(e
 const ORACLE_STEPS = Number(process.env["NETSPLIT_ORACLE_STEPS"] ?? testSize(100, 500));
 
 /** Returns the scenario's error for these parameters, or null if they are valid. */
-function refused(scenario: LessonScenario, parameters: Choices): string | null {
+function settingsError(scenario: LessonScenario, parameters: Choices): string | null {
   return scenario.validateSettings?.(startingSettings(scenario, { parameters })) ?? null;
 }
 
@@ -37,18 +37,18 @@ function settingsOf(scenario: LessonScenario): Choices[] {
   const single = scenario.parameters.flatMap(({ id, values }) =>
     values.slice(1).map(({ value }) => ({ [id]: value })),
   );
-  return [{}, ...single.filter((parameters) => refused(scenario, parameters) === null)];
+  return [{}, ...single.filter((parameters) => settingsError(scenario, parameters) === null)];
 }
 
 /** Returns runs with random faults: one in the fast tier, and at least one per setting in the slow tier. */
 function faulty(scenario: LessonScenario, seconds: number): Run<LessonScenario>[] {
   const settings = testSize([{}], settingsOf(scenario));
   return settings.flatMap((parameters, i) => {
-    const crowd = isLargeCluster(scenarioAt(scenario, parameters).nodes);
+    const largeCluster = isLargeCluster(scenarioAt(scenario, parameters).nodes);
     const costly = scenario.parameters.some(({ id, values }) =>
       values.some((value) => value.costly && value.value === parameters[id]),
     );
-    const until = (crowd || costly ? 3 : seconds) * SECOND;
+    const until = (largeCluster || costly ? 3 : seconds) * SECOND;
     return (i === 0 ? testSize([1], [1, 2, 3]) : [1]).map((seed) => {
       const run = new Run(scenario, {
         ...emptyScript(scenario.id, seed + i),
@@ -77,11 +77,11 @@ export function testConformance(scenario: LessonScenario): void {
     );
 
   test("the metadata, folder, and scenario have the same ID, and all prerequisites exist", () => {
-    const card = lessons.find((lesson) => lesson.id === folder);
+    const meta = lessons.find((lesson) => lesson.id === folder);
     expect(scenario.id).toBe(folder);
-    expect(card, "meta.ts").toBeDefined();
-    for (const text of [card!.title, card!.chapter, card!.summary]) expect(text).not.toBe("");
-    for (const prerequisite of card!.prerequisites)
+    expect(meta, "meta.ts").toBeDefined();
+    for (const text of [meta!.title, meta!.chapter, meta!.summary]) expect(text).not.toBe("");
+    for (const prerequisite of meta!.prerequisites)
       expect(lessons.map((lesson) => lesson.id)).toContain(prerequisite);
   });
 
@@ -101,8 +101,8 @@ export function testConformance(scenario: LessonScenario): void {
 
   test("variants exist only for atStart parameters or seeds, and the default variant matches the scenario", () => {
     const chosen = Object.keys(choicesAt(scenario, {}));
-    const dealt = scenario.variantUsesSeed === true;
-    expect(scenario.variant !== undefined).toBe(dealt || chosen.length > 0);
+    const usesSeed = scenario.variantUsesSeed === true;
+    expect(scenario.variant !== undefined).toBe(usesSeed || chosen.length > 0);
     const opens = scenarioAt(scenario, {});
     expect(opens.nodes.map(({ id, kind, disk }) => ({ id, kind, disk }))).toEqual(
       scenario.nodes.map(({ id, kind, disk }) => ({ id, kind, disk })),
@@ -128,7 +128,7 @@ export function testConformance(scenario: LessonScenario): void {
   });
 
   test("invalid settings are rejected with one sentence, and valid settings run", () => {
-    expect(refused(scenario, {})).toBeNull();
+    expect(settingsError(scenario, {})).toBeNull();
     const pairs = scenario.validateSettings
       ? scenario.parameters.flatMap((one, i) =>
           scenario.parameters
@@ -141,7 +141,7 @@ export function testConformance(scenario: LessonScenario): void {
         )
       : [];
     for (const parameters of [...settingsOf(scenario), ...pairs]) {
-      const why = refused(scenario, parameters);
+      const why = settingsError(scenario, parameters);
       const lines = [
         `scenario ${folder}`,
         ...Object.entries(parameters).map(([id, value]) => `set ${id} ${value}`),
@@ -160,10 +160,10 @@ export function testConformance(scenario: LessonScenario): void {
   test("a large cluster is fully connected", () => {
     const missing = variants
       .filter(({ nodes }) => isLargeCluster(nodes))
-      .flatMap((crowd) =>
-        crowd.nodes.flatMap((a, i) => {
-          const b = crowd.nodes[(i * 7 + 1) % crowd.nodes.length]!;
-          return a === b || crowd.links(a, b) !== null ? [] : [`${a.id} to ${b.id}`];
+      .flatMap((largeCluster) =>
+        largeCluster.nodes.flatMap((a, i) => {
+          const b = largeCluster.nodes[(i * 7 + 1) % largeCluster.nodes.length]!;
+          return a === b || largeCluster.links(a, b) !== null ? [] : [`${a.id} to ${b.id}`];
         }),
       );
     expect(missing).toEqual([]);
@@ -213,38 +213,38 @@ export function testConformance(scenario: LessonScenario): void {
   });
 
   test("every timer that fires is declared, and every declared timer exists", () => {
-    const rung = new Set(
+    const fired = new Set(
       events().flatMap(([event]) => (event.type === "timer" ? [event.data.label] : [])),
     );
     const timers = new Set(variants.flatMap((variant) => variant.timers));
-    for (const label of rung) expect(timers).toContain(label);
+    for (const label of fired) expect(timers).toContain(label);
     const charted = variants
       .flatMap((variant) => variant.nodes)
       .flatMap((node) => node.behavior.chart?.().transitions ?? [])
       .map((transition) => transition.event.replace("after ", ""));
     // Only the slow tier has enough runs to fire every timer.
     for (const label of IS_SLOW_TIER ? timers : [])
-      expect(rung.has(label) || charted.includes(label), label).toBe(true);
+      expect(fired.has(label) || charted.includes(label), label).toBe(true);
   });
 
   test("every log event has a sentence at both levels, and every message has a label", () => {
-    const notes = new Set<string>();
+    const logNames = new Set<string>();
     for (const [event, { nodes, renderers }] of events()) {
       const renderer = renderers[nodes.find((node) => node.id === event.node)?.kind ?? ""];
       if (event.type === "log") {
-        notes.add(event.data.name);
-        const told = renderer?.narrate(event.data.name, event.data.data ?? {}, event.node!);
-        expect(told, `${event.node}: ${event.data.name}`).toBeTruthy();
-        for (const sentence of [told!.eli5, told!.expert]) {
+        logNames.add(event.data.name);
+        const narration = renderer?.narrate(event.data.name, event.data.data ?? {}, event.node!);
+        expect(narration, `${event.node}: ${event.data.name}`).toBeTruthy();
+        for (const sentence of [narration!.eli5, narration!.expert]) {
           expect(sentence, event.data.name).toMatch(/^[A-Za-z“].*[.?!”]$/s);
           expect(sentence, event.data.name).not.toMatch(/undefined|null|\[object|NaN/);
         }
-        if (told!.weight !== "detail") expect(told!.source, event.data.name).toBeTruthy();
+        if (narration!.weight !== "detail") expect(narration!.source, event.data.name).toBeTruthy();
       }
       if (event.type === "send")
         expect(renderer?.message(event.data.message).label, event.data.message.type).toMatch(/\S/);
     }
-    if (IS_SLOW_TIER) expect(notes.size).toBeGreaterThan(3);
+    if (IS_SLOW_TIER) expect(logNames.size).toBeGreaterThan(3);
   });
 
   test("every node renders without missing values, whether it is up or crashed", () => {
@@ -270,8 +270,8 @@ export function testConformance(scenario: LessonScenario): void {
         return { ...node, behavior: { ...own, ...checkedByXState(own, own.machine) } };
       });
       const checked = new Run({ ...played, nodes, monitors: [], metrics: [] }, run.script);
-      const alarm = checked.advance(run.time, () => checked.world.steps > ORACLE_STEPS);
-      expect(alarm && checked.event(alarm.event)?.data).toBeNull();
+      const breakReason = checked.advance(run.time, () => checked.world.steps > ORACLE_STEPS);
+      expect(breakReason && checked.event(breakReason.event)?.data).toBeNull();
     }
   });
 

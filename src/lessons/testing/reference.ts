@@ -10,7 +10,7 @@ import { recordsOf } from "../../sdk/teaching/record.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
 /** Returns the position of every beat in a lesson, in the `scene.beat` form that links use: `2.3`. */
-function placesIn(scenario: string): readonly string[] {
+function beatPositions(scenario: string): readonly string[] {
   const file = new URL(`../${scenario}/lesson.md`, import.meta.url);
   const { scenes } = readLesson(readFileSync(file, "utf8"), runsBeside(file.pathname));
   return scenes.flatMap(({ parts }, scene) =>
@@ -25,17 +25,17 @@ export function testReference(scenario: LessonScenario): void {
   test("the reference exists, and all of its deep links are valid", () => {
     const links = [...text.matchAll(/\]\((scene|open|without):([^)]*)\)/g)];
     expect(links).not.toEqual([]);
-    const places = placesIn(scenario.id);
+    const positions = beatPositions(scenario.id);
     const records = recordsOf(scenario).map(({ rule }) => rule);
-    for (const [, way, moment] of links as unknown as [string, string, string][]) {
-      if (way === "scene") expect(places).toContain(moment);
-      else if (way === "without") expect(records).toContain(moment);
+    for (const [, scheme, target] of links as unknown as [string, string, string][]) {
+      if (scheme === "scene") expect(positions).toContain(target);
+      else if (scheme === "without") expect(records).toContain(target);
       else {
         const script = parseScript(
-          scriptOfMoment(scenario.id, moment, scenario.presets),
+          scriptOfMoment(scenario.id, target, scenario.presets),
           scriptSchemaOf(scenario),
         );
-        expect(script.until, moment).toBeDefined();
+        expect(script.until, target).toBeDefined();
         const run = new Run(scenario, script);
         run.seek(script.until!);
         expect(run.events(1, run.trace.last).map(({ type }) => type)).not.toContain("error");

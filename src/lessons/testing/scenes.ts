@@ -12,7 +12,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenarioNamedIn } from "./named.ts";
 
 /** The maximum caption length, in characters, that fits on two lines under the canvas. */
-const CAPTION = 110;
+const MAX_CAPTION_LENGTH = 110;
 /** An exercise must finish within this much simulated time. */
 const TIMEOUT = 60 * SECOND;
 
@@ -75,11 +75,11 @@ export function testScenes(scenario: LessonScenario): void {
         ]);
         for (const part of parts) {
           if (part.type === "question") continue;
-          expect(part.caption.length, part.caption).toBeLessThanOrEqual(CAPTION);
+          expect(part.caption.length, part.caption).toBeLessThanOrEqual(MAX_CAPTION_LENGTH);
           expect(part.caption).toMatch(/[.?!”]$/);
-          const { nodes: lit = [], ways = [] } = part.light ?? {};
+          const { nodes: highlighted = [], ways = [] } = part.light ?? {};
           expect(cast).toEqual(
-            expect.arrayContaining([...lit, ...ways.flatMap((way) => way.split(">"))]),
+            expect.arrayContaining([...highlighted, ...ways.flatMap((way) => way.split(">"))]),
           );
           const shown = (part.shows === undefined ? shows : part.shows) ?? [];
           expect([...FIGURES, ...metrics]).toEqual(

@@ -75,7 +75,7 @@ describe("a malformed claim is rejected with its line number and the correct syn
     ["#try at 1s crsh n1 => n1 CRASHES", "there is no action “crsh”; did you mean “crash”?"],
     ["#alike n1 0s 1s without crash n3", "there is no action in this script “crash n3”; did you"],
     ["#beside mood", "write this claim like “#beside mode AP”"],
-    ["#beside mod bad", "there is no knob “mod”; did you mean “mood”?"],
+    ["#beside mod bad", "there is no setting “mod”; did you mean “mood”?"],
     ["# try => n2 CRASHES and more =>", null],
     ["until 2s #= 1s n1 talker", "a claim must be on its own line"],
   ])("%s", (claim, message) => {

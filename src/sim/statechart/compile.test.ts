@@ -25,7 +25,7 @@ interface Args {
   readonly event: { readonly type: string };
 }
 
-const note = (what: string) => ({
+const log = (what: string) => ({
   type: "log",
   params: ({ context, event }: Args) => ({ name: `${what} ${context.count} ${event.type}` }),
 });
@@ -53,7 +53,7 @@ const transitions = (shape: Shape, id: string, actions: readonly unknown[]) =>
       guard: fc
         .constantFrom(2, 4, 6)
         .map((every) => (args: Args) => args.context.count % every === 0),
-      actions: fc.constant([note(`in ${id}`), ...actions]),
+      actions: fc.constant([log(`in ${id}`), ...actions]),
     }),
     { maxLength: 2 },
   );
@@ -64,8 +64,8 @@ function state(shape: Shape, id: string): fc.Arbitrary<object> {
     id: fc.constant(id),
     initial: children.length > 0 ? fc.constantFrom(...children) : fc.constant(undefined),
     states: fc.record(Object.fromEntries(children.map((child) => [child, state(shape, child)]))),
-    entry: fc.constant(note(`enter ${id}`)),
-    exit: fc.constant(note(`exit ${id}`)),
+    entry: fc.constant(log(`enter ${id}`)),
+    exit: fc.constant(log(`exit ${id}`)),
     always: fc.oneof(fc.constant([]), fc.constant([]), transitions(shape, id, [countToOdd])),
     after: fc.record({ 5: transitions(shape, id, []) }),
     on: fc.record({
@@ -107,7 +107,7 @@ test.each([
 );
 
 test("a step that changes nothing returns the same state object", () => {
-  const node = compile(machineOf({ on: { X: { actions: note("x") } } }))!;
+  const node = compile(machineOf({ on: { X: { actions: log("x") } } }))!;
   const before = node.boot(CLOCKS as Boot).state;
   expect(node.react(before, { type: "X", ...CLOCKS }).state).toBe(before);
 });

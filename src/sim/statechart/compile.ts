@@ -13,7 +13,7 @@ import { Draft } from "./draft.ts";
 import {
   firstMicrostep,
   microstepsFrom,
-  NotCovered,
+  UnsupportedChartError,
   valueOf,
   type Microstep,
 } from "./microsteps.ts";
@@ -81,7 +81,7 @@ export function compile(machine: AnyStateMachine): Stepper | null {
   try {
     start = compileChart(machine);
   } catch (error) {
-    if (error instanceof NotCovered) return null;
+    if (error instanceof UnsupportedChartError) return null;
     throw error;
   }
   const begin = expression<object | undefined, { input: unknown }>(machine.config.context);
@@ -142,7 +142,7 @@ function compileChart(machine: AnyStateMachine): Transition {
     const key = states.map(({ order }) => order).join();
     const known = leaves.get(key);
     if (known) return known;
-    if (leaves.size >= MAX_LEAVES) throw new NotCovered();
+    if (leaves.size >= MAX_LEAVES) throw new UnsupportedChartError();
     const value = valueOf(states);
     const leaf: Leaf = { value, stateName: stateNameOf(value), on: new Map(), always: [] };
     leaves.set(key, leaf);
@@ -167,7 +167,7 @@ function compileChart(machine: AnyStateMachine): Transition {
 function compileGuard(machine: AnyStateMachine, guard: unknown): Expression<boolean> {
   const test: unknown = typeof guard === "string" ? machine.implementations.guards[guard] : guard;
   // XState's `and`, `or`, `not`, and `stateIn` guards are implemented in a `check` property, which isn't supported.
-  if (typeof test !== "function" || "check" in test) throw new NotCovered();
+  if (typeof test !== "function" || "check" in test) throw new UnsupportedChartError();
   return test as Expression<boolean>;
 }
 
@@ -196,11 +196,11 @@ function compileAction(machine: AnyStateMachine, action: Action): Expression<voi
   if (Object.hasOwn(effects, type)) return effectBy(type, expression(action.params));
   if (type === "xstate.cancel" && typeof action.sendId === "string")
     return effectBy("cancelTimer", expression({ id: action.sendId }));
-  if (type !== "xstate.raise") throw new NotCovered();
+  if (type !== "xstate.raise") throw new UnsupportedChartError();
   const event = expression<EventObject>(action.event);
   if (delay === undefined) return (frame) => void (frame.raised ??= []).push(event(frame));
   const named: unknown = typeof delay === "string" ? machine.implementations.delays[delay] : delay;
-  if (id === undefined || named === undefined) throw new NotCovered();
+  if (id === undefined || named === undefined) throw new UnsupportedChartError();
   const [label, after] = [timerLabel(id), expression<number>(named)];
   return effectBy("setTimer", (frame) => ({ id, label, delay: after(frame), event: event(frame) }));
 }

@@ -8,7 +8,7 @@
 import type { AnyStateNode, AnyTransitionDefinition, StateValue } from "xstate";
 
 /** Thrown when a chart uses a feature that the compiler doesn't support. The chart then runs on XState's interpreter. */
-export class NotCovered extends Error {}
+export class UnsupportedChartError extends Error {}
 
 /** Transitions that are taken together when all their guards hold, at most one in each region. */
 export interface Microstep {
@@ -36,7 +36,7 @@ const MAX_REGIONS = 4;
 /** The microstep that starts a chart. @throws NotCovered */
 export function firstMicrostep(root: AnyStateNode): Microstep {
   const targets = (root.type === "parallel" ? Object.values(root.states) : [root]).map(initialLeaf);
-  if (targets.length === 0 || targets.length > MAX_REGIONS) throw new NotCovered();
+  if (targets.length === 0 || targets.length > MAX_REGIONS) throw new UnsupportedChartError();
   const entered = new Set(targets.flatMap((target) => upFrom(target).toReversed()));
   return { guards: [], actions: [...entered].flatMap(({ entry }) => entry), targets };
 }
@@ -54,7 +54,7 @@ export function microstepsFrom(root: AnyStateNode, states: readonly AnyStateNode
     [...all, root].every(({ invoke, initial }) => invoke.length + initial.actions.length === 0) &&
     [...types].every((type) => !type.includes("*")) &&
     !parallel?.always?.length;
-  if (!isCovered) throw new NotCovered();
+  if (!isCovered) throw new UnsupportedChartError();
 
   function microsteps(
     regions: readonly AnyStateNode[],
@@ -68,7 +68,7 @@ export function microstepsFrom(root: AnyStateNode, states: readonly AnyStateNode
     }
     // In the last choice, no region takes a transition. Only then do a parallel root's own transitions apply.
     const ofRoot = (parallel ? listed(parallel) : []).map((definition) => {
-      if (definition.target?.length) throw new NotCovered();
+      if (definition.target?.length) throw new UnsupportedChartError();
       return states.map((state, i) => ({ ...staying(state), ...(i === 0 && { definition }) }));
     });
     return [...choices.slice(0, -1), ...ofRoot].map((parts) => together(states, parts));
@@ -134,7 +134,7 @@ function partOf(state: AnyStateNode, definition: AnyTransitionDefinition): Part 
       ? source
       : upFrom(named.parent).find((above) => upFrom(source.parent).includes(above));
   if (further.length > 0 || !named.parent || !domain || domain.type === "parallel")
-    throw new NotCovered();
+    throw new UnsupportedChartError();
   const target = initialLeaf(named);
   const entries = upFrom(target, domain).toReversed();
   return { definition, exits: upFrom(state, domain), entries, target };

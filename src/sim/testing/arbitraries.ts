@@ -11,7 +11,7 @@ const link: fc.Arbitrary<LinkRef> = fc
   .filter(([from, to]) => from !== to)
   .map(([from, to, both]) => ({ from, to, both }));
 const linkOrAll = fc.option(link, { freq: 3 });
-const time = (most: Micros): fc.Arbitrary<Micros> => fc.integer({ min: 0, max: most });
+const time = (max: Micros): fc.Arbitrary<Micros> => fc.integer({ min: 0, max });
 const share = fc.integer({ min: 0, max: 1_000 }).map((n) => n / 1_000);
 const timeout = fc.integer({ min: 1, max: 2 * SECOND });
 const message = fc.integer({ min: 1, max: 400 });
@@ -96,7 +96,7 @@ export const intervention: fc.Arbitrary<Intervention> = fc.oneof(
 );
 
 /** Generates interventions in time order, within the first `span` simulated µs. */
-export function steps(span: Micros, most = 20): fc.Arbitrary<TimedIntervention[]> {
+export function steps(span: Micros, max = 20): fc.Arbitrary<TimedIntervention[]> {
   return fc
     .array(
       fc.record({
@@ -106,7 +106,7 @@ export function steps(span: Micros, most = 20): fc.Arbitrary<TimedIntervention[]
         ),
         what: intervention,
       }),
-      { maxLength: most },
+      { maxLength: max },
     )
     .map((list) => list.sort((a, b) => a.at - b.at));
 }
@@ -118,13 +118,13 @@ const conditions = fc.array(
 );
 
 /** Generates complete scripts for the chatter scenario. */
-export function scripts(span: Micros, most = 20): fc.Arbitrary<Script> {
+export function scripts(span: Micros, max = 20): fc.Arbitrary<Script> {
   const all = {
     scenario: fc.constant("chatter"),
     seed: fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER }),
     parameters: fc.constantFrom<Record<string, string>>({}, { mood: "bad" }),
     rules: fc.constantFrom<Record<string, boolean>>({}, { manners: false }),
-    steps: steps(span, most),
+    steps: steps(span, max),
   };
   return fc.oneof(fc.record(all), fc.record({ ...all, initially: conditions }));
 }

@@ -8,15 +8,15 @@ import type { Snapshot, Stepper } from "../stepper.ts";
 /** Wraps a stepper so that XState also takes every step. A step throws if the states, contexts, or effects differ. */
 export function checkedByXState(stepper: Stepper, machine: AnyStateMachine): Stepper {
   const oracle = interpret(machine);
-  const twins = new WeakMap<Snapshot, Snapshot>();
-  const print = (by: Stepper, { state, effects }: Step<Snapshot>) =>
+  const oracleStates = new WeakMap<Snapshot, Snapshot>();
+  const serialize = (by: Stepper, { state, effects }: Step<Snapshot>) =>
     JSON.stringify([by.stateName(state), state.value, state.context, effects]);
 
   function compare(step: Step<Snapshot>, expected: Step<Snapshot>) {
-    const ours = print(stepper, step);
-    const theirs = print(oracle, expected);
+    const ours = serialize(stepper, step);
+    const theirs = serialize(oracle, expected);
     if (ours !== theirs) expect.fail(`${machine.id} gives ${ours} where XState gives ${theirs}`);
-    twins.set(step.state, expected.state);
+    oracleStates.set(step.state, expected.state);
     return step;
   }
 
@@ -24,6 +24,6 @@ export function checkedByXState(stepper: Stepper, machine: AnyStateMachine): Ste
     ...stepper,
     boot: (input) => compare(stepper.boot(input), oracle.boot(input)),
     react: (state, event) =>
-      compare(stepper.react(state, event), oracle.react(twins.get(state)!, event)),
+      compare(stepper.react(state, event), oracle.react(oracleStates.get(state)!, event)),
   };
 }
