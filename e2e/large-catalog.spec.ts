@@ -17,11 +17,11 @@ function seventyLessons(): Plugin {
     name: "seventy-lessons",
     enforce: "pre",
     transform: {
-      filter: { id: /\/src\/catalog\/lessons\.ts$/ },
+      filter: { id: /\/src\/lessons\/catalog\/lessons\.ts$/ },
       handler(code) {
         const changed = code.replace("Object.values(found)", "seventy()");
         if (changed === code) throw new Error("The catalogue has changed: mend this test.");
-        return `import { seventy } from "../panels/home/testing/seventy.ts";\n${changed}`;
+        return `import { seventy } from "../../ui/features/home/testing/large-catalog.ts";\n${changed}`;
       },
     },
   };

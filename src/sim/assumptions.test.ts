@@ -62,7 +62,7 @@ describe("an invariant with an assumption", () => {
     const { verdict, eli5 } = resultAt(3, wiped, disksSurvive);
     expect(verdict).toBe("unknown");
     expect(eli5).toBe(
-      "n2’s counter was reset. But n2’s disk was wiped at 1.20 s, and this holds only while disks survive. Nothing was promised.",
+      "n2’s counter was reset. But n2’s disk was wiped at 1.20 s, and this holds only while disks survive. Nothing was guaranteed.",
     );
   });
 

@@ -282,7 +282,7 @@ function explainOutOfModel(
 ): CheckResult {
   const happened = blamed.map(({ what }) => what).join(", ");
   const needs = [...new Set(blamed.map((violation) => violation.needs))].join(", and ");
-  const description = `But ${happened}, and ${needs}. Nothing was promised.`;
+  const description = `But ${happened}, and ${needs}. Nothing was guaranteed.`;
   return {
     ...result,
     verdict: "unknown",

@@ -97,5 +97,5 @@ test("nothing is promised to a shop that hears only some of the miners", () => {
   const i = scenario.monitors.findIndex(({ id }) => id === "no-reversal");
   const { verdict, eli5 } = run.world.results[i]!;
   expect(verdict).toBe("unknown");
-  expect(eli5).toContain("Nothing was promised");
+  expect(eli5).toContain("Nothing was guaranteed");
 });

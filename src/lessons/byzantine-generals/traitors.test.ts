@@ -51,10 +51,10 @@ test("seven generals bear two", () => {
   }
 });
 
-test("more traitors than are borne may split the loyal, and nothing was promised", () => {
+test("more traitors than are borne may split the loyal, and nothing was guaranteed", () => {
   const run = played(["at 0s traitor g0 splits", "at 0s traitor g3 splits"], 4);
   expect(run.world.results[0]).toMatchObject({ verdict: "unknown" });
-  expect(run.world.results[0]!.expert).toContain("Nothing was promised.");
+  expect(run.world.results[0]!.expert).toContain("Nothing was guaranteed.");
 });
 
 test("three generals with the rule on reckon with no traitor: OM(0), and one more is too many", () => {

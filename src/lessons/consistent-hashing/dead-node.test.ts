@@ -96,5 +96,5 @@ test.each([
   const run = played([`set placement ${placement}`, "set virtual 1", "at 1s client c1 join s5"], 8);
   const result = run.world.results[scenario.monitors.findIndex(({ id }) => id === invariant)]!;
   expect(result.verdict).toBe("unknown");
-  expect(result.eli5).toContain("Nothing was promised");
+  expect(result.eli5).toContain("Nothing was guaranteed");
 });

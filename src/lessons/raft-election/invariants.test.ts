@@ -58,7 +58,7 @@ const voteTwice = (restart: string) => [
   `at 5.21s ${restart}`,
 ];
 
-test("two leaders of one term after a disk was wiped: nothing was promised", () => {
+test("two leaders of one term after a disk was wiped: nothing was guaranteed", () => {
   const { verdict, expert } = resultAt(
     8 * SECOND,
     "election-safety",

@@ -45,11 +45,11 @@ test("a healthy member that is struck off after a short time-out is told, though
   expect(accuracy.guaranteed!(run.world.settings)).toBe(false);
 });
 
-test("a deaf member has a healthy one struck off: nothing was promised, and why", () => {
+test("a deaf member has a healthy one struck off: nothing was guaranteed, and why", () => {
   const deaf = ["n1", "n2", "n3", "n4", "n6", "n7", "n8"].map((id) => `at 2s cut ${id}>n5`);
   const { verdict, eli5 } = accuracyOf(played(deaf, 25));
   expect(verdict).toBe("unknown");
-  expect(eli5).toContain("Nothing was promised");
+  expect(eli5).toContain("Nothing was guaranteed");
 });
 
 test("no timer of a suspicion runs on when nobody is suspected", () => {

@@ -28,7 +28,7 @@ test("half a transaction after a disk was lost breaks no promise, and the judge 
   const { verdict, expert } = result(run, "ac1");
   expect(verdict).toBe("unknown");
   expect(expert).toMatch(/T1 was committed at .* and aborted at p2/);
-  expect(expert).toMatch(/nothing was promised/i);
+  expect(expert).toMatch(/nothing was guaranteed/i);
 });
 
 test("the lost disk of one who had no part in it excuses nothing", () => {

@@ -26,14 +26,14 @@ test("two events of one name are told apart by their times", () => {
   expect(clockCondition!.eli5).toContain("q1 at 1.00 s came before q1 at 2.00 s");
 });
 
-test("a process whose disk was wiped is not blamed: nothing was promised", () => {
-  for (const { verdict, expert = "Nothing was promised." } of results(
+test("a process whose disk was wiped is not blamed: nothing was guaranteed", () => {
+  for (const { verdict, expert = "Nothing was guaranteed." } of results(
     `at 1s fire q nextEvent
     at 1.5s crash q
     at 1.6s restart q wiped
     at 2s fire q nextEvent`,
   )) {
     expect(verdict).not.toBe("violated");
-    expect(expert).toContain("Nothing was promised.");
+    expect(expert).toContain("Nothing was guaranteed.");
   }
 });

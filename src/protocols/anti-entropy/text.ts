@@ -85,7 +85,7 @@ export const results = {
     eli5: `${replica} had crossed ${key} out, but now has the old entry ${value} again.`,
     expert: `${key} was deleted at ${formatSeconds(deleted)}, but ${replica} has no tombstone any more and stores the older value ${value}.`,
   }),
-  tooLate: "But the old value outlived the grace period of 10 s. Nothing was promised.",
+  tooLate: "But the old value outlived the grace period of 10 s. Nothing was guaranteed.",
   served: (replica: NodeId, key: string, { value }: Row) => ({
     eli5: `${replica} says that ${key} lives in ${value}. Nobody ever wrote that.`,
     expert: `${replica} returns the damaged value ${key} = ${value}.`,

@@ -136,8 +136,8 @@ export const verdicts = {
     expert: string,
     number: number,
   ) => ({
-    eli5: `${eli5} But ${traitors} could not be relied on: more than the ${depth} that so many rounds of reports bear. Nothing was promised.`,
-    expert: `${expert} Not loyal during order ${number}: ${traitors}, more than the m = ${depth} of OM(${depth}). Nothing was promised.`,
+    eli5: `${eli5} But ${traitors} could not be relied on: more than the ${depth} that so many rounds of reports bear. Nothing was guaranteed.`,
+    expert: `${expert} Not loyal during order ${number}: ${traitors}, more than the m = ${depth} of OM(${depth}). Nothing was guaranteed.`,
   }),
 };
 

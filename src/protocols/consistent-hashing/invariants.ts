@@ -170,7 +170,7 @@ interface Moves {
 
 /** Told, and held against nobody. */
 const notGuaranteed = (result: CheckResult, why: string): CheckResult =>
-  outOfModel(result, `Nothing was promised: ${why}`);
+  outOfModel(result, `Nothing was guaranteed: ${why}`);
 
 /**
  * When a node joins, keys move to it only; when one leaves, only its own keys move. (Karger et al. 1997 define it for joins.)

@@ -221,7 +221,7 @@ export const annotations = {
   dropped: (client: string, blame: string) => ({
     word: "dropped",
     eli5: `What ${client} wrote is gone, for something that was written before it. ${blame}`,
-    expert: `The acknowledged write of ${client} has lost to an older one, of which ${client} did not know: they are concurrent, so nothing was promised. ${blame}`,
+    expert: `The acknowledged write of ${client} has lost to an older one, of which ${client} did not know: they are concurrent, so nothing was guaranteed. ${blame}`,
   }),
 };
 

@@ -70,7 +70,7 @@ export const keepsGoodput = defineMonitor<Ends>({
       events: lost.map(({ id }) => id),
     });
     if (lost.filter(({ how }) => how === "crowded").length > lost.length / 2) return result;
-    return outOfModel(result, "But checkout itself is overloaded or broken. Nothing was promised.");
+    return outOfModel(result, "But checkout itself is overloaded or broken. Nothing was guaranteed.");
   },
 });
 

@@ -195,12 +195,12 @@ export const paymentsStay = defineMonitor<Sold>({
   check: ({ result }) => result,
 });
 
-/** Why nothing was promised for a payment; null where it was, or where the settings say that nothing is. */
+/** Why nothing was guaranteed for a payment; null where it was, or where the settings say that nothing is. */
 function excuseFor({ deep }: Accepted, synchrony: Synchrony, world: World): string | null {
   if (!isDeepEnough(world.settings)) return null;
   if (!isSynchronous(synchrony, world))
-    return "But blocks did not reach everybody in time: a node that hears only a part of the miners compares the attacker with these. Nothing was promised.";
+    return "But blocks did not reach everybody in time: a node that hears only a part of the miners compares the attacker with these. Nothing was guaranteed.";
   return deep
     ? null
-    : "But the settings by which the shop accepted it were not deep enough for a promise. Nothing was promised.";
+    : "But the settings by which the shop accepted it were not deep enough for a promise. Nothing was guaranteed.";
 }

@@ -133,7 +133,7 @@ const noAcknowledgedWriteLost: Monitor<Kept> = {
     const acknowledgements = afterStep(state.acknowledgements, step, world);
     let next = acknowledgements === state.acknowledgements ? state : { ...state, acknowledgements };
     const guaranteed = isKept(world.settings);
-    // What was lost while nothing was promised says nothing of what is promised now.
+    // What was lost while nothing was guaranteed says nothing of what is promised now.
     if (guaranteed !== next.guaranteed)
       next = { ...next, guaranteed, result: next.broken ? next.result : HOLDS };
     if (next.result.verdict === "violated") return next;

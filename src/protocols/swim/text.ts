@@ -153,8 +153,8 @@ export const verdicts = {
     timeout: Micros,
     periods: number,
   ) => ({
-    eli5: `${node} has struck ${whom} off the list, and ${whom} is there. But for most of the time the two could not hear each other. Nothing was promised.`,
-    expert: `${node} confirmed ${whom} as failed at ${formatSeconds(time)}, and ${whom} has not crashed. But within the last ${formatSeconds(timeout)} the two could reach each other for only ${periods} periods on end. Nothing was promised.`,
+    eli5: `${node} has struck ${whom} off the list, and ${whom} is there. But for most of the time the two could not hear each other. Nothing was guaranteed.`,
+    expert: `${node} confirmed ${whom} as failed at ${formatSeconds(time)}, and ${whom} has not crashed. But within the last ${formatSeconds(timeout)} the two could reach each other for only ${periods} periods on end. Nothing was guaranteed.`,
   }),
   falselyConfirmed: (
     node: string,

@@ -134,7 +134,7 @@ export function Chart({ plot, variant, markers = [], pointed = null, onPoint }: 
   );
 }
 
-/** Returns a style that sets `--colour` for the series at `index`. Published data is gray, so measurements stand out. */
+/** Returns a style that sets `--color` for the series at `index`. Published data is gray, so measurements stand out. */
 export function seriesStyle(
   { kind, tone }: Series,
   index: number,
@@ -143,5 +143,5 @@ export function seriesStyle(
   const palette = PALETTES[variant];
   let color = kind === "published" ? "ink-3" : `term-${palette[index % palette.length]}`;
   if (variant === "figure" && tone !== undefined) color = tone === "plain" ? "ink-3" : tone;
-  return { ["--colour" as string]: `var(--${color})` };
+  return { ["--color" as string]: `var(--${color})` };
 }

@@ -147,7 +147,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
   );
 }
 
-const DOWN: React.CSSProperties = { ["--colour" as string]: "var(--crashed)" };
+const DOWN: React.CSSProperties = { ["--color" as string]: "var(--crashed)" };
 
 /** Converts a ring position to the number shown for it: hundredths of the circle, starting from 0 at the top. */
 const hundredths = (at: number): number => Math.floor(100 * at);

@@ -1,6 +1,6 @@
 import type { Color } from "../../../../worker/messages/frame.ts";
 
-/** Returns a style that sets `--colour` for a part of a figure, based on its tone or epoch. */
+/** Returns a style that sets `--color` for a part of a figure, based on its tone or epoch. */
 export function colors({ tone, epoch }: Color): React.CSSProperties {
   const color =
     tone !== undefined && tone !== "plain"
@@ -8,5 +8,5 @@ export function colors({ tone, epoch }: Color): React.CSSProperties {
       : epoch !== undefined
         ? `var(--term-${((epoch - 1 + 8) % 8) + 1})`
         : "var(--ink-3)";
-  return { ["--colour" as string]: color };
+  return { ["--color" as string]: color };
 }
