@@ -37,7 +37,7 @@ for (const file of ["SceneLayout", "lesson", "scenario"])
     const lab = new Lab(page);
     await context.route(`**/assets/${file}-*.js`, (route) => route.abort());
     await page.goto("./#/quorum?scene=2.1");
-    await expect(page.getByRole("alert")).toContainText(/couldn’t load|could not be loaded/i);
+    await expect(page.getByRole("alert")).toContainText(/couldn’t (load|be loaded)/i);
     await context.unrouteAll();
     await lab.button("Try again").click();
     await expect(lab.node("c2")).toBeAttached();

@@ -20,7 +20,7 @@ function seventyLessons(): Plugin {
       filter: { id: /\/src\/lessons\/catalog\/lessons\.ts$/ },
       handler(code) {
         const changed = code.replace("Object.values(found)", "seventy()");
-        if (changed === code) throw new Error("The catalogue has changed: mend this test.");
+        if (changed === code) throw new Error("The catalog has changed. Update this test.");
         return `import { seventy } from "../../ui/features/home/testing/large-catalog.ts";\n${changed}`;
       },
     },

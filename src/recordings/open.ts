@@ -78,7 +78,7 @@ async function loadNamedRecording(source: string, loaders: RecordingLoaders) {
     load(),
     loaders[`${folder}${name}.txt`]?.(),
   ]).catch(() => {
-    throw new ScriptError(0, "this recording could not be loaded");
+    throw new ScriptError(0, "this recording couldn’t be loaded");
   });
   const counterpart = counterpartFile === undefined ? null : readTwin(counterpartFile);
   const differences = counterpart && differencesIn(counterpart);

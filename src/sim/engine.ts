@@ -164,7 +164,7 @@ export class Engine {
       node.timers = node.timers.filter((other) => other !== timer);
       node.backlog.push(timer);
     } else if (world.holdTimers) {
-      replace(node.timers, timer, { ...timer, waits: "hand" });
+      replace(node.timers, timer, { ...timer, waits: "user" });
     } else if (timer.waits === null && (node.slow > 0 || node.busyUntil > world.time)) {
       const time = this.reserveSlot(node);
       const waiting: Timer = { ...timer, waits: "turn", time, sequence: ++world.sequence };
@@ -576,7 +576,7 @@ export class Engine {
     if (hold) return;
     const waiting = world.nodes
       .flatMap((node) => node.timers)
-      .filter((timer) => timer.waits === "hand")
+      .filter((timer) => timer.waits === "user")
       .sort((a, b) => a.time - b.time || a.sequence - b.sequence);
     for (const timer of waiting) {
       const next: Timer = { ...timer, waits: null, time: world.time, sequence: ++world.sequence };

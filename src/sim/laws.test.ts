@@ -311,7 +311,7 @@ describe("network laws", () => {
     const hold = { at: 0, what: { type: "hold", link: null } } as const;
     const run = played({ ...emptyScript("chatter", 2), steps: [hold] });
     expect(run.world.counters.delivered).toBe(0);
-    const waiting = [...run.world.packets.values()].filter((packet) => packet.waits === "hand");
+    const waiting = [...run.world.packets.values()].filter((packet) => packet.waits === "user");
     expect(waiting.length).toBeGreaterThan(20);
     run.intervene({ at: run.time, what: { type: "deliver", message: waiting[3]!.id } });
     expect(run.world.counters.delivered).toBe(1);

@@ -91,7 +91,7 @@ describe("held timers", () => {
     const due = run.world.nodes
       .flatMap((node) => node.timers)
       .toSorted((a, b) => a.time - b.time || a.sequence - b.sequence);
-    expect(due.map((timer) => timer.waits)).toEqual(["hand", "hand", "hand", "hand"]);
+    expect(due.map((timer) => timer.waits)).toEqual(["user", "user", "user", "user"]);
     now(run, { type: "fire", node: "n3", timer: "chat" });
     expect(run.world.counters.timers).toBe(fired + 1);
     const last = run.trace.last;

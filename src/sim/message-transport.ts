@@ -173,7 +173,7 @@ export class MessageTransport {
     if (this.host.world.network.link(packet.from, packet.to)?.held) {
       this.host.world.packets.set(packet.id, {
         ...packet,
-        waits: "hand",
+        waits: "user",
         since: this.host.world.time,
         progress: 1,
       });
@@ -265,7 +265,7 @@ export class MessageTransport {
       const link = network.link(packet.from, packet.to);
       if (link?.cut && !old.link(packet.from, packet.to)?.cut && !isOffLink(packet))
         this.drop(packet, "cut", event);
-      else if (packet.waits === "hand" && !link?.held)
+      else if (packet.waits === "user" && !link?.held)
         this.reschedule({ ...packet, waits: null, arrives: world.time });
     }
   }
@@ -375,7 +375,7 @@ export class MessageTransport {
  * it.
  */
 export function isOffLink(packet: InFlightMessage): boolean {
-  return packet.waits !== null && packet.waits !== "hand";
+  return packet.waits !== null && packet.waits !== "user";
 }
 
 function isLost({ conditions: { loss } }: Link, random: RandomValue): boolean {

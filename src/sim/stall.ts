@@ -64,7 +64,7 @@ export class Stalls {
       if (link.cut && link.stall === null) this.close(connection, "cut", event);
     }
     for (const packet of [...world.packets.values()]) {
-      if (packet.fate !== "arrives" || (packet.waits !== null && packet.waits !== "hand")) continue;
+      if (packet.fate !== "arrives" || (packet.waits !== null && packet.waits !== "user")) continue;
       if (world.network.link(packet.from, packet.to)!.stall !== null) this.intercept(packet);
     }
   }

@@ -41,7 +41,7 @@ export interface InFlightMessage extends Queued {
    * a paused node (`node`), or in a slow node's queue (`turn`). At the sender, it can wait for a successful
    * `retransmission`.
    */
-  readonly waits: "hand" | "node" | "turn" | "retransmission" | null;
+  readonly waits: "user" | "node" | "turn" | "retransmission" | null;
 }
 
 /** A running timer. */
@@ -55,7 +55,7 @@ export interface Timer extends Queued {
   readonly set: Micros;
   readonly cause: EventId;
   /** What an expired timer is waiting for: the user to fire it (`hand`), or its turn in a slow node's queue (`turn`). */
-  readonly waits: "hand" | "turn" | null;
+  readonly waits: "user" | "turn" | null;
 }
 
 /**

@@ -52,7 +52,7 @@ describe("checking a run", () => {
   test("a stale read violates only linearizability", () => {
     const { lattice, completed, excerpt } = reply(
       replies({ type: "lattice", operations: STALE }),
-      "standing",
+      "status",
     );
     const answers = new Map(lattice.map((result) => [result.consistency, result.answer]));
     expect(answers.get("linearizable")).toBe("no");
@@ -68,7 +68,7 @@ describe("checking a run", () => {
   test("a pending operation doesn't count as completed and may have taken effect", () => {
     const { lattice, completed } = reply(
       replies({ type: "lattice", operations: [operation("c1", "write", 1, 0, null)] }),
-      "standing",
+      "status",
     );
     expect(completed).toBe(0);
     expect(lattice[0]!.answer).toBe("yes");
@@ -78,7 +78,7 @@ describe("checking a run", () => {
     const unsupported = { ...operation("c1", "read", 1, 0, 1), operation: { f: "book" } };
     const { lattice, completed } = reply(
       replies({ type: "lattice", operations: [unsupported] }),
-      "standing",
+      "status",
     );
     expect(lattice).toEqual([]);
     expect(completed).toBe(1);
@@ -90,7 +90,7 @@ describe("checking a run", () => {
     );
     const { excerpt, lattice } = reply(
       replies({ type: "lattice", operations: [...STALE, ...later] }),
-      "standing",
+      "status",
     );
     expect(excerpt.of).toBe(903);
     expect(excerpt.operations.length).toBeLessThan(400);

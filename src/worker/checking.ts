@@ -45,7 +45,7 @@ export function answer(
     switch (request.type) {
       case "lattice":
         return send({
-          type: "standing",
+          type: "status",
           ...historyStatus(historyOf(request.operations), request.model),
         });
       case "read":

@@ -361,7 +361,7 @@ describe("undo, branches, chaos mode, and export", () => {
       ["before you crash n1", false],
       ["after you crash n1", true],
     ]);
-    const named = await frame({ type: "name-lane", id: 1, name: "  all   is well " });
+    const named = await frame({ type: "renameBranch", id: 1, name: "  all   is well " });
     expect(named.branches?.[0]).toMatchObject({ label: "all is well", name: "all is well" });
     const script = await send({ type: "lane-script", id: 2 });
     expect(script).toMatchObject({ type: "recording" });

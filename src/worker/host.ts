@@ -108,7 +108,7 @@ export class Host {
         "the script doesn’t name a scenario; start it with a line like “scenario cap”",
       );
     const scenario = await this.library.load(id).catch(() => {
-      throw new ActionError("this lesson could not be loaded");
+      throw new ActionError("this lesson couldn’t be loaded");
     });
     if (!scenario) throw new ScriptError(0, unknownWord("scenario", id, this.library.ids));
     return { scenario, script: parseScript(text, scriptSchemaOf(scenario)), print: formatScript };
@@ -116,7 +116,7 @@ export class Host {
 
   private async readRecording(text: string, changes?: ScriptChanges): Promise<Read> {
     const recordings = await import("./recordings.ts").catch(() => {
-      throw new ActionError("this recording could not be loaded");
+      throw new ActionError("this recording couldn’t be loaded");
     });
     const { scenario, script, counterpart, print } = await recordings.open(text);
     if (!changes) return { scenario, script, print: ({ until }) => print(until) };
@@ -195,7 +195,7 @@ export class Host {
       case "branch":
         run.switchBranch(request.id);
         return this.frame(true, null);
-      case "name-lane":
+      case "renameBranch":
         run.nameBranch(request.id, branchName(request.name));
         return this.frame(false, null);
       case "drop-lane":

@@ -36,11 +36,11 @@ export class CounterexampleFolder {
   }
 
   /** Returns the invariants that already have a counterexample under this attempt's parameters. */
-  knownViolations({ scenario, parameters: knobs }: Attempt): readonly string[] {
+  knownViolations({ scenario, parameters: attempted }: Attempt): readonly string[] {
     return [...this.saved.values()]
       .filter(({ json, changesParameters }) => json.lesson === scenario.id && !changesParameters)
       .filter(({ parameters }) =>
-        Object.entries(parameters).every(([id, value]) => knobs[id] === value),
+        Object.entries(parameters).every(([id, value]) => attempted[id] === value),
       )
       .map(({ json }) => json.invariant);
   }

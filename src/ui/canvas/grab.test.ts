@@ -99,7 +99,7 @@ describe("a dragged message", () => {
   });
 
   it("goes back in flight if it was waiting", () => {
-    const waits = { waits: "hand", since: 40_000, progress: 1 } as const;
+    const waits = { waits: "user", since: 40_000, progress: 1 } as const;
     const dragState = createDragState(packet(waits), path, pointOn(path, 0.98), 50_000, layout);
     const intent = dragIntentAt(dragState, pointOn(path, 0.38), false, {
       time: 50_000,

@@ -93,7 +93,7 @@ export function dragIntentAt(
     return { does: "drop", action: `drop m${id}`, label: "drop", at, heading };
   if (to >= 0.98) {
     const label =
-      packet.waits === "hand"
+      packet.waits === "user"
         ? "deliver"
         : ["deliver", formatShift(around.time - packet.arrives)].join(", ");
     return { does: "deliver", action: `deliver m${id}`, label, at: point, heading };

@@ -140,7 +140,7 @@ function messageName({ id, label, from, to, waits }: Mark): string {
   if (waits === null) return name;
   return [
     name,
-    waits === "hand" ? "waiting for you to deliver it" : "waiting for its receiver",
+    waits === "user" ? "waiting for you to deliver it" : "waiting for its receiver",
   ].join(", ");
 }
 

@@ -93,7 +93,7 @@ export class Interactions {
     const target = this.host.under(at, touch, scene?.tool === "cut");
     if (scene?.tool !== "direct" || target?.type !== "message" || !plan) return target;
     const packet = scene.packets.get(target.id);
-    if (packet?.waits === "hand") return target;
+    if (packet?.waits === "user") return target;
     const pair = packet && pathBetween(plan, packet.from, packet.to)?.pair;
     const link: Target | null = pair ? { type: "link", from: pair.a, to: pair.b } : null;
     return this.host.under(at, touch, true) ?? link;

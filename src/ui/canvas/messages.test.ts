@@ -63,7 +63,7 @@ describe("a message's position", () => {
   });
 
   it("is in a queue in front of the receiver while the message waits", () => {
-    const waits = [1, 2, 3].map((id) => packet({ id, waits: "hand" }));
+    const waits = [1, 2, 3].map((id) => packet({ id, waits: "user" }));
     const points = marks(...waits).map((mark) => mark.x);
     expect(points[0]).toBeGreaterThan(points[1]!);
     expect(points[1]).toBeGreaterThan(points[2]!);

@@ -351,7 +351,7 @@ function drawTrails(
 
 /** Draws rings around waiting messages: solid if they wait for the user, and dashed if they wait for a paused node. */
 function drawWaits(ctx: DrawContext, palette: Palette, marks: readonly Mark[], size: number): void {
-  for (const waits of ["hand", "node"] as const) {
+  for (const waits of ["user", "node"] as const) {
     ctx.beginPath();
     let some = false;
     for (const mark of marks) {
@@ -360,7 +360,7 @@ function drawWaits(ctx: DrawContext, palette: Palette, marks: readonly Mark[], s
       circle(ctx, mark.x, mark.y, size * 1.75);
     }
     if (!some) continue;
-    ctx.strokeStyle = waits === "hand" ? palette.act : palette.unknown;
+    ctx.strokeStyle = waits === "user" ? palette.act : palette.unknown;
     ctx.lineWidth = 1.5;
     if (waits === "node") ctx.setLineDash([2.5, 2.5]);
     ctx.stroke();

@@ -1,5 +1,4 @@
 /** Positions and labels the messages that are waiting at their sender on a stalled link. */
-import { plural } from "../../sim/text/plural.ts";
 import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Mark, Tag } from "./messages.ts";
 
@@ -35,7 +34,7 @@ export function isStalled({ waits }: Pick<PacketFrame, "waits">): boolean {
   return waits === "retransmission";
 }
 
-/** Returns a label for the middle of each queue, such as `n1: 3 wait, retry in 0.8 s`. `time` is in simulated µs. */
+/** Returns a label for the middle of each queue, such as `n1: 3 waiting, retry in 0.8 s`. `time` is in simulated µs. */
 export function queueTags(
   marks: readonly Mark[],
   packets: Iterable<PacketFrame>,
@@ -51,7 +50,7 @@ export function queueTags(
     const queue = stalled.filter(here);
     if (queue[0] !== front) return [];
     const { x, y } = queue[Math.floor(queue.length / 2)]!;
-    const countText = plural(waiting.filter(here).length, "{n} waits", "{n} wait");
+    const countText = `${waiting.filter(here).length} waiting`;
     // A recording does not say when its connections retry.
     const next = stalls?.stuck.find(here);
     const left = (Math.max(0, (next?.due ?? 0) - time) / 1_000_000).toFixed(1);

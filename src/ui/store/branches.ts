@@ -25,7 +25,7 @@ export function createBranches(
 
     /** Names a branch. Null or an empty string removes the name. */
     nameBranch(id: number, name: string | null): Promise<void> {
-      return attempt({ type: "name-lane", id, name });
+      return attempt({ type: "renameBranch", id, name });
     },
 
     dropBranch(id: number): Promise<void> {

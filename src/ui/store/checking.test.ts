@@ -66,7 +66,7 @@ describe("checking a history", () => {
     emit({ type: "read", ...UNDERSTOOD });
     check.check();
     emit({ type: "progress", placed: 1, of: 3 });
-    expect(now()).toMatchObject({ busy: "judging", progress: { placed: 1, of: 3 } });
+    expect(now()).toMatchObject({ busy: "checking", progress: { placed: 1, of: 3 } });
     const before = ended();
     check.stop();
     expect(ended()).toBe(before + 1);

@@ -34,7 +34,7 @@ export interface Checking {
   readonly question: Consistency | null;
   readonly refusal: Rejection | null;
   /** The current step. During `comparing`, the verdict is ready and the other consistency models are being checked. */
-  readonly busy: "reading" | "judging" | "comparing" | null;
+  readonly busy: "reading" | "checking" | "comparing" | null;
   /** The most operations that the checker has managed to order so far, and the total. */
   readonly progress: { readonly placed: number; readonly of: number } | null;
   readonly result: Result | null;
@@ -130,7 +130,7 @@ export class HistoryCheck {
   check(): void {
     this.#cancel();
     const { text, reading, question } = this.state.getState();
-    this.state.setState({ ...UNCHECKED, busy: "judging" });
+    this.state.setState({ ...UNCHECKED, busy: "checking" });
     this.#checker.request({ type: "check", text, reading, consistency: question }, (reply) =>
       this.#receive(reply),
     );
@@ -177,7 +177,7 @@ export class HistoryCheck {
         }));
       case "refused":
         return this.state.setState({ refusal: reply, busy: null, progress: null });
-      case "standing":
+      case "status":
         return;
       default:
         reply satisfies never;

@@ -94,7 +94,7 @@ describe("the run checker", () => {
       },
       reply: (completed: number): void =>
         worker.emit({
-          type: "standing",
+          type: "status",
           completed,
           lattice: [],
           excerpt: { operations: [], of: 0 },

@@ -56,7 +56,7 @@ export class Checker {
 
 /** The reply types that end a request. */
 const FINAL_REPLIES: ReadonlySet<CheckerReply["type"]> = new Set([
-  "standing",
+  "status",
   "read",
   "lattice",
   "refused",
@@ -142,7 +142,7 @@ export class RunChecker {
     // The last watcher left while the history was loading, and a newer check may have started since.
     if (!this.#busy || this.#checkedKey !== key) return;
     const receive = (reply: CheckerReply): void => {
-      if (reply.type === "standing") this.checked.setState({ standing: reply, failed: null });
+      if (reply.type === "status") this.checked.setState({ standing: reply, failed: null });
       else if (reply.type === "refused")
         this.checked.setState({ standing: null, failed: reply.sentence });
       this.#busy = false;

@@ -32,7 +32,7 @@ export type CheckerRequest =
     };
 
 export type CheckerReply =
-  | ({ readonly type: "standing" } & HistoryStatus)
+  | ({ readonly type: "status" } & HistoryStatus)
   | ({ readonly type: "read" } & Understood)
   | { readonly type: "progress"; readonly placed: number; readonly of: number }
   | ({ readonly type: "verdict" } & Result)

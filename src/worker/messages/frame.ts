@@ -115,14 +115,14 @@ export interface PacketFrame {
    * What the packet is waiting for: manual delivery (`hand`) or its recipient (`node`) at the end of the link, or a
    * retransmission at its sender.
    */
-  readonly waits: "hand" | "node" | "retransmission" | null;
+  readonly waits: "user" | "node" | "retransmission" | null;
   /** The packet's `send` event or, if it was stalled, the latest event of that stall. */
   readonly cause: EventId;
 }
 
 /** Whether the user can act on a message. One that is queued at its recipient or sender is out of reach. */
 export function isInReach({ waits }: Pick<PacketFrame, "waits">): boolean {
-  return waits === null || waits === "hand";
+  return waits === null || waits === "user";
 }
 
 export interface Landing {

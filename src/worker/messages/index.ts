@@ -39,7 +39,7 @@ export type Request =
   /** Switches to another branch, keeping the current time if that branch extends that far. The reply is `frame`. */
   | { readonly type: "branch"; readonly id: number }
   /** Sets or clears a branch's name. The reply is `frame`. */
-  | { readonly type: "name-lane"; readonly id: number; readonly name: string | null }
+  | { readonly type: "renameBranch"; readonly id: number; readonly name: string | null }
   /** Deletes a branch other than the current one. The reply is `frame`. */
   | { readonly type: "drop-lane"; readonly id: number }
   /** Requests a branch's full script. The reply is `recording`. */

@@ -179,11 +179,11 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
     );
   }
   const { id, from, to, view, waits, sent } = row.packet;
-  const when = waits === "hand" ? `${brief(time - sent)} old` : `in ${brief(Math.max(0, due))}`;
+  const when = waits === "user" ? `${brief(time - sent)} old` : `in ${brief(Math.max(0, due))}`;
   const name = `${view.label} from ${from} to ${to}, m${id}`;
   return (
     <li
-      data-waits={waits === "hand"}
+      data-waits={waits === "user"}
       onPointerEnter={point}
       onPointerLeave={() => lab.selection.point(null)}
     >
@@ -199,7 +199,7 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
         data-deliver={row.key}
         tabIndex={tabIndex}
         aria-label={
-          waits === "hand" ? `Deliver ${name}, waiting, ${when}` : `Deliver ${name}, ${when}`
+          waits === "user" ? `Deliver ${name}, waiting, ${when}` : `Deliver ${name}, ${when}`
         }
         onFocus={() => {
           onFocus();

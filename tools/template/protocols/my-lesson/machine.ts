@@ -32,8 +32,6 @@ const { machine, action } = protocol<Bulletin, typeof logEvents, Station>()({
   }),
   // Durable fields survive a crash. They are written to disk before any message is sent.
   durable: ["number"],
-  // Write to disk even if the number is unchanged, as with a duplicate. Most protocols can omit this option.
-  writeUnchanged: true,
   // Learners see guard and timer names in the statechart.
   guards: {
     "sends bulletins": ({ sends }) => sends,
@@ -51,13 +49,14 @@ const sendBulletin = action((node) => {
   node.restartTimer("nextBulletin");
 });
 
-const show = action((node, { number }: Bulletin) => node.assign({ number }));
+const show = action((node, { number }: Bulletin) => {
+  node.log("shown", { number, before: node.context.number });
+  node.assign({ number });
+});
 
-/** Creates an action that logs a bulletin's arrival. It has to run before `show` replaces the old number. */
-const logArrival = (outcome: "shown" | "ignored") =>
-  action((node, { number }: Bulletin) =>
-    node.log(outcome, { number, before: node.context.number }),
-  );
+const ignore = action((node, { number }: Bulletin) => {
+  node.log("ignored", { number, before: node.context.number });
+});
 
 const logRestart = action((node, { input }: Started) => {
   if ("number" in input.disk) node.log("restarted", { number: node.context.number });
@@ -73,8 +72,8 @@ export const station = machine({
       always: { guard: "sends bulletins", target: "sender" },
       on: {
         Bulletin: [
-          { guard: "is newer", actions: [logArrival("shown"), show] },
-          { actions: logArrival("ignored") },
+          { guard: "is newer", actions: show },
+          { actions: ignore },
         ],
       },
     },

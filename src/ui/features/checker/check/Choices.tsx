@@ -15,7 +15,7 @@ export function Choices({ check, checking }: ChoicesProps) {
   const { understood, reading, question, busy, progress, text } = checking;
   if (text.trim() === "") return null;
   const model = reading.model ?? understood?.model;
-  const isChecking = busy === "judging" || busy === "comparing";
+  const isChecking = busy === "checking" || busy === "comparing";
   return (
     <div className={styles.choices}>
       {understood && (
@@ -94,13 +94,13 @@ export function Choices({ check, checking }: ChoicesProps) {
         {isChecking && <Button onClick={() => check.stop()}>Stop</Button>}
         <p role="status" className={styles.quiet}>
           {busy === "reading" && "Reading…"}
-          {busy === "judging" &&
+          {busy === "checking" &&
             (progress ? `Ordered up to ${progress.placed} of ${progress.of}…` : "Checking…")}
           {busy === "comparing" && "Checking the other models…"}
           {checking.stopped && "Stopped."}
         </p>
       </div>
-      {busy === "judging" && (
+      {busy === "checking" && (
         <progress
           aria-label="Operations ordered"
           {...(progress ? { value: progress.placed, max: progress.of } : {})}
