@@ -16,13 +16,13 @@ function played(seconds: number, ...lines: readonly string[]): Run {
 /** What a reading of the queue says at the end. */
 function reading(run: Run, id: string): number {
   const metricValues = scenario.metrics[0]!.read(run.world.metrics[0], run.world);
-  return metricValues.find((candidate) => candidate.id === id)!.value!;
+  return metricValues.find((metric) => metric.id === id)!.value!;
 }
 
-function notes(run: Run, note: string) {
+function logsNamed(run: Run, eventName: string) {
   return run
     .events(1, run.trace.last)
-    .filter((event) => event.type === "log" && event.data.name === note);
+    .filter((event) => event.type === "log" && event.data.name === eventName);
 }
 
 test.each([1, 2, 4])("a job in a batch of %d costs 3 + 2 / B messages", (batch) => {
@@ -32,11 +32,11 @@ test.each([1, 2, 4])("a job in a batch of %d costs 3 + 2 / B messages", (batch) 
   const jobs = Array.from({ length: 8 }, () => "at 20ms client p1 send job");
   const back = ["at 3900ms crash w2", "at 3900ms crash w3", "at 3900ms heal"];
   const run = played(20, ...lines, ...away, ...jobs, ...back);
-  expect(notes(run, "deleted")).toHaveLength(8);
+  expect(logsNamed(run, "deleted")).toHaveLength(8);
   const sent = run
     .events(1, run.trace.last)
     .flatMap((event) => (event.type === "send" ? [event] : []));
-  const last = notes(run, "deleted").at(-1)!.time;
+  const last = logsNamed(run, "deleted").at(-1)!.time;
   const polls = sent.filter(
     ({ node, time, data }) =>
       node === "w1" &&
@@ -53,11 +53,11 @@ test.each([1, 2, 4])("a job in a batch of %d costs 3 + 2 / B messages", (batch) 
 test("a job takes two delays and the work with an idle worker, and a timeout more when it crashes", () => {
   for (let seed = 1; seed <= 20; seed++) {
     const opens = [`seed ${seed}`, "set workload off", "at 1s client p1 send job"];
-    const took = (run: Run): number => (notes(run, "done")[0]!.time - SECOND) / MILLISECOND;
+    const took = (run: Run): number => (logsNamed(run, "done")[0]!.time - SECOND) / MILLISECOND;
     const plain = played(8, ...opens);
     expect(took(plain), `seed ${seed}`).toBeGreaterThanOrEqual(2 * 150 + 500);
     expect(took(plain), `seed ${seed}`).toBeLessThanOrEqual(2 * 200 + 800);
-    const worker = notes(plain, "done")[0]!.node!;
+    const worker = logsNamed(plain, "done")[0]!.node!;
     const crashed = played(8, ...opens, `at 1.5s crash ${worker}`);
     expect(took(crashed), `seed ${seed}`).toBeGreaterThanOrEqual(3_000 + 2 * 150 + 500);
     expect(took(crashed), `seed ${seed}`).toBeLessThanOrEqual(3_000 + 2 * 200 + 800);
@@ -80,7 +80,7 @@ test("without dead letters, poison takes all workers for ever; with them, work g
   for (const seed of [1, 2, 3]) {
     const doneLate = (...rules: readonly string[]): number => {
       const run = played(80, `seed ${seed}`, ...rules, "set poison 0.33");
-      return notes(run, "done").filter(({ time }) => time > 60 * SECOND).length;
+      return logsNamed(run, "done").filter(({ time }) => time > 60 * SECOND).length;
     };
     expect(doneLate("rule dead-letter off"), `seed ${seed}`).toBe(0);
     expect(doneLate(), `seed ${seed}`).toBeGreaterThan(5);

@@ -19,19 +19,19 @@ export function nextWorker(world: World): NodeId | null {
  * A job goes out to the next worker. It is there after 300 to 400 ms and takes 500 to 800: so many ms after it is sent, it is in the
  * worker's hands.
  */
-const IN_HAND = 550;
+const MID_JOB_MS = 550;
 
 /** The worker crashes with the job in its hands. Somebody else gets it when the visibility timeout is over; the worker comes back. */
-export const crashInHand = ifFound(nextWorker, (worker, world) => [
+export const crashMidJob = ifFound(nextWorker, (worker, world) => [
   SENDS,
-  soon(world, IN_HAND, `crash ${worker}`),
+  soon(world, MID_JOB_MS, `crash ${worker}`),
   soon(world, 4_500, `restart ${worker}`),
 ]);
 
 /** The worker does the job, and its acknowledgement is lost. */
 export const ackLost = ifFound(nextWorker, (worker, world) => [
   SENDS,
-  soon(world, IN_HAND, `cut ${worker}>broker`),
+  soon(world, MID_JOB_MS, `cut ${worker}>broker`),
   soon(world, 1_600, `heal ${worker}>broker`),
 ]);
 
@@ -47,7 +47,7 @@ function busyWorker({ nodes }: World): NodeId | null {
 export const faultPresets = presetsOf(presetTexts, {
   "crash-worker"(world) {
     const busy = busyWorker(world);
-    if (busy === null) return crashInHand(world);
+    if (busy === null) return crashMidJob(world);
     return [`crash ${busy}`, soon(world, 4_000, `restart ${busy}`)];
   },
   "lose-ack"(world) {

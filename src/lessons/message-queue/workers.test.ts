@@ -13,18 +13,18 @@ function played(seconds: number, ...lines: readonly string[]): Run {
   return run;
 }
 
-function notes(run: Run, note: string) {
+function logsNamed(run: Run, eventName: string) {
   return run
     .events(1, run.trace.last)
-    .filter((event) => event.type === "log" && event.data.name === note);
+    .filter((event) => event.type === "log" && event.data.name === eventName);
 }
 
 test("no job is handed to workers that are down, nor dead-lettered without having been tried", () => {
   const crashes = ["w1", "w2", "w3"].map((worker) => `at 500ms crash ${worker}`);
   const run = played(9, "seed 1", "set visibility 1s", ...crashes, "at 1s client p1 send job");
-  expect(notes(run, "accepted")).toHaveLength(1);
-  expect(notes(run, "handed-out")).toEqual([]);
-  expect(notes(run, "dead-lettered")).toEqual([]);
+  expect(logsNamed(run, "accepted")).toHaveLength(1);
+  expect(logsNamed(run, "handed-out")).toEqual([]);
+  expect(logsNamed(run, "dead-lettered")).toEqual([]);
 });
 
 test("without acknowledgements a job is done at most once, whatever is lost", () => {
@@ -33,7 +33,7 @@ test("without acknowledgements a job is done at most once, whatever is lost", ()
     // The way from producer to broker stays whole: a lost confirm makes a second copy.
     const lossy = ["w1", "w2", "w3"].map((worker) => `at 500ms loss ${worker}-broker 40%`);
     const run = played(20, `seed ${seed}`, "rule ack-after-work off", ...lossy, ...jobs);
-    const done = notes(run, "done").map(
+    const done = logsNamed(run, "done").map(
       (event) => event.type === "log" && event.data.data?.["job"],
     );
     expect(new Set(done).size, `seed ${seed}`).toBe(done.length);
@@ -48,8 +48,8 @@ test("visibility timeouts do not depend on the wall clock", () => {
     "at 1.6s crash w1",
     "at 2s clock broker -60s",
   );
-  expect(notes(run, "visible-again")).toHaveLength(1);
-  expect(notes(run, "deleted")).toHaveLength(1);
+  expect(logsNamed(run, "visible-again")).toHaveLength(1);
+  expect(logsNamed(run, "deleted")).toHaveLength(1);
 });
 
 test("a producer that has lost its disk gives no job a name that was given before", () => {
@@ -62,6 +62,8 @@ test("a producer that has lost its disk gives no job a name that was given befor
     "at 3.5s restart p1 wiped",
     `at 4s ${job}`,
   );
-  const names = notes(run, "done").map((event) => event.type === "log" && event.data.data?.["job"]);
+  const names = logsNamed(run, "done").map(
+    (event) => event.type === "log" && event.data.data?.["job"],
+  );
   expect(new Set(names).size).toBe(2);
 });

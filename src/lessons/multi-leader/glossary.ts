@@ -1,13 +1,13 @@
 import type { Term } from "#sdk";
 
-const ABOUT = "Consistency";
+const TOPIC = "Consistency";
 
 export const terms: readonly Term[] = [
   {
     id: "multi-leader",
     term: "multi-leader replication",
     also: ["active–active", "multi-master", "update anywhere"],
-    about: ABOUT,
+    about: TOPIC,
     eli5: "Several computers may change the same list, and tell each other afterwards.",
     expert:
       "Several replicas accept writes to the same data and exchange them asynchronously. Writes are fast and stay available in a partition, but they can conflict.",
@@ -16,7 +16,7 @@ export const terms: readonly Term[] = [
   {
     id: "write-conflict",
     term: "write conflict",
-    about: ABOUT,
+    about: TOPIC,
     eli5: "Two people change the same thing, and neither knows of the other’s change.",
     expert:
       "Two concurrent writes to one item. A system can drop one, keep both as siblings, or merge them. All replicas must decide alike.",

@@ -22,7 +22,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/multi-leader/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { LEADER, leaderNode, placeOf } from "../../protocols/multi-leader/leader.ts";
+import { LEADER, leaderNode, leaderIndex } from "../../protocols/multi-leader/leader.ts";
 import { metrics } from "../../protocols/multi-leader/metrics.ts";
 import { monitors } from "../../protocols/multi-leader/invariants.ts";
 import { legend, renderers } from "../../protocols/multi-leader/view.ts";
@@ -44,28 +44,31 @@ const client = defineClient<ClientConfig, object>({
   thinks: ({ op, id }, random) =>
     nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id),
   asks: ({ id, servers, parameters: set }, { f, key }) =>
-    servers[f === "write" && set["routing"] === "home" ? Number(key !== "x") : placeOf(id)]!,
+    servers[f === "write" && set["routing"] === "home" ? Number(key !== "x") : leaderIndex(id)]!,
 });
 
 function layoutOf(ids: readonly string[], clients: readonly string[]) {
   if (ids.length > 10) {
-    const place = (i: number) => ({ x: (1 + (i % 20)) / 21, y: (1.6 + Math.floor(i / 20)) / 6.2 });
+    const positionAt = (i: number) => ({
+      x: (1 + (i % 20)) / 21,
+      y: (1.6 + Math.floor(i / 20)) / 6.2,
+    });
     return Object.fromEntries([
-      ...ids.map((id, i) => [id, place(i)] as const),
-      ...clients.map((id, i) => [id, { x: place(i).x, y: 0.06 }] as const),
+      ...ids.map((id, i) => [id, positionAt(i)] as const),
+      ...clients.map((id, i) => [id, { x: positionAt(i).x, y: 0.06 }] as const),
     ]);
   }
-  const places = inCircle(ids, {
+  const positions = inCircle(ids, {
     rx: 0.28,
     ry: 0.38,
     y: 0.46,
     offset: -ids.length / (ids.length === 3 ? 6 : 4),
   });
-  const beside = clients.map((id, i) => {
-    const { x, y } = places[ids[i]!]!;
+  const clientPositions = clients.map((id, i) => {
+    const { x, y } = positions[ids[i]!]!;
     return [id, { x: x + (x < 0.5 ? -0.16 : 0.16), y }] as const;
   });
-  return { ...places, ...Object.fromEntries(beside) };
+  return { ...positions, ...Object.fromEntries(clientPositions) };
 }
 
 function cluster({
@@ -76,10 +79,10 @@ function cluster({
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   const clients = ["c1", "c2", "c3"].slice(0, size);
   const delay = (from: NodeSpec, to: NodeSpec) => {
-    const turn = (placeOf(to.id) - placeOf(from.id) + size) % size;
-    const inTurn = told === "in-turn" && from.kind === to.kind;
-    if (turn === 0) return uniformMs(20, 40);
-    return { type: "fixed", value: (inTurn ? 100 * turn : 500) * MILLISECOND } as const;
+    const ringDistance = (leaderIndex(to.id) - leaderIndex(from.id) + size) % size;
+    const staggered = told === "in-turn" && from.kind === to.kind;
+    if (ringDistance === 0) return uniformMs(20, 40);
+    return { type: "fixed", value: (staggered ? 100 * ringDistance : 500) * MILLISECOND } as const;
   };
   return {
     nodes: [

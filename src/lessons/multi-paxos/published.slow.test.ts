@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { tally, type Trials } from "../../sdk/crash-experiment.ts";
 import { play } from "../testing/played.ts";
-import { drill, gap, type Progress } from "../../protocols/multi-paxos/metrics.ts";
+import { crashExperiment, gap, type Progress } from "../../protocols/multi-paxos/metrics.ts";
 import { scenario as whole } from "./scenario.ts";
 
-const scenario = { ...whole, monitors: [], metrics: [gap, drill] };
+const scenario = { ...whole, monitors: [], metrics: [gap, crashExperiment] };
 const sample = (usual: number) => Number(process.env["NETSPLIT_SAMPLE"] ?? usual);
 const fourSigma = (share: number, n: number) => 4 * Math.sqrt((share * (1 - share)) / n);
 

@@ -12,7 +12,7 @@ import { renderers } from "../../protocols/observability/view.ts";
 const played = (seed: number, seconds: number, ...lines: string[]) =>
   play(scenario, [`seed ${seed}`, ...lines].join("; "), seconds);
 
-const told = (run: Run<LessonScenario>, kind: string) =>
+const logsNamed = (run: Run<LessonScenario>, kind: string) =>
   run
     .events(1, run.trace.last)
     .filter((event) => event.type === kind)
@@ -35,7 +35,7 @@ describe.each(Array.from({ length: 12 }, (_, i) => i + 1))("seed %i", (seed) => 
     expect(run.world.node("ops").stateName).toBe("alerting");
     run.seek(28 * SECOND);
     expect(run.world.node("ops").stateName).toBe("quiet");
-    expect(told(run, "remark").map((line) => line.split(":")[0])).toEqual([
+    expect(logsNamed(run, "remark").map((line) => line.split(":")[0])).toEqual([
       `${other} REMARK innocent`,
       `${suspect} REMARK culprit`,
     ]);
@@ -53,7 +53,7 @@ test.each([1, 2, 3])(
 
 test("requests that arrive in the same instant get spans of their own", () => {
   const run = played(1, 4, "at 10ms pause cart", "at 1s resume cart");
-  const spans = told(run, "log")
+  const spans = logsNamed(run, "log")
     .map((line) => /span=\d+/.exec(line)?.[0])
     .filter(Boolean);
   expect(new Set(spans).size).toBe(spans.length);

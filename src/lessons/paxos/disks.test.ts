@@ -22,12 +22,12 @@ function played(lines: string, seconds: number): Run {
 test("a learner that asks is told only what is on disk", () => {
   const run = played("at 500ms fire p1 begin\nat 1.28s fire l1 ask", 4);
   const events = run.events(1, run.world.lastEvent);
-  const told = events.filter(
+  const logged = events.filter(
     (event) =>
       event.type === "send" && event.peer === "l1" && event.data.message.type === "Accepted",
   );
-  expect(told.length).toBeGreaterThan(5);
-  for (const { node, time } of told) {
+  expect(logged.length).toBeGreaterThan(5);
+  for (const { node, time } of logged) {
     const accepted = events.find(
       (event) => event.type === "log" && event.node === node && event.data.name === "accepted",
     )!;

@@ -5,7 +5,7 @@
 import { formatDuration, MILLISECOND, type NodeId } from "#sdk";
 
 /** So many ms after a round began all promises are in, and accept requests are on their way to everybody. */
-const ASKS_TO_ACCEPT = 700;
+const SENDS_ACCEPT = 700;
 
 /** So many ms after a round began everybody has accepted and is writing; no answer has left. */
 const ACCEPTED = 900;
@@ -23,28 +23,28 @@ const START = 500;
 
 /** p1 begins a round by hand, and what strikes so many ms later. */
 export function roundOfP1(
-  strikes: readonly (readonly [after: number, ...lines: string[]])[] = [],
+  faults: readonly (readonly [after: number, ...lines: string[]])[] = [],
 ): readonly string[] {
   return [
     "set start hand",
     ...at(START, "fire p1 begin"),
-    ...strikes.flatMap(([after, ...lines]) => at(START + after, ...lines)),
+    ...faults.flatMap(([after, ...lines]) => at(START + after, ...lines)),
   ];
 }
 
 function cuts(from: NodeId, to: readonly NodeId[]): string[] {
-  return to.map((item) => `cut ${from}>${item}`);
+  return to.map((receiver) => `cut ${from}>${receiver}`);
 }
 
 /** p1's accept request reaches a1 alone, and p1 is gone. */
 export const ONE_ACCEPTS = roundOfP1([
-  [ASKS_TO_ACCEPT, ...cuts("p1", ["a2", "a3", "a4", "a5"])],
+  [SENDS_ACCEPT, ...cuts("p1", ["a2", "a3", "a4", "a5"])],
   [ACCEPTED, "crash p1"],
   [ACCEPTED + 600, "heal"],
 ]);
 
 /** Three of five accept fig, their answers reach nobody, and p1 is gone: chosen, and nobody knows. */
 export const NOBODY_KNOWS = roundOfP1([
-  [ASKS_TO_ACCEPT, ...cuts("p1", ["a4", "a5"])],
+  [SENDS_ACCEPT, ...cuts("p1", ["a4", "a5"])],
   [ACCEPTED, "crash p1", "partition p1 l1 l2 | p2 a1 a2 a3 a4 a5"],
 ]);

@@ -27,7 +27,7 @@ function reading(run: Run, id: string): number | null {
   const metricValues = scenario.metrics.flatMap((metric, i) =>
     metric.read(run.world.metrics[i], run.world),
   );
-  return metricValues.find((candidate) => candidate.id === id)?.value ?? null;
+  return metricValues.find((metric) => metric.id === id)?.value ?? null;
 }
 
 describe.each(Array.from({ length: 20 }, (_, i) => i + 1))("under seed %d", (seed) => {

@@ -5,14 +5,14 @@ import { presetTexts } from "./text.ts";
 import { NOBODY_KNOWS, ONE_ACCEPTS, OVERTAKES, roundOfP1 } from "./moments.ts";
 
 /** Has a proposer begin a round now, if it waits for the time to; nothing while it is in one. */
-export function asks(world: World, id: NodeId): readonly string[] {
+export function startRound(world: World, id: NodeId): readonly string[] {
   const { stateName, status } = world.node(id);
   const timer = { idle: "begin", done: "again", backingOff: "backoff" }[stateName];
   return status === "up" && timer !== undefined ? [`fire ${id} ${timer}`] : [];
 }
 
 /** Acceptors that are up, the first so many. */
-function awake(world: World, count: number): readonly NodeId[] {
+function liveAcceptors(world: World, count: number): readonly NodeId[] {
   return acceptors
     .names(world)
     .filter((id) => world.node(id).status === "up")
@@ -44,16 +44,16 @@ export const presets = presetsOf(presetTexts, {
       [2_600, "fire p2 begin"],
     ]).slice(1),
   ],
-  "ask-again": (world) => proposers.names(world).flatMap((id) => asks(world, id)),
+  "ask-again": (world) => proposers.names(world).flatMap((id) => startRound(world, id)),
   "majority-asleep"(world) {
-    const asleep = awake(world, majority(acceptors.names(world).length));
+    const asleep = liveAcceptors(world, majority(acceptors.names(world).length));
     return [
       ...asleep.map((id) => `crash ${id}`),
       ...asleep.map((id) => after(world, 4_000, `restart ${id}`)),
     ];
   },
   nap(world) {
-    const [id] = awake(world, 1);
+    const [id] = liveAcceptors(world, 1);
     return id === undefined ? [] : [`crash ${id}`, after(world, 300, `restart ${id}`)];
   },
 });

@@ -17,7 +17,7 @@ import { proposer } from "../../protocols/paxos/proposer.ts";
 import { ACCEPTOR, LEARNER, PROPOSER } from "../../protocols/paxos/selectors.ts";
 
 /** What p1, p2 and p3 would like. */
-const WISHES = ["fig", "kiwi", "plum"];
+const PROPOSED_VALUES = ["fig", "kiwi", "plum"];
 
 // An hour: nobody begins but by hand.
 const NEVER = 3_600 * SECOND;
@@ -29,14 +29,15 @@ const timeout = {
 };
 
 /** When proposers act by themselves, by the knob `start`. */
-const beginnings: Readonly<Record<string, Omit<ProposerConfig, "value" | keyof typeof timeout>>> = {
-  self: {
-    beginLow: 400 * MILLISECOND,
-    beginHigh: 1_200 * MILLISECOND,
-    again: 6 * SECOND,
-  },
-  hand: { beginLow: NEVER, beginHigh: NEVER, again: NEVER },
-};
+const startConfigs: Readonly<Record<string, Omit<ProposerConfig, "value" | keyof typeof timeout>>> =
+  {
+    self: {
+      beginLow: 400 * MILLISECOND,
+      beginHigh: 1_200 * MILLISECOND,
+      again: 6 * SECOND,
+    },
+    hand: { beginLow: NEVER, beginHigh: NEVER, again: NEVER },
+  };
 
 /** How long a disk takes, by the knob `disks`. */
 const disks: Readonly<Record<string, AcceptorConfig>> = {
@@ -44,7 +45,7 @@ const disks: Readonly<Record<string, AcceptorConfig>> = {
   fast: { write: 40 * MILLISECOND },
 };
 
-const learning: LearnerConfig = { ask: 3 * SECOND };
+const learnerIds: LearnerConfig = { ask: 3 * SECOND };
 
 function ids(letter: string, count: number): readonly NodeId[] {
   return Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
@@ -68,22 +69,22 @@ export function world({
   start,
   disks: disk,
 }: Choices): Required<Pick<LessonVariant, "nodes" | "layout">> {
-  const asking = ids("p", Number(proposers));
+  const proposerIds = ids("p", Number(proposers));
   const accepting = ids("a", Number(acceptors));
   const learners = ids("l", 2);
   const nodes: readonly NodeSpec[] = [
-    ...asking.map((id, i) => ({
+    ...proposerIds.map((id, i) => ({
       id,
       kind: PROPOSER,
       behavior: proposer,
       config: {
-        ...beginnings[start!]!,
+        ...startConfigs[start!]!,
         ...timeout,
-        value: WISHES[i]!,
+        value: PROPOSED_VALUES[i]!,
       } satisfies ProposerConfig,
     })),
     ...group(accepting, { kind: ACCEPTOR, behavior: acceptor, config: disks[disk!]! }),
-    ...group(learners, { kind: LEARNER, behavior: learner, config: learning }),
+    ...group(learners, { kind: LEARNER, behavior: learner, config: learnerIds }),
   ];
   const width = accepting.length === 3 ? 0.6 : 0.78;
   // Over and under the gaps between acceptors, so that what stands under a node covers nobody.
@@ -91,7 +92,7 @@ export function world({
   return {
     nodes,
     layout: {
-      ...row(asking, 0.14, asking.length === 2 ? between : 0.6),
+      ...row(proposerIds, 0.14, proposerIds.length === 2 ? between : 0.6),
       ...row(accepting, 0.42, width, 0.05),
       ...row(learners, 0.74, between),
     },

@@ -1,13 +1,13 @@
 /** The words of PBFT that only this lesson's texts use, in English. */
 import type { Term } from "#sdk";
 
-const about = "Agreement among liars";
+const TOPIC = "Agreement among liars";
 
 export const terms: readonly Term[] = [
   {
     id: "byzantine-quorum",
     term: "Byzantine quorum",
-    about,
+    about: TOPIC,
     eli5: "So many friends that any two such groups have an honest friend in common.",
     expert:
       "2f + 1 of 3f + 1 replicas. Two such sets share at least f + 1 replicas, so at least one correct replica.",
@@ -17,7 +17,7 @@ export const terms: readonly Term[] = [
     id: "pbft-view",
     term: "view (PBFT)",
     also: ["view change"],
-    about,
+    about: TOPIC,
     eli5: "The time in which one friend is the caller.",
     expert:
       "A numbered period with one primary, replica v mod n. A view change needs 2f + 1 replicas, and keeps every request that may have been executed at its sequence number.",
@@ -26,7 +26,7 @@ export const terms: readonly Term[] = [
   {
     id: "prepared-certificate",
     term: "prepared certificate",
-    about,
+    about: TOPIC,
     eli5: "Signatures that show that enough friends have heard the same wish for a line.",
     expert:
       "A pre-prepare and 2f matching prepares of different backups. In one view, only one request can have a certificate for a sequence number.",
@@ -35,7 +35,7 @@ export const terms: readonly Term[] = [
   {
     id: "stable-checkpoint",
     term: "stable checkpoint",
-    about,
+    about: TOPIC,
     eli5: "A page that says how things stand, signed by enough friends.",
     expert:
       "A state whose digest 2f + 1 replicas have signed. The log before it is discarded, and a replica that is behind can take the state from anybody.",

@@ -15,7 +15,9 @@ test("with a lie drawn for each topic and receiver, all promises hold and all ar
     const liar = `r${seed % 3}`;
     const lies = scriptSchemaOf(scenario)
       .topics.flatMap(({ id, to, claims }) =>
-        to.filter((item) => item !== liar).map((item) => ({ id, each: item, claims })),
+        to
+          .filter((receiver) => receiver !== liar)
+          .map((receiver) => ({ id, each: receiver, claims })),
       )
       .map(
         ({ id, each, claims }, i) =>
@@ -40,12 +42,12 @@ test("a backup refuses a new view that does not follow from its view changes", (
     `set workload off; latency all 100ms; ${lies}; ${TWO_WRITES}; ${timeouts}`,
     1.6,
   );
-  const refusals = run
+  const rejections = run
     .events(1, run.trace.last)
     .flatMap((event) =>
       event.type === "log" && event.data.data?.["what"] === "new-view" ? event.node : [],
     );
-  expect(refusals).toEqual(["r2", "r3"]);
+  expect(rejections).toEqual(["r2", "r3"]);
 });
 
 test("without the prepare quorum, a view change takes the wrong certificate", () => {

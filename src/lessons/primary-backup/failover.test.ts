@@ -32,7 +32,7 @@ test("service is back when the new primary answers, be it a read", () => {
   expect(rto.value).toBeLessThan(6_000);
 });
 
-const PROMISE = scenario.monitors.findIndex(({ id }) => id === "no-lost-write");
+const MONITOR_INDEX = scenario.monitors.findIndex(({ id }) => id === "no-lost-write");
 
 test("a promise that was broken stays broken when the replication is changed", () => {
   const lose = ["seed 1", "rule wait-for-backup off", "at 2s cut n1-n2", "at 2s cut n1-n3"];
@@ -44,7 +44,7 @@ test("a promise that was broken stays broken when the replication is changed", (
     "at 9s set replication asynchronous",
     "at 10s set replication synchronous",
   );
-  expect(run.world.results[PROMISE]?.verdict).toBe("violated");
+  expect(run.world.results[MONITOR_INDEX]?.verdict).toBe("violated");
 });
 
 test("nothing is promised once a disk has been wiped", () => {
@@ -57,5 +57,5 @@ test("nothing is promised once a disk has been wiped", () => {
     "at 4.1s crash n1",
     "at 4.2s restart n2 wiped",
   );
-  expect(run.world.results[PROMISE]).toMatchObject({ verdict: "unknown" });
+  expect(run.world.results[MONITOR_INDEX]).toMatchObject({ verdict: "unknown" });
 });

@@ -15,9 +15,9 @@ const WAYS = scenario.parameters[0]!.values.map(({ value }) => value);
 function faulty(
   seed: number,
   parameters: Settings["parameters"],
-  turns: readonly TimedIntervention[] = [],
+  settingChanges: readonly TimedIntervention[] = [],
 ): Run {
-  const steps = [...randomFaults(scenario, seed, FAULT_DURATION), ...turns].toSorted(
+  const steps = [...randomFaults(scenario, seed, FAULT_DURATION), ...settingChanges].toSorted(
     (a, b) => a.at - b.at,
   );
   return new Run(scenario, { ...emptyScript(scenario.id, seed), parameters, steps });
@@ -25,11 +25,13 @@ function faulty(
 
 test(`turning the knob in the midst of it breaks no promise in ${SEEDS} seeds`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const turns = Array.from({ length: 8 }, (_, i): TimedIntervention => ({
+    const settingChanges = Array.from({ length: 8 }, (_, i): TimedIntervention => ({
       at: Math.round((FAULT_DURATION * (i + 1)) / 9),
       what: { type: "set", parameter: "replication", value: WAYS[(seed + i) % 3]! },
     }));
-    expect(brokenInvariant(faulty(seed, {}, turns), FAULT_DURATION), `seed ${seed}`).toBe(null);
+    expect(brokenInvariant(faulty(seed, {}, settingChanges), FAULT_DURATION), `seed ${seed}`).toBe(
+      null,
+    );
   }
 });
 

@@ -5,13 +5,13 @@ import type { Run } from "../../sim/run.ts";
 import { play } from "../testing/played.ts";
 import { lagIn, MAIL, topicIn } from "../../protocols/publish-subscribe/metrics.ts";
 import { scenario } from "./scenario.ts";
-import { standstill } from "../../protocols/publish-subscribe/rebalance-downtime.ts";
+import { rebalanceDowntime } from "../../protocols/publish-subscribe/rebalance-downtime.ts";
 
 const played = (lines: string, seconds: number) => play(scenario, lines, seconds);
 
 function read({ world }: Run, id: string): number {
-  const stops = world.metrics.at(-1) as ReturnType<typeof standstill.start>;
-  return standstill.read(stops, world).find((metricValue) => metricValue.id === id)!.value!;
+  const stops = world.metrics.at(-1) as ReturnType<typeof rebalanceDowntime.start>;
+  return rebalanceDowntime.read(stops, world).find((metricValue) => metricValue.id === id)!.value!;
 }
 
 const mailIn = ({ world }: Run) => topicIn(world).groups[MAIL]!;

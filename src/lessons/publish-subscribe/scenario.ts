@@ -22,7 +22,7 @@ import { lab } from "./lab.ts";
 import { BROKER } from "../../protocols/publish-subscribe/messages.ts";
 import { log, MAIL, processed } from "../../protocols/publish-subscribe/metrics.ts";
 import { monitors } from "../../protocols/publish-subscribe/invariants.ts";
-import { standstill } from "../../protocols/publish-subscribe/rebalance-downtime.ts";
+import { rebalanceDowntime } from "../../protocols/publish-subscribe/rebalance-downtime.ts";
 import { subscriberNode } from "../../protocols/publish-subscribe/subscriber.ts";
 import { legend, renderers } from "../../protocols/publish-subscribe/view.ts";
 
@@ -71,7 +71,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors,
-  metrics: [log, processed, standstill],
+  metrics: [log, processed, rebalanceDowntime],
   operations: [{ f: "publish", label: "publish", arguments: ["key"] }],
   keys,
   timers: [...clientTimers, ...atBroker, ...atConsumer, "subscribeRetry", "renewal"],

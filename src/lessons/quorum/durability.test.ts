@@ -81,8 +81,8 @@ test.each([
       run.seek(run.time + SECOND / 50);
       for (const event of run.events(last + 1, run.trace.last)) {
         if (event.type !== "return" || event.data.outcome !== "ok") continue;
-        const about = event.data.data as { tag: Tag; strict: boolean; need: number };
-        expect(disksWith(run.world, about), `seed ${seed}`).toBeGreaterThanOrEqual(about.need);
+        const data = event.data.data as { tag: Tag; strict: boolean; need: number };
+        expect(disksWith(run.world, data), `seed ${seed}`).toBeGreaterThanOrEqual(data.need);
       }
     }
   }

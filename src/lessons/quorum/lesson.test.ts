@@ -22,9 +22,9 @@ testLesson(scenario, {
   quietFrom: FAULT_DURATION,
   settings: (seed) => QUORUMS[seed % QUORUMS.length]!,
   recovered(run, seed) {
-    const asking = run.world.nodes.filter(({ calls }) => calls.length > 0);
+    const waiting = run.world.nodes.filter(({ calls }) => calls.length > 0);
     expect(
-      asking.map(({ spec }) => spec.id),
+      waiting.map(({ spec }) => spec.id),
       `seed ${seed}: still asking`,
     ).toEqual([]);
   },

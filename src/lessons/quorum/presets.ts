@@ -2,7 +2,7 @@
 import { soon, type World } from "#sdk";
 
 /** A value that nobody has written yet. */
-function fresh({ counters }: World, name: string): string {
+function uniqueValue({ counters }: World, name: string): string {
   return `${name}${counters.calls + 1}`;
 }
 
@@ -10,29 +10,32 @@ function fresh({ counters }: World, name: string): string {
 export const SPLIT = "partition n1 n4 n5 c1 | n2 n3 c2 c3";
 
 /** Nodes n1 and n2 do not hear n3 while x is written; then everybody hears everybody. */
-export function apart(world: World, until: number): readonly string[] {
+export function isolatedWrite(world: World, until: number): readonly string[] {
   return [
     "cut n3-n1",
     "cut n3-n2",
-    `client c1 write x ${fresh(world, "a")}`,
+    `client c1 write x ${uniqueValue(world, "a")}`,
     soon(world, until, "heal"),
   ];
 }
 
 /** The same, and all ask for x before a hint is tried again. */
-export function apartAndRead(world: World): readonly string[] {
+export function isolatedWriteThenRead(world: World): readonly string[] {
   return [
-    ...apart(world, 1_750),
+    ...isolatedWrite(world, 1_750),
     ...["c1", "c2", "c3"].map((client) => soon(world, 1_850, `client ${client} read x`)),
   ];
 }
 
 /** Two writes that do not know of each other. */
 export function bothWrite(world: World): readonly string[] {
-  return [`client c1 write x ${fresh(world, "a")}`, `client c2 write x ${fresh(world, "b")}`];
+  return [
+    `client c1 write x ${uniqueValue(world, "a")}`,
+    `client c2 write x ${uniqueValue(world, "b")}`,
+  ];
 }
 
 /** Three in a row: whichever node does not answer is asked once at most. */
 export function threeWrites(world: World, client: string): readonly string[] {
-  return [1, 2, 3].map((i) => `client ${client} write x ${fresh(world, "s")}.${i}`);
+  return [1, 2, 3].map((i) => `client ${client} write x ${uniqueValue(world, "s")}.${i}`);
 }

@@ -36,7 +36,7 @@ import { homeIn, REPLICA, valuesPresent, versionsHeld } from "../../protocols/dy
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { lab } from "./lab.ts";
-import { apart, apartAndRead, bothWrite, SPLIT, threeWrites } from "./presets.ts";
+import { isolatedWrite, isolatedWriteThenRead, bothWrite, SPLIT, threeWrites } from "./presets.ts";
 
 /** So long after the last fault and the last write copies are the same. */
 const CONVERGED_WITHIN = 6 * SECOND;
@@ -81,8 +81,8 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c3: { x: 0.91, y: 0.8 },
 };
 const presets = presetsOf(presetTexts, {
-  apart: (world) => apart(world, 2_500),
-  "apart-and-read": apartAndRead,
+  apart: (world) => isolatedWrite(world, 2_500),
+  "apart-and-read": isolatedWriteThenRead,
   split: () => [SPLIT],
   "split-and-write": (world) => ["rule strict-quorum off", SPLIT, ...threeWrites(world, "c1")],
   "both-write": bothWrite,

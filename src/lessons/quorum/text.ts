@@ -51,10 +51,10 @@ function count(
     label,
     help,
     ...(atStart ? { atStart: true } : {}),
-    values: values.map(([value, about]) => ({
+    values: values.map(([value, description]) => ({
       value,
       label: value,
-      ...(about === undefined ? {} : { help: about }),
+      ...(description === undefined ? {} : { help: description }),
     })),
   };
 }

@@ -26,7 +26,7 @@ const CALM = 5 * SECOND;
 const schema = scriptSchemaOf(scenario);
 
 /** The cluster at one moment after the network became what it is. */
-interface Moment {
+interface Sample {
   readonly time: Micros;
   /** The highest term anywhere. */
   readonly term: number;
@@ -41,7 +41,7 @@ interface Watched {
   /** Who led when it began. */
   readonly first: string;
   /** One each second. */
-  readonly moments: readonly Moment[];
+  readonly samples: readonly Sample[];
   /** The longest that anybody stayed leader without a break, in simulated µs. */
   readonly longestReign: Micros;
 }
@@ -68,17 +68,17 @@ function watch(
   const leading = run.world.nodes.flatMap(({ spec, stateName }) =>
     stateName === "leader" ? [spec.id] : [],
   );
-  const moments: Moment[] = [];
+  const samples: Sample[] = [];
   for (let time = 0; time <= WATCHED; time += SECOND) {
     run.seek(began + time);
-    moments.push(momentOf(run, time, moments.at(-1)?.committed ?? 0));
+    samples.push(takeSample(run, time, samples.at(-1)?.committed ?? 0));
   }
   const safety = run.world.results[scenario.monitors.indexOf(electionSafety as never)];
   expect(safety?.verdict, `seed ${seed}: Election Safety`).toBe("holds");
-  return { seed, first, moments, longestReign: longestReign(run, leading, began, event) };
+  return { seed, first, samples, longestReign: longestReign(run, leading, began, event) };
 }
 
-function momentOf(run: Run, time: Micros, committed: number): Moment {
+function takeSample(run: Run, time: Micros, committed: number): Sample {
   const servers = run.world.nodes.flatMap((node) => raftOf(node) ?? []);
   const id = leaderOf(run.world);
   const leader = servers.find((server) => server.id === id);
@@ -108,24 +108,24 @@ function longestReign(run: Run, leading: readonly string[], began: Micros, event
 }
 
 /** The windows of a run, as pairs of their first and last moments. */
-function windows(moments: readonly Moment[], from: Micros): [Moment, Moment][] {
+function windows(samples: readonly Sample[], from: Micros): [Sample, Sample][] {
   const length = WINDOW / SECOND;
-  const found: [Moment, Moment][] = [];
-  for (let i = from / SECOND; i + length < moments.length; i += length)
-    found.push([moments[i]!, moments[i + length]!]);
+  const found: [Sample, Sample][] = [];
+  for (let i = from / SECOND; i + length < samples.length; i += length)
+    found.push([samples[i]!, samples[i + length]!]);
   expect(found.length).toBeGreaterThan(10);
   return found;
 }
 
-function expectProgress({ moments, seed }: Watched): void {
-  for (const [first, last] of windows(moments, SETTLED))
+function expectProgress({ samples, seed }: Watched): void {
+  for (const [first, last] of windows(samples, SETTLED))
     expect(last.committed, `seed ${seed} at ${first.time}`).toBeGreaterThan(first.committed);
 }
 
 /** One leader, of one term, from `from` to the end. Answers whom. */
-function expectOneLeader({ moments, seed }: Watched, from: Micros): string {
+function expectOneLeader({ samples, seed }: Watched, from: Micros): string {
   const leaders = new Set(
-    moments.filter(({ time }) => time >= from).map(({ leader, term }) => `${leader}, ${term}`),
+    samples.filter(({ time }) => time >= from).map(({ leader, term }) => `${leader}, ${term}`),
   );
   expect(leaders.size, `seed ${seed}: ${[...leaders].join("; ")}`).toBe(1);
   const [only = ""] = leaders;
@@ -140,7 +140,7 @@ describe("links 1-2, 1-3, 2-3, 4-2 and 5-3, server 3 leads", () => {
     const reigns: Micros[] = [];
     for (const seed of seeds) {
       const watched = watch(partialPartition, seed);
-      for (const [first, last] of windows(watched.moments, 0))
+      for (const [first, last] of windows(watched.samples, 0))
         expect(last.term, `seed ${seed} at ${first.time}`).toBeGreaterThan(first.term + 3);
       reigns.push(watched.longestReign);
     }
@@ -172,8 +172,8 @@ describe("server 5 is down, links 1-2, 1-3, 2-3 and 4-2, server 4 leads", () => 
     for (const seed of seeds) {
       const watched = watch(strandedLeader, seed);
       expect(expectOneLeader(watched, 0)).toBe(watched.first);
-      const { committed } = watched.moments.find(({ time }) => time >= CALM)!;
-      expect(watched.moments.at(-1)!.committed, `seed ${seed}`).toBe(committed);
+      const { committed } = watched.samples.find(({ time }) => time >= CALM)!;
+      expect(watched.samples.at(-1)!.committed, `seed ${seed}`).toBe(committed);
     }
   });
 

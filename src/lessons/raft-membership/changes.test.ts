@@ -16,7 +16,7 @@ function played(lines: readonly string[]): string | null {
 }
 
 test("the set-up of 2015 loses a committed change, and with the rule on it does not", () => {
-  const preset = scenario.presets.find((candidate) => candidate.id === "bug-2015")!;
+  const preset = scenario.presets.find((entry) => entry.id === "bug-2015")!;
   const lines = "opens" in preset ? preset.opens : [];
   expect(played(lines)).toBe("leader-completeness");
   expect(played(lines.filter((line) => !line.startsWith("rule")))).toBe(null);

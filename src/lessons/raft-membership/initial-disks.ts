@@ -24,7 +24,7 @@ const addition: Entry = {
 
 const before: Disk = { currentTerm: 1, votedFor: "n1", log: logOf([opening]) };
 
-export const halfTold: Readonly<Record<string, Disk>> = {
+export const partlyReplicatedDisks: Readonly<Record<string, Disk>> = {
   n1: { currentTerm: 1, votedFor: "n1", log: logOf([opening, addition]) },
   n2: before,
   n3: before,

@@ -34,7 +34,7 @@ import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, raftOf, valuesPresent } from "../../protocols/raft/selectors.ts";
 import { parameters, presetTexts, rules } from "./text.ts";
-import { halfTold, VOTERS_BEFORE } from "./initial-disks.ts";
+import { partlyReplicatedDisks, VOTERS_BEFORE } from "./initial-disks.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 
@@ -88,7 +88,8 @@ function nodesOf(voters: number, disks: Readonly<Record<NodeId, Disk>> = {}): No
 }
 
 function variant(choices: Readonly<Record<string, string>>): LessonVariant {
-  if (choices["start"] === "half-told") return { nodes: nodesOf(VOTERS_BEFORE, halfTold) };
+  if (choices["start"] === "half-told")
+    return { nodes: nodesOf(VOTERS_BEFORE, partlyReplicatedDisks) };
   return choices["voters"] === "4" ? { nodes: nodesOf(4) } : {};
 }
 

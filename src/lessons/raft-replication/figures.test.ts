@@ -10,7 +10,7 @@ import { scenario } from "./scenario.ts";
 
 /** A set-up of the lesson, with some of its lines left out. */
 function opened(id: string, without: string | null = null): Run {
-  const preset = scenario.presets.find((candidate) => candidate.id === id);
+  const preset = scenario.presets.find((entry) => entry.id === id);
   if (!preset || !("opens" in preset)) throw new Error(`no set-up is called ${id}`);
   const lines = preset.opens.filter((line) => line !== without);
   return new Run(

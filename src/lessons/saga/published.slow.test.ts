@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { figureOf, play } from "../testing/played.ts";
-import { oddsOf, tally, type Tally } from "../../protocols/saga/metrics.ts";
+import { outcomeProbabilities, tally, type Tally } from "../../protocols/saga/metrics.ts";
 import { scenario } from "./scenario.ts";
 
 /** So many trips of five steps, or a few more. */
@@ -18,8 +18,8 @@ function counted(failures: number, trips: number): Tally {
 const widened = (tolerance: number, { trips }: Tally) => tolerance * Math.sqrt(50_000 / trips);
 
 test("five steps at 99 %: 4.9 % of trips fail, 3.9 % with something to take back", () => {
-  expect(oddsOf(0.99, 5).failed).toBeCloseTo(0.04901, 5);
-  expect(oddsOf(0.99, 5).compensated).toBeCloseTo(0.03901, 5);
+  expect(outcomeProbabilities(0.99, 5).failed).toBeCloseTo(0.04901, 5);
+  expect(outcomeProbabilities(0.99, 5).compensated).toBeCloseTo(0.03901, 5);
   const count = counted(1, 12_500);
   const { trips, failed, compensated, steps } = count;
   console.log(`of ${trips} trips ${failed} failed, ${compensated} compensated, in ${steps} steps`);

@@ -25,17 +25,17 @@ import { legend, renderers } from "../../protocols/saga/view.ts";
 
 const SERVICES = ["flight", "hotel", "car", "tour", "show"];
 
-interface TravellerConfig extends ClientConfig {
+interface TravelerConfig extends ClientConfig {
   readonly own: string;
 }
 
-const traveller = defineClient<TravellerConfig, object>({
+const traveler = defineClient<TravelerConfig, object>({
   remembers: () => ({}),
   servers: ({ own }) => [own],
   thinks: () => ({ f: "book" }),
 });
 
-const traveling: ClientConfig = {
+const travelerConfig: ClientConfig = {
   servers: ORCHESTRATOR,
   thinkLow: 300 * MILLISECOND,
   thinkHigh: 1_200 * MILLISECOND,
@@ -50,15 +50,15 @@ function variant({ steps = "3", seats = "plenty" }: Choices) {
     const config: ServiceConfig = { step: i + 1, places: i === 0 && seats === "1" ? 1 : null };
     return { id, kind: SERVICE, behavior: service, config };
   });
-  const travellers = ["A", "B"].flatMap((letter, i): NodeSpec[] => {
+  const travelers = ["A", "B"].flatMap((letter, i): NodeSpec[] => {
     const own = `o${i + 1}`;
     return [
       { id: own, kind: ORCHESTRATOR, behavior: orchestrator, config: letter },
-      { id: `c${i + 1}`, kind: "client", behavior: traveller, config: { ...traveling, own } },
+      { id: `c${i + 1}`, kind: "client", behavior: traveler, config: { ...travelerConfig, own } },
     ];
   });
   return {
-    nodes: [...travellers, ...services],
+    nodes: [...travelers, ...services],
     layout: {
       c1: { x: 0.07, y: 0.38 },
       o1: { x: 0.36, y: 0.2 },
@@ -72,7 +72,7 @@ function variant({ steps = "3", seats = "plenty" }: Choices) {
 const serves = ({ id, kind }: NodeSpec, other: NodeSpec): boolean =>
   kind === ORCHESTRATOR &&
   (other.kind === SERVICE ||
-    (other.kind === "client" && (other.config as TravellerConfig).own === id));
+    (other.kind === "client" && (other.config as TravelerConfig).own === id));
 
 const QUIET = ["set workload off", "set failures 0", "latency all 100ms"];
 

@@ -20,7 +20,7 @@ import { lab } from "./lab.ts";
 import { HOP_MS, latency } from "../../protocols/scatter-gather/latency.ts";
 import { LEAF, leaf } from "../../protocols/scatter-gather/leaf.ts";
 import {
-  bothReplicasAsked,
+  bothReplicasQueried,
   everySearchEnds,
   honestResult,
 } from "../../protocols/scatter-gather/invariants.ts";
@@ -49,11 +49,11 @@ const config: ClientConfig = {
 function withServers(count: number) {
   const ids = shardsUpTo(count).map(firstReplica);
   const [columns, first] = count > 4 ? [20, 0.34] : [4, 0.72];
-  const place = (i: number) => ({
+  const positionAt = (i: number) => ({
     x: 0.02 + (0.96 * ((i % columns) + 0.5)) / columns,
     y: first + 0.15 * Math.floor(i / columns),
   });
-  const leaves = Object.fromEntries(ids.map((id, i) => [id, place(i)]));
+  const leaves = Object.fromEntries(ids.map((id, i) => [id, positionAt(i)]));
   return {
     nodes: [
       { id: USER, kind: "client", behavior: client, config },
@@ -73,7 +73,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [honestResult, bothReplicasAsked, everySearchEnds],
+  monitors: [honestResult, bothReplicasQueried, everySearchEnds],
   metrics: [latency],
   dashboard: ["latency"],
   faults: { ...USUAL_FAULTS, stall: true, down: 2 },

@@ -38,7 +38,7 @@ function variantOf({ servers }: Choices) {
   const count = Number(servers);
   const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   // On an arch, so that no way between two leads through a third.
-  const place = (i: number): Position => {
+  const positionAt = (i: number): Position => {
     const along = i / (count - 1);
     return {
       x: 0.14 + 0.72 * along,
@@ -63,7 +63,7 @@ function variantOf({ servers }: Choices) {
       }),
     ],
     layout: {
-      ...Object.fromEntries(ids.map((id, i) => [id, place(i)])),
+      ...Object.fromEntries(ids.map((id, i) => [id, positionAt(i)])),
       c1: { x: 0.2, y: 0.84 },
       c2: { x: 0.5, y: 0.84 },
       c3: { x: 0.8, y: 0.84 },

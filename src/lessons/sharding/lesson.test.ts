@@ -12,7 +12,7 @@ const TRAFFIC = ["hot-range", "even", "newest", "scan", "hot-key", "salted", "no
 const shards = nodesOf<Shard>(SHARD);
 
 /** A range moves away and back while it is written. Then the balancer stops, so that the map comes to rest. */
-const hands = parseActions(
+const interventions = parseActions(
   `at 1s client c1 move 300 s3
    at 1.1s client c2 write 420 a
    at 4s client c2 move 300 s2
@@ -31,7 +31,7 @@ testLesson(scenario, {
     balancer: seed % 5 === 0 ? "off" : "on",
     shards: seed % 200 === 4 ? "100" : seed % 16 === 0 ? "10" : "4",
   }),
-  hands: () => hands,
+  hands: () => interventions,
   recovered({ world }, seed) {
     const { map } = nodesOf<Directory>("directory").memoryOf(world.node(DIRECTORY))!;
     const served = shards.all(world).flatMap((shard) => shards.memoryOf(shard)!.ranges);

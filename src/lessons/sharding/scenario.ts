@@ -45,8 +45,8 @@ function layoutOf(shards: readonly string[]) {
   if (shards.length <= 10)
     return inCircle([...others, ...shards.toReversed()], { rx: 0.42, offset: -1.5, ry: 0.38 });
   const top = others.map((id, i) => [id, { x: (i + 1) / 5, y: 0.08 }] as const);
-  const place = (i: number) => ({ x: (1 + (i % 20)) / 21, y: (2 + Math.floor(i / 20)) / 6.5 });
-  return Object.fromEntries([...top, ...shards.map((id, i) => [id, place(i)] as const)]);
+  const positionAt = (i: number) => ({ x: (1 + (i % 20)) / 21, y: (2 + Math.floor(i / 20)) / 6.5 });
+  return Object.fromEntries([...top, ...shards.map((id, i) => [id, positionAt(i)] as const)]);
 }
 
 const serves = ({ id, kind }: NodeSpec) => kind === SHARD || id === DIRECTORY;

@@ -23,14 +23,14 @@ export const cutOff = ifFound(primaryIn, (primary) => {
 });
 
 /** No server hears another; the clients stay with one standby each. All servers reach the disk. */
-export function eachAlone(world: World): readonly string[] {
+export function isolateAll(world: World): readonly string[] {
   const primary = primaryIn(world) ?? "n1";
   const [a, b] = SERVERS.filter((id) => id !== primary);
   return [`partition ${primary} | ${a} c1 | ${b} c2`];
 }
 
 /** The primary stands still for four seconds; c1 has asked it for something by then. */
-export const nap = ifFound(primaryIn, (primary, world) => [
+export const pausePrimary = ifFound(primaryIn, (primary, world) => [
   `pause ${primary}`,
   ...writeBy(world, "c1", "x"),
   after(world, 4_000, `resume ${primary}`),

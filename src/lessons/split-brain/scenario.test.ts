@@ -32,17 +32,19 @@ function broken(run: Run): readonly string[] {
     .map(({ id }) => id);
 }
 
-function noted(run: Run, note: string): readonly TraceEvent[] {
+function logsNamed(run: Run, eventName: string): readonly TraceEvent[] {
   return run
     .events(1, run.trace.last)
-    .filter((event) => event.type === "log" && event.data.name === note && event.time >= BEGIN);
+    .filter(
+      (event) => event.type === "log" && event.data.name === eventName && event.time >= BEGIN,
+    );
 }
 
 describe.each(SEEDS)("under seed %d", (seed) => {
   test("a primary that is cut off believes on, and is fenced off", () => {
     const run = after("cut-off", seed, 9);
-    expect(noted(run, "refused").length).toBeGreaterThan(0);
-    expect(noted(run, "overwrote")).toEqual([]);
+    expect(logsNamed(run, "refused").length).toBeGreaterThan(0);
+    expect(logsNamed(run, "overwrote")).toEqual([]);
     expect(broken(run)).toEqual([]);
   });
 
@@ -50,7 +52,7 @@ describe.each(SEEDS)("under seed %d", (seed) => {
     const run = after("cut-off", seed, 12, "rule fencing off");
     expect(believers(run.world)).toHaveLength(2);
     expect(broken(run)).toContain("one-effective-primary");
-    expect(noted(run, "overwrote").length).toBeGreaterThan(0);
+    expect(logsNamed(run, "overwrote").length).toBeGreaterThan(0);
   });
 
   test("without a majority two hold the same number, and fencing lets both pass", () => {
@@ -60,39 +62,39 @@ describe.each(SEEDS)("under seed %d", (seed) => {
 
   test("with it nobody takes over alone", () => {
     const run = after("each-alone", seed, 12);
-    expect(noted(run, "took-over")).toEqual([]);
+    expect(logsNamed(run, "took-over")).toEqual([]);
     expect(broken(run)).toEqual([]);
   });
 
   test("one cut makes a second primary only where nobody is asked", () => {
-    expect(noted(after("one-cut", seed, 6), "took-over")).toEqual([]);
+    expect(logsNamed(after("one-cut", seed, 6), "took-over")).toEqual([]);
     const alone = after("one-cut", seed, 6, "rule majority off");
-    expect(noted(alone, "took-over").length).toBeGreaterThan(0);
+    expect(logsNamed(alone, "took-over").length).toBeGreaterThan(0);
     expect(broken(alone)).toEqual([]);
   });
 
   test("a nap ends at the disk, or at the first heartbeat of the next one", () => {
     const run = after("nap", seed, 9);
     expect(believers(run.world)).toHaveLength(1);
-    expect(noted(run, "took-over").length).toBeGreaterThan(0);
+    expect(logsNamed(run, "took-over").length).toBeGreaterThan(0);
     expect(broken(run)).toEqual([]);
   });
 
   test("a primary without its disk resigns, and another takes over", () => {
     const run = after("disk-away", seed, 9);
-    expect(noted(run, "resigned").length).toBeGreaterThan(0);
-    expect(noted(run, "took-over").length).toBeGreaterThan(0);
+    expect(logsNamed(run, "resigned").length).toBeGreaterThan(0);
+    expect(logsNamed(run, "took-over").length).toBeGreaterThan(0);
     expect(broken(run)).toEqual([]);
   });
 
   test("a failover costs a round of votes and a claim after the silence", () => {
     const run = after("crash-primary", seed, 8);
-    const [took] = noted(run, "took-over");
-    const asked = noted(run, "asks-for-votes").findLast(
+    const [took] = logsNamed(run, "took-over");
+    const voteRequest = logsNamed(run, "asks-for-votes").findLast(
       ({ id, node }) => id < took!.id && node === took!.node,
     )!;
     // Two round trips, between servers and to the disk, and an access of 30 ms, or two where another waits.
-    const round = took!.time - asked.time;
+    const round = took!.time - voteRequest.time;
     expect(round).toBeGreaterThan(2 * (80 + 60) * 1_000);
     expect(round).toBeLessThan(2 * (140 + 100) * 1_000 + 60_000);
   });
@@ -103,7 +105,7 @@ test("who is hasty is back sooner", () => {
     SEEDS.map((seed) => {
       const run = after("crash-primary", seed, 9, `set silence ${silence}`);
       expect(broken(run)).toEqual([]);
-      return noted(run, "took-over")[0]!.time - BEGIN;
+      return logsNamed(run, "took-over")[0]!.time - BEGIN;
     }).reduce((a, b) => a + b);
   const [hasty, usual, patient] = ["600ms", "1200ms", "3s"].map(total);
   expect(hasty).toBeLessThan(usual!);

@@ -27,7 +27,7 @@ import { failoverLegend, failoverRenderers } from "../../protocols/fenced-failov
 import { DISK, SERVER } from "../../protocols/fenced-failover/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { cutOff, eachAlone, nap, primaryIn, SERVERS } from "./presets.ts";
+import { cutOff, isolateAll, pausePrimary, primaryIn, SERVERS } from "./presets.ts";
 import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
@@ -67,14 +67,14 @@ const layout: Readonly<Record<NodeId, Position>> = {
 
 const presets = presetsOf(presetTexts, {
   "crash-primary": ifFound(primaryIn, (primary) => [`crash ${primary}`]),
-  nap: nap,
+  nap: pausePrimary,
   "cut-off": cutOff,
   "one-cut"(world) {
     const primary = primaryIn(world);
     const other = SERVERS.find((id) => id !== primary)!;
     return primary === null ? [] : [`cut ${primary}-${other}`];
   },
-  "each-alone": eachAlone,
+  "each-alone": isolateAll,
   "disk-away": ifFound(primaryIn, (primary) => [`cut ${primary}-disk`]),
 });
 

@@ -3,7 +3,7 @@ import { SECOND } from "#sdk";
 import { emptyScript, type TimedIntervention } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
 import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
-import { standingOf } from "../../protocols/swim/selectors.ts";
+import { believedStatus } from "../../protocols/swim/selectors.ts";
 import { scenario } from "./scenario.ts";
 
 test("a crash is confirmed by everybody, whichever member crashes and whenever", () => {
@@ -17,6 +17,6 @@ test("a crash is confirmed by everybody, whichever member crashes and whenever",
     expect(brokenInvariant(run, 26 * SECOND), `seed ${seed}`).toBe(null);
     for (const { spec, status } of run.world.nodes)
       if (status === "up")
-        expect(standingOf(run.world, spec.id, node), `seed ${seed}`).toBe("confirm");
+        expect(believedStatus(run.world, spec.id, node), `seed ${seed}`).toBe("confirm");
   }
 });

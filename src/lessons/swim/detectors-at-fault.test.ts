@@ -18,9 +18,9 @@ function played(lines: readonly string[], seconds: number): Run {
 }
 
 /** Who has done this to whom. */
-function noted(run: Run, note: string): string[] {
+function logsNamed(run: Run, eventName: string): string[] {
   return [...run.events(1, run.trace.last)].flatMap((event) =>
-    event.type === "log" && event.data.name === note
+    event.type === "log" && event.data.name === eventName
       ? [`${event.node} ${String(event.data.data!["member"])}`]
       : [],
   );
@@ -31,7 +31,7 @@ function accuracyOf({ world }: Run) {
 }
 
 test("a member that reads acks too late accuses others (Lifeguard)", () => {
-  const suspicions = noted(played(["at 2s slow n5 100ms"], 12), "suspects");
+  const suspicions = logsNamed(played(["at 2s slow n5 100ms"], 12), "suspects");
   expect(suspicions.filter((suspicion) => suspicion.startsWith("n5 ")).length).toBeGreaterThan(1);
 });
 
@@ -39,7 +39,7 @@ const HASTY = ["set multiplier 1", "rule incarnation off", "at 2s pause n4", "at
 
 test("a healthy member that is struck off after a short time-out is told, though nothing is promised then", () => {
   const run = played(HASTY, 12);
-  expect(noted(run, "confirms").some((item) => item.endsWith(" n4"))).toBe(true);
+  expect(logsNamed(run, "confirms").some((line) => line.endsWith(" n4"))).toBe(true);
   expect(accuracyOf(run).verdict).toBe("violated");
   const accuracy = scenario.monitors.find(({ id }) => id === "accuracy")!;
   expect(accuracy.guaranteed!(run.world.settings)).toBe(false);
@@ -70,21 +70,21 @@ test("no timer of a suspicion runs on when nobody is suspected", () => {
 
 test("a wall clock that is set back delays no verdict", () => {
   const run = played(["at 2s crash n6", "at 3s clock n1 -60s"], 24);
-  expect([...noted(run, "confirms"), ...noted(run, "hears-failure")]).toContain("n1 n6");
+  expect([...logsNamed(run, "confirms"), ...logsNamed(run, "hears-failure")]).toContain("n1 n6");
 });
 
 test("a suspicion that began under a short time-out is not judged by a long one", () => {
   const short = ["set multiplier 1", "set period 1s", "at 2s pause n8"];
   const run = played([...short, "at 5.5s set multiplier 8", "at 14s resume n8"], 13);
-  expect(noted(run, "confirms").some((item) => item.endsWith(" n8"))).toBe(true);
+  expect(logsNamed(run, "confirms").some((line) => line.endsWith(" n8"))).toBe(true);
   expect(accuracyOf(run).verdict).toBe("unknown");
 });
 
 test("a member that still works off what came while it was slow is not well yet", () => {
   const lines = ["seed 8486", "set order random", "at 5s slow n8 264ms", "at 7s slow n8 0s"];
   const { world } = played(lines, 9.6);
-  const place = scenario.monitors.findIndex(({ id }) => id === "no-false-suspicion");
-  expect(world.results[place]!.verdict).not.toBe("violated");
+  const monitorIndex = scenario.monitors.findIndex(({ id }) => id === "no-false-suspicion");
+  expect(world.results[monitorIndex]!.verdict).not.toBe("violated");
 });
 
 /** A probe of two seconds, most of which n2 was cut off; the period is shortened meanwhile. */
@@ -101,7 +101,7 @@ test("a probe that began under a longer period is judged by all that disturbed i
   const text = ["scenario swim", "seed 132", ...SHORTENED].join("\n");
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(6.7 * SECOND);
-  expect(noted(run, "suspects")).toContain("n6 n2");
+  expect(logsNamed(run, "suspects")).toContain("n6 n2");
   const i = scenario.monitors.findIndex(({ id }) => id === "no-false-suspicion");
   expect(run.world.results[i]!.verdict).toBe("holds");
 });

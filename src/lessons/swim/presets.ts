@@ -4,10 +4,10 @@ import { suspicionTimeout } from "../../protocols/swim/parameters.ts";
 import { presetTexts } from "./text.ts";
 
 /** Long enough to be missed, short enough to refute. */
-const MOMENT = 2.5;
+const SHORT_PAUSE_SECONDS = 2.5;
 
 export function shortPause(world: World): readonly string[] {
-  return ["pause n4", `at ${later(world, MOMENT)} resume n4`];
+  return ["pause n4", `at ${later(world, SHORT_PAUSE_SECONDS)} resume n4`];
 }
 
 /** In seconds: a suspicion that began at once would be over, and some seconds more. */

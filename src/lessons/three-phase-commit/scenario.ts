@@ -40,9 +40,9 @@ const GOODS = ["rooms", "cakes", "bands", "tents", "clowns"];
 /** More than a question and its answer take. */
 const TIMEOUT = 400 * MILLISECOND;
 
-const asking: CoordinatorConfig = { voteTimeout: TIMEOUT, resend: 600 * MILLISECOND };
+const coordinatorConfig: CoordinatorConfig = { voteTimeout: TIMEOUT, resend: 600 * MILLISECOND };
 
-const places = (good: string): ParticipantConfig => ({
+const participantConfig = (good: string): ParticipantConfig => ({
   good,
   places: { [DAY]: 6 },
   free: { [DAY]: 4 },
@@ -72,32 +72,32 @@ function variant({ protocol = PROTOCOLS.three, participants = "3" }: Choices) {
     id: `p${i + 1}`,
     kind: "participant",
     behavior: two ? twoPhaseParticipant : participant,
-    config: places(good),
+    config: participantConfig(good),
   }));
   const tm = two ? twoPhaseCoordinator : coordinator;
-  const spots = shops.length === 3 ? THREE : FIVE;
+  const positions = shops.length === 3 ? THREE : FIVE;
   return {
     nodes: [
-      { id: "tm", kind: "coordinator", behavior: tm, config: asking },
+      { id: "tm", kind: "coordinator", behavior: tm, config: coordinatorConfig },
       ...shops,
       { id: "c1", kind: "client", behavior: bookingClient, config: client },
     ],
     layout: {
       tm: { x: 0.42, y: 0.2 },
       c1: { x: 0.12, y: 0.2 },
-      ...Object.fromEntries(spots.map(([x, y], i) => [`p${i + 1}`, { x, y }])),
+      ...Object.fromEntries(positions.map(([x, y], i) => [`p${i + 1}`, { x, y }])),
     },
     renderers: two ? commitRenderers : renderers,
   } satisfies LessonVariant;
 }
 
-type Spots = readonly (readonly [x: number, y: number])[];
-const THREE: Spots = [
+type Positions = readonly (readonly [x: number, y: number])[];
+const THREE: Positions = [
   [0.2, 0.66],
   [0.62, 0.68],
   [0.8, 0.3],
 ];
-const FIVE: Spots = [
+const FIVE: Positions = [
   [0.12, 0.52],
   [0.32, 0.76],
   [0.62, 0.76],

@@ -5,7 +5,7 @@ import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { tally, type Tried } from "../../protocols/two-generals/metrics.ts";
-import { oddsOf } from "../../protocols/two-generals/probabilities.ts";
+import { outcomeProbabilities } from "../../protocols/two-generals/probabilities.ts";
 import { scenario } from "./scenario.ts";
 import { dawnOf } from "../../protocols/two-generals/schedule.ts";
 
@@ -29,9 +29,9 @@ test.each([
   { loss: 0.1, confirmations: 10, alone: 0.0348678, nobody: 0.651322 },
   { loss: 0.01, confirmations: 10, alone: 0.00904382, nobody: 0.0956179 },
 ])("$loss lost, $confirmations confirmations", ({ loss, confirmations, alone, nobody }) => {
-  const odds = oddsOf(loss, confirmations);
-  expect(odds.alone).toBeCloseTo(alone, 6);
-  expect(odds.nobody).toBeCloseTo(nobody, 6);
+  const probabilities = outcomeProbabilities(loss, confirmations);
+  expect(probabilities.alone).toBeCloseTo(alone, 6);
+  expect(probabilities.nobody).toBeCloseTo(nobody, 6);
   const run = counted(NIGHTS, `set confirmations ${confirmations}`, `loss all ${100 * loss}%`);
   expect(run.both + run.alone + run.nobody).toBe(NIGHTS);
   expect(Math.abs(run.alone / NIGHTS - alone)).toBeLessThan(tolerance(alone));

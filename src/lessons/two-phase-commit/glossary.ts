@@ -1,13 +1,13 @@
 /** The words of transactions that only this lesson's texts use, in English. */
 import type { Term } from "#sdk";
 
-const about = "Transactions";
+const TOPIC = "Transactions";
 
 export const terms: readonly Term[] = [
   {
     id: "transaction",
     term: "transaction",
-    about,
+    about: TOPIC,
     eli5: "Several small things that belong together, such as a room, a cake and a band.",
     expert:
       "A unit of work that takes effect as a whole or not at all. A distributed transaction changes data at several participants.",
@@ -17,7 +17,7 @@ export const terms: readonly Term[] = [
     id: "atomic-commitment",
     term: "atomic commitment",
     also: ["atomic commit"],
-    about,
+    about: TOPIC,
     eli5: "Either everybody does it or nobody does.",
     expert:
       "The problem of reaching one decision, commit or abort, at every participant, where each has a veto. Defined by AC1 to AC5 (Bernstein, Hadzilacos and Goodman 1987).",
@@ -27,7 +27,7 @@ export const terms: readonly Term[] = [
     id: "two-phase-commit",
     term: "two-phase commit",
     also: ["2PC"],
-    about,
+    about: TOPIC,
     eli5: "First ask everybody for a promise, then tell everybody what happens.",
     expert:
       "The oldest protocol for atomic commitment: votes in phase one, the decision in phase two (Gray 1978; Lampson and Sturgis 1976). It may block.",
@@ -37,7 +37,7 @@ export const terms: readonly Term[] = [
     id: "coordinator",
     term: "coordinator",
     also: ["transaction manager"],
-    about,
+    about: TOPIC,
     eli5: "The planner, who asks everybody and says what happens.",
     expert:
       "The process that collects the votes and decides. What it has forced to its log is the decision.",
@@ -47,7 +47,7 @@ export const terms: readonly Term[] = [
     id: "participant",
     term: "participant",
     also: ["resource manager"],
-    about,
+    about: TOPIC,
     eli5: "A shop that is asked whether it can.",
     expert:
       "A process that holds data which the transaction changes; it votes, and obeys the decision.",
@@ -57,7 +57,7 @@ export const terms: readonly Term[] = [
     id: "prepared",
     term: "prepared",
     also: ["in doubt", "uncertain"],
-    about,
+    about: TOPIC,
     eli5: "Having promised, and not knowing yet what happens.",
     expert:
       "The state of a participant from its Yes until it learns the decision. The transaction is then called prepared, or in doubt.",
@@ -67,7 +67,7 @@ export const terms: readonly Term[] = [
     id: "blocking",
     term: "blocking",
     also: ["blocked"],
-    about,
+    about: TOPIC,
     eli5: "Standing there with a key in the hand because nobody says what to do.",
     expert:
       "Having to wait for another process’s recovery before one can decide, and holding one’s locks meanwhile.",
@@ -76,7 +76,7 @@ export const terms: readonly Term[] = [
   {
     id: "lock",
     term: "lock",
-    about,
+    about: TOPIC,
     eli5: "A key: as long as one has it, nobody else gets at the thing.",
     expert:
       "A participant’s exclusive hold on the data that a transaction changes. Once it has voted Yes it keeps the lock until it knows the decision.",
@@ -86,7 +86,7 @@ export const terms: readonly Term[] = [
     id: "write-ahead-log",
     term: "write-ahead log",
     also: ["WAL"],
-    about,
+    about: TOPIC,
     eli5: "The book: first write it down, then say it.",
     expert:
       "A durable sequence of records, forced to disk before the action or the message that depends on it.",
@@ -95,7 +95,7 @@ export const terms: readonly Term[] = [
   {
     id: "unilateral-abort",
     term: "unilateral abort",
-    about,
+    about: TOPIC,
     eli5: "Calling it off alone, which one may do as long as one has not promised.",
     expert: "A participant’s right to abort by itself, which it gives up with its Yes.",
     related: ["participant", "prepared"],
@@ -104,7 +104,7 @@ export const terms: readonly Term[] = [
     id: "cooperative-termination",
     term: "cooperative termination",
     also: ["cooperative termination protocol"],
-    about,
+    about: TOPIC,
     eli5: "Asking each other when the planner sleeps.",
     expert:
       "A prepared participant asks the others: one that knows the decision tells it, one that has not voted aborts, one that is prepared, too, cannot help.",
@@ -113,7 +113,7 @@ export const terms: readonly Term[] = [
   {
     id: "heuristic-decision",
     term: "heuristic decision",
-    about,
+    about: TOPIC,
     eli5: "Deciding alone although one had promised to wait.",
     expert:
       "A decision that a participant takes while it is prepared, by itself or by an operator’s hand, to free its locks. The outcome may be mixed.",
@@ -122,7 +122,7 @@ export const terms: readonly Term[] = [
   {
     id: "presumed-abort",
     term: "presumed abort",
-    about,
+    about: TOPIC,
     eli5: "What does not stand in the book is off.",
     expert:
       "A variant in which a coordinator that knows nothing of a transaction answers abort, so that aborts need no acknowledgement and no forced record (Mohan, Lindsay and Obermarck 1986).",

@@ -19,7 +19,8 @@ testLesson(scenario, {
       expect(preparedOf(participant), `seed ${seed}: ${participant.id} is in doubt`).toEqual([]);
       return [participant.free];
     });
-    for (const item of free) expect(item, `seed ${seed}: everything or nothing`).toEqual(free[0]);
+    for (const remaining of free)
+      expect(remaining, `seed ${seed}: everything or nothing`).toEqual(free[0]);
     const { transactions } = coordinatorIn(run.world.node("tm"))!;
     expect(
       transactions.filter(({ ended }) => !ended),

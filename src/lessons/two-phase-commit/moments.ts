@@ -34,7 +34,7 @@ export function bookingFrom(world: World): Booking | null {
     lines: [
       ...(parameters["workload"] === "off" ? [] : ["set workload off"]),
       ...((parameters["unwilling"] ?? "nobody") === "nobody" ? [] : ["set unwilling nobody"]),
-      `${at(0)} client c1 ${possible(world)}`,
+      `${at(0)} client c1 ${feasibleOperation(world)}`,
     ],
     at,
   };
@@ -47,7 +47,7 @@ const DAY = "mon";
 const UNDER_WAY = 2;
 
 /** What no participant has to refuse: to book the day, or to cancel a booking when little is left. */
-function possible({ nodes }: World): string {
+function feasibleOperation({ nodes }: World): string {
   const left = nodes.flatMap((node) => participantIn(node)?.free[DAY] ?? []);
   return `${Math.min(...left) > UNDER_WAY ? "book" : "cancel"} ${DAY}`;
 }

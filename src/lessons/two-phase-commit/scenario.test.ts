@@ -25,7 +25,7 @@ function after(preset: string, seed: number, ...settings: readonly string[]): Ru
   return run;
 }
 
-function modes(run: Run): readonly string[] {
+function stateNames(run: Run): readonly string[] {
   return run.world.nodes.filter((node) => participantIn(node)).map(({ stateName }) => stateName);
 }
 
@@ -45,14 +45,14 @@ describe.each(SEEDS)("under seed %d", (seed) => {
     "all are blocked, whichever node is asked (%s)",
     (asked) => {
       const run = after("block-everyone", seed, `set termination ${asked}`);
-      expect(modes(run)).toEqual(["prepared.blocked", "prepared.blocked", "prepared.blocked"]);
+      expect(stateNames(run)).toEqual(["prepared.blocked", "prepared.blocked", "prepared.blocked"]);
       expect(broken(run)).toEqual([]);
     },
   );
 
   test("one that knows frees the others, if they may ask it", () => {
     const alone = after("one-is-told", seed);
-    expect(modes(alone)).toEqual(["working", "prepared.blocked", "prepared.blocked"]);
+    expect(stateNames(alone)).toEqual(["working", "prepared.blocked", "prepared.blocked"]);
     const together = after("one-is-told", seed, "set termination cooperative");
     expect(outcomes(together)).toEqual(["commit", "commit", "commit"]);
     expect([...broken(alone), ...broken(together)]).toEqual([]);
@@ -77,7 +77,7 @@ describe.each(SEEDS)("under seed %d", (seed) => {
 
   test("who is tired of waiting is not blocked, and may be wrong", () => {
     const free = after("block-everyone", seed, "rule wait-when-prepared off");
-    expect(modes(free)).toEqual(["working", "working", "working"]);
+    expect(stateNames(free)).toEqual(["working", "working", "working"]);
     expect(broken(free)).toEqual([]);
     const wrong = after("one-is-told", seed, "rule wait-when-prepared off");
     expect(outcomes(wrong)).toEqual(["commit", "abort", "abort"]);

@@ -36,12 +36,12 @@ import { lab } from "./lab.ts";
 
 const DAYS = ["mon", "tue", "wed"];
 
-const asking: CoordinatorConfig = {
+const coordinatorConfig: CoordinatorConfig = {
   voteTimeout: 1_500 * MILLISECOND,
   resend: 600 * MILLISECOND,
 };
 
-function places(good: string): ParticipantConfig {
+function participantConfig(good: string): ParticipantConfig {
   return {
     good,
     places: Object.fromEntries(DAYS.map((day) => [day, 6])),
@@ -64,10 +64,10 @@ const client: BookingClientConfig = {
 };
 
 const nodes: NodeSpec[] = [
-  { id: "tm", kind: "coordinator", behavior: coordinator, config: asking },
-  { id: "p1", kind: "participant", behavior: participant, config: places("rooms") },
-  { id: "p2", kind: "participant", behavior: participant, config: places("cakes") },
-  { id: "p3", kind: "participant", behavior: participant, config: places("bands") },
+  { id: "tm", kind: "coordinator", behavior: coordinator, config: coordinatorConfig },
+  { id: "p1", kind: "participant", behavior: participant, config: participantConfig("rooms") },
+  { id: "p2", kind: "participant", behavior: participant, config: participantConfig("cakes") },
+  { id: "p3", kind: "participant", behavior: participant, config: participantConfig("bands") },
   ...group(["c1", "c2"], { kind: "client", behavior: bookingClient, config: client }),
 ];
 
@@ -81,17 +81,17 @@ const layout: Readonly<Record<NodeId, Position>> = {
 };
 
 /** Strikes at moments of a booking of its own. */
-function striking(
-  strikes: (at: Booking["at"]) => readonly string[],
+function duringBooking(
+  faults: (at: Booking["at"]) => readonly string[],
 ): (world: World) => readonly string[] {
   return (world) => {
     const booking = bookingFrom(world);
-    return booking ? [...booking.lines, ...strikes(booking.at)] : [];
+    return booking ? [...booking.lines, ...faults(booking.at)] : [];
   };
 }
 
 /** The coordinator's decision reaches p1 alone, then the coordinator crashes. */
-function tellOnlyOne(at: Booking["at"]): readonly string[] {
+function notifyOnlyOne(at: Booking["at"]): readonly string[] {
   return [
     `${at(PREPARED)} cut tm>p2`,
     `${at(PREPARED)} cut tm>p3`,
@@ -102,13 +102,13 @@ function tellOnlyOne(at: Booking["at"]): readonly string[] {
 }
 
 const presets = presetsOf(presetTexts, {
-  "block-everyone": striking((at) => [`${at(PREPARED)} crash tm`]),
-  "one-is-told": striking(tellOnlyOne),
-  "nap-after-voting": striking((at) => [
+  "block-everyone": duringBooking((at) => [`${at(PREPARED)} crash tm`]),
+  "one-is-told": duringBooking(notifyOnlyOne),
+  "nap-after-voting": duringBooking((at) => [
     `${at(PREPARED)} crash p2`,
     `${at(PREPARED + 40)} restart p2`,
   ]),
-  "nap-after-deciding": striking((at) => [...tellOnlyOne(at), `${at(1_200)} restart tm`]),
+  "nap-after-deciding": duringBooking((at) => [...notifyOnlyOne(at), `${at(1_200)} restart tm`]),
   "same-day": () => ["client c1 book mon", "client c2 book mon"],
 });
 

@@ -10,8 +10,11 @@ testLesson(scenario, {
   settings: (seed) => ({ servers: seed % 4 === 0 ? "5" : "3" }),
   recovered(run, seed) {
     const all = servers.all(run.world);
-    const modes = all.map(({ stateName }) => stateName).toSorted();
-    expect(modes, `seed ${seed}`).toEqual(["broadcast", ...all.slice(1).map(() => "following")]);
+    const stateNames = all.map(({ stateName }) => stateName).toSorted();
+    expect(stateNames, `seed ${seed}`).toEqual([
+      "broadcast",
+      ...all.slice(1).map(() => "following"),
+    ]);
     const [state, ...others] = all.map((node) => servers.memoryOf(node)!.state);
     for (const other of others) expect(other, `seed ${seed}`).toEqual(state);
     // Each change was computed from the one delivered before it, and no number was given out twice.

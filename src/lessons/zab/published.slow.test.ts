@@ -12,7 +12,7 @@ import { scenario } from "./scenario.ts";
 
 const CRASHES = Number(process.env["NETSPLIT_SAMPLE"] ?? 400);
 
-function drill(lines: string, crashes: number) {
+function runExperiment(lines: string, crashes: number) {
   const run = play(scenario, `seed 1; set workload off; set drill on; loss all 30%${lines}`, 0);
   const counted = () => tally(run.world.metrics[0] as Trials);
   while (counted().crashes < crashes) run.seek(run.time + 100 * SECOND);
@@ -20,14 +20,14 @@ function drill(lines: string, crashes: number) {
 }
 
 test("at 30 % loss, the second transaction never survives without the first", () => {
-  const { crashes, secondOnly, verdicts } = drill("", CRASHES);
+  const { crashes, secondOnly, verdicts } = runExperiment("", CRASHES);
   console.log(`second only: ${secondOnly} of ${crashes} crashes, 0 computed`);
   expect(secondOnly).toBe(0);
   expect(verdicts).toEqual(["holds", "holds", "holds"]);
 });
 
 test("the same drill finds it when followers accept gaps", () => {
-  expect(drill("; rule no-gaps off", 100).secondOnly).toBeGreaterThan(0);
+  expect(runExperiment("; rule no-gaps off", 100).secondOnly).toBeGreaterThan(0);
 });
 
 test.each([

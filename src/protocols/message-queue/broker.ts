@@ -19,7 +19,7 @@ import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { exhausted, firstDue, nextOffer, type BrokerContext, type StoredMessage } from "./state.ts";
 
-const kit = listProtocol<
+const builder = listProtocol<
   BrokerContext,
   typeof logEvents,
   QueueMessage,
@@ -31,8 +31,8 @@ const kit = listProtocol<
     "out of memory": ({ queue, config }) => queue.length >= config.memory,
     "the latest receipt": (broker, ack: ConsumerAck) => state.acknowledged(broker, ack) !== null,
     "dead-letter: received too often": (broker) => exhausted(broker) !== null,
-    "a job is ready and a worker asks": (broker, moment: state.Moment) =>
-      nextOffer(broker, moment) !== null,
+    "a job is ready and a worker asks": (broker, input: state.ClockInput) =>
+      nextOffer(broker, input) !== null,
     "something is in flight": (broker) => firstDue(broker) !== null,
     "nothing is in flight": (broker) => firstDue(broker) === null,
   },
@@ -42,13 +42,13 @@ const kit = listProtocol<
     recovery: ({ config }) => config.recovery,
   },
 });
-const { assign, log, send } = kit;
+const { assign, log, send } = builder;
 
-const persist = kit.persist(({ queue, dead, next }) => ({ queue, dead, next }));
+const persist = builder.persist(({ queue, dead, next }) => ({ queue, dead, next }));
 
 /** Answers a producer. */
 const reply = (type: "basic.ack" | "basic.nack") =>
-  kit.reply(
+  builder.reply(
     (_, { body }: Received<SendMessage>) =>
       ({ type, job: body.id }) as PublisherAck | PublisherNack,
   );
@@ -66,7 +66,7 @@ const sizes = ({ queue, dead }: BrokerContext) => ({ depth: queue.length, dead: 
 const idsOf = (messages: readonly StoredMessage[]) =>
   messages.map(({ body }) => body.id).join(", ");
 
-const putAside = {
+const moveToDeadLetter = {
   guard: "dead-letter: received too often",
   actions: [
     log("dead-lettered", (broker) => {
@@ -78,18 +78,18 @@ const putAside = {
   ],
 } as const;
 
-const handOutNext = {
+const deliverNext = {
   guard: "a job is ready and a worker asks",
   target: "watching",
   // Message and note are computed from what the queue is before it has been handed out.
   actions: [
-    send((broker, moment: state.Moment) => {
-      const { worker, messages } = nextOffer(broker, moment)!;
+    send((broker, input: state.ClockInput) => {
+      const { worker, messages } = nextOffer(broker, input)!;
       const deliveries = messages.map((message) => state.deliveryOf(message, broker.settings));
       return { to: worker, message: { type: "ReceiveMessageResult", messages: deliveries } };
     }),
-    log("handed-out", (broker, moment: state.Moment) => {
-      const { worker, messages } = nextOffer(broker, moment)!;
+    log("handed-out", (broker, input: state.ClockInput) => {
+      const { worker, messages } = nextOffer(broker, input)!;
       return {
         worker,
         jobs: idsOf(messages),
@@ -99,13 +99,13 @@ const handOutNext = {
         noAck: !state.waitsForAck(broker.settings),
       };
     }),
-    assign(state.handOut),
+    assign(state.deliver),
     persist,
   ],
 } as const;
 
 /** The broker. `config` of its node is `BrokerConfig`. */
-export const brokerNode = kit.machine({
+export const brokerNode = builder.machine({
   id: "broker",
   context: ({ input }) => state.initialContext(input),
   // What it has written before tells a restart from the first start.
@@ -122,8 +122,8 @@ export const brokerNode = kit.machine({
           { guard: "out of memory", target: "fallen", actions: logSent("fell-over") },
           { actions: [assign(state.accept), persist, reply("basic.ack"), logSent("accepted")] },
         ],
-        ReceiveMessage: { actions: assign(state.ask) },
-        ConnectionClosed: { actions: assign(state.hangUp) },
+        ReceiveMessage: { actions: assign(state.addPoll) },
+        ConnectionClosed: { actions: assign(state.dropPolls) },
         "basic.ack": [
           {
             guard: "the latest receipt",
@@ -149,12 +149,16 @@ export const brokerNode = kit.machine({
       },
       states: {
         idle: {
-          always: [putAside, handOutNext, { guard: "something is in flight", target: "watching" }],
+          always: [
+            moveToDeadLetter,
+            deliverNext,
+            { guard: "something is in flight", target: "watching" },
+          ],
         },
         watching: {
           always: [
-            putAside,
-            { ...handOutNext, reenter: true },
+            moveToDeadLetter,
+            { ...deliverNext, reenter: true },
             { guard: "nothing is in flight", target: "idle" },
           ],
           after: {
@@ -162,14 +166,14 @@ export const brokerNode = kit.machine({
               target: "watching",
               reenter: true,
               actions: [
-                log("visible-again", (broker, moment: state.Moment) => {
-                  const back = state.due(broker, moment);
+                log("visible-again", (broker, input: state.ClockInput) => {
+                  const back = state.due(broker, input);
                   const workers = new Set(back.map(({ receiver }) => receiver!));
                   return back.length === 0
                     ? null
                     : { jobs: idsOf(back), count: back.length, workers: [...workers].join(", ") };
                 }),
-                assign(state.giveBack),
+                assign(state.requeueExpired),
                 persist,
               ],
             },

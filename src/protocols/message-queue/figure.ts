@@ -6,7 +6,7 @@ import type { logEvents } from "./text.ts";
 const STEP = 5 * SECOND;
 
 /** The broker hides a job from all others while this worker may have it. */
-interface Turn {
+interface Lease {
   readonly job: string;
   readonly worker: NodeId;
   readonly from: Micros;
@@ -14,19 +14,19 @@ interface Turn {
   readonly to: Micros | null;
 }
 
-interface Turns {
-  readonly turns: readonly Turn[];
+interface Leases {
+  readonly turns: readonly Lease[];
   readonly done: readonly { readonly worker: NodeId; readonly at: Micros }[];
 }
 
-function end(state: Turns, jobs: readonly string[], to: Micros): Turns {
-  const turns = state.turns.map((turn) =>
-    turn.to === null && jobs.includes(turn.job) ? { ...turn, to } : turn,
+function end(state: Leases, jobs: readonly string[], to: Micros): Leases {
+  const leases = state.turns.map((lease) =>
+    lease.to === null && jobs.includes(lease.job) ? { ...lease, to } : lease,
   );
-  return { ...state, turns };
+  return { ...state, turns: leases };
 }
 
-export const jobs = defineChecks<typeof logEvents>().defineMetric<Turns>({
+export const jobs = defineChecks<typeof logEvents>().defineMetric<Leases>({
   id: "jobs",
   start: () => ({ turns: [], done: [] }),
   on: {

@@ -3,7 +3,7 @@ import { defineChecks, disksSurvive, violated, type EventId } from "#sdk";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { after, isOpen, type Outcomes } from "./outcomes.ts";
 import { capacityOf } from "./state.ts";
-import { brokerIn, deadOf, isAround, maxReceiveCountIn, queueOf } from "./selectors.ts";
+import { brokerIn, deadOf, isStillLive, maxReceiveCountIn, queueOf } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
@@ -20,7 +20,7 @@ const atLeastOnce = defineInvariant<Outcomes>({
     if (!event) return outcomes;
     const kept = new Set([...queueOf(world), ...deadOf(world)].map(({ body }) => body.id));
     for (const [job, outcome] of outcomes) {
-      if (!isOpen(outcome) || kept.has(job) || isAround(job, world)) continue;
+      if (!isOpen(outcome) || kept.has(job) || isStillLive(job, world)) continue;
       return violated({
         ...verdicts.jobLost(job, event.time),
         nodes: [...new Set([brokerIn(world), ...(event.node === null ? [] : [event.node])])],

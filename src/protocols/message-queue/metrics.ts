@@ -8,7 +8,7 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { remarks, type logEvents } from "./text.ts";
+import { annotations, type logEvents } from "./text.ts";
 import { after, type Outcomes } from "./outcomes.ts";
 import { capacityOf, type StoredMessage } from "./state.ts";
 import { deadOf, queueOf } from "./selectors.ts";
@@ -28,10 +28,10 @@ interface Tally {
 }
 
 /** On the node that the job came from: its name is in the job's. */
-function remarkTwice(job: string, times: number, worker: NodeId, cause: EventId): Annotation {
+function annotateDuplicate(job: string, times: number, worker: NodeId, cause: EventId): Annotation {
   return {
     node: job.slice(0, job.lastIndexOf(".")),
-    ...remarks.doneTwice(job, worker, times),
+    ...annotations.doneTwice(job, worker, times),
     cause,
   };
 }
@@ -54,23 +54,23 @@ export const queueTally = defineChecks<typeof logEvents>().defineMetric<Tally>({
   }),
   on: {
     log: {
-      accepted: (tally, about, event) => ({
+      accepted: (tally, data, event) => ({
         ...tally,
-        outcomes: after.accepted(tally.outcomes, about, event),
+        outcomes: after.accepted(tally.outcomes, data, event),
       }),
       "handed-out": (tally, { again }) =>
         again > 0 ? { ...tally, redeliveries: tally.redeliveries + again } : tally,
-      done(tally, about, { id, node }) {
-        const outcomes = after.done(tally.outcomes, about);
-        const times = outcomes.get(about.job)?.done ?? 0;
+      done(tally, data, { id, node }) {
+        const outcomes = after.done(tally.outcomes, data);
+        const times = outcomes.get(data.job)?.done ?? 0;
         if (times === 0) return tally;
         if (times === 1) return { ...tally, outcomes, done: tally.done + 1 };
-        const remark = remarkTwice(about.job, times, node, id);
-        return { ...tally, outcomes, duplicates: tally.duplicates + 1, remark };
+        const annotation = annotateDuplicate(data.job, times, node, id);
+        return { ...tally, outcomes, duplicates: tally.duplicates + 1, remark: annotation };
       },
-      "dead-lettered": (tally, about) => ({
+      "dead-lettered": (tally, data) => ({
         ...tally,
-        outcomes: after["dead-lettered"](tally.outcomes, about),
+        outcomes: after["dead-lettered"](tally.outcomes, data),
       }),
     },
   },

@@ -22,7 +22,7 @@ export function isOpen({ done, dead }: JobOutcome): boolean {
   return done === 0 && !dead;
 }
 
-type Told = Readonly<Record<"job", string>>;
+type JobData = Readonly<Record<"job", string>>;
 
 function changed(outcomes: Outcomes, job: string, change: (outcome: JobOutcome) => JobOutcome) {
   const outcome = outcomes.get(job);
@@ -31,14 +31,14 @@ function changed(outcomes: Outcomes, job: string, change: (outcome: JobOutcome) 
 
 /** The outcomes after each note that changes one. */
 export const after = {
-  accepted(outcomes: Outcomes, { job }: Told, { id }: { readonly id: EventId }): Outcomes {
+  accepted(outcomes: Outcomes, { job }: JobData, { id }: { readonly id: EventId }): Outcomes {
     // Sent again, because the answer was lost: the same job lies in the queue once more.
     if (outcomes.has(job)) return outcomes;
     return pruned(new Map(outcomes).set(job, { accepted: id, done: 0, dead: false }));
   },
-  done: (outcomes: Outcomes, { job }: Told): Outcomes =>
+  done: (outcomes: Outcomes, { job }: JobData): Outcomes =>
     changed(outcomes, job, (outcome) => ({ ...outcome, done: outcome.done + 1 })),
-  "dead-lettered": (outcomes: Outcomes, { job }: Told): Outcomes =>
+  "dead-lettered": (outcomes: Outcomes, { job }: JobData): Outcomes =>
     changed(outcomes, job, (outcome) => ({ ...outcome, dead: true })),
 };
 

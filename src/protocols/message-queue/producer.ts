@@ -53,7 +53,11 @@ export interface ProducerContext {
 export const JOB = "job";
 export const POISON = "poison";
 
-const kit = listProtocol<ProducerContext, typeof logEvents, Exclude<QueueMessage, ConsumerAck>>()({
+const builder = listProtocol<
+  ProducerContext,
+  typeof logEvents,
+  Exclude<QueueMessage, ConsumerAck>
+>()({
   guards: {
     "has something to send": ({ waiting }) => waiting.length > 0,
     "at work": ({ settings }) => settings.parameters["workload"] !== "off",
@@ -68,9 +72,9 @@ const kit = listProtocol<ProducerContext, typeof logEvents, Exclude<QueueMessage
     backoff: ({ config }) => config.backoff,
   },
 });
-const { assign, log } = kit;
+const { assign, log } = builder;
 
-const send = kit.send(({ config, job }) => ({
+const send = builder.send(({ config, job }) => ({
   to: config.broker,
   message: { type: "SendMessage", body: job! },
 }));
@@ -84,12 +88,15 @@ const begin = <E extends NodeEvent>(isPoison: (producer: ProducerContext, event:
     return { op, job, attempts: 1, refusals: 0 };
   }),
   // Before it is sent: a number that is forgotten might be used for something else.
-  kit.persist(({ op }) => ({ op })),
-  kit.call(({ op, job }) => ({ op, operation: { f: "send", key: job!.poison ? POISON : JOB } })),
+  builder.persist(({ op }) => ({ op })),
+  builder.call(({ op, job }) => ({
+    op,
+    operation: { f: "send", key: job!.poison ? POISON : JOB },
+  })),
   send,
 ];
 
-const about = ({ job, attempts, refusals }: ProducerContext) => ({
+const logData = ({ job, attempts, refusals }: ProducerContext) => ({
   job: job!.id,
   attempts,
   refusals,
@@ -106,12 +113,12 @@ const busy = {
   "basic.ack": {
     guard: "about this job",
     target: "thinking",
-    actions: [kit.return(({ op }) => ({ op, outcome: "ok" })), assign(() => ({ job: null }))],
+    actions: [builder.return(({ op }) => ({ op, outcome: "ok" })), assign(() => ({ job: null }))],
   },
 } as const;
 
 /** A producer. `config` of its node is `ProducerConfig`. */
-export const producerNode = kit.machine({
+export const producerNode = builder.machine({
   id: "producer",
   context: ({ input }) => ({
     id: input.id,
@@ -161,7 +168,7 @@ export const producerNode = kit.machine({
           target: "held back",
           actions: [
             assign(({ refusals }) => ({ refusals: refusals + 1 })),
-            log("held-back", about),
+            log("held-back", logData),
           ],
         },
       },
@@ -169,7 +176,7 @@ export const producerNode = kit.machine({
         confirmTimeout: {
           target: "handing over",
           reenter: true,
-          actions: [countAttempt, send, log("sends-again", about)],
+          actions: [countAttempt, send, log("sends-again", logData)],
         },
       },
     },

@@ -37,17 +37,18 @@ export function pollsOf(world: World): readonly Poll[] {
 }
 
 /** Whether anybody could still do it, or hand it over once more: a worker, a producer, or a message that arrives. */
-export function isAround(job: string, world: World): boolean {
-  const isIt = ({ body }: { readonly body: { readonly id: string } }): boolean => body.id === job;
+export function isStillLive(job: string, world: World): boolean {
+  const isThisJob = ({ body }: { readonly body: { readonly id: string } }): boolean =>
+    body.id === job;
   return (
     world.nodes.some(
       (node) =>
-        workers.memoryOf(node)?.tasks.some(isIt) || producers.memoryOf(node)?.job?.id === job,
+        workers.memoryOf(node)?.tasks.some(isThisJob) || producers.memoryOf(node)?.job?.id === job,
     ) ||
     (world.arriving() as readonly QueueMessage[]).some(
       (message) =>
-        (message.type === "SendMessage" && isIt(message)) ||
-        (message.type === "ReceiveMessageResult" && message.messages.some(isIt)),
+        (message.type === "SendMessage" && isThisJob(message)) ||
+        (message.type === "ReceiveMessageResult" && message.messages.some(isThisJob)),
     )
   );
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import {
   accept,
   acknowledged,
-  ask,
+  addPoll,
   BACKPRESSURE,
   DEAD_LETTER,
   deadLetter,
@@ -11,8 +11,8 @@ import {
   due,
   exhausted,
   firstDue,
-  giveBack,
-  handOut,
+  requeueExpired,
+  deliver,
   isFull,
   nextOffer,
   remove,
@@ -39,19 +39,24 @@ function having(context: BrokerContext, ...jobs: readonly string[]): BrokerConte
 /** A step at this moment. */
 const at = (monotonic: number) => ({ monotonic, now: monotonic, random: 0 });
 
-function asked(context: BrokerContext, worker: string, most: number, now: number): BrokerContext {
+function afterPoll(
+  context: BrokerContext,
+  worker: string,
+  most: number,
+  now: number,
+): BrokerContext {
   const request = { type: "ReceiveMessage", maxNumberOfMessages: most } as const;
-  return { ...context, ...ask(context, { ...request, ...at(now), from: worker }) };
+  return { ...context, ...addPoll(context, { ...request, ...at(now), from: worker }) };
 }
 
 /** What a worker that asks is handed at once, and the broker afterwards. */
 function given(context: BrokerContext, worker: string, most: number, now: number) {
-  const waiting = asked(context, worker, most, now);
+  const waiting = afterPoll(context, worker, most, now);
   const offer = nextOffer(waiting, at(now));
   return {
     handles:
       offer?.messages.map((message) => deliveryOf(message, context.settings).receiptHandle) ?? [],
-    after: offer ? { ...waiting, ...handOut(waiting, at(now)) } : waiting,
+    after: offer ? { ...waiting, ...deliver(waiting, at(now)) } : waiting,
   };
 }
 
@@ -68,13 +73,13 @@ describe("handing out", () => {
   });
 
   test("the worker that has waited longest gets the next; who asks again goes to the end of the line", () => {
-    const one = asked(asked(broker(), "w1", 1, 0), "w2", 1, 10);
+    const one = afterPoll(afterPoll(broker(), "w1", 1, 0), "w2", 1, 10);
     expect(nextOffer(having(one, "a"), at(20))?.worker).toBe("w1");
-    expect(nextOffer(having(asked(one, "w1", 1, 15), "a"), at(20))?.worker).toBe("w2");
+    expect(nextOffer(having(afterPoll(one, "w1", 1, 15), "a"), at(20))?.worker).toBe("w2");
   });
 
   test("a request is answered no more when its time is over", () => {
-    const waiting = having(asked(broker(), "w1", 1, 0), "a");
+    const waiting = having(afterPoll(broker(), "w1", 1, 0), "a");
     expect(nextOffer(waiting, at(999))?.worker).toBe("w1");
     expect(nextOffer(waiting, at(1_000))).toBeNull();
   });
@@ -86,14 +91,14 @@ describe("visibility", () => {
     expect(given(after, "w2", 1, 10).handles).toEqual(["2#1"]);
     expect(firstDue(after)).toBe(2_000);
     expect(due(after, at(1_999))).toEqual([]);
-    const back = { ...after, ...giveBack(after, at(2_000)) };
+    const back = { ...after, ...requeueExpired(after, at(2_000)) };
     expect(names(back.queue)).toEqual(["a", "b"]);
     expect(given(back, "w2", 1, 2_000).handles).toEqual(["1#2"]);
   });
 
   test("the latest receipt handle counts, also when the message is ready again; an earlier one does not", () => {
     const first = given(having(broker(), "a"), "w1", 1, 0).after;
-    const back = { ...first, ...giveBack(first, at(2_000)) };
+    const back = { ...first, ...requeueExpired(first, at(2_000)) };
     expect({ ...back, ...remove(back, { receiptHandle: "1#1" }) }.queue).toEqual([]);
     const second = given(back, "w2", 1, 2_000).after;
     expect(acknowledged(second, { receiptHandle: "1#1" })).toBeNull();
@@ -114,7 +119,7 @@ describe("bounds", () => {
       for (const now of [0, 2_000, 4_000]) {
         expect(exhausted(context)).toBeNull();
         context = given(context, "w1", 1, now).after;
-        context = { ...context, ...giveBack(context, at(now + 2_000)) };
+        context = { ...context, ...requeueExpired(context, at(now + 2_000)) };
       }
       return context;
     };
@@ -152,7 +157,7 @@ test("whatever happens, each job is in one place, in order, within its bounds, a
             if (!isFull(context)) context = having(context, `j${++sent}`);
             break;
           case "ask":
-            context = asked(context, `w${one.who}`, one.most, now);
+            context = afterPoll(context, `w${one.who}`, one.most, now);
             break;
           case "ack": {
             const handle = handles[one.which % Math.max(1, handles.length)] ?? "";
@@ -166,7 +171,7 @@ test("whatever happens, each job is in one place, in order, within its bounds, a
           }
           case "wait":
             now += one.time;
-            context = { ...context, ...giveBack(context, at(now)) };
+            context = { ...context, ...requeueExpired(context, at(now)) };
             break;
           case "crash": {
             const { queue, dead, next } = context;
@@ -179,7 +184,7 @@ test("whatever happens, each job is in one place, in order, within its bounds, a
           handles.push(
             ...offer.messages.map((message) => deliveryOf(message, context.settings).receiptHandle),
           );
-          context = { ...context, ...handOut(context, at(now)) };
+          context = { ...context, ...deliver(context, at(now)) };
         }
         const everywhere = [...names(context.queue), ...names(context.dead), ...deleted];
         expect(everywhere.toSorted()).toEqual(

@@ -60,7 +60,7 @@ export interface BrokerContext extends BrokerDisk {
 }
 
 /** What moves it at a moment. Timeouts are on disk, so the monotonic clock tells them: it goes on through a crash. */
-export type Moment = Pick<StepInput, "monotonic">;
+export type ClockInput = Pick<StepInput, "monotonic">;
 
 /** Off: a job that is never acknowledged is handed out for ever. */
 export const DEAD_LETTER = "dead-letter";
@@ -100,14 +100,14 @@ export function accept({ queue, next }: BrokerContext, { body }: SendMessage) {
 // ── Handing jobs out ──────────────────────────────────────────────────────────────────────────────────────────
 
 /** A worker's latest request takes the place of an earlier one, at the end of the line. */
-export function ask(broker: BrokerContext, request: Received<ReceiveMessage>) {
+export function addPoll(broker: BrokerContext, request: Received<ReceiveMessage>) {
   const { from: worker, maxNumberOfMessages: most, monotonic } = request;
   const until = monotonic + broker.config.waitTime;
-  return { polls: [...hangUp(broker, request).polls, { worker, most, until }] };
+  return { polls: [...dropPolls(broker, request).polls, { worker, most, until }] };
 }
 
 /** A worker's connection is closed, and its request with it. */
-export function hangUp({ polls }: BrokerContext, { from }: { readonly from: NodeId }) {
+export function dropPolls({ polls }: BrokerContext, { from }: { readonly from: NodeId }) {
   return { polls: polls.filter(({ worker }) => worker !== from) };
 }
 
@@ -125,7 +125,7 @@ export function exhausted({ queue, config, settings }: BrokerContext): StoredMes
 export function deadLetter(broker: BrokerContext) {
   const message = exhausted(broker)!;
   return {
-    queue: broker.queue.filter((candidate) => candidate !== message),
+    queue: broker.queue.filter((queued) => queued !== message),
     dead: [...broker.dead, message],
   };
 }
@@ -139,7 +139,7 @@ export interface Offer {
 /** The oldest ready messages for the worker that has waited longest; null while nobody waits, or nothing is ready. */
 export function nextOffer(
   { queue, polls, settings }: BrokerContext,
-  { monotonic }: Moment,
+  { monotonic }: ClockInput,
 ): Offer | null {
   const poll = polls.find(({ until }) => until > monotonic);
   if (poll === undefined) return null;
@@ -161,14 +161,14 @@ export function visibilityOf({ parameters }: Settings): Micros {
   return parseDuration(parameters["visibility"] ?? "") ?? 0;
 }
 
-export function handOut(broker: BrokerContext, moment: Moment) {
-  const { worker, messages } = nextOffer(broker, moment)!;
+export function deliver(broker: BrokerContext, input: ClockInput) {
+  const { worker, messages } = nextOffer(broker, input)!;
   const handed = new Map(messages.map((message) => [message.id, message]));
   return {
     queue: waitsForAck(broker.settings)
       ? broker.queue.map((message) => handed.get(message.id) ?? message)
       : broker.queue.filter(({ id }) => !handed.has(id)),
-    polls: broker.polls.filter((poll) => poll.worker !== worker && poll.until > moment.monotonic),
+    polls: broker.polls.filter((poll) => poll.worker !== worker && poll.until > input.monotonic),
   };
 }
 
@@ -199,17 +199,17 @@ export function acknowledged({ queue }: BrokerContext, ack: Receipt): StoredMess
 
 export function remove(broker: BrokerContext, ack: Receipt) {
   const message = acknowledged(broker, ack);
-  return { queue: broker.queue.filter((candidate) => candidate !== message) };
+  return { queue: broker.queue.filter((queued) => queued !== message) };
 }
 
 /** Messages in flight whose visibility timeout is over. */
-export function due({ queue }: BrokerContext, { monotonic }: Moment): readonly StoredMessage[] {
+export function due({ queue }: BrokerContext, { monotonic }: ClockInput): readonly StoredMessage[] {
   return queue.filter(({ visibleAt }) => visibleAt !== null && visibleAt <= monotonic);
 }
 
 /** Makes ready again what nobody has acknowledged in time. */
-export function giveBack(broker: BrokerContext, moment: Moment) {
-  const back = due(broker, moment);
+export function requeueExpired(broker: BrokerContext, input: ClockInput) {
+  const back = due(broker, input);
   return {
     queue: broker.queue.map((message) =>
       back.includes(message) ? { ...message, visibleAt: null } : message,

@@ -220,7 +220,7 @@ export const verdicts = {
 
 // What the meters point out on the stage.
 
-export const remarks = {
+export const annotations = {
   doneTwice: (job: string, worker: string, times: number) => ({
     word: "done twice",
     eli5: `Order ${job} has been baked before, and now ${worker} has baked it again.`,

@@ -159,17 +159,17 @@ const brokerRenderer = rendererOf<BrokerContext, BrokerDisk>({
   message,
   view(context, stateName) {
     const { queue, dead, polls, settings } = context;
-    const fallen = stateName === "fallen";
+    const hasFailed = stateName === "fallen";
     const inFlight = queue.filter(({ visibleAt }) => visibleAt !== null).length;
     const capacity = capacityOf(settings);
     return {
-      ...(fallen ? {} : { ringSpan: visibilityOf(settings) }),
-      ...(!fallen && isFull(context) ? { tone: full.tone } : {}),
+      ...(hasFailed ? {} : { ringSpan: visibilityOf(settings) }),
+      ...(!hasFailed && isFull(context) ? { tone: full.tone } : {}),
       badge: {
         text: `${queue.length}/${capacity}`,
         title: `${plural(queue.length, "{n} job", "{n} jobs")} in a queue for ${capacity}`,
       },
-      caption: fallen
+      caption: hasFailed
         ? "out of memory"
         : dead.length === 0
           ? `${queue.length - inFlight} ready, ${inFlight} in flight`

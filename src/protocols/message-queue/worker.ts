@@ -28,7 +28,11 @@ export interface WorkerContext {
   readonly done: number;
 }
 
-const kit = listProtocol<WorkerContext, typeof logEvents, QueueMessage>()({
+const { machine, assign, log, send } = listProtocol<
+  WorkerContext,
+  typeof logEvents,
+  QueueMessage
+>()({
   guards: {
     "poison comes next": ({ tasks }) => tasks[0]?.body.poison === true,
     "has a job": ({ tasks }) => tasks.length > 0,
@@ -39,7 +43,6 @@ const kit = listProtocol<WorkerContext, typeof logEvents, QueueMessage>()({
     waitTime: ({ config }) => config.waitTime,
   },
 });
-const { assign, log, send } = kit;
 
 /** What became of the job at hand. */
 const logTask = (name: "done" | "failed") =>
@@ -50,7 +53,7 @@ const logTask = (name: "done" | "failed") =>
   });
 
 /** A worker. `config` of its node is `WorkerConfig`. */
-export const workerNode = kit.machine({
+export const workerNode = machine({
   id: "worker",
   context: ({ input }) => ({
     config: input.config as WorkerConfig,

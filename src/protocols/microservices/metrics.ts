@@ -184,7 +184,7 @@ export const availability = defineMetric<Downtime>({
     crash: (before, { node, time }) => ({ ...upTo(before, time), down: [...before.down, node] }),
     restart: (before, { node, time }) => ({
       ...upTo(before, time),
-      down: before.down.filter((item) => item !== node),
+      down: before.down.filter((id) => id !== node),
     }),
   },
   read: () => [],

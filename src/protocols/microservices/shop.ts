@@ -70,7 +70,7 @@ function failTask(node: ShopNode, { op, service }: Task, failure: Failure): void
   node.return({ op, outcome, data: { reason: failure.replace("-", " "), answered } });
 }
 
-function refusal(shop: Shop, { service }: Task): Failure | null {
+function rejection(shop: Shop, { service }: Task): Failure | null {
   if (shop.tasks.length >= threadsOf(shop)) return "no-thread";
   const full = service === "recs" && ruleOn(shop, BULKHEAD) && pagesIn(shop) >= PAGE_THREADS;
   return full ? "bulkhead-full" : null;
@@ -81,7 +81,7 @@ function startTask(node: ShopNode, f: string): void {
   const task = taskAt(f === "order" ? "stock" : "recs", op);
   node.assign({ op });
   node.call(op, { f });
-  const failure = refusal(node.context, task);
+  const failure = rejection(node.context, task);
   if (failure) return failTask(node, task, failure);
   node.assign({ tasks: [...node.context.tasks, task] });
   callService(node, task);

@@ -42,6 +42,6 @@ export function inTime(
   if (limit > timeout / 2) return null;
   // M/M/1/K: nearly all that is accepted is in time.
   let full = 1;
-  for (let places = 0; places <= limit; places++) full = (load * full) / (1 + load * full);
+  for (let slots = 0; slots <= limit; slots++) full = (load * full) / (1 + load * full);
   return 1 - full;
 }

@@ -20,13 +20,13 @@ import { speedOf, type ShopMessage } from "./services.ts";
 import { threadsOf } from "./settings.ts";
 import { pagesIn, type Shop } from "./shop.ts";
 
-const ASKS = { stock: "in stock?", pay: "charge", recs: "suggest" };
+const REQUEST_LABELS = { stock: "in stock?", pay: "charge", recs: "suggest" };
 
 const messages: MessageStyles<ShopMessage> = {
   Request: {
     glyph: "triangle",
     tone: "client",
-    label: ({ service }) => ASKS[service],
+    label: ({ service }) => REQUEST_LABELS[service],
     legend: "call for an order",
     varies: ({ service }) => (service === "recs" ? { tone: "candidate" } : {}),
   },

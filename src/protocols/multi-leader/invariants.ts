@@ -11,7 +11,7 @@ import {
   SECOND,
   violated,
 } from "#sdk";
-import { card, lost, type logEvents } from "./text.ts";
+import { invariantInfo, lost, type logEvents } from "./text.ts";
 import { LEADER, rowsIn, type Leader } from "./leader.ts";
 import { byTimestamp, dropped, EMPTY, rowAt, type Row } from "./rows.ts";
 
@@ -22,7 +22,7 @@ const unseen = (all: Row, kept: Row) =>
   dropped(all, kept).find((write) => !kept.some(({ vector }) => hasSeen(vector, write)));
 
 const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
-  ...card,
+  ...invariantInfo,
   guaranteed: (settings) => !byTimestamp(settings),
   assumes: [disksSurvive],
   start: () => null,
@@ -36,9 +36,9 @@ const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
   },
   step(_, step) {
     const [before, after] = [leaders.memoryBefore(step), leaders.memoryOf(step.node)];
-    const got = step.events.find((event) => event.type === "deliver");
-    if (!before || !after || !got || before.received === after.received) return null;
-    for (const [key, arriving] of Object.entries(rowsIn(got.data.message))) {
+    const delivery = step.events.find((event) => event.type === "deliver");
+    if (!before || !after || !delivery || before.received === after.received) return null;
+    for (const [key, arriving] of Object.entries(rowsIn(delivery.data.message))) {
       const kept = rowAt(after.table, key);
       const gone = unseen([...rowAt(before.table, key), ...arriving], kept);
       if (!gone) continue;

@@ -62,9 +62,9 @@ export interface Leader extends Stored, Settings {
   readonly peers: readonly NodeId[];
 }
 
-export const placeOf = (leader: NodeId) => Number(leader.slice(1)) - 1;
+export const leaderIndex = (leader: NodeId) => Number(leader.slice(1)) - 1;
 const receivedFrom = ({ received }: Leader, { from }: ReceivedMessage<"Changes">) =>
-  received[placeOf(from)]!;
+  received[leaderIndex(from)]!;
 const underLoad = ({ parameters }: Leader) => parameters["load"] === "on";
 const hasSiblings = ({ table }: Leader) => Object.values(table[0]!).some((row) => row.length > 1);
 
@@ -155,7 +155,7 @@ const applyChanges = action((node, { from, upTo, rows }: ReceivedMessage<"Change
     if (dropped(row, own).length === 0) node.log("ignored", { key, value: arriving[0]!.value });
     else node.log(row.length > 1 ? "conflict" : "applied", { key, values });
   }
-  node.assign({ table, received: leader.received.with(placeOf(from), upTo) });
+  node.assign({ table, received: leader.received.with(leaderIndex(from), upTo) });
 });
 
 const pull = action((node, changes: ReceivedMessage<"Changes">) => {

@@ -16,7 +16,7 @@ import {
   type World,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { placeOf, rowsIn } from "./leader.ts";
+import { leaderIndex, rowsIn } from "./leader.ts";
 import { leaders } from "./invariants.ts";
 import { byTimestamp, EMPTY, rowAt, withRow, type Table, type Write } from "./rows.ts";
 
@@ -40,7 +40,7 @@ const delays = (world: World) =>
     .slice(1)
     .map((_, i) => longestOf(world.network.link(0, i + 1)!.conditions.latency));
 
-const anew = (world: World, pairs: number) => ({
+const resetWindow = (world: World, pairs: number) => ({
   from: world.time + Math.max(...delays(world)),
   to: 0,
   pairsBefore: pairs,
@@ -63,9 +63,9 @@ function computed(world: World, n: number): number {
 
 export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts>({
   id: "conflicts",
-  start: (world) => ({ recent: EMPTY, pairs: 0, ...anew(world, 0) }),
+  start: (world) => ({ recent: EMPTY, pairs: 0, ...resetWindow(world, 0) }),
   on: {
-    intervention: (state, _, world) => ({ ...state, ...anew(world, state.pairs) }),
+    intervention: (state, _, world) => ({ ...state, ...resetWindow(world, state.pairs) }),
     log: {
       written(state, { key, write }, { node, time }, world) {
         const { received } = leaders.memoryOf(world.node(node))!;
@@ -73,7 +73,7 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
         const missed = earlier.filter(
           (other) =>
             other.tag.by !== node &&
-            other.tag.counter > received[placeOf(other.tag.by)]! &&
+            other.tag.counter > received[leaderIndex(other.tag.by)]! &&
             !hasSeen(write.vector, other),
         );
         const pairs = state.pairs + missed.length;
@@ -118,7 +118,7 @@ const versions = picture("versions", (world) => {
   const line = (label: string, write: Write): TableRow => ({
     label,
     cells: [
-      { text: formatValue(write.value), epoch: placeOf(write.tag.by) + 1 },
+      { text: formatValue(write.value), epoch: leaderIndex(write.tag.by) + 1 },
       ...(stamps
         ? [{ text: `${(write.at / SECOND).toFixed(2)} s` }]
         : names.map((id) => ({ text: String(seenBy([write])[id] ?? 0) }))),

@@ -66,7 +66,7 @@ export const logEvents = {
 
 // What the promise is called, and what is said when it breaks.
 
-export const card = {
+export const invariantInfo = {
   id: "no-write-lost",
   title: "No write is lost silently",
   eli5: "A write is replaced only by one whose leader had seen it.",
@@ -134,7 +134,7 @@ export const parameters: readonly Parameter[] = [
     help: "How many nodes accept writes.",
     values: [
       ...plain("3", "2"),
-      ...plain("10", "100").map((item) => ({ ...item, costly: true as const })),
+      ...plain("10", "100").map((option) => ({ ...option, costly: true as const })),
     ],
     atStart: true,
   },

@@ -14,7 +14,7 @@ import {
   type StateStyle,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import { LEADER, placeOf, type Leader, type LeaderMessage, type Stored } from "./leader.ts";
+import { LEADER, leaderIndex, type Leader, type LeaderMessage, type Stored } from "./leader.ts";
 import { EMPTY, valueOf, type Rows } from "./rows.ts";
 
 const writesIn = (rows: Rows) =>
@@ -49,7 +49,7 @@ function shown({ table = EMPTY, count = 0 }: Partial<Stored>) {
   const writes = writesIn(table[0]!);
   const cells = writes.map(({ text, write, row }): Cell => ({
     text,
-    epoch: placeOf(write.tag.by) + 1,
+    epoch: leaderIndex(write.tag.by) + 1,
     settled: true,
     conflict: row.length > 1,
     title: `written at ${write.tag.by}`,

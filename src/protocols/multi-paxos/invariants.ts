@@ -8,7 +8,7 @@ import {
   type EventId,
   type NodeId,
 } from "#sdk";
-import { oneValueCard, twoValues, type Acceptance, type logEvents } from "./text.ts";
+import { oneValueInfo, twoValues, type Acceptance, type logEvents } from "./text.ts";
 import { phase2Quorum } from "./state.ts";
 
 type Vote = Acceptance & { readonly node: NodeId; readonly event: EventId };
@@ -23,10 +23,10 @@ interface Slot {
 /** The last PAGE² slots, in a ring of pages: a vote copies one page only. */
 type Slots = readonly (readonly (Slot | undefined)[] | undefined)[];
 const PAGE = 64;
-const placeOf = (slot: number) => [Math.floor(slot / PAGE) % PAGE, slot % PAGE] as const;
+const slotPath = (slot: number) => [Math.floor(slot / PAGE) % PAGE, slot % PAGE] as const;
 
 function withSlot(slots: Slots, slot: Slot): Slots {
-  const [page, line] = placeOf(slot.slot);
+  const [page, line] = slotPath(slot.slot);
   const [pages, lines] = [slots.slice(), slots[page]?.slice() ?? []];
   lines[line] = slot;
   pages[page] = lines;
@@ -35,14 +35,14 @@ function withSlot(slots: Slots, slot: Slot): Slots {
 
 /** Judged from the acceptors' votes: a value is chosen whether anybody knows it or not. */
 const oneValue = defineChecks<typeof logEvents>().defineInvariant<Slots>({
-  ...oneValueCard,
+  ...oneValueInfo,
   assumes: [disksSurvive],
   start: () => [],
   on: {
     log: {
       accepted(slots, accepted, { node, id: event }, { settings }) {
         const { slot, ballot, id } = accepted;
-        const [page, line] = placeOf(slot);
+        const [page, line] = slotPath(slot);
         const known = slots[page]?.[line];
         const { votes = [], chosen = null } = known?.slot === slot ? known : {};
         if (chosen?.[0]!.id === id) return slots;
@@ -56,8 +56,8 @@ const oneValue = defineChecks<typeof logEvents>().defineInvariant<Slots>({
         const both = [...chosen, ...quorum];
         return violated({
           ...twoValues(chosen[0]!, vote),
-          nodes: [...new Set(both.map((other) => other.node))],
-          events: both.map((other) => other.event),
+          nodes: [...new Set(both.map((vote) => vote.node))],
+          events: both.map((vote) => vote.event),
         });
       },
     },
@@ -65,6 +65,6 @@ const oneValue = defineChecks<typeof logEvents>().defineInvariant<Slots>({
 });
 
 /** It is promised from the start under all settings, so no values are left over from a time without the promise. */
-const likeOneCopy = linearizable({ invariant: () => "multi-paxos", present: () => new Map() });
+const linearizability = linearizable({ invariant: () => "multi-paxos", present: () => new Map() });
 
-export const monitors = [oneValue, assuming(likeOneCopy, disksSurvive)];
+export const monitors = [oneValue, assuming(linearizability, disksSurvive)];

@@ -92,11 +92,14 @@ export function withChosen(log: Log, { entries, snapshot }: Excerpt): Log {
 }
 
 /** Applies chosen slots up to the first gap. `each` sees every command with the state machine after it. */
-export function applyChosen(log: Log, each: (command: Command, after: StateMachine) => void): Log {
+export function applyChosen(
+  log: Log,
+  onApply: (command: Command, after: StateMachine) => void,
+): Log {
   let { machine } = log;
   for (let next; (next = entryAt(log, machine.applied + 1))?.chosen;) {
     machine = applied(machine, next.command);
-    each(next.command, machine);
+    onApply(next.command, machine);
   }
   if (machine === log.machine) return log;
   return truncated(log, Math.max(log.base, machine.applied - KEPT), machine);

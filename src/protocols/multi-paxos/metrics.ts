@@ -106,9 +106,9 @@ export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
 });
 
 /** The first accept must miss all servers of the next phase 1 quorum, and the second must not. */
-export const drill = drillMetric("Multi-Paxos", (loss, { settings }) => {
+export const crashExperiment = drillMetric("Multi-Paxos", (loss, { settings }) => {
   const missed = loss ** phase1Quorum(settings);
   return missed * (1 - missed);
 });
 
-export const metrics = [gap, logs, drill];
+export const metrics = [gap, logs, crashExperiment];

@@ -129,7 +129,7 @@ function sendAccepts(node: PaxosNode, proposal: Proposal): Proposal {
 function track(node: PaxosNode, proposal: Proposal): void {
   const { slot, command, acceptors, tries } = proposal;
   const { proposals, peers, promised: ballot } = node.context;
-  const others = proposals.filter((candidate) => candidate.slot !== slot);
+  const others = proposals.filter((entry) => entry.slot !== slot);
   const chosen = acceptors.length >= phase2Quorum(node.context);
   node.assign({ proposals: chosen ? others : [...others, proposal] });
   if (!chosen) return;
@@ -143,7 +143,7 @@ function track(node: PaxosNode, proposal: Proposal): void {
 }
 
 export function count(node: PaxosNode, { from, slot }: ReceivedMessage<"Accepted">): void {
-  const proposal = node.context.proposals.find((candidate) => candidate.slot === slot);
+  const proposal = node.context.proposals.find((entry) => entry.slot === slot);
   if (proposal && !proposal.acceptors.includes(from))
     track(node, { ...proposal, acceptors: [...proposal.acceptors, from] });
 }

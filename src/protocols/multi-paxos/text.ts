@@ -86,7 +86,7 @@ export const logEvents = {
 
 // What the log's promise is called, and what is said when it breaks.
 
-export const oneValueCard = {
+export const oneValueInfo = {
   id: "one-value-per-slot",
   title: "One value per slot",
   eli5: "Once a command is chosen for a slot, no other command is chosen for it.",

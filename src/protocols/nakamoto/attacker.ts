@@ -52,7 +52,11 @@ function startOver({ coin }: AttackerContext) {
   return { coin: coin + 1, secret: [], delivered: null };
 }
 
-const kit = listProtocol<AttackerContext, typeof logEvents, NakamotoMessage>()({
+const { machine, assign, learnSettings, log, persist, restart, sendEach } = listProtocol<
+  AttackerContext,
+  typeof logEvents,
+  NakamotoMessage
+>()({
   guards: {
     ...peer.peerGuards,
     "no hash power": ({ settings }) => shareIn(settings) === 0,
@@ -71,7 +75,6 @@ const kit = listProtocol<AttackerContext, typeof logEvents, NakamotoMessage>()({
     mining: ({ settings }, random) => resultTime(settings, shareIn(settings), random),
   },
 });
-const { assign, learnSettings, log, persist, restart, sendEach } = kit;
 
 /** Pays, as anybody would: its neighbours hear of it, and the shop itself. */
 function payment({ config, coin }: AttackerContext) {
@@ -91,7 +94,7 @@ const race = (attacker: AttackerContext) => ({
 });
 
 /** A miner that spends its coins twice. `config` of its node is {@link AttackerConfig}. */
-export const attackerNode = kit.machine({
+export const attackerNode = machine({
   id: "attacker",
   context: ({ input }) => {
     // What was secret is lost in a crash; that coin is spent.
@@ -122,7 +125,7 @@ export const attackerNode = kit.machine({
   }),
   states: {
     joining: {
-      entry: peer.askAround,
+      entry: peer.requestBlocksFromNeighbors,
       after: { joining: [{ guard: "hash power", target: "attacking" }, { target: "watching" }] },
     },
     watching: { always: { guard: "hash power", target: "attacking" } },

@@ -8,7 +8,7 @@ export const GENESIS: BlockId = "genesis";
 /** How many blocks below its tip a peer keeps, as a pruned node of Bitcoin Core does. A longer branch cannot be gone back on. */
 const KEPT = 288;
 /** They are let go at every height that is a multiple of this. */
-const SHEAF = 32;
+const PRUNE_INTERVAL = 32;
 /** More blocks than this are not sent in one answer; Bitcoin's own limit. */
 const MAX_SENT = 500;
 
@@ -174,7 +174,7 @@ export function branches(
 function pruned(chain: Chain): Chain {
   const height = heightOf(chain);
   const floor = height - KEPT;
-  if (floor <= 0 || height % SHEAF !== 0) return chain;
+  if (floor <= 0 || height % PRUNE_INTERVAL !== 0) return chain;
   const kept = Object.entries(chain.blocks).filter(([, { height }]) => height >= floor);
   return { ...chain, blocks: Object.fromEntries(kept) };
 }

@@ -102,7 +102,7 @@ export const blockTree = defineMetric<Found>({
         }),
       ],
       ...(key.length === 0 ? {} : { key: key.join(" · ") }),
-      ...standingOf(world),
+      ...saleCaption(world),
     };
   },
 });
@@ -114,7 +114,7 @@ function* downTo(tip: BlockId, blocks: readonly Block[]): Generator<BlockId> {
 }
 
 /** How the last sale stands with the shop. */
-function standingOf(world: World): { readonly below?: string } {
+function saleCaption(world: World): { readonly below?: string } {
   const shop = shops.memoryOf(shops.one(world));
   const sale = shop?.sales.at(-1);
   if (!shop || !sale) return {};

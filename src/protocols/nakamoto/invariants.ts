@@ -185,7 +185,7 @@ export const paymentsStay = defineMonitor<Sold>({
     };
     // Each payment is told once.
     const accepted = next.accepted.filter((sale) => sale !== lost);
-    const reason = excuseFor(lost, synchrony, world);
+    const reason = outOfModelReason(lost, synchrony, world);
     if (reason === null) return { ...next, accepted, result };
     // What was broken before stays broken.
     return next.result.verdict === "violated"
@@ -196,7 +196,7 @@ export const paymentsStay = defineMonitor<Sold>({
 });
 
 /** Why nothing was guaranteed for a payment; null where it was, or where the settings say that nothing is. */
-function excuseFor({ deep }: Accepted, synchrony: Synchrony, world: World): string | null {
+function outOfModelReason({ deep }: Accepted, synchrony: Synchrony, world: World): string | null {
   if (!isDeepEnough(world.settings)) return null;
   if (!isSynchronous(synchrony, world))
     return "But blocks did not reach everybody in time: a node that hears only a part of the miners compares the attacker with these. Nothing was guaranteed.";

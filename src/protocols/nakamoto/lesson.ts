@@ -1,6 +1,6 @@
 /** What the settings of a lesson mean, and what may be promised under them. */
 import { MILLISECOND, parseDuration, ruleOn, type Micros, type Settings } from "#sdk";
-import { effectiveShare, forkOdds, rosenfeldOdds } from "./probabilities.ts";
+import { effectiveShare, forkProbability, rosenfeldProbability } from "./probabilities.ts";
 
 /** Off: a peer stays on the branch that it saw first, whatever others have. */
 export const LONGEST_CHAIN = "longest-chain";
@@ -53,7 +53,7 @@ export function riskIn(settings: Settings): number {
   const [interval, delay] = [intervalIn(settings), HOPS * delayIn(settings)];
   const share = effectiveShare(shareIn(settings), interval, delay);
   const depth = depthIn(settings);
-  return rosenfeldOdds(share, depth) + forkOdds(interval, delay, depth);
+  return rosenfeldProbability(share, depth) + forkProbability(interval, delay, depth);
 }
 
 /** Whether bad luck alone is too rare to count on, and luck that a hand gives out (`fire`) a few times does not reach so deep. */

@@ -15,7 +15,7 @@ import { heightOf } from "./chain.ts";
 import { COUNTED, COUNTED_SHARE } from "./precomputed.ts";
 import { awaitedIn, intervalIn, shareIn } from "./lesson.ts";
 import type { logEvents } from "./text.ts";
-import { rosenfeldOdds, whitepaperOdds } from "./probabilities.ts";
+import { rosenfeldProbability, whitepaperProbability } from "./probabilities.ts";
 import { honestChains } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -67,8 +67,8 @@ export const chainMetric = defineMetric<Growing>({
         : { ...growing, interval, last: time, gaps: [] };
     },
     log: {
-      found: (growing, about, event) => ({
-        ...timed(growing, about, event),
+      found: (growing, data, event) => ({
+        ...timed(growing, data, event),
         found: growing.found + 1,
       }),
       attacks: timed,
@@ -192,19 +192,19 @@ const endedAs =
 /** Up to so many confirmations the published odds are drawn. */
 const MAX_CONFIRMATIONS = 12;
 
-function asPercentage(odds: number): number {
-  return Math.round(10_000 * odds) / 100;
+function asPercentage(probability: number): number {
+  return Math.round(10_000 * probability) / 100;
 }
 
 /** What a paper says of an attack: a percentage, or the odds against it. */
-function publishedOdds(id: string, paper: string, odds: number): MetricValue {
-  return odds >= 0.01
-    ? metricValue(id, paper, asPercentage(odds), { unit: "%" })
-    : metricValue(id, `to 1: ${paper}`, Math.round((1 - odds) / odds));
+function publishedProbability(id: string, paper: string, probability: number): MetricValue {
+  return probability >= 0.01
+    ? metricValue(id, paper, asPercentage(probability), { unit: "%" })
+    : metricValue(id, `to 1: ${paper}`, Math.round((1 - probability) / probability));
 }
 
 /** Many runs' attacks beside the white paper's odds. */
-const COUNTED_ODDS: Plot = {
+const MEASURED_PROBABILITIES: Plot = {
   id: "counted",
   title: `Attacks that succeed, with ${100 * COUNTED_SHARE} % of the hash power`,
   x: axis("confirmations", { from: 0, to: COUNTED.length }),
@@ -214,7 +214,7 @@ const COUNTED_ODDS: Plot = {
       "whitepaper",
       "white paper",
       "line",
-      COUNTED.map(([z]) => [z, 100 * whitepaperOdds(COUNTED_SHARE, z)]),
+      COUNTED.map(([z]) => [z, 100 * whitepaperProbability(COUNTED_SHARE, z)]),
     ),
     measured(
       "counted",
@@ -276,8 +276,8 @@ export const attackMetric = defineMetric<Attacks>({
       ...(share === 0
         ? []
         : [
-            publishedOdds("rosenfeld", "Rosenfeld", rosenfeldOdds(share, awaited)),
-            publishedOdds("whitepaper", "whitepaper", whitepaperOdds(share, awaited)),
+            publishedProbability("rosenfeld", "Rosenfeld", rosenfeldProbability(share, awaited)),
+            publishedProbability("whitepaper", "whitepaper", whitepaperProbability(share, awaited)),
           ]),
     ];
   },
@@ -285,7 +285,7 @@ export const attackMetric = defineMetric<Attacks>({
     const succeeded = Object.entries(tallies).map(
       ([z, { won, lost }]) => [Number(z), (100 * won) / (won + lost)] as const,
     );
-    const odds = (f: (q: number, z: number) => number) =>
+    const probabilityBy = (f: (q: number, z: number) => number) =>
       Array.from(
         { length: share === 0 ? 0 : MAX_CONFIRMATIONS + 1 },
         (_, z) => [z, 100 * f(share, z)] as const,
@@ -298,11 +298,11 @@ export const attackMetric = defineMetric<Attacks>({
         y: axis("attacks that succeed", { unit: "%", from: 0, to: 100 }),
         series: [
           measured("measured", "this run", "points", succeeded),
-          published("whitepaper", "Nakamoto 2008", "line", odds(whitepaperOdds)),
-          published("rosenfeld", "Rosenfeld 2014", "points", odds(rosenfeldOdds)),
+          published("whitepaper", "Nakamoto 2008", "line", probabilityBy(whitepaperProbability)),
+          published("rosenfeld", "Rosenfeld 2014", "points", probabilityBy(rosenfeldProbability)),
         ],
       },
-      ...(share === COUNTED_SHARE ? [COUNTED_ODDS] : []),
+      ...(share === COUNTED_SHARE ? [MEASURED_PROBABILITIES] : []),
     ];
   },
 });

@@ -37,7 +37,7 @@ export const minerNode = machine({
     ...peer.peerEvents({ blocks: [], payment: [] }),
   },
   states: {
-    joining: { entry: peer.askAround, after: { joining: { target: "mining" } } },
+    joining: { entry: peer.requestBlocksFromNeighbors, after: { joining: { target: "mining" } } },
     mining: {
       after: {
         mining: {

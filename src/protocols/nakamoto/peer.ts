@@ -65,12 +65,15 @@ export function grow({ chain, settings }: PeerContext, blocks: readonly Block[])
   return grown(chain, blocks, followsMostWork(settings));
 }
 
-const kit = listProtocol<PeerContext, typeof logEvents, PeerMessage>()({ guards: {}, delays: {} });
-const { log, persist, send, sendEach } = kit;
+const { log, persist, send, sendEach, assign } = listProtocol<
+  PeerContext,
+  typeof logEvents,
+  PeerMessage
+>()({ guards: {}, delays: {} });
 
 /** Fits the charts of peers that remember more, too. */
 const change = <M>(f: (peer: PeerContext, message: M) => Partial<PeerContext>) =>
-  kit.assign(f) as never;
+  assign(f) as never;
 
 export const peerGuards = {
   news: ({ chain }: PeerContext, { blocks }: Blocks) => blocks.some(({ id }) => !knows(chain, id)),
@@ -144,7 +147,7 @@ export const peerEvents = <A extends readonly object[], B extends readonly objec
   }) as const;
 
 /** Asks all neighbours how far they are. A peer that comes back says how much of the chain its disk has kept. */
-export const askAround = [
+export const requestBlocksFromNeighbors = [
   sendEach(({ chain, config }) => {
     const message: GetBlocks = { type: "GetBlocks", want: null, have: locator(chain) };
     return config.neighbors.map((to) => ({ to, message }));

@@ -19,7 +19,7 @@ function power(base: number, exponent: number): number {
 }
 
 /** Nakamoto's P (2008 §11). @param q the attacker's share, 0 to 1. @param z confirmations. */
-export function whitepaperOdds(q: number, z: number): number {
+export function whitepaperProbability(q: number, z: number): number {
   if (q <= 0) return z === 0 ? 1 : 0;
   if (q >= 0.5) return 1;
   const lambda = (z * q) / (1 - q);
@@ -33,7 +33,7 @@ export function whitepaperOdds(q: number, z: number): number {
 }
 
 /** Rosenfeld's r (2014 §4): the exact value when blocks travel at once and the attacker never gives up. */
-export function rosenfeldOdds(q: number, z: number): number {
+export function rosenfeldProbability(q: number, z: number): number {
   if (z === 0 || q >= 0.5) return 1;
   const p = 1 - q;
   // Terms of the negative binomial: so many secret blocks before the z-th honest one.
@@ -49,31 +49,31 @@ export function rosenfeldOdds(q: number, z: number): number {
 }
 
 /** The same for an attacker who gives up when the secret branch is `patience` blocks behind the public one. */
-export function impatientOdds(q: number, z: number, maxDeficit: number): number {
+export function boundedDeficitProbability(q: number, z: number, maxDeficit: number): number {
   if (z === 0) return 1;
   if (q <= 0) return 0;
   const p = 1 - q;
   // More of a lead than this is not lost again in z blocks.
   const most = z + 2;
-  let odds = new Map<number, number>([[1, 1]]);
+  let distribution = new Map<number, number>([[1, 1]]);
   for (let honest = 0; honest < z; honest++) {
     const next = new Map<number, number>();
-    const come = (lead: number, chance: number): void => {
-      if (lead > -maxDeficit) next.set(lead, (next.get(lead) ?? 0) + chance);
+    const addProbability = (lead: number, probability: number): void => {
+      if (lead > -maxDeficit) next.set(lead, (next.get(lead) ?? 0) + probability);
     };
-    for (const [lead, chance] of odds) {
-      let left = chance;
+    for (const [lead, probability] of distribution) {
+      let left = probability;
       for (let at = lead; at < most; at++) {
-        come(at - 1, left * p);
+        addProbability(at - 1, left * p);
         left *= q;
       }
-      come(most - 1, left);
+      addProbability(most - 1, left);
     }
-    odds = next;
+    distribution = next;
   }
   let success = 0;
-  for (const [lead, chance] of odds)
-    success += chance * (lead >= 1 ? 1 : ahead(p / q, 1 - lead, lead + maxDeficit));
+  for (const [lead, probability] of distribution)
+    success += probability * (lead >= 1 ? 1 : ahead(p / q, 1 - lead, lead + maxDeficit));
   return success;
 }
 
@@ -99,6 +99,6 @@ export function effectiveShare(q: number, interval: number, delay: number): numb
  * From above, how likely two honest branches from one block both reach a depth: at each height both must be extended within a delay.
  * @param interval mean time between two blocks of all miners. @param delay until all honest miners know a block; the same unit.
  */
-export function forkOdds(interval: number, delay: number, depth: number): number {
+export function forkProbability(interval: number, delay: number, depth: number): number {
   return power(Math.min(1, delay / interval), depth);
 }

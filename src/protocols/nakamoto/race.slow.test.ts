@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { SECOND, type MetricValue } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
-import { impatientOdds, whitepaperOdds } from "./probabilities.ts";
+import { boundedDeficitProbability, whitepaperProbability } from "./probabilities.ts";
 import { networkOf } from "./testing/network.ts";
 import vectors from "./odds.fixture.json";
 
@@ -41,32 +41,38 @@ function attacks(
   return { all, won };
 }
 
-function expectOdds(measured: { readonly all: number; readonly won: number }, odds: number): void {
+function expectProbability(
+  measured: { readonly all: number; readonly won: number },
+  probability: number,
+): void {
   const { all, won } = measured;
-  const error = Math.sqrt((odds * (1 - odds)) / all);
-  expect(Math.abs(won / all - odds), `${won} of ${all}, ${odds} expected`).toBeLessThan(4 * error);
+  const error = Math.sqrt((probability * (1 - probability)) / all);
+  expect(
+    Math.abs(won / all - probability),
+    `${won} of ${all}, ${probability} expected`,
+  ).toBeLessThan(4 * error);
 }
 
 /** Returns Rosenfeld's odds for q = 0.1 and `z` confirmations. */
 function published(z: number): number {
-  const odds: Readonly<Record<number, number>> = vectors["rosenfeld_exact_q0.1"];
-  return odds[z]!;
+  const probabilities: Readonly<Record<number, number>> = vectors["rosenfeld_exact_q0.1"];
+  return probabilities[z]!;
 }
 
 test.each([1, 2, 3])("q = 0.1, z = %d: as Rosenfeld has it", (z) => {
   const measured = attacks("10%", String(z), 10);
   console.info(
-    `q = 0.1, z = ${z}: ${measured.won} of ${measured.all} attacks won, ${(measured.won / measured.all).toFixed(4)}; Rosenfeld ${published(z)}, whitepaper ${whitepaperOdds(0.1, z).toFixed(4)}`,
+    `q = 0.1, z = ${z}: ${measured.won} of ${measured.all} attacks won, ${(measured.won / measured.all).toFixed(4)}; Rosenfeld ${published(z)}, whitepaper ${whitepaperProbability(0.1, z).toFixed(4)}`,
   );
-  expectOdds(measured, published(z));
+  expectProbability(measured, published(z));
 });
 
 test("q = 0.3, z = 2, and giving up three blocks behind: as the walk with two ends has it", () => {
   const measured = attacks("30%", "2", 3);
   console.info(
-    `q = 0.3, z = 2, giving up: ${measured.won} of ${measured.all}, ${(measured.won / measured.all).toFixed(4)}; exact ${impatientOdds(0.3, 2, 3).toFixed(4)}`,
+    `q = 0.3, z = 2, giving up: ${measured.won} of ${measured.all}, ${(measured.won / measured.all).toFixed(4)}; exact ${boundedDeficitProbability(0.3, 2, 3).toFixed(4)}`,
   );
-  expectOdds(measured, impatientOdds(0.3, 2, 3));
+  expectProbability(measured, boundedDeficitProbability(0.3, 2, 3));
 });
 
 test("without confirmations every attack wins: the block is ready before the payment is made", () => {

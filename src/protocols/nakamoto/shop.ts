@@ -72,7 +72,11 @@ function isWaiting({ sales }: ShopContext): boolean {
   return sales.some(({ state }) => state === "unpaid");
 }
 
-const kit = listProtocol<ShopContext, typeof logEvents, NakamotoMessage>()({
+const { machine, assign, persist, sendEach, log, learnSettings } = listProtocol<
+  ShopContext,
+  typeof logEvents,
+  NakamotoMessage
+>()({
   guards: {
     ...peer.peerGuards,
     "waits for confirmations": isWaiting,
@@ -87,9 +91,9 @@ const changedTo =
     changed.find((sale) => sale.state === state) ?? null;
 
 const review = [
-  kit.assign(reviewed),
-  kit.persist(({ sales, changed }) => (changed.length === 0 ? null : { sales })),
-  kit.sendEach(({ chain, changed, config }) =>
+  assign(reviewed),
+  persist(({ sales, changed }) => (changed.length === 0 ? null : { sales })),
+  sendEach(({ chain, changed, config }) =>
     changed
       .filter(({ state }) => state === "delivered")
       .map(({ coin }) => ({
@@ -97,12 +101,12 @@ const review = [
         message: { type: "Goods", coin, height: heightOf(chain) },
       })),
   ),
-  kit.log("delivered", changedTo("delivered")),
-  kit.log("reversed", changedTo("reversed")),
+  log("delivered", changedTo("delivered")),
+  log("reversed", changedTo("reversed")),
 ] as const;
 
 /** The shop. `config` of its node is {@link ShopConfig}. */
-export const shopNode = kit.machine({
+export const shopNode = machine({
   id: "shop",
   context: ({ input }) => ({
     ...peer.initialContext<ShopConfig>(input),
@@ -111,11 +115,11 @@ export const shopNode = kit.machine({
   }),
   initial: "joining",
   on: {
-    settings: { actions: [...kit.learnSettings(), ...review] },
+    settings: { actions: [...learnSettings(), ...review] },
     ...peer.peerEvents({ blocks: review, payment: review }),
   },
   states: {
-    joining: { entry: peer.askAround, after: { joining: { target: "selling" } } },
+    joining: { entry: peer.requestBlocksFromNeighbors, after: { joining: { target: "selling" } } },
     selling: { always: { guard: "waits for confirmations", target: "waiting" } },
     waiting: { always: { guard: "has delivered all", target: "selling" } },
   },

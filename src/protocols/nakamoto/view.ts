@@ -114,12 +114,12 @@ export function markOf(block: Block): "" | "¢" | "↺" {
 function cellOf(block: Block, stale: boolean): Omit<Cell, "settled"> {
   const { height, miner, id, transactions } = block;
   const paid = transactions.map(({ coin, to }) => `coin ${coin} to ${to}`).join(", ");
-  const about = stale ? "stale, on a branch that is not followed" : paid;
+  const description = stale ? "stale, on a branch that is not followed" : paid;
   return {
     text: `${height} ${markOf(block)}`.trim(),
     column: stale ? `${height}′` : String(height),
     epoch: colorOf(miner),
-    title: `Block ${height}, ${id}, found by ${miner}${about && `: ${about}`}`,
+    title: `Block ${height}, ${id}, found by ${miner}${description && `: ${description}`}`,
   };
 }
 

@@ -34,7 +34,7 @@ export function total(
   window = ALERT.short,
 ): number {
   return (counters[service] ?? []).reduce(
-    (sum, item) => sum + (item.at > time - window ? item[what] : 0),
+    (sum, sample) => sum + (sample.at > time - window ? sample[what] : 0),
     0,
   );
 }

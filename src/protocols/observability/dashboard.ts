@@ -39,7 +39,7 @@ function rowsOf(trace: Trace): Waterfall["spans"] {
 const waterfall = (kind: "good" | "bad") =>
   panel(kind, ({ traces }) => {
     const fits = (span: Span) => span.service === FRONT && isBad(span) === (kind === "bad");
-    const trace = traces.findLast((candidate) => candidate.some(fits));
+    const trace = traces.findLast((spans) => spans.some(fits));
     const spans = rowsOf(trace ?? []);
     return {
       type: "waterfall",

@@ -20,17 +20,17 @@ const ORDERS = 16;
 
 /** A promise that compares each span with the first one of its order. */
 function comparing(
-  card: InvariantInfo,
+  info: InvariantInfo,
   differs: (first: Seen, span: Seen) => Pick<Proof, "eli5" | "expert"> | false,
 ) {
-  const opened = (firsts: Firsts, about: Opened, { node, id }: Happened<"log">) => {
-    const [first, span] = [firsts.get(about.order), { node, id, ...about }];
-    if (!first) return remember(firsts, about.order, span, ORDERS);
+  const opened = (firsts: Firsts, data: Opened, { node, id }: Happened<"log">) => {
+    const [first, span] = [firsts.get(data.order), { node, id, ...data }];
+    if (!first) return remember(firsts, data.order, span, ORDERS);
     const why = differs(first, span);
     return why ? violated({ ...why, nodes: [first.node, node], events: [first.id, id] }) : firsts;
   };
   return defineChecks<typeof logEvents>().defineInvariant<Firsts>({
-    ...card,
+    ...info,
     start: () => new Map(),
     on: { log: { "began-trace": opened, "joined-trace": opened } },
   });

@@ -26,7 +26,7 @@ import type {
 } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
-const kit = listProtocol<AcceptorContext, typeof logEvents, PaxosMessage>()({
+const builder = listProtocol<AcceptorContext, typeof logEvents, PaxosMessage>()({
   guards: {
     "asked before": ({ promised }, { number }: Prepare) => number === promised,
     "has promised more": (acceptor, prepare: Prepare) => !state.mayPromise(acceptor, prepare),
@@ -45,9 +45,9 @@ const kit = listProtocol<AcceptorContext, typeof logEvents, PaxosMessage>()({
     },
   },
 });
-const { assign, log, restart, reply, sendEach } = kit;
+const { assign, log, restart, reply, sendEach } = builder;
 
-const persist = kit.persist(state.acceptorDisk);
+const persist = builder.persist(state.acceptorDisk);
 
 // ── Answers ───────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -56,7 +56,7 @@ type Answers = Params<PaxosMessage>["sendEach"];
 /** That it has accepted a proposal, to whom it matters. */
 const acceptedTo = (to: readonly NodeId[], { number, value }: Proposal): Answers => {
   const message: Accepted = { type: "Accepted", number, value };
-  return to.map((item) => ({ to: item, message }));
+  return to.map((receiver) => ({ to: receiver, message }));
 };
 
 const answerPrepare = ({ accepted }: AcceptorContext, { from, number }: Received<Prepare>) => [
@@ -65,7 +65,7 @@ const answerPrepare = ({ accepted }: AcceptorContext, { from, number }: Received
 const answerAccept = ({ learners }: AcceptorContext, accept: Received<Accept>) =>
   acceptedTo([accept.from, ...learners], accept);
 /** Nothing accepted is no answer: silence says as much. */
-const answerAsk = ({ accepted }: AcceptorContext, { from }: Received<Ask>) =>
+const replyToAsk = ({ accepted }: AcceptorContext, { from }: Received<Ask>) =>
   accepted === null ? [] : acceptedTo([from], accepted);
 
 // ── What it does ──────────────────────────────────────────────────────────────────────────────────────────────
@@ -133,7 +133,7 @@ const answerWritten = [
 ] as const;
 
 /** An acceptor. `config` of its node is `AcceptorConfig`. */
-export const acceptor = kit.machine({
+export const acceptor = builder.machine({
   id: "acceptor",
   context: ({ input }) => state.startAcceptor(input),
   initial: "ready",
@@ -145,12 +145,14 @@ export const acceptor = kit.machine({
       {
         guard: "is writing",
         // It leaves when everything written so far is safe.
-        actions: assign((acceptor, ask) => {
+        actions: assign((acceptor, message) => {
           const { due } = acceptor.withheld.at(-1)!;
-          return { withheld: [...acceptor.withheld, { due, sends: answerAsk(acceptor, ask) }] };
+          return {
+            withheld: [...acceptor.withheld, { due, sends: replyToAsk(acceptor, message) }],
+          };
         }),
       },
-      { actions: sendEach(answerAsk) },
+      { actions: sendEach(replyToAsk) },
     ],
     Prepare: [
       // A copy of a request that it has answered.

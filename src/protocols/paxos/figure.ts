@@ -57,7 +57,7 @@ export const ballots = defineMetric<Ballots>({
         const chosen = [...new Set(row.values())].some(
           (value) =>
             value !== null &&
-            [...row.values()].filter((item) => item === value).length >= majority(columns.length),
+            [...row.values()].filter((cell) => cell === value).length >= majority(columns.length),
         );
         return {
           label: String(number),

@@ -132,8 +132,8 @@ test("P2c is judged as the paper words it", () => {
     fc.property(
       fc.record({ number: fc.integer({ min: 1, max: 7 }), value: fc.constantFrom("fig", "kiwi") }),
       accepted,
-      (issued, item) => {
-        expect(isSafe(issued, item)).toBe(safeByTheBook(issued, item));
+      (issued, acceptedLists) => {
+        expect(isSafe(issued, acceptedLists)).toBe(safeByTheBook(issued, acceptedLists));
       },
     ),
   );

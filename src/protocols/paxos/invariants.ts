@@ -24,7 +24,7 @@ import type { Proposal } from "./messages.ts";
 import {
   acceptanceIn,
   acceptors,
-  disturbs,
+  isFault,
   faultless,
   learnedIn,
   learners,
@@ -106,7 +106,7 @@ const validity = defineInvariant<Votes>({
   step(before, step, world) {
     const votes = votesAfter(before, step, world);
     const chosen = votes.chosen[before.chosen.length] ?? learnedIn(step);
-    if (!chosen || isWished(world, chosen.value)) return votes;
+    if (!chosen || isProposersValue(world, chosen.value)) return votes;
     return violated({
       ...verdicts.neverProposed(chosen),
       nodes: [step.node!.spec.id],
@@ -116,7 +116,7 @@ const validity = defineInvariant<Votes>({
 });
 
 /** Whether it is a proposer's own value, be it up or down. */
-function isWished(world: World, value: string): boolean {
+function isProposersValue(world: World, value: string): boolean {
   return proposers
     .all(world)
     .some(({ spec }) => (spec.config as { readonly value: string }).value === value);
@@ -157,7 +157,7 @@ const progress = defineInvariant<Progress>({
   step(state, step, world) {
     let next = state;
     const tried = world.nodes.some((node) => willPropose(node, WITHIN));
-    if (next.since !== world.time && (disturbs(step) || !faultless(world) || !tried))
+    if (next.since !== world.time && (isFault(step) || !faultless(world) || !tried))
       next = { ...next, since: world.time };
     if (next.began === null && (proposers.memoryOf(step.node)?.number ?? 0) > 0)
       next = { ...next, began: world.time };
@@ -202,8 +202,8 @@ interface Proposals {
 const COMPARED = 16;
 
 /** The last ones, with a new one among them. */
-function withNew<T>(all: readonly T[] = [], each: T): readonly T[] {
-  return [...all, each].slice(-COMPARED);
+function withNew<T>(all: readonly T[] = [], element: T): readonly T[] {
+  return [...all, element].slice(-COMPARED);
 }
 
 /**
@@ -227,9 +227,9 @@ export const p2c = defineInvariant<Proposals>({
     const event = causeOf(step);
     if (accepts) accepted = new Map(accepted).set(id, withNew(accepted.get(id), accepts));
     if (proposal) issued = withNew(issued, { ...proposal, proposer: id, event });
-    const each = acceptors.names(world).map((acceptor) => accepted.get(acceptor) ?? []);
+    const acceptedLists = acceptors.names(world).map((acceptor) => accepted.get(acceptor) ?? []);
     const unsafe = issued.find(
-      (one) => (accepts === null || accepts.number < one.number) && !isSafe(one, each),
+      (one) => (accepts === null || accepts.number < one.number) && !isSafe(one, acceptedLists),
     );
     if (!unsafe) return { accepted, issued };
     const { number, value, proposer } = unsafe;

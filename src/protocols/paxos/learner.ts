@@ -72,7 +72,7 @@ function count(learner: LearnerContext, accepted: Received<Accepted>): Partial<L
 const isChosen = (learner: LearnerContext, accepted: Received<Accepted>) =>
   completes(learner, acceptedBy(learner, accepted), accepted.from);
 
-const kit = listProtocol<LearnerContext, typeof logEvents, PaxosMessage>()({
+const builder = listProtocol<LearnerContext, typeof logEvents, PaxosMessage>()({
   guards: {
     "knows already": ({ learned }) => learned !== null,
     "majority has accepted": isChosen,
@@ -83,10 +83,10 @@ const kit = listProtocol<LearnerContext, typeof logEvents, PaxosMessage>()({
   },
   delays: { ask: ({ config }) => config.ask },
 });
-const { broadcast, assign, log, restart } = kit;
+const { broadcast, assign, log, restart } = builder;
 
 const countAcceptance = assign(count);
-const persist = kit.persist(({ learned, contradicted }) => ({ learned, contradicted }));
+const persist = builder.persist(({ learned, contradicted }) => ({ learned, contradicted }));
 const chosen = (learner: LearnerContext, { number, value }: Accepted) => ({
   number,
   value,
@@ -94,7 +94,7 @@ const chosen = (learner: LearnerContext, { number, value }: Accepted) => ({
 });
 
 /** A learner. `config` of its node is `LearnerConfig`. */
-export const learner = kit.machine({
+export const learner = builder.machine({
   id: "learner",
   context: ({ input }) => start(input),
   initial: "learning",

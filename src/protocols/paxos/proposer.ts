@@ -19,7 +19,11 @@ import { binding, type ProposerContext } from "./proposer-state.ts";
 const ofOtherRound = (proposer: ProposerContext, { number }: Promised | Accepted | Nack) =>
   number !== proposer.number;
 
-const kit = listProtocol<ProposerContext, typeof logEvents, PaxosMessage>()({
+const { machine, broadcast, assign, log, persist } = listProtocol<
+  ProposerContext,
+  typeof logEvents,
+  PaxosMessage
+>()({
   guards: {
     "other round's promise": ofOtherRound,
     "majority has promised": (proposer, { from }: Received<Promised>) =>
@@ -41,7 +45,6 @@ const kit = listProtocol<ProposerContext, typeof logEvents, PaxosMessage>()({
     again: ({ config }) => config.again,
   },
 });
-const { broadcast, assign, log, persist } = kit;
 
 const takePromise = assign(state.takePromise);
 const takeAccepted = assign(
@@ -80,7 +83,7 @@ const timedOut = giveUp(
 );
 
 /** A proposer. `config` of its node is `ProposerConfig`. */
-export const proposer = kit.machine({
+export const proposer = machine({
   id: "proposer",
   context: ({ input }) => state.startProposer(input),
   initial: "idle",

@@ -56,11 +56,11 @@ export function willPropose(node: NodeState, within: Micros): boolean {
 
 // ── Whether anything is wrong ─────────────────────────────────────────────────────────────────────────────────
 
-const DISTURBANCES = new Set(["crash", "restart", "pause", "resume", "drop", "intervention"]);
+const FAULT_TYPES = new Set(["crash", "restart", "pause", "resume", "drop", "intervention"]);
 
 /** Whether a step is a failure, or a hand's that may be one. */
-export function disturbs({ events }: StepView): boolean {
-  return events.some(({ type }) => DISTURBANCES.has(type));
+export function isFault({ events }: StepView): boolean {
+  return events.some(({ type }) => FAULT_TYPES.has(type));
 }
 
 /** Nothing is wrong, and a request, its writing and its answer take less than a proposer's patience. */

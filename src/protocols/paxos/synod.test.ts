@@ -31,8 +31,8 @@ const proposers = fc.integer({ min: 1, max: 7 });
 describe("numbers", () => {
   test("the next is the lowest above that is the proposer’s own", () => {
     fc.assert(
-      fc.property(number, proposers, fc.nat(6), (above, count, place) => {
-        const index = place % count;
+      fc.property(number, proposers, fc.nat(6), (above, count, draw) => {
+        const index = draw % count;
         const next = nextBallot(above, index, count);
         const own = (n: number) => n > 0 && (n - 1) % count === index;
         expect(next).toBeGreaterThan(above);
@@ -58,9 +58,10 @@ describe("numbers", () => {
     fc.assert(
       fc.property(fc.array(proposal), (all) => {
         const highest = highestOf(all);
-        if (highest === null) expect(all.every((item) => item === null)).toBe(true);
+        if (highest === null) expect(all.every((proposal) => proposal === null)).toBe(true);
         else expect(all).toContain(highest);
-        for (const item of all) expect(item?.number ?? 0).toBeLessThanOrEqual(highest?.number ?? 0);
+        for (const proposal of all)
+          expect(proposal?.number ?? 0).toBeLessThanOrEqual(highest?.number ?? 0);
       }),
     );
   });
@@ -126,9 +127,9 @@ type Sent =
     }
   | ({ readonly type: "Accept"; readonly from: number; readonly to: number } & Proposal);
 
-const place = fc.nat(2);
+const index = fc.nat(2);
 const act: fc.Arbitrary<Act> = fc.oneof(
-  { weight: 2, arbitrary: fc.record({ does: fc.constant("begin" as const), at: place }) },
+  { weight: 2, arbitrary: fc.record({ does: fc.constant("begin" as const), at: index }) },
   {
     weight: 20,
     arbitrary: fc.record({ does: fc.constant("deliver" as const), which: fc.nat(10_000) }),
@@ -137,7 +138,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
     weight: 1,
     arbitrary: fc.record({
       does: fc.constantFrom("restart proposer" as const, "restart acceptor" as const),
-      at: place,
+      at: index,
     }),
   },
 );
@@ -168,7 +169,7 @@ function play(acts: readonly Act[]): Synod {
       const from = MEMBERS.acceptor[sent.from]!;
       const enough = completes(
         proposer,
-        proposer.promises.map((other) => other.from),
+        proposer.promises.map((promise) => promise.from),
         from,
       );
       let next = { ...proposer, ...takePromise(proposer, { from, accepted: sent.accepted }) };
@@ -193,27 +194,27 @@ function play(acts: readonly Act[]): Synod {
     }
   };
 
-  for (const other of acts) {
-    if (other.does === "deliver") {
+  for (const action of acts) {
+    if (action.does === "deliver") {
       // The newest more often than the oldest: so rounds come to an end.
       const newest = soup.slice(-12);
-      const from = other.which % 3 === 0 ? soup : newest;
-      if (from.length > 0) deliver(from[other.which % from.length]!);
-    } else if (other.does === "begin") {
-      const next = { ...proposing[other.at]!, ...beginRound(proposing[other.at]!) };
-      proposing[other.at] = next;
-      idle.delete(other.at);
+      const from = action.which % 3 === 0 ? soup : newest;
+      if (from.length > 0) deliver(from[action.which % from.length]!);
+    } else if (action.does === "begin") {
+      const next = { ...proposing[action.at]!, ...beginRound(proposing[action.at]!) };
+      proposing[action.at] = next;
+      idle.delete(action.at);
       for (const to of [0, 1, 2])
-        soup.push({ type: "Prepare", from: other.at, to, number: next.number });
-    } else if (other.does === "restart proposer") {
-      const disk = { number: proposing[other.at]!.number };
-      idle.add(other.at);
-      proposing[other.at] = startProposer(
-        boot(MEMBERS.proposer[other.at]!, disk, values[other.at]!),
+        soup.push({ type: "Prepare", from: action.at, to, number: next.number });
+    } else if (action.does === "restart proposer") {
+      const disk = { number: proposing[action.at]!.number };
+      idle.add(action.at);
+      proposing[action.at] = startProposer(
+        boot(MEMBERS.proposer[action.at]!, disk, values[action.at]!),
       );
     } else {
-      const disk = acceptorDisk(accepting[other.at]!);
-      accepting[other.at] = startAcceptor(boot(MEMBERS.acceptor[other.at]!, disk));
+      const disk = acceptorDisk(accepting[action.at]!);
+      accepting[action.at] = startAcceptor(boot(MEMBERS.acceptor[action.at]!, disk));
     }
   }
   return { issued, accepted };

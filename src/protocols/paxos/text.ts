@@ -49,10 +49,10 @@ interface Acceptance extends Proposal {
   readonly written: boolean;
 }
 
-type Sentences = Pick<Narration, "eli5" | "expert">;
+type Texts = Pick<Narration, "eli5" | "expert">;
 
 /** Why a proposer asks for this value. */
-function proposing(n: NodeId, data: Proposed): Sentences {
+function proposing(n: NodeId, data: Proposed): Texts {
   const { number, value, own, bound } = data;
   const promised = data.promised.join(", ");
   if (bound === null)
@@ -77,7 +77,7 @@ function proposing(n: NodeId, data: Proposed): Sentences {
 }
 
 /** What an acceptor does when it promises. */
-function promising(n: NodeId, data: Promised): Sentences {
+function promising(n: NodeId, data: Promised): Texts {
   const { to, number, accepted, written } = data;
   if (!written)
     return {

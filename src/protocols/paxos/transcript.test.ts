@@ -27,7 +27,7 @@ const ROUND = "at 1s fire p1 begin";
 const OVERTAKE = "at 1.035s fire p2 begin";
 
 const cut = (at: string, from: string, to: readonly string[]) =>
-  to.map((item) => `at ${at} cut ${from}>${item}`);
+  to.map((receiver) => `at ${at} cut ${from}>${receiver}`);
 
 /** Only a1 accepts p1's proposal, and p1 is gone. */
 const ONE_ACCEPTS = [

@@ -37,9 +37,9 @@ function reassigning(change: <A extends Assignment>(assignment: A, from: NodeId)
 }
 
 /** 1 and 2 change places, 3 and 4, and so on. */
-const swapped = <A extends { readonly seq: number }>(about: A): A => ({
-  ...about,
-  seq: about.seq + (about.seq % 2 === 1 ? 1 : -1),
+const swapped = <A extends { readonly seq: number }>(assignment: A): A => ({
+  ...assignment,
+  seq: assignment.seq + (assignment.seq % 2 === 1 ? 1 : -1),
 });
 
 const swap: Lie = (message, from) =>
@@ -67,7 +67,7 @@ const forge: Lie = (message, from) => {
 const hide: Lie = (message, from) =>
   message.type === "ViewChange" ? signViewChange(from, { ...message, prepared: [] }) : message;
 
-const saying =
+const rewriteWith =
   (lie: Lie): ByzantineBehavior["says"] =>
   (message, { from }) =>
     lie(message as PbftMessage, from);
@@ -79,8 +79,8 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
     help: "Replicas with odd numbers hear the sequence numbers swapped in pairs. In a view change it hides what it has prepared.",
     kinds: [REPLICA],
     says(message, way) {
-      if (message.type === "ViewChange") return saying(hide)(message, way);
-      return Number(way.to.slice(1)) % 2 === 1 ? saying(swap)(message, way) : message;
+      if (message.type === "ViewChange") return rewriteWith(hide)(message, way);
+      return Number(way.to.slice(1)) % 2 === 1 ? rewriteWith(swap)(message, way) : message;
     },
   },
   {
@@ -88,7 +88,7 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
     label: "makes things up",
     help: `It puts “${MADE_UP}” into requests, certificates, states and replies, and signs with its own key.`,
     kinds: [REPLICA],
-    says: saying(forge),
+    says: rewriteWith(forge),
   },
   {
     id: "silent",
@@ -99,7 +99,7 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
   },
 ];
 
-const claim = (id: string, label: string, lie: Lie) => ({ id, label, says: saying(lie) });
+const claim = (id: string, label: string, lie: Lie) => ({ id, label, says: rewriteWith(lie) });
 const SWAPPED = claim("swapped", "swapped numbers", swap);
 const FORGED = claim("forged", `“${MADE_UP}”`, forge);
 
@@ -110,7 +110,7 @@ function topic(
   claims: Topic["claims"],
 ): Topic {
   const to = types.includes("Reply") ? "client" : REPLICA;
-  const covers = ({ type }: Message): boolean => types.some((candidate) => candidate === type);
+  const covers = ({ type }: Message): boolean => types.some((listed) => listed === type);
   return { id, label, from: REPLICA, to, covers, claims };
 }
 

@@ -3,7 +3,7 @@ import type { NodeId } from "#sdk";
 import { checkpointText, sign, stateDigest, type Checkpoint, type Stable } from "./messages.ts";
 import {
   above,
-  believes,
+  acceptsSignature,
   isInWindow,
   multicast,
   quorumOf,
@@ -28,7 +28,7 @@ export function countCheckpoint(node: ReplicaNode, from: NodeId, vote: Checkpoin
   const replica = node.context;
   const { type, seq, digest, signature } = vote;
   if (!isInWindow(replica, seq)) return;
-  if (!believes(replica, from, checkpointText(seq, digest), signature)) return;
+  if (!acceptsSignature(replica, from, checkpointText(seq, digest), signature)) return;
   const ofSeq = { ...replica.checkpointVotes[seq], [from]: { type, seq, digest, signature } };
   node.assign({ checkpointVotes: { ...replica.checkpointVotes, [seq]: ofSeq } });
   stabilize(node, seq);

@@ -33,14 +33,14 @@ export interface Client extends ClosedLoop, Settings {
 
 const CALM = { thinkLow: SECOND, thinkHigh: 4 * SECOND };
 
-const kit = listProtocol<Client, Record<never, never>, Request, Reply>()({
+const builder = listProtocol<Client, Record<never, never>, Request, Reply>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
     working: ({ parameters }) => parameters["workload"] !== "off",
     "answers an earlier request": ({ op }, reply: Reply) => reply.op !== op,
     "f + 1 say the same": (client, { from, result }: Received<Reply>) =>
       !ruleOn(client, MATCHING_REPLIES) ||
-      Object.values({ ...client.results, [from]: result }).filter((item) => item === result)
+      Object.values({ ...client.results, [from]: result }).filter((other) => other === result)
         .length > faultsOf(client),
   },
   delays: {
@@ -51,32 +51,32 @@ const kit = listProtocol<Client, Record<never, never>, Request, Reply>()({
 });
 
 const begin = <E extends NodeEvent>(next: NextOperation<Client, E>) => [
-  kit.assign((client, event: E) => ({
+  builder.assign((client, event: E) => ({
     op: client.op + 1,
     operation: next(client, event),
     results: {},
   })),
-  kit.persist(({ op }) => ({ op })),
-  kit.call(({ op, operation }) => ({ op, operation: operation! })),
+  builder.persist(({ op }) => ({ op })),
+  builder.call(({ op, operation }) => ({ op, operation: operation! })),
 ];
 
-const keep = kit.assign(({ results }, { from, result }: Received<Reply>) => ({
+const keep = builder.assign(({ results }, { from, result }: Received<Reply>) => ({
   results: { ...results, [from]: result },
 }));
 
 const finish = [
   keep,
-  kit.assign(({ operation }, { result }: Reply) => ({
+  builder.assign(({ operation }, { result }: Reply) => ({
     last: { operation: operation!, outcome: "ok", value: result },
   })),
-  kit.return(({ op, operation }, { result }: Reply) => ({
+  builder.return(({ op, operation }, { result }: Reply) => ({
     op,
     outcome: "ok",
     value: operation!.f === "read" ? result : operation!.value,
   })),
 ];
 
-export const client = kit.machine({
+export const client = builder.machine({
   id: "client",
   context: ({ input }) => ({
     ...input.settings,
@@ -89,19 +89,19 @@ export const client = kit.machine({
     results: {},
   }),
   initial: "idle",
-  on: { settings: { actions: kit.learnSettings({ workload: ["thinkTime"] }) } },
+  on: { settings: { actions: builder.learnSettings({ workload: ["thinkTime"] }) } },
   states: {
-    idle: idleState(kit, "busy", begin, ({ op, id }, { random }) =>
+    idle: idleState(builder, "busy", begin, ({ op, id }, { random }) =>
       nextDataOperation({ type: "data", keys: [KEY], reads: 0.4 }, random, op + 1, id),
     ),
     busy: {
-      entry: kit.broadcast(({ id, replicas, op, operation }) => ({
+      entry: builder.broadcast(({ id, replicas, op, operation }) => ({
         to: replicas,
         message: signRequest(id, { type: "Request", client: id, op, operation: operation! }),
       })),
       after: { retransmit: { target: "busy", reenter: true } },
       on: {
-        command: { actions: kit.assign(enqueue) },
+        command: { actions: builder.assign(enqueue) },
         Reply: [
           { guard: "answers an earlier request" },
           { guard: "f + 1 say the same", target: "idle", actions: finish },

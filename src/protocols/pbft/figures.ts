@@ -15,7 +15,7 @@ function tally(replica: Replica, type: Vote["type"], slot: Slot): TableCell {
 
 function rowOf(replica: Replica, seq: number): Omit<TableRow, "label"> {
   const [slot, done] = [replica.log[seq], replica.done[seq]];
-  const note =
+  const phase =
     done === undefined
       ? slot?.phase
       : done === slot?.digest
@@ -29,7 +29,7 @@ function rowOf(replica: Replica, seq: number): Omit<TableRow, "label"> {
           tally(replica, "Commit", slot),
         ]
       : [null, null, null],
-    ...(note !== undefined && { note }),
+    ...(phase !== undefined && { note: phase }),
   };
 }
 

@@ -14,13 +14,13 @@ import {
   type Proof,
   type Violation,
 } from "#sdk";
-import { invariantInfo, tooManyTraitors, verdicts, type logEvents } from "./text.ts";
+import { invariantInfo, tooManyByzantine, verdicts, type logEvents } from "./text.ts";
 import { clientOf, sign, type PbftMessage } from "./messages.ts";
 import { WINDOW } from "./state.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, PbftMessage>();
 
-function traitorIn(what: Intervention): NodeId | null {
+function byzantineTarget(what: Intervention): NodeId | null {
   if (what.type === "traitor") return what.as === null ? null : what.node;
   return what.type === "lie" && what.claim !== TRUTH ? what.node : null;
 }
@@ -28,16 +28,16 @@ function traitorIn(what: Intervention): NodeId | null {
 /** A replica that has lied once stays faulty: what it has signed is still around. */
 function atMost(f: number): Assumption {
   return (breaches, event) => {
-    const node = event.type === "intervention" ? traitorIn(event.data.what) : null;
+    const node = event.type === "intervention" ? byzantineTarget(event.data.what) : null;
     if (node === null || breaches.some(({ what }) => what.startsWith(`${node} `))) return breaches;
     // The first f are only counted: they explain nothing, and are never taken away.
     const isTooMany = breaches.length >= f;
     return [
       ...breaches,
       {
-        ...tooManyTraitors(node, event.time, f),
+        ...tooManyByzantine(node, event.time, f),
         until: isTooMany ? Infinity : -1,
-        amend: (what) => (isTooMany && traitorIn(what) === node ? null : what),
+        amend: (what) => (isTooMany && byzantineTarget(what) === node ? null : what),
       },
     ];
   };
@@ -50,7 +50,7 @@ interface Faulty {
 }
 
 function logFaulty<M extends Faulty>(state: M, { data }: Happened<"intervention">): M {
-  const node = traitorIn(data.what);
+  const node = byzantineTarget(data.what);
   return node === null || state.faulty.includes(node)
     ? state
     : { ...state, faulty: [...state.faulty, node] };
@@ -73,18 +73,18 @@ const REMEMBERED = 4 * WINDOW;
 /** All correct replicas must take the same request for a place. */
 function compare(
   state: Firsts,
-  place: string,
+  key: string,
   own: Witness,
-  accuse: (other: Witness, own: Witness) => Pick<Proof, "eli5" | "expert">,
+  accuse: (earlier: Witness, own: Witness) => Pick<Proof, "eli5" | "expert">,
 ): Firsts | Violation {
   if (state.faulty.includes(own.node)) return state;
-  const other = state.first.get(place);
-  if (!other) return { ...state, first: remember(state.first, place, own, REMEMBERED) };
-  if (other.digest === own.digest) return state;
+  const earlier = state.first.get(key);
+  if (!earlier) return { ...state, first: remember(state.first, key, own, REMEMBERED) };
+  if (earlier.digest === own.digest) return state;
   return violated({
-    ...accuse(other, own),
-    nodes: [other.node, own.node],
-    events: [other.event, own.event],
+    ...accuse(earlier, own),
+    nodes: [earlier.node, own.node],
+    events: [earlier.event, own.event],
   });
 }
 

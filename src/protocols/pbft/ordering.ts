@@ -14,7 +14,7 @@ import {
   type Vote,
 } from "./messages.ts";
 import {
-  believes,
+  acceptsSignature,
   CHECKPOINT_PERIOD,
   COMMIT_QUORUM,
   isChanging,
@@ -31,7 +31,8 @@ import {
 
 /** Whether the client has signed it. */
 export const isAuthentic = (replica: Replica, request: Request | null): boolean =>
-  request === null || believes(replica, request.client, digestOf(request), request.signature);
+  request === null ||
+  acceptsSignature(replica, request.client, digestOf(request), request.signature);
 
 export const isExecuted = ({ service }: Replica, { client, op }: Request): boolean =>
   op <= (service.replies[client]?.op ?? -1);
@@ -88,7 +89,7 @@ export function count(node: ReplicaNode, from: NodeId, vote: Vote): void {
   const heard = replica.votes[type][seq];
   if (!isInWindow(replica, seq) || view < replica.view || view <= (heard?.[from]?.view ?? -1))
     return;
-  if (!believes(replica, from, assignmentText(view, seq, digest), signature)) return;
+  if (!acceptsSignature(replica, from, assignmentText(view, seq, digest), signature)) return;
   const ofSeq = { ...heard, [from]: { type, view, seq, digest, signature } };
   node.assign({ votes: { ...replica.votes, [type]: { ...replica.votes[type], [seq]: ofSeq } } });
   advance(node, seq);

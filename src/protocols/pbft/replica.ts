@@ -31,7 +31,7 @@ import {
   isPending,
 } from "./ordering.ts";
 import {
-  believes,
+  acceptsSignature,
   isChanging,
   isInWindow,
   isPrimary,
@@ -94,7 +94,7 @@ const { machine, action } = protocol<PbftMessage | Vote, typeof logEvents, Repli
       from === primaryOf(replica, view) &&
       isInWindow(replica, seq) &&
       !replica.log[seq] &&
-      believes(replica, from, assignmentText(view, seq, digestOf(request)), signature),
+      acceptsSignature(replica, from, assignmentText(view, seq, digestOf(request)), signature),
     "is nothing new": ({ view, changes }, change: ViewChange) =>
       change.view < view || change.view <= (changes[change.replica]?.view ?? 0),
     "proves its claims": (replica, change: ViewChange) => isValidChange(replica, change),
@@ -158,7 +158,7 @@ const handle = <E>(handler: (node: ReplicaNode, event: E) => void) =>
 const holdBack = handle((node, request: Request) => {
   const { client } = request;
   awaitRequest(node, request);
-  node.assign({ held: [...node.context.held.filter((item) => item !== client), client] });
+  node.assign({ held: [...node.context.held.filter((id) => id !== client), client] });
   node.setTimer("stall", stallOf(node.context), { id: `stall ${client}`, data: { client } });
 });
 
@@ -232,7 +232,7 @@ export const replica = machine({
     },
     stall: {
       actions: handle((node, { client }: { readonly client: NodeId }) =>
-        node.assign({ held: node.context.held.filter((item) => item !== client) }),
+        node.assign({ held: node.context.held.filter((id) => id !== client) }),
       ),
     },
   },

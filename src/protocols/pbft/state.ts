@@ -134,7 +134,7 @@ export const isInWindow = ({ stable }: Pick<Durable, "stable">, seq: number): bo
   seq > stable.seq && seq <= stable.seq + WINDOW;
 
 /** Whether a signature is taken for this signer’s. Without the rule, any is. */
-export function believes(
+export function acceptsSignature(
   replica: Replica,
   signer: NodeId,
   text: string,
@@ -145,7 +145,7 @@ export function believes(
 
 /** The replicas whose signatures under a text it believes. */
 export const signersOf = (replica: Replica, text: string, signatures: Signatures): NodeId[] =>
-  replica.replicas.filter((id) => believes(replica, id, text, signatures[id]));
+  replica.replicas.filter((id) => acceptsSignature(replica, id, text, signatures[id]));
 
 export const above = <T>(all: BySeq<T>, seq: number): BySeq<T> =>
-  Object.fromEntries(Object.entries(all).filter(([each]) => Number(each) > seq));
+  Object.fromEntries(Object.entries(all).filter(([key]) => Number(key) > seq));

@@ -137,7 +137,7 @@ export const verdicts = {
   }),
 };
 
-export const tooManyTraitors = (node: NodeId, time: Micros, f: number) => ({
+export const tooManyByzantine = (node: NodeId, time: Micros, f: number) => ({
   what: `${node} became a traitor too at ${formatSeconds(time)}`,
   needs: `this holds only while at most ${f} of the ${3 * f + 1} replicas ${f === 1 ? "has" : "have"} ever been faulty`,
 });

@@ -17,7 +17,7 @@ import {
 } from "./messages.ts";
 import { accept, isAuthentic, needed } from "./ordering.ts";
 import {
-  believes,
+  acceptsSignature,
   faultsOf,
   isChanging,
   isInWindow,
@@ -59,7 +59,7 @@ function isCertified(replica: Replica, { view, seq, request, signatures }: Certi
 /** Whether it proves all that it claims. */
 export function isValidChange(replica: Replica, change: ViewChange): boolean {
   return (
-    believes(replica, change.replica, viewChangeText(change), change.signature) &&
+    acceptsSignature(replica, change.replica, viewChangeText(change), change.signature) &&
     isProven(replica, change.stable) &&
     change.prepared.every(
       (certificate) =>
@@ -75,12 +75,10 @@ export function countChange(node: ReplicaNode, change: ViewChange): void {
   const { type, view, replica: sender, stable, prepared, signature } = change;
   const kept = { type, view, replica: sender, stable, prepared, signature };
   node.assign({ changes: { ...replica.changes, [sender]: kept } });
-  const ahead = Object.values(node.context.changes).filter(
-    (candidate) => candidate.view > replica.view,
-  );
+  const ahead = Object.values(node.context.changes).filter((change) => change.view > replica.view);
   // Of f + 1 one is correct. Fewer could be traitors that want to depose a good primary.
   if (ahead.length <= faultsOf(replica)) return announce(node);
-  const nearest = Math.min(...ahead.map((other) => other.view));
+  const nearest = Math.min(...ahead.map((change) => change.view));
   node.log("joined", { view: nearest });
   leaveFor(node, nearest);
 }
@@ -125,16 +123,17 @@ export function isValidNewView(replica: Replica, newView: NewView): boolean {
   const { view, changes, prePrepares, signature } = newView;
   const primary = primaryOf(replica, view);
   if (
-    !believes(replica, primary, newViewText(newView), signature) ||
+    !acceptsSignature(replica, primary, newViewText(newView), signature) ||
     new Set(changes.map((change) => change.replica)).size < quorumOf(replica) ||
     !changes.every((change) => change.view === view && isValidChange(replica, change))
   )
     return false;
-  const textOf = (each: Assignment) => assignmentText(each.view, each.seq, digestOf(each.request));
+  const textOf = (assignment: Assignment) =>
+    assignmentText(assignment.view, assignment.seq, digestOf(assignment.request));
   return (
     carriedOver(view, changes).map(textOf).join() === prePrepares.map(textOf).join() &&
     prePrepares.every((prePrepare) =>
-      believes(replica, primary, textOf(prePrepare), prePrepare.signature),
+      acceptsSignature(replica, primary, textOf(prePrepare), prePrepare.signature),
     )
   );
 }

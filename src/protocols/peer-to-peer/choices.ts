@@ -14,7 +14,7 @@ function lowest<T>(all: readonly T[], scoreOf: (one: T) => number): T[] {
 }
 
 /** The chunk to ask for, of those that it neither has nor waits for; null: there is none. */
-export function chunkToAskFor(
+export function chunkToRequest(
   node: SwarmNode,
   { known, fetching }: Pick<SwarmNode, "known" | "fetching">,
   { have, uploaded, random }: Received<Unchoke>,
@@ -35,8 +35,8 @@ export function chunkToAskFor(
 }
 
 /** As far as it knows, that neighbour lacks a chunk that it has. */
-export const seemsInterested = ({ have, known, declined }: SwarmNode, other: NodeId): boolean =>
-  hasMore(have, known[other]) && !declined.includes(other);
+export const seemsInterested = ({ have, known, declined }: SwarmNode, neighbor: NodeId): boolean =>
+  hasMore(have, known[neighbor]) && !declined.includes(neighbor);
 
 export interface Choice {
   readonly to: NodeId;
@@ -48,15 +48,15 @@ export function neighborToUnchoke(node: SwarmNode, random: RandomValue): Choice 
   const { neighbors, givers } = node;
   if (node.role === "server") {
     const next = neighbors.indexOf(node.to ?? "") + 1;
-    const inTurn = [...neighbors.slice(next), ...neighbors.slice(0, next)];
-    return { to: inTurn.find((other) => seemsInterested(node, other))!, why: "in turn" };
+    const rotation = [...neighbors.slice(next), ...neighbors.slice(0, next)];
+    return { to: rotation.find((neighbor) => seemsInterested(node, neighbor))!, why: "in turn" };
   }
-  const interested = neighbors.filter((other) => seemsInterested(node, other));
-  const partners = interested.filter((other) => givers.includes(other));
+  const interested = neighbors.filter((neighbor) => seemsInterested(node, neighbor));
+  const partners = interested.filter((neighbor) => givers.includes(neighbor));
   if (!ruleOn(node, TIT_FOR_TAT) || isWhole(node.have) || partners.length === 0)
     return { to: pick(random, interested), why: "at random" };
   if ((node.unchokes + 1) % OPTIMISTIC === 0)
     return { to: pick(random, interested), why: "optimistic" };
-  const best = lowest(partners, (other) => -givers.filter((giver) => giver === other).length);
+  const best = lowest(partners, (neighbor) => -givers.filter((giver) => giver === neighbor).length);
   return { to: pick(random, best), why: "gave most" };
 }

@@ -6,7 +6,7 @@
  */
 import { protocol, ruleOn, SECOND, type Boot, type Received } from "#sdk";
 import { countOf, every, has, isWhole, none, withChunk } from "./bitfield.ts";
-import { chunkToAskFor, neighborToUnchoke, seemsInterested } from "./choices.ts";
+import { chunkToRequest, neighborToUnchoke, seemsInterested } from "./choices.ts";
 import type { logEvents } from "./text.ts";
 import {
   RAREST_FIRST,
@@ -58,7 +58,7 @@ const { machine, action } = protocol<SwarmMessage, typeof logEvents, SwarmNode>(
   guards: {
     "shares, and somebody seems interested": (node) =>
       (node.role === "server" || (node.role === "peer" && node.parameters["sharing"] === "on")) &&
-      node.neighbors.some((other) => seemsInterested(node, other)),
+      node.neighbors.some((neighbor) => seemsInterested(node, neighbor)),
     "is from the unchoked one": ({ to }, { from }: Received<SwarmMessage>) => from === to,
     // A request that was held up answers an older `Unchoke`, and its chunk may have been uploaded since.
     "answers this unchoke": (node, { from, chunk }: Received<Request>) =>
@@ -101,7 +101,7 @@ const answerUnchoke = action((node, offer: Received<Unchoke>) => {
   const fetching = node.context.fetching.filter(
     (fetch) => fetch.from !== from && fetch.until > monotonic,
   );
-  const chunk = chunkToAskFor(node.context, { known, fetching }, offer);
+  const chunk = chunkToRequest(node.context, { known, fetching }, offer);
   if (chunk === null) {
     node.assign({ known, fetching });
     node.reply({ type: "NotInterested", have });

@@ -35,7 +35,9 @@ export const chunkTable = picture("chunks", (world) => {
       const cellOf = (chunk: number): TableCell | null => {
         const text = String(chunk);
         if (has(have, chunk)) return { text, epoch: chunk };
-        return fetching.some((item) => item.chunk === chunk) ? { text, state: "open" } : null;
+        return fetching.some((download) => download.chunk === chunk)
+          ? { text, state: "open" }
+          : null;
       };
       return { label: node.spec.id, cells: chunks.map(cellOf) };
     }),
@@ -67,7 +69,7 @@ function boundOf(world: World, count: number, uploading: number): Micros {
 }
 
 /** How it stands: `took` is when the last peer got its last chunk, null until then. */
-function standingOf(state: Progress, world: World) {
+function summarize(state: Progress, world: World) {
   const all = peers.all(world);
   const riders = all.filter((node) => configOf(node).role === "free rider").length;
   const done = all.filter((node) => isWhole(peers.knownTo(node).have ?? "0")).length;
@@ -102,7 +104,7 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     },
   },
   read(state, world) {
-    const { done, took, bound } = standingOf(state, world);
+    const { done, took, bound } = summarize(state, world);
     return [
       metricValue("done", "peers with the file", done),
       share("server", "chunks from the server", state.fromServer, state.sharers + state.riders),
@@ -111,7 +113,7 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     ];
   },
   figure(state, world) {
-    const { count, done, took, bound } = standingOf(state, world);
+    const { count, done, took, bound } = summarize(state, world);
     const time = took === null ? `${done} so far` : took.toFixed(1);
     return {
       type: "table",
@@ -123,7 +125,7 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     };
   },
   plots(state, world) {
-    const { count, riders, took } = standingOf(state, world);
+    const { count, riders, took } = summarize(state, world);
     const samples = [{ at: 0, sharers: 0, riders: 0 }, ...state.samples, state];
     const curve = (group: "sharers" | "riders", size: number) =>
       samples.map((at) => [at.at / SECOND, (100 * at[group]) / (size * chunksOf(world))] as const);

@@ -2,16 +2,21 @@
 import type { Micros, NodeId, Settings } from "#sdk";
 import type { Bitfield } from "./bitfield.ts";
 
-interface Telling<T extends string> {
+interface BitfieldMessage<T extends string> {
   readonly type: T;
   readonly have: Bitfield;
 }
 /** “You may ask me for one chunk.” The server adds which chunks it has ever uploaded. */
-export type Unchoke = Telling<"Unchoke"> & { readonly uploaded?: Bitfield };
-export type Request = Telling<"Request"> & { readonly chunk: number };
+export type Unchoke = BitfieldMessage<"Unchoke"> & { readonly uploaded?: Bitfield };
+export type Request = BitfieldMessage<"Request"> & { readonly chunk: number };
 /** The end of a chunk's upload. */
-export type Piece = Telling<"Piece"> & { readonly chunk: number };
-export type SwarmMessage = Unchoke | Request | Piece | Telling<"NotInterested"> | Telling<"Have">;
+export type Piece = BitfieldMessage<"Piece"> & { readonly chunk: number };
+export type SwarmMessage =
+  | Unchoke
+  | Request
+  | Piece
+  | BitfieldMessage<"NotInterested">
+  | BitfieldMessage<"Have">;
 
 export interface NodeConfig {
   readonly chunks: number;

@@ -27,10 +27,10 @@ const DISTANCES: Readonly<Record<number, readonly number[]>> = {
   300: [1, 3, 7, 20, 55, 149],
 };
 
-function neighborsOf(place: number, peers: readonly NodeId[]): NodeId[] {
+function neighborsOf(index: number, peers: readonly NodeId[]): NodeId[] {
   const distances = DISTANCES[peers.length];
-  if (!distances) return peers.filter((_, i) => i !== place);
-  return distances.flatMap((by) => [peers[(place + by) % peers.length]!, peers.at(place - by)!]);
+  if (!distances) return peers.filter((_, i) => i !== index);
+  return distances.flatMap((by) => [peers[(index + by) % peers.length]!, peers.at(index - by)!]);
 }
 
 /** Few stand in a circle with the server; many around it, in rings of 30 to 60. */
@@ -58,7 +58,7 @@ export function swarmOf(
     behavior: swarmNode,
     config: { chunks, ...config },
   });
-  const rides = (place: number): boolean => choices["riders"] === "some" && place % 4 === 3;
+  const isFreeRider = (index: number): boolean => choices["riders"] === "some" && index % 4 === 3;
   const small = chunks <= FEW_CHUNKS;
   const latency = { type: "fixed", value: (small ? 100 : 0.1) * MILLISECOND } as const;
   return {
@@ -68,10 +68,10 @@ export function swarmOf(
         neighbors: peers,
         uploadTime: uploadTime / Number(choices["uplink"]),
       }),
-      ...peers.map((id, place) =>
+      ...peers.map((id, index) =>
         node(id, PEER, {
-          role: rides(place) ? "free rider" : "peer",
-          neighbors: neighborsOf(place, peers),
+          role: isFreeRider(index) ? "free rider" : "peer",
+          neighbors: neighborsOf(index, peers),
           uploadTime,
         }),
       ),

@@ -96,7 +96,8 @@ function rendererAs({ legend: _, ...style }: StateStyle) {
       const upload = stateName === "uploading" ? `${chunk} to ${to}` : null;
       const rows = inMemory({
         uploads: upload,
-        "waits for": fetching.map((item) => `${item.chunk} from ${item.from}`).join(", ") || null,
+        "waits for":
+          fetching.map((download) => `${download.chunk} from ${download.from}`).join(", ") || null,
         "last givers": givers.join(" ") || null,
       });
       return {

@@ -12,13 +12,13 @@ export interface CallerConfig extends ClientConfig {
   readonly workload: DataWorkload;
 }
 
-interface Memory {
+interface ClientState {
   /** Whom to call for a failover. */
   readonly operator: string;
 }
 
 /** A client. `config` of its node is {@link CallerConfig}. */
-export const caller = defineClient<CallerConfig, Memory>({
+export const caller = defineClient<CallerConfig, ClientState>({
   remembers: ({ members }) => ({ operator: members["operator"]?.[0] ?? "" }),
   thinks: ({ config: { workload }, op, id }, random) =>
     nextDataOperation(workload, random, op + 1, id),

@@ -80,7 +80,7 @@ export function choose({
   return rest.reduce((best, id) => (isMoreComplete(sealed[id]!, sealed[best]!) ? id : best), first);
 }
 
-const kit = listProtocol<OperatorContext, typeof logEvents, ReplicationMessage>()({
+const builder = listProtocol<OperatorContext, typeof logEvents, ReplicationMessage>()({
   guards: {
     "has not chosen": ({ primary }) => primary === null,
     "acts by itself": ({ parameters }) => parameters["failover"] !== "by-hand",
@@ -99,9 +99,9 @@ const kit = listProtocol<OperatorContext, typeof logEvents, ReplicationMessage>(
     suspicion: ({ config }) => config.suspicion,
   },
 });
-const { broadcast, assign, log, restart, send, sendEach } = kit;
+const { broadcast, assign, log, restart, send, sendEach } = builder;
 
-const persist = kit.persist(({ epoch, primary }) => ({ epoch, primary }));
+const persist = builder.persist(({ epoch, primary }) => ({ epoch, primary }));
 
 const ping = broadcast(({ servers, epoch, primary }) => ({
   to: servers,
@@ -116,8 +116,15 @@ const sealOthers = broadcast(({ servers, sealed, epoch }) => ({
   message: { type: "Seal", epoch } satisfies Seal,
 }));
 
-function replyTo(to: NodeId, op: number, ok: boolean, about: Partial<ClientReply>) {
-  const message: ClientReply = { type: "ClientReply", op, ok, value: null, leader: null, ...about };
+function replyTo(to: NodeId, op: number, ok: boolean, details: Partial<ClientReply>) {
+  const message: ClientReply = {
+    type: "ClientReply",
+    op,
+    ok,
+    value: null,
+    leader: null,
+    ...details,
+  };
   return { to, message };
 }
 
@@ -169,7 +176,7 @@ const suspicion = [
 ] as const;
 
 /** The operator. `config` of its node is {@link OperatorConfig}. */
-export const operator = kit.machine({
+export const operator = builder.machine({
   id: "operator",
   context: ({ input }) => {
     const config = input.config as OperatorConfig;

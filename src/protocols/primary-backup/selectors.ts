@@ -8,7 +8,7 @@ import {
   type World,
 } from "#sdk";
 import type { Entry, Epoch } from "./messages.ts";
-import { backupsAsked, isPrimary, type ServerContext, type ServerDisk } from "./state.ts";
+import { backupsRequested, isPrimary, type ServerContext, type ServerDisk } from "./state.ts";
 
 export const SERVER = "server";
 export const OPERATOR = "operator";
@@ -51,5 +51,5 @@ export function presentPrimary(world: World): Present | null {
 
 /** Whether a write that is acknowledged under such settings is meant to survive the loss of its primary. */
 export function isKept({ parameters }: Settings): boolean {
-  return backupsAsked(parameters, 2) > 0 && parameters["silence"] !== "carry-on";
+  return backupsRequested(parameters, 2) > 0 && parameters["silence"] !== "carry-on";
 }

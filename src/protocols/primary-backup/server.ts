@@ -29,7 +29,7 @@ import {
   type Shipment,
 } from "./state.ts";
 
-const kit = listProtocol<ServerContext, typeof logEvents, ReplicationMessage>()({
+const builder = listProtocol<ServerContext, typeof logEvents, ReplicationMessage>()({
   guards: {
     "is primary": isPrimary,
     "is primary of this epoch": (server, { epoch }: Update) =>
@@ -61,9 +61,9 @@ const kit = listProtocol<ServerContext, typeof logEvents, ReplicationMessage>()(
     fallback: ({ config }) => config.fallback,
   },
 });
-const { assign, log, reply, restart, sendEach } = kit;
+const { assign, log, reply, restart, sendEach } = builder;
 
-const persist = kit.persist(state.serverDisk);
+const persist = builder.persist(state.serverDisk);
 const ship = (which: (server: ServerContext) => readonly Shipment[]) =>
   sendEach((server) => which(server).map(({ to, update }) => ({ to, message: update })));
 
@@ -79,7 +79,7 @@ const answer = [
   ),
   assign(state.withoutAnswered),
 ];
-const sendElsewhere = reply((server, { op, operation }: ClientRequest) => ({
+const redirectToPrimary = reply((server, { op, operation }: ClientRequest) => ({
   type: "ClientReply",
   op,
   ok: false,
@@ -87,9 +87,9 @@ const sendElsewhere = reply((server, { op, operation }: ClientRequest) => ({
   leader: operation.f === "failover" ? server.operator : server.primary,
 }));
 
-const promise = assign((_, { epoch }: Seal | Refused) => state.sealedAt(epoch));
+const sealEpoch = assign((_, { epoch }: Seal | Refused) => state.sealedAt(epoch));
 const sendSealed = reply((server, { epoch }: Seal) => ({
-  ...{ type: "Sealed", epoch, ...state.standingOf(server) },
+  ...{ type: "Sealed", epoch, ...state.logPosition(server) },
 }));
 
 /** Comes before it follows, while it still is a primary. */
@@ -127,13 +127,13 @@ const learnPrimary = [
 ] as const;
 
 /** A server. `config` of its node is {@link import("./state.ts").ServerConfig}. */
-export const server = kit.machine({
+export const server = builder.machine({
   id: "server",
   context: ({ input }) => state.startServer(input),
   initial: "starting",
   on: {
-    settings: { actions: [...kit.learnSettings(), ...answer] },
-    ClientRequest: { actions: sendElsewhere },
+    settings: { actions: [...builder.learnSettings(), ...answer] },
+    ClientRequest: { actions: redirectToPrimary },
     Update: [
       {
         guard: "is of an older epoch",
@@ -169,9 +169,9 @@ export const server = kit.machine({
           log("sealed", (server, { epoch }: Seal) => ({
             epoch,
             was: isPrimary(server),
-            ...state.standingOf(server),
+            ...state.logPosition(server),
           })),
-          promise,
+          sealEpoch,
           persist,
           sendSealed,
         ],
@@ -217,7 +217,7 @@ export const server = kit.machine({
             ],
           },
           { guard: "is read or write", actions: [accept, ...answer] },
-          { actions: sendElsewhere },
+          { actions: redirectToPrimary },
         ],
         UpdateAck: {
           guard: "acknowledges this epoch",
@@ -240,7 +240,7 @@ export const server = kit.machine({
               newer,
               by: from,
             })),
-            promise,
+            sealEpoch,
             persist,
           ],
         },

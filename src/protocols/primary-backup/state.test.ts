@@ -19,7 +19,7 @@ import {
 } from "./state.ts";
 
 function serverOf(id: string, change: Partial<ServerContext> = {}): ServerContext {
-  const peers = ["n1", "n2", "n3"].filter((item) => item !== id);
+  const peers = ["n1", "n2", "n3"].filter((peer) => peer !== id);
   const context: ServerContext = {
     id,
     peers,
@@ -43,7 +43,7 @@ function serverOf(id: string, change: Partial<ServerContext> = {}): ServerContex
 const entry = (op: number, epoch = 1): Entry => ({ epoch, client: "c1", op, key: "x", value: op });
 const entries = (count: number): Entry[] => Array.from({ length: count }, (_, i) => entry(i + 1));
 
-function ask(context: ServerContext, op: number, f = "write"): ServerContext {
+function request(context: ServerContext, op: number, f = "write"): ServerContext {
   const operation = { f, key: "x", ...(f === "write" ? { value: op } : {}) };
   return { ...context, ...accept(context, "c1", { type: "ClientRequest", op, operation }) };
 }
@@ -60,9 +60,9 @@ describe("a backup", () => {
     fc.assert(
       fc.property(fc.array(update, { maxLength: 30 }), (updates) => {
         let backup = serverOf("n2");
-        for (const other of updates) {
+        for (const update of updates) {
           const before = heldOf(backup);
-          backup = { ...backup, ...write(backup, other) };
+          backup = { ...backup, ...write(backup, update) };
           expect(heldOf(backup)).toBeGreaterThanOrEqual(before);
           expect(backup.log).toEqual(whole.slice(0, backup.log.length));
         }
@@ -101,17 +101,17 @@ describe("a primary", () => {
   });
 
   test("writes a repeated request once, and answers it when the first is safe", () => {
-    let primary = ask(ask(serverOf("n1"), 1), 1);
+    let primary = request(request(serverOf("n1"), 1), 1);
     expect(primary.log).toHaveLength(1);
     primary = { ...primary, waiting: [] };
-    primary = ask(primary, 1);
+    primary = request(primary, 1);
     expect(answerable(primary)).toEqual([]);
     primary = { ...primary, ...acknowledged(primary, "n3", 1) };
     expect(answerable(primary)).toHaveLength(1);
   });
 
   test("a read waits for what it has seen", () => {
-    let primary = ask(ask(serverOf("n1"), 1), 2, "read");
+    let primary = request(request(serverOf("n1"), 1), 2, "read");
     expect(answerable(primary)).toEqual([]);
     primary = { ...primary, ...acknowledged(primary, "n2", 1) };
     expect(answerable(primary).map(({ op }) => op)).toEqual([1, 2]);
@@ -120,7 +120,7 @@ describe("a primary", () => {
   });
 
   test("sends again what has not been acknowledged for a whole tick", () => {
-    let primary = ask(serverOf("n1"), 1);
+    let primary = request(serverOf("n1"), 1);
     const tick = () => {
       const out = shipments(primary).map(({ to, update }) => `${to} ${update.previous}`);
       primary = { ...primary, ...shipped(primary, true) };
@@ -143,7 +143,7 @@ describe("a primary", () => {
 });
 
 describe("the operator", () => {
-  const standing = fc.record({
+  const logPosition = fc.record({
     synced: fc.integer({ min: 1, max: 4 }),
     length: fc.integer({ min: 0, max: 4 }),
   });
@@ -151,18 +151,18 @@ describe("the operator", () => {
   test("chooses a log that no other is more complete than", () => {
     fc.assert(
       fc.property(
-        fc.dictionary(fc.constantFrom("n1", "n2", "n3"), standing, { minKeys: 1 }),
+        fc.dictionary(fc.constantFrom("n1", "n2", "n3"), logPosition, { minKeys: 1 }),
         fc.constantFrom("n1", "n2", null),
         (sealed: Record<string, LogPosition>, former) => {
           const chosen = choose({ sealed, former, rules: {} });
           const best = sealed[chosen]!;
           const others = Object.entries(sealed);
-          expect(others.some(([, each]) => isMoreComplete(each, best))).toBe(false);
+          expect(others.some(([, position]) => isMoreComplete(position, best))).toBe(false);
           // A node that was primary before is chosen again only if nobody else is as complete.
           if (chosen === former)
-            expect(others.every(([id, each]) => id === former || isMoreComplete(best, each))).toBe(
-              true,
-            );
+            expect(
+              others.every(([id, position]) => id === former || isMoreComplete(best, position)),
+            ).toBe(true);
         },
       ),
     );

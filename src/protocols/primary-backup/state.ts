@@ -104,14 +104,14 @@ export function isPrimary({ id, primary }: ServerContext): boolean {
   return primary === id;
 }
 
-export function standingOf({ synced, log }: Pick<ServerContext, "synced" | "log">): LogPosition {
+export function logPosition({ synced, log }: Pick<ServerContext, "synced" | "log">): LogPosition {
   return { synced, length: log.length };
 }
 
 // ── What is waited for ────────────────────────────────────────────────────────────────────────────────────────
 
 /** How many backups must hold a write before it is acknowledged, by the knob `replication`. */
-export function backupsAsked(
+export function backupsRequested(
   parameters: Readonly<Record<string, string>>,
   backups: number,
 ): number {
@@ -127,7 +127,7 @@ export function backupsAsked(
 
 /** How many it waits for as things are. */
 export function backupsWaitedFor({ parameters, rules, peers, alone }: ServerContext): number {
-  return alone || rules[WAIT_FOR_BACKUP] === false ? 0 : backupsAsked(parameters, peers.length);
+  return alone || rules[WAIT_FOR_BACKUP] === false ? 0 : backupsRequested(parameters, peers.length);
 }
 
 /** How much of the log so many backups hold, as far as the primary knows. */
@@ -168,8 +168,8 @@ export function valueOf(log: readonly Entry[], key: string): unknown {
 
 /** Enough backups for what the knob asks hold the whole log: waiting for them makes sense again. */
 export function backupsHaveCaughtUp(context: ServerContext): boolean {
-  const asked = backupsAsked(context.parameters, context.peers.length);
-  return heldBy(context, asked) >= context.log.length;
+  const requested = backupsRequested(context.parameters, context.peers.length);
+  return heldBy(context, requested) >= context.log.length;
 }
 
 // ── The primary ───────────────────────────────────────────────────────────────────────────────────────────────
@@ -192,12 +192,12 @@ export function accept(
   { op, operation }: ClientRequest,
 ): Change {
   const { waiting, log, epoch } = context;
-  if (waiting.some((candidate) => candidate.client === client && candidate.op === op)) return {};
+  if (waiting.some((entry) => entry.client === client && entry.op === op)) return {};
   const key = operation.key ?? "";
   if (operation.f === "read")
     return { waiting: [...waiting, { client, op, length: log.length, reads: key }] };
-  const place = log.findIndex((entry) => entry.client === client && entry.op === op);
-  if (place >= 0) return { waiting: [...waiting, { client, op, length: place + 1, reads: null }] };
+  const index = log.findIndex((entry) => entry.client === client && entry.op === op);
+  if (index >= 0) return { waiting: [...waiting, { client, op, length: index + 1, reads: null }] };
   const entry: Entry = { epoch, client, op, key, value: operation.value };
   return {
     log: [...log, entry],

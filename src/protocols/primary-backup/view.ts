@@ -95,14 +95,14 @@ function epochBadge(epoch: Epoch): Badge {
 function cellsOf(log: readonly Entry[], safe: number): Cell[] {
   const first = Math.max(0, log.length - SHOWN);
   return log.slice(first).map(({ epoch, client, key, value }, i): Cell => {
-    const place = first + i + 1;
+    const position = first + i + 1;
     const what = `${key} = ${formatValue(value)}`;
     return {
       text: formatValue(value),
-      column: String(place),
+      column: String(position),
       epoch,
-      settled: place <= safe,
-      title: `${place}: ${what}, for ${client}, accepted in epoch ${epoch}`,
+      settled: position <= safe,
+      title: `${position}: ${what}, for ${client}, accepted in epoch ${epoch}`,
     };
   });
 }
@@ -232,7 +232,7 @@ const operatorRenderer = rendererOf<OperatorContext, OperatorContext>({
   message: viewMessage,
   view(operator, stateName) {
     const { badge, fields } = operatorHoldings(operator);
-    const promised = Object.entries(operator.sealed).map(
+    const sealedRows = Object.entries(operator.sealed).map(
       ([id, { synced, length }]) => `${id}: ${length}, epoch ${synced}`,
     );
     return {
@@ -242,7 +242,7 @@ const operatorRenderer = rendererOf<OperatorContext, OperatorContext>({
       fields: [
         ...fields,
         ...inMemory({
-          promised: promised.join("; ") || "nobody",
+          promised: sealedRows.join("; ") || "nobody",
           callers: operator.callers.map(({ client }) => client).join(" ") || "nobody",
         }),
       ],

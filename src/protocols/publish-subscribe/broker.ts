@@ -43,15 +43,15 @@ export const emptyTopic = (partitions: number, groups: readonly string[]): Store
 type BrokerNode = ProtocolNode<TopicMessage, typeof logEvents, Broker>;
 type Numbered = Received<ClientRequest | Msg<"JoinGroup"> | Msg<"OffsetCommit">>;
 /** A message that concerns one consumer. */
-type About = Readonly<{ group: string; from: NodeId }>;
+type MemberRef = Readonly<{ group: string; from: NodeId }>;
 
-const memberOf = ({ groups }: Broker, { group, from }: About) =>
+const memberOf = ({ groups }: Broker, { group, from }: MemberRef) =>
   groups[group]!.members.find(({ id }) => id === from);
 const numberOf = (request: Numbered) => ("op" in request ? request.op : request.seq);
 const channelOf = ({ from, type }: Numbered) => `${from} ${type}`;
 const rebalances = ({ groups }: Broker) => Object.values(groups).some((one) => one.rebalancing);
 
-function renewSession(node: BrokerNode, { group, from }: About): void {
+function renewSession(node: BrokerNode, { group, from }: MemberRef): void {
   const timeout = parseDuration(node.context.parameters["session"]!)!;
   node.setTimer("sessionTimeout", timeout, { id: from, data: { group, member: from } });
 }

@@ -19,10 +19,10 @@ const consumers = nodesOf<Consumer>("consumer");
 /** By partition, its stops in the latest outage. An outage lasts until no partition stands still. */
 type Stops = readonly (readonly Readonly<{ from: Micros; to: Micros | null }>[])[];
 
-const stands = (stops: Stops[number]) => stops.at(-1)?.to === null;
+const isStalled = (stops: Stops[number]) => stops.at(-1)?.to === null;
 
 /** A partition stands still unless its owner is ready to read it, owner and broker run, and no direction between them is cut. */
-const standingIn = (world: World): boolean[] =>
+const stalledPartitions = (world: World): boolean[] =>
   topicIn(world).groups[MAIL]!.owners.map((owner, p) => {
     if (!owner) return true;
     const [node, broker] = [world.node(owner.id), world.node(BROKER)];
@@ -48,20 +48,22 @@ function computed({ settings: { parameters } }: World) {
 
 const seconds = (time: Micros) => `${(time / SECOND).toFixed(1)} s`;
 
-export const standstill = defineChecks().defineMetric<Stops>({
+export const rebalanceDowntime = defineChecks().defineMetric<Stops>({
   id: "standstill",
   start: (world) => topicIn(world).logs.map(() => []),
   step(before, _, world) {
-    const standing = standingIn(world);
-    if (before.every((stops, p) => stands(stops) === standing[p])) return before;
-    return (before.some(stands) ? before : before.map(() => [])).map((stops: Stops[number], p) => {
-      if (stands(stops) === standing[p]) return stops;
-      if (standing[p]) return [...stops, { from: world.time, to: null }];
-      return stops.with(-1, { ...stops.at(-1)!, to: world.time });
-    });
+    const stalled = stalledPartitions(world);
+    if (before.every((stops, p) => isStalled(stops) === stalled[p])) return before;
+    return (before.some(isStalled) ? before : before.map(() => [])).map(
+      (stops: Stops[number], p) => {
+        if (isStalled(stops) === stalled[p]) return stops;
+        if (stalled[p]) return [...stops, { from: world.time, to: null }];
+        return stops.with(-1, { ...stops.at(-1)!, to: world.time });
+      },
+    );
   },
   read: (all, world) => [
-    share("standing", "partitions standing still", all.filter(stands).length, all.length),
+    share("standing", "partitions standing still", all.filter(isStalled).length, all.length),
     span("standstill", "last standstill, average", mean(all, world.time)),
   ],
   figure(all, world) {
@@ -71,8 +73,8 @@ export const standstill = defineChecks().defineMetric<Stops>({
       label: `P${p}`,
       spans: stops.map((stop) => ({ ...stop, tone: "traitor" as const })),
     }));
-    const below = all.some(stands)
-      ? `Standing still now: ${all.filter(stands).length} of ${all.length}`
+    const below = all.some(isStalled)
+      ? `Standing still now: ${all.filter(isStalled).length} of ${all.length}`
       : `Average: ${seconds(mean(all, world.time))} measured, ${seconds(average)} computed`;
     const to = Math.max(world.time, from + longest + 4 * SECOND);
     return { type: "times", title: "When each partition stands still", from, to, lines, below };

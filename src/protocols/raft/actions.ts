@@ -1,6 +1,6 @@
 /** What several of a Raft server's transitions do: messages, writes to disk, notes. What one alone does stands in the chart. */
 import type { Received } from "#sdk";
-import { castVote, durableVote, logEnd, voteRefusal } from "./elections.ts";
+import { castVote, durableVote, logEnd, voteRejection } from "./elections.ts";
 import type {
   ClientRequest,
   InstallSnapshot,
@@ -11,11 +11,11 @@ import type {
 } from "./messages.ts";
 import { localAnswer, receiveProgress, repliesForReads } from "./reads.ts";
 import * as replication from "./replication.ts";
-import { kit } from "./setup.ts";
+import { builder } from "./setup.ts";
 import { followSnapshot, installSnapshotReply } from "./snapshots.ts";
 import { adoptTerm, type RaftContext, type RaftDisk } from "./state.ts";
 
-const { assign, log, persist, reply, send, sendEach } = kit;
+const { assign, log, persist, reply, send, sendEach } = builder;
 
 // ── Disk ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -49,7 +49,7 @@ export const refuseVote = [
   log("vote-refused", (server, request: Received<RequestVote>) => ({
     candidate: request.from,
     term: request.term,
-    reason: voteRefusal(server, request)!,
+    reason: voteRejection(server, request)!,
     ownTerm: server.currentTerm,
     votedFor: server.votedFor,
     leader: server.leader,

@@ -20,12 +20,12 @@ export interface RaftClientConfig extends ClientConfig {
   readonly voters?: readonly NodeId[];
 }
 
-interface Memory {
+interface ClientState {
   /** Who votes, as an administrator was last told. */
   readonly voters: readonly NodeId[];
 }
 
-export const raftClientStrategy: ClientStrategy<RaftClientConfig, Memory> = {
+export const raftClientStrategy: ClientStrategy<RaftClientConfig, ClientState> = {
   remembers: (_, config, servers) => ({ voters: config.voters ?? servers }),
   thinks: ({ config: { workload }, id, op, voters, servers, parameters }, random) =>
     workload.type === "data"

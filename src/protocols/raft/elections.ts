@@ -15,9 +15,12 @@ import type { LogEnd, PreVote, PreVoteReply, RequestVote, RequestVoteReply } fro
 import { adoptTerm, readsOf, type Patch, type RaftContext } from "./state.ts";
 
 /** Why a vote is refused; null when it is granted (Figure 2, RequestVote RPC, receiver 1 and 2). */
-export type Refusal = "stale-term" | "already-voted" | "log-behind" | "leader-alive";
+export type VoteRejection = "stale-term" | "already-voted" | "log-behind" | "leader-alive";
 
-export function voteRefusal(context: RaftContext, request: Received<RequestVote>): Refusal | null {
+export function voteRejection(
+  context: RaftContext,
+  request: Received<RequestVote>,
+): VoteRejection | null {
   if (request.term < context.currentTerm) return "stale-term";
   if (boundByLease(context, request.monotonic)) return "leader-alive";
   const voted = request.term === context.currentTerm && votedForAnother(context, request.from);
@@ -29,10 +32,13 @@ export function voteRefusal(context: RaftContext, request: Received<RequestVote>
  * §9.6 of the dissertation: a pre-vote is granted by a node that would vote, and has not heard from a leader within the
  * least election timeout. A leader counts itself as heard.
  */
-export function preVoteRefusal(context: RaftContext, request: Received<PreVote>): Refusal | null {
+export function preVoteRejection(
+  context: RaftContext,
+  request: Received<PreVote>,
+): VoteRejection | null {
   if (request.term < context.currentTerm) return "stale-term";
   if (context.leader === context.id) return "leader-alive";
-  if (heardLately(context, request.monotonic)) return "leader-alive";
+  if (heardRecently(context, request.monotonic)) return "leader-alive";
   if (request.term === context.currentTerm && votedForAnother(context, request.from))
     return "already-voted";
   return upToDate(context, request) ? null : "log-behind";
@@ -49,7 +55,7 @@ function upToDate(context: RaftContext, request: LogEnd): boolean {
   );
 }
 
-function heardLately(context: RaftContext, now: Micros): boolean {
+function heardRecently(context: RaftContext, now: Micros): boolean {
   return context.lastHeard !== null && now - context.lastHeard < context.config.electionLow;
 }
 
@@ -58,14 +64,14 @@ function heardLately(context: RaftContext, now: Micros): boolean {
  * of having heard it, not even for itself.
  */
 export function boundByLease(context: RaftContext, now: Micros): boolean {
-  return readsOf(context) === "lease" && heardLately(context, now);
+  return readsOf(context) === "lease" && heardRecently(context, now);
 }
 
 /**
  * Whether a server whose timer rings stands for election. A spare waits to be added. A server that is being removed may
  * still be needed until that is committed (Ongaro 2014, §4.2.2).
  */
-export function mayStand(context: RaftContext, now: Micros): boolean {
+export function mayStartElection(context: RaftContext, now: Micros): boolean {
   if (boundByLease(context, now)) return false;
   const { configuration, index } = context.members;
   return (

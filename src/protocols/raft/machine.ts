@@ -52,14 +52,14 @@ import * as membership from "./membership.ts";
 import type { AppendEntriesReply, ClientRequest, PreVote, RequestVote } from "./messages.ts";
 import { beginRound, leaseEnd, learnSettings, queueRead, receiveProgress } from "./reads.ts";
 import * as replication from "./replication.ts";
-import { kit } from "./setup.ts";
+import { builder } from "./setup.ts";
 import { decidedBefore } from "./state-machine.ts";
 import { numbersRounds, startState, type RaftContext } from "./state.ts";
 
 type Request = Received<ClientRequest>;
 type Reply = Received<AppendEntriesReply>;
 
-const { broadcast, assign, log, reply, restart, sendEach } = kit;
+const { broadcast, assign, log, reply, restart, sendEach } = builder;
 
 const restartElectionTimer = restart("electionTimeout");
 
@@ -94,14 +94,14 @@ const logSplit = log("split-vote", countOf);
 
 const forgetLeader = assign(() => ({ leader: null, lastHeard: null }));
 
-const toldOf = (configuration: Configuration) => ({
+const configurationData = (configuration: Configuration) => ({
   voters: configuration.voters,
   old: configuration.outgoing,
   joint: isJoint(configuration),
 });
 const logChangeCommitted = log("change-committed", ({ applied }) => {
   const last = applied.findLast(({ command }) => command.is === "configuration")?.command;
-  return last?.is === "configuration" ? toldOf(last.configuration) : null;
+  return last?.is === "configuration" ? configurationData(last.configuration) : null;
 });
 
 /** A follower has more of the log than was known: more may be committed. */
@@ -120,7 +120,7 @@ const progressed = {
 } as const;
 
 /** A Raft server. `config` of its node is `RaftConfig`. */
-export const raftServer = kit.machine({
+export const raftServer = builder.machine({
   id: "raft",
   context: ({ input }) => startState(input),
   initial: "follower",
@@ -159,7 +159,7 @@ export const raftServer = kit.machine({
           log("pre-vote-refused", (server, request) => ({
             candidate: request.from,
             term: request.term,
-            reason: elections.preVoteRefusal(server, request)!,
+            reason: elections.preVoteRejection(server, request)!,
             leader: server.leader,
             ownTerm: server.currentTerm,
             votedFor: server.votedFor,
@@ -345,7 +345,7 @@ export const raftServer = kit.machine({
           actions: [
             assign(membership.appendChange),
             ...replicate,
-            log("change-appended", ({ members }) => toldOf(members.configuration)),
+            log("change-appended", ({ members }) => configurationData(members.configuration)),
             answerClients,
           ],
         },
@@ -442,7 +442,7 @@ export const raftServer = kit.machine({
               assign((server, message: Reply) =>
                 receiveProgress(server, message, replication.stepBack(server, message)),
               ),
-              reply(replication.messageAfterRefusal),
+              reply(replication.messageAfterRejection),
               answerReads,
               log("log-repair", ({ nextIndex }, { from, index }: Reply) => ({
                 follower: from,

@@ -19,7 +19,7 @@ import {
   type Operation,
   type Received,
 } from "#sdk";
-import type { Answer, ChangeRefusal, ClientRequest, Request } from "./messages.ts";
+import type { Answer, ChangeRejection, ClientRequest, Request } from "./messages.ts";
 import { appendCommand, ownTermCommitted } from "./replication.ts";
 import type { CatchingUp, Patch, RaftContext } from "./state.ts";
 
@@ -79,8 +79,8 @@ export function plannedChange(
     : { next: votersOnly(voters) };
 }
 
-function refused(refusal: ChangeRefusal): { readonly answer: Answer } {
-  return { answer: { value: null, refusal } };
+function refused(rejection: ChangeRejection): { readonly answer: Answer } {
+  return { answer: { value: null, refusal: rejection } };
 }
 
 /**

@@ -24,7 +24,7 @@ export type Command =
   | ({ readonly is: "answer" } & Request & Answer);
 
 /** Why a leader refuses a change of members. */
-export type ChangeRefusal =
+export type ChangeRejection =
   | "change-under-way"
   | "no-own-commit"
   | "not-one-server"
@@ -36,7 +36,7 @@ export type ChangeRefusal =
 export interface Answer {
   readonly value: unknown;
   /** Why the request is refused for good. */
-  readonly refusal?: ChangeRefusal;
+  readonly refusal?: ChangeRejection;
 }
 
 export type Entry = LogEntry<Command>;

@@ -81,10 +81,8 @@ function confirmRounds(context: RaftContext): Patch {
   const round = jointCommitted(context.members.configuration, (server) =>
     server === context.id ? context.round : (context.answeredRound[server] ?? 0),
   );
-  const began = context.rounds.findLast((candidate) => candidate.round <= round);
-  const rounds = began
-    ? context.rounds.filter((candidate) => candidate.round > round)
-    : context.rounds;
+  const began = context.rounds.findLast((entry) => entry.round <= round);
+  const rounds = began ? context.rounds.filter((entry) => entry.round > round) : context.rounds;
   const confirmed = began ? began.began : context.confirmed;
   const known = ownTermCommitted(context);
   const served: ServedRead[] = [];

@@ -180,7 +180,7 @@ function latestPrevious({ nextIndex, log }: RaftContext, follower: NodeId): numb
 }
 
 /** Whether a follower denies what it has acknowledged. */
-function deniesKnown(
+function contradictsMatchIndex(
   { matchIndex }: RaftContext,
   { from, index }: Received<AppendEntriesReply>,
 ): boolean {
@@ -188,7 +188,7 @@ function deniesKnown(
 }
 
 /** Whether a refusal asks for another message. A late or doubled one of a `verify` does not: the next has been sent. */
-export function asksForMore(
+export function needsRetry(
   context: RaftContext,
   { from, refused }: Received<AppendEntriesReply>,
 ): boolean {
@@ -214,12 +214,12 @@ export function stepBack(context: RaftContext, reply: Received<AppendEntriesRepl
 }
 
 /** What a follower gets that has refused the last message. */
-export function messageAfterRefusal(
+export function messageAfterRejection(
   context: RaftContext,
   reply: Received<AppendEntriesReply>,
 ): Replication {
   const message = messageFor(context, reply.from);
-  return message.type === "AppendEntries" && deniesKnown(context, reply)
+  return message.type === "AppendEntries" && contradictsMatchIndex(context, reply)
     ? { ...message, verify: true }
     : message;
 }

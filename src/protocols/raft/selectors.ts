@@ -33,9 +33,13 @@ export function appliedIn(step: StepView): RaftContext["applied"] {
 }
 
 /** The trace event of this step by which the node's mode became `mode`; 0 when it did not. */
-export function became(step: StepView, mode: string): EventId {
+export function became(step: StepView, stateName: string): EventId {
   for (const event of step.events) {
-    if (event.type === "stateName" && event.data.to === mode && event.node === step.node?.spec.id)
+    if (
+      event.type === "stateName" &&
+      event.data.to === stateName &&
+      event.node === step.node?.spec.id
+    )
       return event.id;
   }
   return 0;

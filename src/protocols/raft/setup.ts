@@ -15,7 +15,7 @@ import type {
 } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { leaseHolds, trustsItself } from "./reads.ts";
-import { agrees, asksForMore } from "./replication.ts";
+import { agrees, needsRetry } from "./replication.ts";
 import { decidedBefore } from "./state-machine.ts";
 import { numbersRounds, readsOf, type RaftContext } from "./state.ts";
 
@@ -29,19 +29,20 @@ const isRead = ({ operation }: ClientRequest) => operation.f === "read";
 const earlier = (server: RaftContext, { from, op }: Received<ClientRequest>) =>
   ruleOn(server, "client-sessions") ? decidedBefore(server.machine, from, op)?.how : undefined;
 
-export const kit = listProtocol<RaftContext, typeof logEvents, RaftMessage>()({
+export const builder = listProtocol<RaftContext, typeof logEvents, RaftMessage>()({
   guards: {
     "newer term": (server, { term }: InTerm) => term > server.currentTerm,
     "older term": (server, { term }: InTerm) => term < server.currentTerm,
     "bound by a lease": (server, { monotonic }: StepInput) =>
       elections.boundByLease(server, monotonic),
-    "may not stand": (server, { monotonic }: StepInput) => !elections.mayStand(server, monotonic),
+    "may not stand": (server, { monotonic }: StepInput) =>
+      !elections.mayStartElection(server, monotonic),
     "grants vote": (server, vote: Received<RequestVote>) =>
-      elections.voteRefusal(server, vote) === null,
+      elections.voteRejection(server, vote) === null,
     "grants vote in a newer term": (server, vote: Received<RequestVote>) =>
-      vote.term > server.currentTerm && elections.voteRefusal(server, vote) === null,
+      vote.term > server.currentTerm && elections.voteRejection(server, vote) === null,
     "grants pre-vote": (server, vote: Received<PreVote>) =>
-      elections.preVoteRefusal(server, vote) === null,
+      elections.preVoteRejection(server, vote) === null,
     "refused by newer term": (server, { term, voteGranted }: PreVoteReply) =>
       !voteGranted && term > server.currentTerm,
     "answers this poll": (server, { poll }: PreVoteReply) => poll === server.poll,
@@ -59,7 +60,7 @@ export const kit = listProtocol<RaftContext, typeof logEvents, RaftMessage>()({
     "pre-vote": (server) => ruleOn(server, "pre-vote"),
     "lost quorum": (server) => ruleOn(server, "check-quorum") && !elections.hearsQuorum(server),
     "log differs": (server, reply: Received<AppendEntriesReply>) =>
-      reply.term === server.currentTerm && !reply.success && asksForMore(server, reply),
+      reply.term === server.currentTerm && !reply.success && needsRetry(server, reply),
     "further than known": (server, reply: Received<ProgressReply>) =>
       reply.term === server.currentTerm &&
       (reply.type === "InstallSnapshotReply" || reply.success) &&

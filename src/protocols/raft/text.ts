@@ -9,8 +9,8 @@ import {
   type Operation,
   type Parameter,
 } from "#sdk";
-import type { Refusal } from "./elections.ts";
-import type { ChangeRefusal, LogEnd, Request } from "./messages.ts";
+import type { VoteRejection } from "./elections.ts";
+import type { ChangeRejection, LogEnd, Request } from "./messages.ts";
 
 // Each note of a Raft server as a sentence: to a child (captains and egg timers), and to an expert with the paper's section.
 
@@ -36,7 +36,7 @@ interface Candidacy extends InTerm {
   readonly candidate: NodeId;
 }
 interface Refused extends Candidacy, Newer {
-  readonly reason: Refusal;
+  readonly reason: VoteRejection;
   readonly votedFor: NodeId | null;
   readonly leader: NodeId | null;
   readonly ownLast: LogEnd;
@@ -56,7 +56,7 @@ interface ChangeRequested extends OfClient {
   readonly servers: readonly NodeId[];
 }
 interface ChangeRefused extends OfClient {
-  readonly reason: ChangeRefusal;
+  readonly reason: ChangeRejection;
   readonly servers?: readonly NodeId[];
 }
 
@@ -64,7 +64,7 @@ interface ChangeRefused extends OfClient {
 type Reason = Required<Pick<Narration, "eli5" | "expert" | "source">>;
 
 /** What refused a vote. */
-const REFUSALS: Readonly<Record<Refusal, (node: NodeId, data: Refused) => Reason>> = {
+const VOTE_REJECTIONS: Readonly<Record<VoteRejection, (node: NodeId, data: Refused) => Reason>> = {
   "stale-term": (n, { candidate, term, ownTerm }) => ({
     eli5: `${candidate} is running in an election that is already over.`,
     expert: `term ${term} is older than ${n}'s term ${ownTerm}.`,
@@ -87,8 +87,8 @@ const REFUSALS: Readonly<Record<Refusal, (node: NodeId, data: Refused) => Reason
   }),
 };
 
-function refusal(node: NodeId, data: Refused, label: string, lead: string): LogText {
-  const { eli5, expert, source } = REFUSALS[data.reason](node, data);
+function describeRejection(node: NodeId, data: Refused, label: string, lead: string): LogText {
+  const { eli5, expert, source } = VOTE_REJECTIONS[data.reason](node, data);
   return {
     label,
     eli5: `${lead} ${eli5}`,
@@ -98,7 +98,7 @@ function refusal(node: NodeId, data: Refused, label: string, lead: string): LogT
 }
 
 /** Why a leader does not change the members. */
-const CHANGE_REFUSALS: Readonly<Record<ChangeRefusal, Reason>> = {
+const CHANGE_REJECTIONS: Readonly<Record<ChangeRejection, Reason>> = {
   "change-under-way": {
     eli5: "the change before is not agreed yet, and two at once could make two crews.",
     expert:
@@ -151,7 +151,7 @@ export const logEvents = {
     weight: "detail",
   }),
   "pre-vote-refused": (n, a: Refused) =>
-    refusal(n, a, "pre vote refused", `${n} would not vote for ${a.candidate}:`),
+    describeRejection(n, a, "pre vote refused", `${n} would not vote for ${a.candidate}:`),
   "election-started": (n, { term }: InTerm) => ({
     label: "election started",
     eli5: `${n} wants to be captain number ${term}. It votes for itself and asks everybody else.`,
@@ -165,7 +165,7 @@ export const logEvents = {
     source: "Raft §5.2",
   }),
   "vote-refused": (n, a: Refused) =>
-    refusal(n, a, "vote refused", `${n} refused ${a.candidate} its vote:`),
+    describeRejection(n, a, "vote refused", `${n} refused ${a.candidate} its vote:`),
   "split-vote": (n, { term, votes }: Votes) => ({
     label: "split vote",
     eli5: `Nobody got enough votes in election ${term}. ${n}'s timer rang again, so it tries once more.`,
@@ -333,7 +333,7 @@ export const logEvents = {
     source: "Raft §6; Ongaro 2014 §4.1",
   }),
   "change-refused": (n, { client, reason }: ChangeRefused) => {
-    const why = CHANGE_REFUSALS[reason];
+    const why = CHANGE_REJECTIONS[reason];
     return {
       label: "change refused",
       eli5: `${n} does not change the crew: ${why.eli5}`,

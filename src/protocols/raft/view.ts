@@ -116,7 +116,7 @@ const style: NodeStyle<RaftContext, RaftDisk> = {
       cells: cellsOf(server.log, server.commitIndex),
     };
   },
-  fields: (server, stateName) => [...durableFields(server), ...memoryFields(server, stateName)],
+  fields: (server, stateName) => [...durableFields(server), ...volatileFields(server, stateName)],
   down({ currentTerm = 0, votedFor = null, log = EMPTY_LOG, snapshot = null }) {
     return {
       badge: termBadge(currentTerm),
@@ -181,7 +181,7 @@ function durableFields({ currentTerm, votedFor, log, snapshot }: RaftDisk): Fiel
   });
 }
 
-function memoryFields(server: RaftContext, stateName: string): Field[] {
+function volatileFields(server: RaftContext, stateName: string): Field[] {
   const { leader, commitIndex, lastHeard, machine, members, granted } = server;
   const sessions = Object.entries(machine.sessions).map(([client, { op }]) => `${client}:${op}`);
   return inMemory(

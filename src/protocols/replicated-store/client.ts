@@ -86,7 +86,7 @@ const workloadIn = ({ parameters }: Settings): string => parameters["workload"] 
 
 const answers = ({ op }: StoreClientContext, reply: Reply) => reply.op === op;
 
-const kit = listProtocol<StoreClientContext, typeof logEvents, ClientMessage>()({
+const builder = listProtocol<StoreClientContext, typeof logEvents, ClientMessage>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
     working: ({ workload }) => workload !== "off",
@@ -101,7 +101,7 @@ const kit = listProtocol<StoreClientContext, typeof logEvents, ClientMessage>()(
     resendInterval: ({ config }) => config.resend,
   },
 });
-const { assign } = kit;
+const { assign } = builder;
 
 /** Begins an operation. */
 const begin = <E extends NodeEvent>(next: NextOperation<StoreClientContext, E>) => [
@@ -109,7 +109,7 @@ const begin = <E extends NodeEvent>(next: NextOperation<StoreClientContext, E>) 
     const { via, ...operation } = next(client, event);
     return { op: client.op + 1, operation, target: via ?? choose(client, event.monotonic) };
   }),
-  kit.call(({ op, operation }) => ({ op, operation: operation! })),
+  builder.call(({ op, operation }) => ({ op, operation: operation! })),
 ];
 
 /** The next operation of its workload. */
@@ -121,7 +121,7 @@ function think({ config, op }: StoreClientContext, { random }: NodeEvent): Opera
     : { f: "write", key, value: String(first + step * op) };
 }
 
-const ask = kit.send(({ target, operation, op, contexts }) => {
+const sendRequest = builder.send(({ target, operation, op, contexts }) => {
   const { f, key = "", value } = operation!;
   return {
     to: target,
@@ -132,10 +132,10 @@ const ask = kit.send(({ target, operation, op, contexts }) => {
   };
 });
 
-const returnAnswer = kit.return(({ op }, { result }: Reply) => {
-  const { outcome, value, context: _, ...about } = result;
-  const told = outcome === "ok" ? { value } : {};
-  return { op, outcome, ...told, data: { ...about, answered: true } };
+const returnAnswer = builder.return(({ op }, { result }: Reply) => {
+  const { outcome, value, context: _, ...details } = result;
+  const valueField = outcome === "ok" ? { value } : {};
+  return { op, outcome, ...valueField, data: { ...details, answered: true } };
 });
 
 const takeAnswer = assign((client, reply: Reply) => {
@@ -154,9 +154,9 @@ const takeAnswer = assign((client, reply: Reply) => {
   };
 });
 
-const idle = idleState(kit, "asking", begin, think);
+const idle = idleState(builder, "asking", begin, think);
 
-const clientNode = kit.machine({
+const clientNode = builder.machine({
   id: "client",
   context: ({ input }) => {
     const config = input.config as StoreClientConfig;
@@ -185,7 +185,7 @@ const clientNode = kit.machine({
     starting: { ...idle, after: { firstThought: idle.after.thinkTime } },
     idle,
     asking: {
-      entry: [kit.persist(({ op }) => ({ op })), ask],
+      entry: [builder.persist(({ op }) => ({ op })), sendRequest],
       on: {
         command: { actions: assign(enqueue) },
         Reply: [
@@ -194,7 +194,7 @@ const clientNode = kit.machine({
             target: "idle",
             actions: [
               returnAnswer,
-              kit.log("went-back", ({ operation, met }, { result }: Reply) => {
+              builder.log("went-back", ({ operation, met }, { result }: Reply) => {
                 const { value, tag, coordinator } = result;
                 const key = operation!.key!;
                 return { key, value, tag, coordinator, met: met[key] };
@@ -206,16 +206,16 @@ const clientNode = kit.machine({
         ],
       },
       after: {
-        resendInterval: { actions: [ask, kit.restart("resendInterval")] },
+        resendInterval: { actions: [sendRequest, builder.restart("resendInterval")] },
         patience: {
           target: "idle",
           actions: [
-            kit.return((client) => ({
+            builder.return((client) => ({
               op: client.op,
               outcome: timeoutOutcome(client),
               data: { coordinator: client.target, reason: "{0} does not answer", answered: false },
             })),
-            kit.log("no-answer", (client) => {
+            builder.log("no-answer", (client) => {
               const { f, key = "", value } = client.operation!;
               return { f, key, value, replica: client.target, outcome: timeoutOutcome(client) };
             }),

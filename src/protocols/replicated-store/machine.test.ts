@@ -93,8 +93,12 @@ const tag = fc.record({
   counter: fc.integer({ min: 1, max: 6 }),
   by: fc.constantFrom("n2", "n3", "n4"),
 });
-const versions: fc.Arbitrary<Siblings> = tag.map((item) => [
-  { value: `${item.by}-${item.counter}`, tag: item, vector: { [item.by]: item.counter - 1 } },
+const versions: fc.Arbitrary<Siblings> = tag.map((generated) => [
+  {
+    value: `${generated.by}-${generated.counter}`,
+    tag: generated,
+    vector: { [generated.by]: generated.counter - 1 },
+  },
 ]);
 const key = fc.constantFrom("x", "y");
 const op = fc.integer({ min: 1, max: 12 });
@@ -145,19 +149,19 @@ describe.each(["CP", "AP", "CA"] as const)("%s", (mode) => {
         const bench = new Bench(settings(mode));
         for (const [from, message] of history) {
           bench.deliver(from, message);
-          for (const { to, message: told, disk } of bench.sent()) {
-            if (told.type === "StoreReply" && message.type === "Store")
+          for (const { to, message: sent, disk } of bench.sent()) {
+            if (sent.type === "StoreReply" && message.type === "Store")
               expect(has(disk, message.key, message.versions[0]!.tag)).toBe(true);
-            if (told.type === "Ack")
-              for (const other of told.tags) expect(has(disk, told.key, other)).toBe(true);
-            if (told.type === "Store" || told.type === "Replicate") {
-              const own = told.versions[0]!.tag;
+            if (sent.type === "Ack")
+              for (const tag of sent.tags) expect(has(disk, sent.key, tag)).toBe(true);
+            if (sent.type === "Store" || sent.type === "Replicate") {
+              const own = sent.versions[0]!.tag;
               if (own.by === "n1") {
-                expect(has(disk, told.key, own)).toBe(true);
+                expect(has(disk, sent.key, own)).toBe(true);
                 expect(disk["issued"]).toBeGreaterThanOrEqual(own.counter);
               }
             }
-            if (told.type === "Reply" && told.result.outcome === "ok" && told.result.tag !== null)
+            if (sent.type === "Reply" && sent.result.outcome === "ok" && sent.result.tag !== null)
               expect(disk["asked"]).toHaveProperty(to);
           }
         }
@@ -208,9 +212,9 @@ test("no counter is given twice, also across crashes", () => {
       (mode, history) => {
         const bench = new Bench(settings(mode as Mode));
         const values = new Map<number, unknown>();
-        for (const item of history) {
-          if (item === "crash") bench.start();
-          else bench.deliver(item[0], item[1]);
+        for (const entry of history) {
+          if (entry === "crash") bench.start();
+          else bench.deliver(entry[0], entry[1]);
           for (const { message } of bench.sent()) {
             if (message.type !== "Store" && message.type !== "Replicate") continue;
             for (const version of message.versions) {

@@ -23,7 +23,7 @@ import * as site from "./one-site.ts";
 import { dropHint, handOff, replicateMessage, writeLocally } from "./own-copy.ts";
 import * as register from "./register.ts";
 import * as requests from "./requests.ts";
-import type { Asking } from "./requests.ts";
+import type { IncomingRequest } from "./requests.ts";
 import { learnSettings } from "./settings.ts";
 import { store } from "./setup.ts";
 import { startState, type ReplicaContext } from "./state.ts";
@@ -62,7 +62,7 @@ const giveUp = (reason: string) =>
 const known = [
   {
     guard: "answered before",
-    actions: send((replica, message: Asking) => {
+    actions: send((replica, message: IncomingRequest) => {
       const request = requests.requestOf(message);
       return requests.replyTo(request, replica.answers[request.client]!.result);
     }),
@@ -132,28 +132,28 @@ const takeVersions = <E>(reply: Action<E>) => [
 
 // ── What is asked of others, and again while they do not answer ───────────────────────────────────────────────
 
-const askQuery = broadcast((replica) => ({
+const sendQuery = broadcast((replica) => ({
   to: replica.peers.filter((peer) => !(peer in replica.current!.copies)),
   message: register.queryMessage(replica),
 }));
-const askStore = broadcast((replica) => ({
+const sendStore = broadcast((replica) => ({
   to: (replica.mode === "CA" ? replica.view : replica.peers).filter(
     (peer) => peer !== replica.id && !replica.current!.stored.includes(peer),
   ),
   message: register.storeMessage(replica),
 }));
-const askSync = broadcast((replica) => ({
+const sendSync = broadcast((replica) => ({
   to: replica.view.filter((peer) => peer !== replica.id && !replica.sync!.answered.includes(peer)),
   message: site.syncMessage(replica),
 }));
-const askPrimary = send((replica) => ({
+const forwardToPrimary = send((replica) => ({
   to: replica.current!.primary!,
   message: site.forwardMessage(replica),
 }));
 const sendHeartbeat = broadcast(({ peers }) => ({ to: peers, message: { type: "Heartbeat" } }));
 
-const again = (ask: typeof askQuery) => ({
-  resendInterval: { actions: [ask, restart("resendInterval")] },
+const again = (sendAction: typeof sendQuery) => ({
+  resendInterval: { actions: [sendAction, restart("resendInterval")] },
 });
 
 const ready = { guard: "operation waiting", target: "coordinating" } as const;
@@ -242,7 +242,7 @@ export const replica = store.machine({
           },
           states: {
             querying: {
-              entry: askQuery,
+              entry: sendQuery,
               always: [
                 {
                   guard: "read without write-back",
@@ -262,19 +262,19 @@ export const replica = store.machine({
                 },
                 { guard: "query majority", target: "storing" },
               ],
-              after: again(askQuery),
+              after: again(sendQuery),
               on: {
                 QueryReply: { guard: "about this operation", actions: assign(register.recordCopy) },
               },
             },
             storing: {
-              entry: [assign(register.beginStoring), persistWrite, askStore],
+              entry: [assign(register.beginStoring), persistWrite, sendStore],
               always: {
                 guard: "store majority",
                 target: "#store.CP.serving",
                 actions: answerStored,
               },
-              after: again(askStore),
+              after: again(sendStore),
               on: {
                 StoreReply: {
                   guard: "about this operation",
@@ -328,13 +328,13 @@ export const replica = store.machine({
           {
             guard: "gives somebody up",
             actions: [
-              assign(site.lookAround),
+              assign(site.refreshView),
               log("view-changed", ({ view, silent }) => ({ view, silent })),
               sendHeartbeat,
               restart("heartbeatInterval"),
             ],
           },
-          { actions: [assign(site.lookAround), sendHeartbeat, restart("heartbeatInterval")] },
+          { actions: [assign(site.refreshView), sendHeartbeat, restart("heartbeatInterval")] },
         ],
       },
       states: {
@@ -351,10 +351,10 @@ export const replica = store.machine({
             assign((context) => ({
               current: { ...context.current!, primary: site.primaryOf(context) },
             })),
-            askPrimary,
+            forwardToPrimary,
           ],
           after: {
-            ...again(askPrimary),
+            ...again(forwardToPrimary),
             forwardPatience: {
               target: "backup",
               actions: [
@@ -393,7 +393,7 @@ export const replica = store.machine({
           ],
         },
         comparing: {
-          entry: [assign(site.beginSync), askSync],
+          entry: [assign(site.beginSync), sendSync],
           always: [
             { guard: "somebody is silent", target: "refusing" },
             { guard: "is not primary", target: "backup" },
@@ -407,7 +407,7 @@ export const replica = store.machine({
             },
             { guard: "copies differed", target: "comparing", reenter: true },
           ],
-          after: again(askSync),
+          after: again(sendSync),
           on: {
             SyncReply: [
               {
@@ -424,7 +424,7 @@ export const replica = store.machine({
             ...logSiblings,
             assign(site.beginPrimaryWrite),
             persistWrite,
-            askStore,
+            sendStore,
           ],
           always: {
             guard: "stored by the whole view",
@@ -432,7 +432,7 @@ export const replica = store.machine({
             actions: answerStored,
           },
           after: {
-            ...again(askStore),
+            ...again(sendStore),
             patience: {
               target: "primary",
               actions: [

@@ -11,9 +11,9 @@ import type { Replicate, Sync } from "./messages.ts";
 import type { ReplicaContext, Change, Request } from "./state.ts";
 
 /** Another replica's versions of one key. */
-type Brought = Pick<Replicate, "key" | "versions">;
+type RemoteVersions = Pick<Replicate, "key" | "versions">;
 /** Another replica's whole store. */
-type BroughtAll = Pick<Sync, "copies">;
+type RemoteStore = Pick<Sync, "copies">;
 
 /**
  * How versions become one here. CP goes by tags alone: its register has one value. AP and CA after a split have what the
@@ -30,7 +30,7 @@ export function copyOf(context: ReplicaContext, key: string): Siblings {
 }
 
 /** Whether a write stands beside what its client has not read. In CA the primary puts all writes in one order, and the later one replaces. */
-function standsBeside({ mode, conflicts }: ReplicaContext): boolean {
+function keepsSiblings({ mode, conflicts }: ReplicaContext): boolean {
   return mode === "AP" && conflicts === "keep-both";
 }
 
@@ -38,27 +38,27 @@ function standsBeside({ mode, conflicts }: ReplicaContext): boolean {
 export function written(context: ReplicaContext, request: Request): Siblings {
   const own = copyOf(context, request.key);
   const tag = nextTag(context, [own], request.context);
-  return standsBeside(context)
+  return keepsSiblings(context)
     ? siblings.write(own, request.value, tag, request.context)
     : siblings.overwrite(own, request.value, tag);
 }
 
 /** The own versions that a write does not replace, since its client has not read them. */
 export function unreadBy(context: ReplicaContext, { key, context: read }: Request): Siblings {
-  return standsBeside(context)
+  return keepsSiblings(context)
     ? copyOf(context, key).filter((version) => !siblings.hasSeen(read, version))
     : [];
 }
 
 /** The copies after another replica's versions of one key have arrived. */
-export function take(context: ReplicaContext, { key, versions }: Brought): Change {
+export function take(context: ReplicaContext, { key, versions }: RemoteVersions): Change {
   const own = copyOf(context, key);
   const merged = mergeOf(context)(own, versions);
   return merged === own ? {} : { copies: { ...context.copies, [key]: merged } };
 }
 
 /** The copies after another replica's whole store has arrived. */
-export function takeAll(context: ReplicaContext, { copies }: BroughtAll): Change {
+export function takeAll(context: ReplicaContext, { copies }: RemoteStore): Change {
   let next = context;
   for (const [key, versions] of Object.entries(copies))
     next = { ...next, ...take(next, { key, versions }) };
@@ -66,7 +66,10 @@ export function takeAll(context: ReplicaContext, { copies }: BroughtAll): Change
 }
 
 /** Whether these versions would change anything here. */
-export function bringsNews(context: ReplicaContext, { key, versions }: Brought): boolean {
+export function changesLocalCopy(
+  context: ReplicaContext,
+  { key, versions }: RemoteVersions,
+): boolean {
   const own = copyOf(context, key);
   return mergeOf(context)(own, versions) !== own;
 }
@@ -86,7 +89,7 @@ export interface Conflict {
  */
 export function conflictBetween(
   context: ReplicaContext,
-  { key, versions }: Brought,
+  { key, versions }: RemoteVersions,
 ): Conflict | null {
   if (context.mode === "CP") return null;
   const own = copyOf(context, key);
@@ -104,14 +107,14 @@ export function conflictBetween(
 }
 
 /** The conflicts between a replica's whole store and one that arrives. */
-export function conflictsBetween(context: ReplicaContext, { copies }: BroughtAll): Conflict[] {
+export function conflictsBetween(context: ReplicaContext, { copies }: RemoteStore): Conflict[] {
   return Object.entries(copies).flatMap(
     ([key, versions]) => conflictBetween(context, { key, versions }) ?? [],
   );
 }
 
 function has(versions: Siblings, version: Version): boolean {
-  return versions.some((candidate) => siblings.compareTags(candidate.tag, version.tag) === 0);
+  return versions.some((held) => siblings.compareTags(held.tag, version.tag) === 0);
 }
 
 /** Versions that the writer of the others had not seen. */

@@ -5,7 +5,7 @@ import type { ReplicaContext, Change } from "./state.ts";
 import { takeAll, written } from "./merging.ts";
 import { ticketOf } from "./register.ts";
 
-type Moment = Pick<StepInput, "monotonic">;
+type ClockInput = Pick<StepInput, "monotonic">;
 
 /** Itself and these peers, in the scenario's order. */
 export function inOrder(context: ReplicaContext, peers: readonly NodeId[]): readonly NodeId[] {
@@ -18,7 +18,7 @@ export function primaryOf(context: ReplicaContext): NodeId {
 }
 
 /** A replica begins in CA: everybody gets the benefit of the doubt. */
-export function enterCA(context: ReplicaContext, { monotonic }: Moment): Change {
+export function enterCA(context: ReplicaContext, { monotonic }: ClockInput): Change {
   return {
     heard: Object.fromEntries(context.peers.map((peer) => [peer, monotonic])),
     silent: [],
@@ -29,9 +29,9 @@ export function enterCA(context: ReplicaContext, { monotonic }: Moment): Change 
 }
 
 /** Who is silent by now, and what follows for the view. */
-export function lookAround(
+export function refreshView(
   context: ReplicaContext,
-  { monotonic }: Moment,
+  { monotonic }: ClockInput,
   heard = context.heard,
 ): Change {
   const silent = context.peers.filter(
@@ -57,13 +57,13 @@ export function lookAround(
 }
 
 /** A peer has been heard. */
-export function markAlive(context: ReplicaContext, { from, ...moment }: Received<object>): Change {
-  return lookAround(context, moment, { ...context.heard, [from]: moment.monotonic });
+export function markAlive(context: ReplicaContext, { from, ...input }: Received<object>): Change {
+  return refreshView(context, input, { ...context.heard, [from]: input.monotonic });
 }
 
 /** Whether looking around now would drop somebody from the view. */
-export function givesUp(context: ReplicaContext, moment: Moment): boolean {
-  const { view = context.view } = lookAround(context, moment);
+export function givesUp(context: ReplicaContext, input: ClockInput): boolean {
+  const { view = context.view } = refreshView(context, input);
   return context.view.some((id) => !view.includes(id));
 }
 
@@ -88,7 +88,7 @@ export function forwardMessage(context: ReplicaContext): Forward {
   return { type: "Forward", ...ticketOf(current), f, key, value, context: read };
 }
 
-export function beginSync(context: ReplicaContext, { monotonic }: Moment): Change {
+export function beginSync(context: ReplicaContext, { monotonic }: ClockInput): Change {
   const round = Math.max(monotonic, (context.sync?.round ?? 0) + 1);
   return { sync: { round, sent: context.copies, answered: [] } };
 }

@@ -56,7 +56,7 @@ export function dropHint(context: ReplicaContext, { from, key }: Received<Ack>):
   return {
     hints: {
       ...context.hints,
-      [from]: (context.hints[from] ?? []).filter((item) => item !== key),
+      [from]: (context.hints[from] ?? []).filter((hinted) => hinted !== key),
     },
   };
 }

@@ -21,7 +21,7 @@ export function ticketOf({ request }: Coordination): Ticket {
 }
 
 /** Whether a reply is about the operation under way. */
-export function isAboutCurrent({ current }: ReplicaContext, { client, op }: Ticket): boolean {
+export function isForCurrentRequest({ current }: ReplicaContext, { client, op }: Ticket): boolean {
   return current?.request.client === client && current.request.op === op;
 }
 

@@ -4,10 +4,10 @@ import type { ClientMessage, Forward, Result, StoreMessage } from "./messages.ts
 import type { Request, Coordination, ReplicaContext, Change } from "./state.ts";
 
 /** Asks for an operation. */
-export type Asking = Received<ClientMessage | Forward>;
+export type IncomingRequest = Received<ClientMessage | Forward>;
 
 /** A request in one form, whether a client asks or another replica forwards. */
-export function requestOf(message: Asking): Request {
+export function requestOf(message: IncomingRequest): Request {
   const { from, op, key } = message;
   switch (message.type) {
     case "Read":
@@ -24,12 +24,12 @@ export function requestOf(message: Asking): Request {
 }
 
 /** A copy of a request is not taken again, also not after a crash. */
-export function isCopy(context: ReplicaContext, message: Asking): boolean {
+export function isCopy(context: ReplicaContext, message: IncomingRequest): boolean {
   const request = requestOf(message);
   return (context.asked[request.client] ?? 0) >= request.op;
 }
 
-export function accept(context: ReplicaContext, message: Asking): Change {
+export function accept(context: ReplicaContext, message: IncomingRequest): Change {
   const request = requestOf(message);
   return {
     asked: { ...context.asked, [request.client]: request.op },
@@ -75,7 +75,7 @@ export function done(context: ReplicaContext, versions: Siblings): Result {
     outcome: "ok",
     value: version?.value ?? null,
     tag: version?.tag ?? null,
-    ...(versions.length > 1 ? { siblings: versions.map((other) => other.value) } : {}),
+    ...(versions.length > 1 ? { siblings: versions.map((version) => version.value) } : {}),
     context: seenBy(versions),
     coordinator: context.id,
     mode: context.mode,

@@ -1,12 +1,12 @@
 /** What the store's chart asks of a replica, by name, and how long it waits. */
 import { listProtocol, ruleOn } from "#sdk";
-import { bringsNews, conflictBetween, conflictsBetween } from "./merging.ts";
+import { changesLocalCopy, conflictBetween, conflictsBetween } from "./merging.ts";
 import type { StoreMessage, SyncReply } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { givesUp, primaryOf, storedByView, syncSettled, viewAnsweredSync } from "./one-site.ts";
 import { owed, settlesHint } from "./own-copy.ts";
-import { behind, isAboutCurrent, queryAnswered, storedByMajority } from "./register.ts";
-import { isCopy, requestOf, type Asking } from "./requests.ts";
+import { behind, isForCurrentRequest, queryAnswered, storedByMajority } from "./register.ts";
+import { isCopy, requestOf, type IncomingRequest } from "./requests.ts";
 import { switchesTo, type Changed } from "./settings.ts";
 import type { ReplicaContext } from "./state.ts";
 
@@ -17,22 +17,22 @@ export const store = listProtocol<ReplicaContext, typeof logEvents, StoreMessage
     "to CA": (replica, event: Changed) => switchesTo(replica, event, "CA"),
     "set to CP": ({ mode }) => mode === "CP",
     "set to AP": ({ mode }) => mode === "AP",
-    "answered before": ({ answers }, message: Asking) => {
+    "answered before": ({ answers }, message: IncomingRequest) => {
       const { client, op } = requestOf(message);
       return answers[client]?.op === op;
     },
     "asked before": isCopy,
     "operation waiting": ({ queue }) => queue.length > 0,
-    "about this operation": isAboutCurrent,
-    "brings nothing new": (replica, brought: Parameters<typeof bringsNews>[1]) =>
-      !bringsNews(replica, brought),
+    "about this operation": isForCurrentRequest,
+    "brings nothing new": (replica, brought: Parameters<typeof changesLocalCopy>[1]) =>
+      !changesLocalCopy(replica, brought),
     "conflicts with own copy": (replica, brought: Parameters<typeof conflictBetween>[1]) =>
       conflictBetween(replica, brought) !== null,
     "conflicts with own copies": (replica, brought: Parameters<typeof conflictsBetween>[1]) =>
       conflictsBetween(replica, brought).length > 0,
     "round answered with conflicts": (replica, reply: SyncReply) =>
       replica.sync?.round === reply.round && conflictsBetween(replica, reply).length > 0,
-    "asks to read": (_, message: Asking) => requestOf(message).f === "read",
+    "asks to read": (_, message: IncomingRequest) => requestOf(message).f === "read",
     "query majority": queryAnswered,
     "read finds old copies": (replica) =>
       queryAnswered(replica) && replica.current!.request.f === "read" && behind(replica).length > 0,

@@ -7,7 +7,7 @@ import type { ReplicaContext } from "./state.ts";
 // Each note of a replica or a client as a sentence: to a child (five friends each keep a copy of the class's notice board; the hallway door between them can be shut), and to an expert with the paper's section.
 
 /** The operation that a note is about. */
-interface Asked {
+interface OperationData {
   readonly client: NodeId;
   readonly f: string;
   readonly key: string;
@@ -15,7 +15,7 @@ interface Asked {
 }
 
 /** Who answered the query, and who has stored what was written, by the time it was refused. */
-interface RefusedOperation extends Asked {
+interface RefusedOperation extends OperationData {
   readonly outcome: Outcome;
   readonly heard: readonly NodeId[];
   readonly stored: readonly NodeId[];
@@ -34,7 +34,7 @@ interface Conflicts {
   readonly from: NodeId;
 }
 
-interface Beside extends Asked {
+interface SiblingsData extends OperationData {
   readonly siblings: readonly unknown[];
 }
 
@@ -47,14 +47,14 @@ interface WentBack {
   readonly met: Tag | undefined;
 }
 
-interface NoAnswer extends Omit<Asked, "client"> {
+interface NoAnswer extends Omit<OperationData, "client"> {
   readonly replica: NodeId;
   readonly outcome: Outcome;
 }
 
 export const logEvents = {
-  refused: (n, asked: RefusedOperation) => {
-    const { client, key, value, outcome, heard, stored } = asked;
+  refused: (n, data: RefusedOperation) => {
+    const { client, key, value, outcome, heard, stored } = data;
     const unsure = outcome === "unknown";
     return {
       label: "refused",
@@ -62,13 +62,16 @@ export const logEvents = {
         ? `${n} had begun to pin ${key} = ${text(value)} to the boards, but too few friends said “done”. Nobody can promise that it stays, nor that it goes.`
         : `${n} asked around, but only ${heard.length} of five boards could be seen. ${n} would rather say “ask later” than say something wrong.`,
       expert: unsure
-        ? `${n} stored ${client}'s ${operation(asked)} at ${list(stored)} only: no majority acknowledged within its patience, and the outcome is unknown.`
-        : `${n} refused ${client}'s ${operation(asked)}: only ${list(heard)} answered the query, and two minorities could disagree. The operation certainly had no effect.`,
+        ? `${n} stored ${client}'s ${operation(data)} at ${list(stored)} only: no majority acknowledged within its patience, and the outcome is unknown.`
+        : `${n} refused ${client}'s ${operation(data)}: only ${list(heard)} answered the query, and two minorities could disagree. The operation certainly had no effect.`,
       source: "Gilbert & Lynch 2002, Theorem 1; Attiya, Bar-Noy & Dolev 1995",
       weight: "turn",
     };
   },
-  "read-repair": (n, { key, value, behind }: Asked & { readonly behind: readonly NodeId[] }) => ({
+  "read-repair": (
+    n,
+    { key, value, behind }: OperationData & { readonly behind: readonly NodeId[] },
+  ) => ({
     label: "read repair",
     eli5: `${list(behind)} had an old note for ${key}. ${n} copies the newest, ${text(value)}, to the other boards before it answers.`,
     expert: `${n}'s query found ${list(behind)} behind; it writes ${key} = ${text(value)} back to a majority before it returns it, so that no later read can see the older value.`,
@@ -106,13 +109,13 @@ export const logEvents = {
       weight: own ? "turn" : "detail",
     };
   },
-  unread: (n, { client, key, value, siblings }: Beside) => ({
+  unread: (n, { client, key, value, siblings }: SiblingsData) => ({
     label: "both stay",
     eli5: `${client} pins ${key} = ${text(value)} without having read ${list(siblings)}. So ${n} lets both hang side by side.`,
     expert: `${client}'s write ${key} = ${text(value)} replaces only what its context covers, and ${client} has not read ${list(siblings)}: both stay as siblings.`,
     source: "DeCandia 2007 §4.4",
   }),
-  merged: (n, { client, key, value, siblings }: Beside) => ({
+  merged: (n, { client, key, value, siblings }: SiblingsData) => ({
     label: "merged",
     eli5: `${n} had ${list(siblings)} side by side for ${key}. Now ${text(value)} takes the place of all of them.`,
     expert: `${client} had read the siblings ${list(siblings)}, and its write ${key} = ${text(value)} says so in its context. It replaces all of them, at every replica.`,
@@ -123,8 +126,8 @@ export const logEvents = {
     {
       primary,
       outcome,
-      ...asked
-    }: Asked & { readonly primary: NodeId | null; readonly outcome: Outcome },
+      ...data
+    }: OperationData & { readonly primary: NodeId | null; readonly outcome: Outcome },
   ) => ({
     label: "primary silent",
     eli5:
@@ -133,8 +136,8 @@ export const logEvents = {
         : `${n} asked the head board at ${primary} and got no answer.`,
     expert:
       outcome === "unknown"
-        ? `${n} forwarded ${asked.client}'s ${operation(asked)} to the primary ${primary} and heard nothing within its patience; the outcome is unknown.`
-        : `${n} forwarded ${asked.client}'s ${operation(asked)} to the primary ${primary} and heard nothing within its patience; the outcome is fail.`,
+        ? `${n} forwarded ${data.client}'s ${operation(data)} to the primary ${primary} and heard nothing within its patience; the outcome is unknown.`
+        : `${n} forwarded ${data.client}'s ${operation(data)} to the primary ${primary} and heard nothing within its patience; the outcome is fail.`,
     source: "Alsberg & Day 1976",
   }),
   primary: (n, { view }: View) => ({
@@ -144,10 +147,13 @@ export const logEvents = {
     source: "Alsberg & Day 1976",
     weight: "turn",
   }),
-  "not-everybody": (n, { missing, ...asked }: Asked & { readonly missing: readonly NodeId[] }) => ({
+  "not-everybody": (
+    n,
+    { missing, ...data }: OperationData & { readonly missing: readonly NodeId[] },
+  ) => ({
     label: "not everybody",
-    eli5: `Not everybody has copied ${asked.key} = ${text(asked.value)}: ${list(missing)} did not answer. ${n} cannot say “done”.`,
-    expert: `${list(missing)} did not acknowledge ${asked.client}'s ${operation(asked)} in time. Some copies have it, so the outcome is unknown.`,
+    eli5: `Not everybody has copied ${data.key} = ${text(data.value)}: ${list(missing)} did not answer. ${n} cannot say “done”.`,
+    expert: `${list(missing)} did not acknowledge ${data.client}'s ${operation(data)} in time. Some copies have it, so the outcome is unknown.`,
     source: "Alsberg & Day 1976",
   }),
   "store-stops": (n, { silent }: Unheard) => ({
@@ -170,10 +176,10 @@ export const logEvents = {
     source: "Gilbert & Lynch 2002, §3; Brewer 2000",
     weight: "turn",
   }),
-  "refused-stopped": (n, { silent, ...asked }: Asked & Unheard) => ({
+  "refused-stopped": (n, { silent, ...data }: OperationData & Unheard) => ({
     label: "refused stopped",
-    eli5: `${n} says no to ${asked.client}: ${list(silent)} cannot be heard.`,
-    expert: `${n} refused ${asked.client}'s ${operation(asked)}: ${list(silent)} silent. It had no effect.`,
+    eli5: `${n} says no to ${data.client}: ${list(silent)} cannot be heard.`,
+    expert: `${n} refused ${data.client}'s ${operation(data)}: ${list(silent)} silent. It had no effect.`,
     source: "Gilbert & Lynch 2002",
   }),
   "went-back": (c, { key, value, coordinator, tag, met }: WentBack) => ({
@@ -182,16 +188,16 @@ export const logEvents = {
     expert: `${c} read ${key} = ${text(value)} from ${coordinator}, ${formatTag(tag)}, after it had met ${formatTag(met)}: its reads are not even monotonic.`,
     source: "Terry 1994, monotonic reads and read your writes",
   }),
-  "no-answer": (c, { replica, outcome, ...asked }: NoAnswer) => ({
+  "no-answer": (c, { replica, outcome, ...data }: NoAnswer) => ({
     label: "no answer",
     eli5:
       outcome === "unknown"
-        ? `${c} gets no answer from ${replica} and will ask another friend. Was ${asked.key} = ${text(asked.value)} written? Nobody can tell.`
+        ? `${c} gets no answer from ${replica} and will ask another friend. Was ${data.key} = ${text(data.value)} written? Nobody can tell.`
         : `${c} gets no answer from ${replica} and will ask another friend.`,
     expert:
       outcome === "unknown"
-        ? `${c} gave up on ${replica}; its ${operation(asked)} may or may not have taken effect: it must not be repeated elsewhere. The next goes to another replica.`
-        : `${c} gave up on ${replica}; its ${operation(asked)} had no effect. The next goes to another replica.`,
+        ? `${c} gave up on ${replica}; its ${operation(data)} may or may not have taken effect: it must not be repeated elsewhere. The next goes to another replica.`
+        : `${c} gave up on ${replica}; its ${operation(data)} had no effect. The next goes to another replica.`,
     source: "Birrell & Nelson 1984",
   }),
 } satisfies LogEvents;
@@ -206,7 +212,7 @@ function dropped(all: readonly Conflict[], node: NodeId): string {
     .join("; ");
 }
 
-function operation({ f, key, value }: Omit<Asked, "client">): string {
+function operation({ f, key, value }: Omit<OperationData, "client">): string {
   return f === "write" ? `write ${key} = ${text(value)}` : `read of ${key}`;
 }
 

@@ -109,7 +109,7 @@ function describeField(name: string, value: unknown): string {
 // ── Replicas ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** What a store keeps in each mode. */
-const MEANS: Readonly<Record<Mode, string>> = {
+const MODE_LEGENDS: Readonly<Record<Mode, string>> = {
   CP: "CP: consistent; a node answers only together with a majority",
   AP: "AP: available; each node answers from its own copy",
   CA: "CA: consistent and available as long as no link fails; one primary, and everybody has its copy",
@@ -133,7 +133,7 @@ const refusing: StateStyle = {
 const serving: StateStyle = { ...idle, tone: "client" };
 const catchingUp: StateStyle = { ...idle, tone: "plain" };
 
-const phaseOf = (state: string): string => state.slice(state.lastIndexOf(".") + 1);
+const phaseOf = (stateName: string): string => stateName.slice(stateName.lastIndexOf(".") + 1);
 
 /** What shows of each phase, under the replica and around it. */
 function phaseStyle(
@@ -190,22 +190,22 @@ export const replicaRenderer = rendererOf<ReplicaContext, ReplicaContext>({
   logEvents,
   help,
   message,
-  view(context, state) {
+  view(context, stateName) {
     const { mode, copies, hints } = context;
-    const phase = phaseOf(state);
+    const phase = phaseOf(stateName);
     const leads = mode === "CA" && primaryOf(context) === context.id;
     const { legend: _, ...style } = phase === "refusing" ? refusing : leads ? leading : idle;
     return {
       ...style,
-      badge: { text: mode, title: MEANS[mode] },
+      badge: { text: mode, title: MODE_LEGENDS[mode] },
       ...phaseStyle(phase, context),
       // Only AP acknowledges before others have it; hints of an earlier AP say nothing of what came since.
       cells: cellsOf(copies, mode === "AP" ? hints : {}),
     };
   },
-  fields(context, state) {
+  fields(context, stateName) {
     const { mode, current, queue } = context;
-    const phase = phaseOf(state);
+    const phase = phaseOf(stateName);
     return [
       ...durableFields(context),
       ...inMemory({ phase }, ...(current ? coordinationRows(current, mode) : [])),

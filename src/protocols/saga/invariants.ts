@@ -26,9 +26,9 @@ interface Booking {
   readonly event: EventId;
 }
 type Bookings = readonly Booking[];
-type About = Pick<Booking, "trip">;
+type TripData = Pick<Booking, "trip">;
 
-const plus = (all: Bookings, { trip }: About, { node, id }: Happened<"log">): Bookings => [
+const plus = (all: Bookings, { trip }: TripData, { node, id }: Happened<"log">): Bookings => [
   ...all,
   { trip, node, event: id },
 ];
@@ -49,10 +49,8 @@ const allOrCompensated = defineInvariant<Bookings>({
     log: {
       booked: plus,
       cancelled(open, { trip }, { node }) {
-        const booking = open.find(
-          (candidate) => candidate.trip === trip && candidate.node === node,
-        );
-        return open.filter((candidate) => candidate !== booking);
+        const booking = open.find((entry) => entry.trip === trip && entry.node === node);
+        return open.filter((entry) => entry !== booking);
       },
       completed(open, { trip }, { id }, world) {
         const missing = services
@@ -84,12 +82,12 @@ const atMostOnce = defineInvariant<Bookings>({
   start: () => [],
   on: {
     log: {
-      booked(all, about, event) {
+      booked(all, data, event) {
         const { node, id } = event;
-        const before = all.find((booking) => booking.trip === about.trip && booking.node === node);
-        if (!before) return plus(all.slice(-REMEMBERED), about, event);
+        const before = all.find((booking) => booking.trip === data.trip && booking.node === node);
+        if (!before) return plus(all.slice(-REMEMBERED), data, event);
         return violated({
-          ...verdicts.twice(about.trip, node),
+          ...verdicts.twice(data.trip, node),
           nodes: [node],
           events: [before.event, id],
         });

@@ -10,16 +10,16 @@ export interface Trip {
 /** `A3`. */
 export const nameOf = ({ letter, number }: Trip): string => `${letter}${number}`;
 
-interface About<T extends string> {
+interface TripMessage<T extends string> {
   readonly type: T;
   readonly trip: Trip;
 }
 
 /** A step, Tᵢ in the paper. */
-export type Book = About<"Book">;
+export type Book = TripMessage<"Book">;
 /** Its compensating transaction, Cᵢ. */
-export type Cancel = About<"Cancel">;
-export type Answer = About<"Booked"> | About<"Refused"> | About<"Cancelled">;
+export type Cancel = TripMessage<"Cancel">;
+export type Answer = TripMessage<"Booked"> | TripMessage<"Refused"> | TripMessage<"Cancelled">;
 
 export type SagaMessage = Book | Cancel | Answer | ClientReply;
 

@@ -15,7 +15,7 @@ import type { ServiceConfig } from "./service.ts";
 const { defineMetric } = defineChecks<typeof logEvents>();
 const services = nodesOf(SERVICE);
 
-interface About {
+interface TripData {
   readonly trip: string;
 }
 
@@ -30,25 +30,25 @@ type Rows = readonly Row[];
 
 const SHOWN = 4;
 
-const amend = (rows: Rows, { trip }: About, change: (row: Row) => Partial<Row>): Rows =>
+const amend = (rows: Rows, { trip }: TripData, change: (row: Row) => Partial<Row>): Rows =>
   rows.map((row) => (row.label === trip ? { ...row, ...change(row) } : row));
 
 const stepOf = ({ node }: Happened<"log">, world: World): number =>
   (world.node(node).spec.config as ServiceConfig).step;
 
 const adds =
-  (letter: "T" | "C", look: Omit<TableCell, "text">) =>
-  (rows: Rows, about: About, event: Happened<"log">, world: World): Rows =>
-    amend(rows, about, ({ cells }) => ({
-      cells: [...cells, { text: `${letter}${stepOf(event, world)}`, ...look }],
+  (letter: "T" | "C", style: Omit<TableCell, "text">) =>
+  (rows: Rows, data: TripData, event: Happened<"log">, world: World): Rows =>
+    amend(rows, data, ({ cells }) => ({
+      cells: [...cells, { text: `${letter}${stepOf(event, world)}`, ...style }],
     }));
 
 /** A compensation that finds nothing booked is shown dashed, unless it only repeats one that is shown already. */
-function addsEmpty(rows: Rows, about: About, event: Happened<"log">, world: World): Rows {
+function addsEmpty(rows: Rows, data: TripData, event: Happened<"log">, world: World): Rows {
   const text = `C${stepOf(event, world)}`;
-  const row = rows.find(({ label }) => label === about.trip);
+  const row = rows.find(({ label }) => label === data.trip);
   if (row?.cells.some((cell) => cell.text === text)) return rows;
-  return adds("C", { state: "open" })(rows, about, event, world);
+  return adds("C", { state: "open" })(rows, data, event, world);
 }
 
 export const sequence = defineMetric<Rows>({
@@ -61,8 +61,8 @@ export const sequence = defineMetric<Rows>({
       refused: adds("T", { state: "gone" }),
       cancelled: adds("C", { tone: "candidate" }),
       "nothing-to-cancel": addsEmpty,
-      completed: (rows, about) => amend(rows, about, () => ({ note: "completed" })),
-      failed: (rows, about) => amend(rows, about, () => ({ note: "failed" })),
+      completed: (rows, data) => amend(rows, data, () => ({ note: "completed" })),
+      failed: (rows, data) => amend(rows, data, () => ({ note: "failed" })),
     },
   },
   read: () => [],
@@ -87,7 +87,7 @@ export interface Tally {
 const NONE = { trips: 0, failed: 0, compensated: 0, steps: 0 };
 
 /** The shares of trips that fail, and that fail after their first step, if each of n steps succeeds with probability p. */
-export function oddsOf(p: number, n: number) {
+export function outcomeProbabilities(p: number, n: number) {
   return { failed: 1 - p ** n, compensated: p - p ** n };
 }
 
@@ -112,7 +112,7 @@ export const tally = defineMetric<Tally>({
         trips: count.trips + 1,
         failed: count.failed + 1,
         compensated: count.compensated + Number(count.cancelling.includes(trip)),
-        cancelling: count.cancelling.filter((item) => item !== trip),
+        cancelling: count.cancelling.filter((id) => id !== trip),
       }),
     },
   },
@@ -128,15 +128,15 @@ export const tally = defineMetric<Tally>({
     if (trips === 0) return null;
     const p = 1 - Number(world.settings.parameters["failures"]) / 100;
     const n = services.all(world).length;
-    const odds = oddsOf(p, n);
+    const probabilities = outcomeProbabilities(p, n);
     const counted = [failed, compensated].map((part) => cell(part / trips));
     return {
       type: "table",
       title: plural(trips, "{n} trip", "{n} trips"),
       columns: ["failed", "compensated"],
       rows: [
-        { label: "counted", cells: counted.map((other) => ({ ...other, tone: "leader" })) },
-        { label: "computed", cells: [cell(odds.failed), cell(odds.compensated)] },
+        { label: "counted", cells: counted.map((cell) => ({ ...cell, tone: "leader" })) },
+        { label: "computed", cells: [cell(probabilities.failed), cell(probabilities.compensated)] },
       ],
       below: `Computed for ${n} steps at ${percent(p)} % each, and no other fault.`,
     };

@@ -53,7 +53,12 @@ function start({ members, config, settings, disk }: Boot): Orchestrator {
 
 const serviceOf = ({ services, saga }: Orchestrator): NodeId => services[saga!.step]!;
 
-const kit = listProtocol<Orchestrator, typeof logEvents, SagaMessage, Answer | ClientRequest>()({
+const { machine, assign, log, restart, send, persist } = listProtocol<
+  Orchestrator,
+  typeof logEvents,
+  SagaMessage,
+  Answer | ClientRequest
+>()({
   guards: {
     "was booking": ({ saga }) => saga?.phase === "booking",
     "was compensating": ({ saga }) => saga?.phase === "compensating",
@@ -66,9 +71,8 @@ const kit = listProtocol<Orchestrator, typeof logEvents, SagaMessage, Answer | C
   },
   delays: { patience: () => TIMEOUT },
 });
-const { assign, log, restart, send } = kit;
 
-const write = kit.persist((here) => ({
+const write = persist((here) => ({
   number: here.trip.number,
   saga: ruleOn(here, "durable-orchestrator") ? here.saga : null,
 }));
@@ -76,10 +80,10 @@ const write = kit.persist((here) => ({
 const move = (phase: Saga["phase"], by: number) =>
   assign(({ saga }) => ({ saga: { ...saga!, phase, step: saga!.step + by }, attempts: 0 }));
 
-const about = ({ trip }: Orchestrator) => ({ trip: nameOf(trip) });
-const aboutStep = (here: Orchestrator) => ({ ...about(here), service: serviceOf(here) });
+const tripData = ({ trip }: Orchestrator) => ({ trip: nameOf(trip) });
+const stepData = (here: Orchestrator) => ({ ...tripData(here), service: serviceOf(here) });
 
-const ask = (type: "Book" | "Cancel") => [
+const sendRequest = (type: "Book" | "Cancel") => [
   assign(({ attempts }) => ({ attempts: attempts + 1 })),
   send((here) => ({ to: serviceOf(here), message: { type, trip: here.trip } })),
 ];
@@ -98,7 +102,7 @@ function answerTo({ op, phase }: Saga): ClientReply {
 const answer = send(({ saga }) => ({ to: saga!.client, message: answerTo(saga!) }));
 
 const end = (phase: "completed" | "failed") =>
-  ({ target: "idle", actions: [move(phase, 0), write, log(phase, about), answer] }) as const;
+  ({ target: "idle", actions: [move(phase, 0), write, log(phase, tripData), answer] }) as const;
 
 const begin = [
   assign(({ trip }, { from, op }: Received<ClientRequest>) => ({
@@ -106,18 +110,18 @@ const begin = [
     saga: { client: from, op, phase: "booking", step: 0 },
     attempts: 0,
   })),
-  log("begun", about),
+  log("begun", tripData),
 ];
 
-export const orchestrator = kit.machine({
+export const orchestrator = machine({
   id: "orchestrator",
   context: ({ input }) => start(input),
   initial: "recovering",
   states: {
     recovering: {
       always: [
-        { guard: "was booking", target: "booking", actions: log("resumed", aboutStep) },
-        { guard: "was compensating", target: "compensating", actions: log("resumed", aboutStep) },
+        { guard: "was booking", target: "booking", actions: log("resumed", stepData) },
+        { guard: "was compensating", target: "compensating", actions: log("resumed", stepData) },
         { target: "idle" },
       ],
     },
@@ -131,11 +135,11 @@ export const orchestrator = kit.machine({
     },
     forward: { always: [{ guard: "all are booked", ...end("completed") }, { target: "booking" }] },
     booking: {
-      entry: [write, ...ask("Book")],
+      entry: [write, ...sendRequest("Book")],
       after: {
         patience: [
-          { guard: "may try again", actions: [...ask("Book"), restart("patience")] },
-          { target: "backward", actions: [log("gave-up", aboutStep), move("compensating", 0)] },
+          { guard: "may try again", actions: [...sendRequest("Book"), restart("patience")] },
+          { target: "backward", actions: [log("gave-up", stepData), move("compensating", 0)] },
         ],
       },
       on: {
@@ -147,8 +151,8 @@ export const orchestrator = kit.machine({
       always: [{ guard: "nothing to compensate", ...end("failed") }, { target: "compensating" }],
     },
     compensating: {
-      entry: [write, ...ask("Cancel")],
-      after: { patience: { actions: [...ask("Cancel"), restart("patience")] } },
+      entry: [write, ...sendRequest("Cancel")],
+      after: { patience: { actions: [...sendRequest("Cancel"), restart("patience")] } },
       on: {
         Cancelled: { guard: "is awaited", target: "backward", actions: move("compensating", -1) },
       },

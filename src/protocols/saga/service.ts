@@ -89,7 +89,7 @@ const { machine, assign, log, persist, reply } = listProtocol<
   delays: {},
 });
 
-const about = (_: Service, { trip }: Request) => ({ trip: nameOf(trip) });
+const tripData = (_: Service, { trip }: Request) => ({ trip: nameOf(trip) });
 const answer = reply((here, request: Request) => ({
   type: doneFor(here, request)!.answer,
   trip: request.trip,
@@ -116,7 +116,7 @@ function holderAgainst(here: Service, { trip }: Book): string | null {
 }
 
 const refused = log("refused", (here, book: Book) => ({
-  ...about(here, book),
+  ...tripData(here, book),
   holder: holderAgainst(here, book),
 }));
 
@@ -127,15 +127,15 @@ export const service = machine({
   on: {
     Book: [
       { guard: "of an earlier trip" },
-      { guard: "was cancelled", actions: log("too-late", about) },
-      { guard: "answered before", actions: [log("repeated", about), answer] },
+      { guard: "was cancelled", actions: log("too-late", tripData) },
+      { guard: "answered before", actions: [log("repeated", tripData), answer] },
       { guard: "cannot do it", actions: [refused, ...commit("Refused", 0)] },
-      { actions: [...commit("Booked", 1), log("booked", about)] },
+      { actions: [...commit("Booked", 1), log("booked", tripData)] },
     ],
     Cancel: [
       { guard: "of an earlier trip" },
-      { guard: "holds a place", actions: [...commit("Cancelled", -1), log("cancelled", about)] },
-      { actions: [...commit("Cancelled", 0), log("nothing-to-cancel", about)] },
+      { guard: "holds a place", actions: [...commit("Cancelled", -1), log("cancelled", tripData)] },
+      { actions: [...commit("Cancelled", 0), log("nothing-to-cancel", tripData)] },
     ],
   },
   states: {

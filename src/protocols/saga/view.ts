@@ -20,11 +20,15 @@ import { nameOf, ORCHESTRATOR, SERVICE, type SagaMessage, type Trip } from "./me
 import type { Orchestrator, Saga } from "./orchestrator.ts";
 import type { Service, Stored } from "./service.ts";
 
-const style = (glyph: Glyph, tone: Tone, means: string): MessageStyle<{ readonly trip: Trip }> => ({
+const style = (
+  glyph: Glyph,
+  tone: Tone,
+  legend: string,
+): MessageStyle<{ readonly trip: Trip }> => ({
   glyph,
   tone,
-  legend: means,
-  label: ({ trip }) => `${nameOf(trip)}: ${means}`,
+  legend,
+  label: ({ trip }) => `${nameOf(trip)}: ${legend}`,
 });
 
 const messages: MessageStyles<SagaMessage> = {
@@ -53,7 +57,7 @@ const orchestratorStyles = {
 } satisfies Record<string, StateStyle>;
 
 const isOpen = ({ phase }: Saga): boolean => phase === "booking" || phase === "compensating";
-const tell = (saga: Saga): string =>
+const describeSaga = (saga: Saga): string =>
   isOpen(saga) ? `${saga.phase} step ${saga.step + 1}` : saga.phase;
 
 const orchestrator = rendererOf<Orchestrator, Pick<Orchestrator, "saga">>({
@@ -66,18 +70,18 @@ const orchestrator = rendererOf<Orchestrator, Pick<Orchestrator, "saga">>({
   },
   view({ trip, saga, attempts, rules }) {
     if (!saga) return {};
-    const place = rules["durable-orchestrator"] === false ? inMemory : onDisk;
+    const storage = rules["durable-orchestrator"] === false ? inMemory : onDisk;
     return {
-      caption: `${nameOf(trip)}: ${tell(saga)}`,
-      fields: [...place({ "saga log": tell(saga) }), ...inMemory({ attempts })],
+      caption: `${nameOf(trip)}: ${describeSaga(saga)}`,
+      fields: [...storage({ "saga log": describeSaga(saga) }), ...inMemory({ attempts })],
     };
   },
   down: ({ saga }) => ({
     cells:
       saga && isOpen(saga)
-        ? [{ text: `step ${saga.step + 1}`, settled: false, title: tell(saga) }]
+        ? [{ text: `step ${saga.step + 1}`, settled: false, title: describeSaga(saga) }]
         : [],
-    fields: onDisk({ "saga log": saga ? tell(saga) : "empty" }),
+    fields: onDisk({ "saga log": saga ? describeSaga(saga) : "empty" }),
   }),
 });
 

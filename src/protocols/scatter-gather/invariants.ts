@@ -29,21 +29,21 @@ export const honestResult = defineInvariant<null>({
 });
 
 /** Remembers the shards whose second replica has been asked in this search. */
-export const bothReplicasAsked = defineInvariant<readonly number[]>({
+export const bothReplicasQueried = defineInvariant<readonly number[]>({
   ...invariantInfo.bothReplicasAsked,
   start: () => [],
   on: {
     send: {
-      Query: (asked, { shard }, { peer }, { settings }) =>
-        peer === secondReplica(shard, tuning(settings).servers) ? [...asked, shard] : asked,
+      Query: (queried, { shard }, { peer }, { settings }) =>
+        peer === secondReplica(shard, tuning(settings).servers) ? [...queried, shard] : queried,
     },
     log: {
       scattered: () => [],
-      replied(asked, { searched, shards }, { id }, world) {
+      replied(queried, { searched, shards }, { id }, world) {
         const shard = roots
           .memoryOf(world.node(ROOT))!
-          .missing.find((value) => !asked.includes(value));
-        if (searched === shards || shard === undefined) return asked;
+          .missing.find((value) => !queried.includes(value));
+        if (searched === shards || shard === undefined) return queried;
         const replica = secondReplica(shard, tuning(world.settings).servers);
         return violated({ ...verdicts.notAsked(shard, replica), nodes: [ROOT], events: [id] });
       },

@@ -31,7 +31,7 @@ function answerTo({ op, shard, word }: Query): Answer {
   return { type: "Answer", op, shard, hits: best(scored(shard, word)) };
 }
 
-const kit = listProtocol<Leaf, typeof logEvents, Answer>()({
+const { machine, assign, send, setTimer, log } = listProtocol<Leaf, typeof logEvents, Answer>()({
   guards: {
     "slow by chance": ({ settings }, { random, shard }: Received<Query>) =>
       happens(drawAgain(random, shard), tuning(settings).slow),
@@ -39,20 +39,19 @@ const kit = listProtocol<Leaf, typeof logEvents, Answer>()({
   },
   delays: {},
 });
-const { assign } = kit;
 
-const answer = kit.send(({ last }) => ({ to: ROOT, message: last! }));
+const answer = send(({ last }) => ({ to: ROOT, message: last! }));
 
 const stall = [
   assign(({ stalls, pending }) => ({ stalls: stalls + 1, pending: pending + 1, last: null })),
-  kit.setTimer(({ stalls }, query: Query) => {
+  setTimer(({ stalls }, query: Query) => {
     const event: Done = { type: "done", query };
     return { id: `stall.${stalls}`, label: "stall", delay: STALL, event };
   }),
-  kit.log("stalled", (_, { shard }: Query) => ({ shard })),
+  log("stalled", (_, { shard }: Query) => ({ shard })),
 ];
 
-export const leaf = kit.machine({
+export const leaf = machine({
   id: "leaf",
   context: ({ input }) => ({ settings: input.settings, stalls: 0, pending: 0, last: null }),
   on: {

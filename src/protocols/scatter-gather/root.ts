@@ -31,7 +31,11 @@ function search(settings: Settings, op: number, word: string, now: Micros): Root
   return { settings, op, word, due, shards, searched: 0, missing: shardsUpTo(shards), hits: [] };
 }
 
-const kit = listProtocol<Root, typeof logEvents, SearchMessage>()({
+const { machine, assign, log, sendEach, send } = listProtocol<
+  Root,
+  typeof logEvents,
+  SearchMessage
+>()({
   guards: {
     "a newer search": ({ op }, request: ClientRequest) => request.op > op,
     "first answer of its shard": ({ op, missing, settings }, answer: Answer) =>
@@ -45,10 +49,9 @@ const kit = listProtocol<Root, typeof logEvents, SearchMessage>()({
     deadline: ({ due }, _, { monotonic }) => Math.max(1, due - monotonic),
   },
 });
-const { assign, log } = kit;
 
-const askMissing = (hedged: boolean) =>
-  kit.sendEach(({ op, word, missing, settings }) =>
+const queryMissing = (hedged: boolean) =>
+  sendEach(({ op, word, missing, settings }) =>
     missing.map((shard) => ({
       to: hedged ? secondReplica(shard, tuning(settings).servers) : firstReplica(shard),
       message: { type: "Query", op, word, shard, hedged },
@@ -60,10 +63,10 @@ const scatter = [
     search(settings, op, operation.key!, monotonic),
   ),
   log("scattered", ({ word, shards }) => ({ word, shards })),
-  askMissing(false),
+  queryMissing(false),
 ];
 
-const hedge = [log("hedged", ({ missing }) => ({ queries: missing.length })), askMissing(true)];
+const hedge = [log("hedged", ({ missing }) => ({ queries: missing.length })), queryMissing(true)];
 
 const merge = assign(({ searched, missing, hits }, answer: Answer) => ({
   searched: searched + 1,
@@ -73,14 +76,17 @@ const merge = assign(({ searched, missing, hits }, answer: Answer) => ({
 
 const reply = [
   log("replied", ({ searched, shards, hits }) => ({ searched, shards, scores: scoresOf(hits) })),
-  kit.send(({ op, hits, searched, shards }) => {
+  send(({ op, hits, searched, shards }) => {
     const value = scoresOf(hits);
-    const about: Coverage = { searched, shards };
-    return { to: USER, message: { type: "ClientReply", op, ok: true, value, leader: null, about } };
+    const coverage: Coverage = { searched, shards };
+    return {
+      to: USER,
+      message: { type: "ClientReply", op, ok: true, value, leader: null, about: coverage },
+    };
   }),
 ];
 
-export const root = kit.machine({
+export const root = machine({
   id: "root",
   context: ({ input }) => search(input.settings, 0, "", 0),
   on: {

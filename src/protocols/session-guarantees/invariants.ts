@@ -19,19 +19,19 @@ import {
 } from "#sdk";
 import { guaranteeTexts, type logEvents } from "./text.ts";
 import type { Guarantee } from "./guarantees.ts";
-import type { Server, Told } from "./state.ts";
+import type { Server, ReplyDetails } from "./state.ts";
 
 export const SERVER = "server";
 const servers = nodesOf<Server>(SERVER);
 
 /** The newest write of a key that a session has made, or read, and the event by which it did. */
-interface Met {
+interface SeenWrite {
   readonly stamp: Tag;
   readonly event: EventId;
 }
-type Past = Readonly<Record<string, Met>>;
+type Past = Readonly<Record<string, SeenWrite>>;
 
-interface Memory {
+interface MonitorState {
   readonly past: Readonly<Record<NodeId, Past>>;
   /** What each session asks now, and what it had met by then. */
   readonly asked: Readonly<Record<NodeId, { readonly op: number; readonly past: Past }>>;
@@ -43,19 +43,19 @@ interface Memory {
 const MAX_WRITES = 200;
 
 const nameOf = ({ counter, by }: Tag): string => `${counter} ${by}`;
-const isOlder = (stamp: Tag | null | undefined, than: Met | undefined): boolean =>
+const isOlder = (stamp: Tag | null | undefined, than: SeenWrite | undefined): boolean =>
   than !== undefined && (!stamp || compareTags(stamp, than.stamp) < 0);
 
 /** The promise of one guarantee. */
 export function invariantOf({ id, past, now }: Guarantee): Monitor {
   const { title, eli5, broken } = guaranteeTexts[id]!;
 
-  function returned(state: Memory, event: Happened<"return">): Memory | Violation {
+  function returned(state: MonitorState, event: Happened<"return">): MonitorState | Violation {
     const { node, id: here, data } = event;
-    const { operation, outcome, data: about } = data;
+    const { operation, outcome, data: details } = data;
     if (outcome !== "ok") return state;
     const { f, key = "" } = operation;
-    const { stamp, coordinator } = about as unknown as Told;
+    const { stamp, coordinator } = details as unknown as ReplyDetails;
     const all = state.past[node] ?? {};
     const met = all[key];
     if (now === "read" && f === "read" && isOlder(stamp, met))
@@ -70,7 +70,12 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
   }
 
   /** Whether a server has a write without what its writer had met before. */
-  function look(state: Memory, node: NodeId, event: EventId, world: World): Memory | Violation {
+  function checkOperation(
+    state: MonitorState,
+    node: NodeId,
+    event: EventId,
+    world: World,
+  ): MonitorState | Violation {
     const copies = servers.knownTo(world.node(node)).copies ?? {};
     for (const { stamp } of Object.values(copies)) {
       const writer = state.before.get(nameOf(stamp));
@@ -85,7 +90,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
     return state;
   }
 
-  return defineChecks<typeof logEvents>().defineInvariant<Memory>({
+  return defineChecks<typeof logEvents>().defineInvariant<MonitorState>({
     id,
     title,
     eli5,
@@ -97,20 +102,21 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
       crash: (state, { node }) => ({ ...state, past: { ...state.past, [node]: {} } }),
       return: returned,
       ...(now === "write" && {
-        call: (state: Memory, { node, data: { op } }: Happened<"call">) => ({
+        call: (state: MonitorState, { node, data: { op } }: Happened<"call">) => ({
           ...state,
           asked: { ...state.asked, [node]: { op, past: state.past[node] ?? {} } },
         }),
         log: {
           accepted(state, { client, op, stamp }, { node, id: event }, world) {
-            const asked = state.asked[client];
+            const pending = state.asked[client];
             // A write that its client has given up may still be done. Nobody promises when.
-            if (asked?.op !== op) return state;
-            const writer = { client, past: asked.past };
+            if (pending?.op !== op) return state;
+            const writer = { client, past: pending.past };
             const before = remember(state.before, nameOf(stamp), writer, MAX_WRITES);
-            return look({ ...state, before }, node, event, world);
+            return checkOperation({ ...state, before }, node, event, world);
           },
-          learnt: (state, _, { node, id: event }, world) => look(state, node, event, world),
+          learnt: (state, _, { node, id: event }, world) =>
+            checkOperation(state, node, event, world),
         },
       }),
     },

@@ -16,7 +16,7 @@ import {
 } from "#sdk";
 import type { Session } from "./guarantees.ts";
 import { SERVER } from "./invariants.ts";
-import type { Server, Told } from "./state.ts";
+import type { Server, ReplyDetails } from "./state.ts";
 
 /** The share of reads at a random server that miss a write which one of `servers` has, so many mean spreading times later. */
 export const missing = (servers: number, later = 0): number =>
@@ -25,7 +25,7 @@ export const missing = (servers: number, later = 0): number =>
 /** The share of pairs of reads that see the new value first and the old one after it, while one of `servers` has the new one. */
 export const backwards = (servers: number): number => (servers - 1) / servers ** 2;
 
-interface Last extends Pick<Told, "stamp" | "seen"> {
+interface Last extends Pick<ReplyDetails, "stamp" | "seen"> {
   readonly f: string;
   readonly key: string | undefined;
 }
@@ -59,7 +59,7 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
     return(count, { node, data: { operation, outcome, data } }) {
       if (outcome !== "ok") return count;
       const { f, key } = operation;
-      const { stamp, seen } = data as unknown as Told;
+      const { stamp, seen } = data as unknown as ReplyDetails;
       const now: Last = { f, key, stamp, seen };
       const before = count.last[node];
       const next = { ...count, last: { ...count.last, [node]: now } };

@@ -17,7 +17,14 @@ import {
 import { answering, EMPTY, replyTo, requestGuards } from "../consistency-models/store.ts";
 import type { logEvents } from "./text.ts";
 import type { SessionRequest } from "./session.ts";
-import { missing, newer, type Compare, type Missing, type Server, type Told } from "./state.ts";
+import {
+  missing,
+  newer,
+  type Compare,
+  type Missing,
+  type Server,
+  type ReplyDetails,
+} from "./state.ts";
 
 /** The knob that says how long a write takes to reach another server, on average, in s. */
 export const SPREADING = "spreading";
@@ -94,8 +101,8 @@ const serve = action((node) => {
       node.log("accepted", { client: request.from, op: request.op, key, value, stamp });
     }
     const { copies, seen } = node.context;
-    const about: Told = { coordinator: id, stamp: copies[key]?.stamp ?? null, seen };
-    node.assign(answering(node.context, request, { ...about }));
+    const details: ReplyDetails = { coordinator: id, stamp: copies[key]?.stamp ?? null, seen };
+    node.assign(answering(node.context, request, { ...details }));
   }
   for (const request of ready) node.send(request.from, replyTo(node.context, request).message);
 });

@@ -15,7 +15,7 @@ import {
   type VersionVector,
 } from "#sdk";
 import { needs, type Session } from "./guarantees.ts";
-import type { Told } from "./state.ts";
+import type { ReplyDetails } from "./state.ts";
 
 export interface SessionClientConfig extends ClientConfig {
   readonly keys: readonly string[];
@@ -41,7 +41,7 @@ export const sessionClient = defineClient<SessionClientConfig, Session>({
   insists: ({ operation, target }) => (operation!.f === "write" ? target : null),
   adds: (client) => ({ needs: needs(client, client.operation!.f) }),
   learns({ operation, read, write }, _, { about }) {
-    const { coordinator, stamp, seen } = about as unknown as Told;
+    const { coordinator, stamp, seen } = about as unknown as ReplyDetails;
     return operation!.f === "write"
       ? { write: advance(write, coordinator, stamp!.counter) }
       : { read: join(read, seen) };

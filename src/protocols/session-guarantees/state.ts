@@ -25,7 +25,7 @@ export interface Missing {
 }
 
 /** What an answer says beside the value. */
-export interface Told {
+export interface ReplyDetails {
   /** Who has answered. */
   readonly coordinator: NodeId;
   /** The number of the write that was made or read; null: the key was never written. */
@@ -34,7 +34,7 @@ export interface Told {
   readonly seen: VersionVector;
 }
 
-type Asked = Received<SessionRequest>;
+type IncomingRequest = Received<SessionRequest>;
 
 export interface ServerDisk extends StoreDisk {
   /** All writes of each server up to this number are here, or newer ones in their place. */
@@ -45,7 +45,7 @@ export interface Server extends ServerDisk, Pick<Settings, "parameters"> {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
   /** Requests of sessions that have seen more. A crash forgets them; their clients ask again. */
-  readonly waiting: readonly Asked[];
+  readonly waiting: readonly IncomingRequest[];
 }
 
 /** What somebody lacks who has seen so much; null when nothing. */

@@ -27,7 +27,7 @@ interface Cache {
   readonly cache: RangeMap;
 }
 
-function asks(client: ClientContext & Cache, { f, key }: Operation) {
+function targetFor(client: ClientContext & Cache, { f, key }: Operation) {
   const cached = f === "move" ? undefined : rangeAt(client.cache, slotOf(key!, client));
   return cached?.owner ?? DIRECTORY;
 }
@@ -36,9 +36,10 @@ export const clientNode = defineClient<ClientConfig, Cache>({
   remembers: () => ({ cache: [] }),
   thinks: ({ op, id }, random) =>
     nextDataOperation({ type: "data", keys: ON_SALE, reads: 0.4 }, random, op + 1, id),
-  asks,
+  asks: targetFor,
   mayAsk: () => [],
-  insists: (client) => (client.target === DIRECTORY ? asks(client, client.operation!) : DIRECTORY),
+  insists: (client) =>
+    client.target === DIRECTORY ? targetFor(client, client.operation!) : DIRECTORY,
   learns: ({ cache }, _, { range }: ReceivedMessage<"ClientReply">) =>
     range ? { cache: assign(cache, range) } : {},
 });

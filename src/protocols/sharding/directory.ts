@@ -35,12 +35,13 @@ function moveOf({ map, version }: Directory, range: Range): Move {
   return { version: version + 1, source: rangeAt(map, range.low)!.owner, range };
 }
 
-const kit = listProtocol<Directory, typeof logEvents, ShardingMessage>()({
+const builder = listProtocol<Directory, typeof logEvents, ShardingMessage>()({
   guards: {
     lookup: (_, { operation }: Request) => operation.f !== "move",
     "no such shard": ({ shards }, { operation }: Request) =>
       !shards.includes(operation.value as NodeId),
-    "already there": (dir, asked: Request) => lookUp(dir, asked).owner === asked.operation.value,
+    "already there": (dir, request: Request) =>
+      lookUp(dir, request).owner === request.operation.value,
     "has no move": ({ move }) => move === null,
     "has a move": ({ move }) => move !== null,
     "balancer on": ({ parameters }) => parameters["balancer"] === "on",
@@ -50,25 +51,27 @@ const kit = listProtocol<Directory, typeof logEvents, ShardingMessage>()({
   },
   delays: { nextPoll: () => 2.5 * SECOND, pollTimeout: () => SECOND / 2, resend: () => 2 * SECOND },
 });
-const { assign: change, reply, log } = kit;
+const { assign: change, reply, log } = builder;
 
-const save = kit.persist(({ map, version, move }) => ({ map, version, move }));
-const order = kit.send(({ move }) => move && { to: move.source, message: { type: "Move", move } });
-const direct = reply((dir, asked: Request) =>
-  answer(asked.op, { ok: false, leader: lookUp(dir, asked).owner }),
+const save = builder.persist(({ map, version, move }) => ({ map, version, move }));
+const order = builder.send(
+  ({ move }) => move && { to: move.source, message: { type: "Move", move } },
+);
+const direct = reply((dir, request: Request) =>
+  answer(request.op, { ok: false, leader: lookUp(dir, request).owner }),
 );
 const refuse = reply((_, { op }: Request) => answer(op, { ok: false, reason: "no-such-shard" }));
 
 /** `move 420 s3` gives s3 the rest of a range, from that key on. */
-const moveManually = change((dir, asked: Request) => {
-  const { key, value } = asked.operation;
-  const range = { ...lookUp(dir, asked), low: slotOf(key!, dir), owner: value as NodeId };
-  return { move: moveOf(dir, range), caller: { to: asked.from, op: asked.op } };
+const moveManually = change((dir, request: Request) => {
+  const { key, value } = request.operation;
+  const range = { ...lookUp(dir, request), low: slotOf(key!, dir), owner: value as NodeId };
+  return { move: moveOf(dir, range), caller: { to: request.from, op: request.op } };
 });
 
 const poll = [
   change(({ round }) => ({ round: round + 1, reports: {} })),
-  kit.broadcast(({ shards, round }) => ({ to: shards, message: { type: "Poll", round } })),
+  builder.broadcast(({ shards, round }) => ({ to: shards, message: { type: "Poll", round } })),
 ];
 const collect = change(({ reports }, { from, hits }: ReceivedMessage<"Load">) => ({
   reports: { [from]: hits, ...reports },
@@ -85,7 +88,7 @@ const balance = [
 const finish = [
   log("moved", ({ move }) => move),
   change(({ map, move }) => ({ map: assign(map, move!.range), version: move!.version })),
-  kit.send(({ caller }) => caller && { to: caller.to, message: answer(caller.op) }),
+  builder.send(({ caller }) => caller && { to: caller.to, message: answer(caller.op) }),
   change(() => ({ move: null, caller: null, hot: null })),
   save,
 ];
@@ -93,7 +96,7 @@ const finish = [
 const startMove = { guard: "has a move", target: "moving" } as const;
 const IDLE = { move: null, caller: null, reports: {}, hot: null };
 
-export const directoryNode = kit.machine({
+export const directoryNode = builder.machine({
   id: "directory",
   context: ({ input: { members, settings, disk, monotonic: round } }) => {
     const shards = members[SHARD]!;
@@ -116,7 +119,7 @@ export const directoryNode = kit.machine({
       after: {
         nextPoll: [
           { guard: "balancer on", target: "polling" },
-          { actions: kit.restart("nextPoll") },
+          { actions: builder.restart("nextPoll") },
         ],
       },
     },
@@ -129,7 +132,7 @@ export const directoryNode = kit.machine({
     moving: {
       entry: [save, log("ordered", ({ move }) => move), order],
       on: { Moved: { guard: "this move", target: "idle", actions: finish } },
-      after: { resend: { actions: [order, kit.restart("resend")] } },
+      after: { resend: { actions: [order, builder.restart("resend")] } },
     },
   },
 });

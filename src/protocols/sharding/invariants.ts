@@ -48,8 +48,8 @@ function lost(
 ) {
   const last = writes[key];
   if (!last || last.value === found) return null;
-  const sentences = results.lost(node, key, formatValue(last.value), formatValue(found));
-  return violated({ ...sentences, nodes: [node], events: [last.event, id] });
+  const text = results.lost(node, key, formatValue(last.value), formatValue(found));
+  return violated({ ...text, nodes: [node], events: [last.event, id] });
 }
 
 /** Checked at each client's read, and for a whole range when its old owner deletes it. */

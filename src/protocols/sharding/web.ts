@@ -85,7 +85,7 @@ const fetchMap = [
   })),
   send(() => ({ to: DIRECTORY, message: { type: "GetMap" } })),
 ];
-const askAgain = [
+const retry = [
   assign((_, { map, version }: ReceivedMessage<"Map">) => ({ map, version })),
   sendEach((web) => route(web, Object.values(web.refused).flat())),
   assign(() => ({ refused: {} })),
@@ -106,7 +106,7 @@ export const webNode = machine({
   after: { nextBatch: { actions: sendBatch } },
   on: {
     Values: { guard: "keys refused", target: ".outdated", actions: fetchMap },
-    Map: { guard: "not older", target: ".routing", actions: askAgain },
+    Map: { guard: "not older", target: ".routing", actions: retry },
   },
   initial: "routing",
   states: { routing: {}, outdated: {} },

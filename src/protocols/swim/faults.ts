@@ -20,25 +20,25 @@ import type { MemberConfig } from "./state.ts";
 type Where = string;
 const EVERYWHERE: Where = "*";
 
-interface Disturbance {
+interface Fault {
   readonly where: Where;
   readonly from: Micros;
   readonly to: Micros;
 }
 
-export interface Disturbances {
+export interface FaultHistory {
   readonly network: Network;
   readonly holdTimers: boolean;
   /** Since when what is disturbed now has been. */
   readonly present: ReadonlyMap<Where, Micros>;
-  readonly past: readonly Disturbance[];
+  readonly past: readonly Fault[];
 }
 
 /** Older ones are forgotten. */
 const REMEMBERED = 200;
 
-export function calm(world: World): Disturbances {
-  return { network: world.network, holdTimers: false, present: disturbed(world), past: [] };
+export function initialFaultHistory(world: World): FaultHistory {
+  return { network: world.network, holdTimers: false, present: currentFaults(world), past: [] };
 }
 
 export function linkOf(a: NodeId, b: NodeId): Where {
@@ -46,16 +46,16 @@ export function linkOf(a: NodeId, b: NodeId): Where {
 }
 
 /** After a step. The same one when it changed nothing. */
-export function afterStep(before: Disturbances, { events }: StepView, world: World): Disturbances {
+export function afterStep(before: FaultHistory, { events }: StepView, world: World): FaultHistory {
   let next = before;
   const changes = events.some(({ type }) =>
     ["intervention", "crash", "restart", "pause", "resume"].includes(type),
   );
   if (changes || world.network !== before.network || world.holdTimers !== before.holdTimers) {
-    const now = disturbed(world);
+    const now = currentFaults(world);
     const over = [...before.present]
       .filter(([where]) => !now.has(where))
-      .map(([where, from]): Disturbance => ({ where, from, to: world.time }));
+      .map(([where, from]): Fault => ({ where, from, to: world.time }));
     for (const where of now.keys()) now.set(where, before.present.get(where) ?? world.time);
     next = {
       network: world.network,
@@ -65,19 +65,19 @@ export function afterStep(before: Disturbances, { events }: StepView, world: Wor
     };
   }
   for (const event of events) {
-    if (event.type === "intervention") next = afterHand(next, event.data.what, world);
+    if (event.type === "intervention") next = afterIntervention(next, event.data.what, world);
     else if (event.type === "drop" && event.data.reason !== "crashed")
       next = during(next, linkOf(event.node!, event.peer!), world.time, world.time);
   }
   return next;
 }
 
-function during(before: Disturbances, where: Where, from: Micros, to: Micros): Disturbances {
+function during(before: FaultHistory, where: Where, from: Micros, to: Micros): FaultHistory {
   return { ...before, past: [...before.past, { where, from, to }].slice(-REMEMBERED) };
 }
 
 /** What a hand does at one moment. */
-function afterHand(before: Disturbances, what: Intervention, world: World): Disturbances {
+function afterIntervention(before: FaultHistory, what: Intervention, world: World): FaultHistory {
   const { time } = world;
   switch (what.type) {
     case "delay":
@@ -112,15 +112,15 @@ const MAX_PERIOD: Micros = 2_000_000;
 const MAX_SUSPICION_TIME: Micros = 120_000_000;
 
 /** Everything that is disturbed at this moment. */
-function disturbed(world: World): Map<Where, Micros> {
+function currentFaults(world: World): Map<Where, Micros> {
   const now = new Map<Where, Micros>();
-  for (const node of world.nodes) if (!isWell(node)) now.set(node.spec.id, world.time);
+  for (const node of world.nodes) if (!isHealthy(node)) now.set(node.spec.id, world.time);
   for (const where of brokenLinks(world)) now.set(where, world.time);
   if (world.holdTimers) now.set(EVERYWHERE, world.time);
   return now;
 }
 
-function isWell({ status, slow, traitor, clock }: NodeState): boolean {
+function isHealthy({ status, slow, traitor, clock }: NodeState): boolean {
   return status === "up" && slow === 0 && traitor === null && clock.rate === TRUE_RATE;
 }
 
@@ -148,50 +148,50 @@ function brokenLinks({ network, nodes }: World): readonly Where[] {
 
 /** Disturbances that reach into a span, each with `linger` behind its end: until what it delayed is over. */
 function within(
-  { present, past }: Disturbances,
+  { present, past }: FaultHistory,
   from: Micros,
   to: Micros,
   linger: Micros,
-): Disturbance[] {
-  const lasting = [...present].map(([where, since]): Disturbance => ({ where, from: since, to }));
+): Fault[] {
+  const lasting = [...present].map(([where, since]): Fault => ({ where, from: since, to }));
   return [...past, ...lasting]
-    .map((disturbance) => ({ ...disturbance, to: disturbance.to + linger }))
-    .filter((item) => item.to >= from && item.from <= to);
+    .map((fault) => ({ ...fault, to: fault.to + linger }))
+    .filter((fault) => fault.to >= from && fault.from <= to);
 }
 
 /** The longest stretch of a span in which none of these places was disturbed. */
-export function longestCalm(
-  disturbances: Disturbances,
-  places: readonly Where[],
+export function longestFaultFreeSpan(
+  faults: FaultHistory,
+  locations: readonly Where[],
   from: Micros,
   to: Micros,
   linger: Micros,
 ): Micros {
-  const bad = within(disturbances, from, to, linger)
-    .filter(({ where }) => where === EVERYWHERE || places.includes(where))
+  const bad = within(faults, from, to, linger)
+    .filter(({ where }) => where === EVERYWHERE || locations.includes(where))
     .toSorted((a, b) => a.from - b.from);
   let longest = 0;
-  let calmSince = from;
-  for (const disturbance of bad) {
-    longest = Math.max(longest, disturbance.from - calmSince);
-    calmSince = Math.max(calmSince, disturbance.to);
+  let faultFreeSince = from;
+  for (const fault of bad) {
+    longest = Math.max(longest, fault.from - faultFreeSince);
+    faultFreeSince = Math.max(faultFreeSince, fault.to);
   }
-  return Math.max(longest, to - calmSince);
+  return Math.max(longest, to - faultFreeSince);
 }
 
 /**
  * How many ways between two members may have been disturbed at one time or another in a span; null when one of the two was disturbed itself.
  * Each disturbance spoils one way at most: the link between the two, or the way by one other member.
  */
-export function spoiltWays(
-  disturbances: Disturbances,
+export function faultyPathCount(
+  faults: FaultHistory,
   [one, other]: readonly [NodeId, NodeId],
   from: Micros,
   to: Micros,
   linger: Micros,
 ): number | null {
   const spoilt = new Set<Where>();
-  for (const { where } of within(disturbances, from, to, linger)) {
+  for (const { where } of within(faults, from, to, linger)) {
     if (where === EVERYWHERE || where === one || where === other) return null;
     const ends = where.split("|");
     const touches = ends.some((end) => end === one || end === other);
@@ -203,8 +203,8 @@ export function spoiltWays(
 }
 
 /** Since when nothing has been disturbed but for these members being down; null while something is. */
-export function calmSince(
-  { present, past }: Disturbances,
+export function faultFreeSince(
+  { present, past }: FaultHistory,
   isDown: (where: Where) => boolean,
 ): Micros | null {
   for (const where of present.keys()) if (!isDown(where)) return null;

@@ -20,7 +20,7 @@ interface Opinions {
   readonly opinions: readonly Opinion[];
 }
 
-const LOOKS = {
+const STYLES = {
   suspect: { text: "suspected", tone: "candidate" },
   confirm: { text: "✕", tone: "traitor" },
 } as const;
@@ -32,19 +32,19 @@ export const opinions: VisualMetric<Opinions> = {
     const members = node ? memoryOf(node)?.members : undefined;
     if (!node || !members) return state;
     const { id } = node.spec;
-    const about =
+    const subject =
       state.about ??
       Object.keys(members).find((member) => members[member]!.status !== "alive") ??
       null;
-    if (about === null || about === id) return state;
-    const status = members[about]!.status;
+    if (subject === null || subject === id) return state;
+    const status = members[subject]!.status;
     const last = state.opinions.find(({ of, to }) => of === id && to === null);
     if ((last?.status ?? "alive") === status) return state;
     const past = state.opinions.map((opinion) =>
       opinion === last ? { ...opinion, to: time } : opinion,
     );
     const now = status === "alive" ? [] : [{ of: id, status, from: time, to: null }];
-    return { about, opinions: [...past, ...now] };
+    return { about: subject, opinions: [...past, ...now] };
   },
   read: () => [],
   figure({ about, opinions: all }, { nodes, time }) {
@@ -61,7 +61,7 @@ export const opinions: VisualMetric<Opinions> = {
           label: spec.id,
           spans: all
             .filter(({ of }) => of === spec.id)
-            .map(({ status, from, to }) => ({ from, to, ...LOOKS[status] })),
+            .map(({ status, from, to }) => ({ from, to, ...STYLES[status] })),
         })),
     };
   },

@@ -19,36 +19,34 @@ import {
 } from "#sdk";
 import {
   afterStep,
-  calm,
-  calmSince,
+  initialFaultHistory,
+  faultFreeSince,
   linkOf,
-  longestCalm,
-  spoiltWays,
-  type Disturbances,
+  longestFaultFreeSpan,
+  faultyPathCount,
+  type FaultHistory,
 } from "./faults.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import * as parameters from "./parameters.ts";
-import { standingOf } from "./selectors.ts";
+import { believedStatus } from "./selectors.ts";
 
 interface Checked {
-  readonly disturbances: Disturbances;
+  readonly faults: FaultHistory;
   readonly result: CheckResult;
 }
 
 /** A fold that judges each step by all that was disturbed until then. `judge`: what is wrong with it; null when nothing is. */
 function defineChecks(
-  check: (step: StepView, disturbances: Disturbances, world: World) => CheckResult | null,
+  check: (step: StepView, faults: FaultHistory, world: World) => CheckResult | null,
 ): Pick<Monitor<Checked>, "start" | "observe" | "check"> {
   return {
-    start: (world) => ({ disturbances: calm(world), result: HOLDS }),
+    start: (world) => ({ faults: initialFaultHistory(world), result: HOLDS }),
     observe(state, step, world) {
       if (step.events.length === 0) return state;
-      const disturbances = afterStep(state.disturbances, step, world);
+      const faults = afterStep(state.faults, step, world);
       const broken = state.result.verdict === "violated";
-      const result = (broken ? null : check(step, disturbances, world)) ?? state.result;
-      return disturbances === state.disturbances && result === state.result
-        ? state
-        : { disturbances, result };
+      const result = (broken ? null : check(step, faults, world)) ?? state.result;
+      return faults === state.faults && result === state.result ? state : { faults, result };
     },
     check: ({ result }) => result,
   };
@@ -65,17 +63,17 @@ function checkAccusations(
   names: readonly (keyof Accusations)[],
   check: (
     accusation: Accusation & { readonly by: NodeId; readonly event: EventId },
-    disturbances: Disturbances,
+    faults: FaultHistory,
     world: World,
   ) => CheckResult | null,
 ): ReturnType<typeof defineChecks> {
-  return defineChecks(({ events }, disturbances, world) => {
+  return defineChecks(({ events }, faults, world) => {
     for (const event of events)
       for (const name of names) {
         const noted = accusationIn(event, name);
         if (noted === null || world.node(noted.data.member).status === "crashed") continue;
         const accusation = { ...noted.data, by: noted.node, event: event.id };
-        const result = check(accusation, disturbances, world);
+        const result = check(accusation, faults, world);
         if (result) return result;
       }
     return null;
@@ -112,13 +110,13 @@ export const PAUSE_SPARED = 2;
 export const accuracy: Monitor<Checked> = {
   ...invariantInfo.accuracy,
   guaranteed: isLongEnough,
-  ...checkAccusations(["confirms"], ({ member: whom, by: node, event }, disturbances, world) => {
+  ...checkAccusations(["confirms"], ({ member: whom, by: node, event }, faults, world) => {
     const { settings, time } = world;
     const timeout = parameters.suspicionTimeout(settings, membersOf(settings));
     const period = parameters.protocolPeriod(settings);
     // Within one suspicion time-out, the longest that the two could talk to each other. Before the run began all was well.
-    const places = [node, whom, linkOf(node, whom)];
-    const undisturbed = longestCalm(disturbances, places, time - timeout, time, period);
+    const locations = [node, whom, linkOf(node, whom)];
+    const undisturbed = longestFaultFreeSpan(faults, locations, time - timeout, time, period);
     const periods = Math.floor(undisturbed / period);
     const proof = { nodes: [node, whom], events: [event] };
     // A time-out that is too short for a probe by each promises nothing: what it breaks is told all the same.
@@ -146,19 +144,19 @@ export const accuracy: Monitor<Checked> = {
 /** With k helpers there are k + 1 ways to a member: it takes more than k disturbances to make a healthy one look silent. */
 export const noFalseSuspicion: Monitor<Checked> = {
   ...invariantInfo.noFalseSuspicion,
-  ...checkAccusations(["suspects", "confirms"], (accusation, disturbances, world) => {
+  ...checkAccusations(["suspects", "confirms"], (accusation, faults, world) => {
     const { settings, time } = world;
     const { member: whom, by: node, event, asked = [] } = accusation;
     // A suspicion that has lasted too long is not about a probe.
     if ("hasty" in accusation && !accusation.hasty) return null;
     const period = parameters.protocolPeriod(settings);
-    const spoilt = spoiltWays(disturbances, [node, whom], time - period, time, period);
+    const spoilt = faultyPathCount(faults, [node, whom], time - period, time, period);
     // The rule promises as many detours as it has helpers.
     const detours = ruleOn(settings, parameters.INDIRECT_PROBE)
       ? asked.length
-      : parameters.helpersAsked(settings);
+      : parameters.indirectProbeCount(settings);
     if (spoilt === null || spoilt > detours) return null;
-    const helpers = `k = ${parameters.helpersAsked(settings)} helpers make ${parameters.helpersAsked(settings)} ways more than the direct one`;
+    const helpers = `k = ${parameters.indirectProbeCount(settings)} helpers make ${parameters.indirectProbeCount(settings)} ways more than the direct one`;
     return {
       verdict: "violated",
       ...verdicts.falselySuspected(whom, node, spoilt, helpers),
@@ -179,14 +177,15 @@ export function completenessBound(settings: Settings): Micros {
 export const strongCompleteness: Monitor<Checked> = {
   ...invariantInfo.strongCompleteness,
   guaranteed: (settings) => parameters.probeOrder(settings) === "round-robin",
-  ...defineChecks(({ node }, disturbances, world) => {
-    if (node === null || node.status !== "up" || disturbances.present.size === 0) return null;
+  ...defineChecks(({ node }, faults, world) => {
+    if (node === null || node.status !== "up" || faults.present.size === 0) return null;
     const down = world.nodes.filter(({ status }) => status === "crashed");
     if (down.length === 0) return null;
-    const since = calmSince(disturbances, (where) => down.some(({ spec }) => spec.id === where));
+    const since = faultFreeSince(faults, (where) => down.some(({ spec }) => spec.id === where));
     if (since === null || world.time - since <= completenessBound(world.settings)) return null;
     const who = node.spec.id;
-    const whom = down.find(({ spec }) => standingOf(world, who, spec.id) !== "confirm")?.spec.id;
+    const whom = down.find(({ spec }) => believedStatus(world, who, spec.id) !== "confirm")?.spec
+      .id;
     if (whom === undefined) return null;
     return {
       verdict: "violated",

@@ -95,7 +95,7 @@ export const memberNode = machine({
               {
                 guard: "indirect probe: others to ask",
                 target: "requesting",
-                actions: action(state.askOthers),
+                actions: action(state.probeIndirectly),
               },
               { target: "unanswered" },
             ],

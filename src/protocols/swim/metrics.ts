@@ -71,7 +71,7 @@ export const firstPings = defineMetric<FirstPings>({
   read({ waits }, world) {
     const n = world.nodes.length;
     const count = sumOf(waits);
-    const sum = sumOf(waits.map((other, i) => (i + 1) * other));
+    const sum = sumOf(waits.map((count, i) => (i + 1) * count));
     const expected =
       probeOrder(world.settings) === "random"
         ? formulas.expectedFirstDetection(n)
@@ -118,7 +118,7 @@ function pingTo(state: FirstPings, to: NodeId, time: Micros, world: World): Firs
   return {
     ...state,
     pinged: { ...state.pinged, [to]: time },
-    fresh: fresh.filter((item) => !isOver(item)),
+    fresh: fresh.filter((entry) => !isOver(entry)),
     waits,
   };
 }
@@ -222,7 +222,7 @@ export const failures = defineMetric<Failures>({
       errorCount("false-confirmations", "falsely confirmed", falseConfirmations),
     ];
   },
-  plots: ({ last }, world) => [spread(last, world), patience(last, world)],
+  plots: ({ last }, world) => [spread(last, world), timeoutPlot(last, world)],
 });
 
 function timesOf(times: Times | undefined): readonly Micros[] {
@@ -264,7 +264,7 @@ function spread(last: Failure | null, world: World): Plot {
   };
 }
 
-function patience(last: Failure | null, world: World): Plot {
+function timeoutPlot(last: Failure | null, world: World): Plot {
   const { settings } = world;
   const n = world.nodes.length;
   const mark = (id: string, label: string, periods: number): Series => {

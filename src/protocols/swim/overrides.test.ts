@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { MemberStatus, Status } from "./messages.ts";
 import { overrides } from "./overrides.ts";
 
-function standing(status: Status, incarnation: number, life = 1): MemberStatus {
+function memberStatus(status: Status, incarnation: number, life = 1): MemberStatus {
   return { status, incarnation, life };
 }
 
@@ -22,13 +22,15 @@ describe("the table of §4.2", () => {
   ])("%s over %s", (news, known, expected) => {
     for (let i = 0; i < 4; i++)
       for (let j = 0; j < 4; j++)
-        expect(overrides(standing(news, i), standing(known, j)), `${i}, ${j}`).toBe(expected(i, j));
+        expect(overrides(memberStatus(news, i), memberStatus(known, j)), `${i}, ${j}`).toBe(
+          expected(i, j),
+        );
   });
 
   test("a node that comes back is another member", () => {
     for (const status of ["alive", "suspect", "confirm"] as const) {
-      expect(overrides(standing("alive", 0, 2), standing(status, 5, 1))).toBe(true);
-      expect(overrides(standing(status, 5, 1), standing("alive", 0, 2))).toBe(false);
+      expect(overrides(memberStatus("alive", 0, 2), memberStatus(status, 5, 1))).toBe(true);
+      expect(overrides(memberStatus(status, 5, 1), memberStatus("alive", 0, 2))).toBe(false);
     }
   });
 });
@@ -42,7 +44,7 @@ test("the order in which news come does not matter", () => {
   const last = (news: readonly MemberStatus[]): MemberStatus =>
     news.reduce(
       (known, status) => (overrides(status, known) ? status : known),
-      standing("alive", 0),
+      memberStatus("alive", 0),
     );
   // A confirmation is one whatever incarnation it speaks of.
   const meaning = ({ status, incarnation, life }: MemberStatus) => ({

@@ -14,7 +14,7 @@ export function protocolPeriod({ parameters }: Settings): Micros {
 }
 
 /** k: how many members are asked to ping in one's place. */
-export function helpersAsked({ parameters }: Settings): number {
+export function indirectProbeCount({ parameters }: Settings): number {
   return Number(parameters["helpers"]);
 }
 

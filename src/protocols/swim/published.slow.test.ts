@@ -110,7 +110,7 @@ test("round robin: at most 2n − 1 periods from one ping to the next of the sam
     });
     run.seek(25 * SECOND);
     const last = new Map<string, number>();
-    const told = new Map<string, number>();
+    const notified = new Map<string, number>();
     let longest = 0;
     for (const event of run.events(1, run.trace.last)) {
       if (event.type !== "send") continue;
@@ -120,7 +120,7 @@ test("round robin: at most 2n − 1 periods from one ping to the next of the sam
         if (member === event.node || member === event.peer || status !== "suspect") continue;
         const rumor = `${event.node} tells ${member} ${incarnation}`;
         if ((event.data.message.type as string) !== "PingReq")
-          told.set(rumor, (told.get(rumor) ?? 0) + 1);
+          notified.set(rumor, (notified.get(rumor) ?? 0) + 1);
       }
       if (event.data.message.type !== "Ping" || (event.data.message as Ping).for !== null) continue;
       const pair = `${event.node}>${event.peer}`;
@@ -130,7 +130,7 @@ test("round robin: at most 2n − 1 periods from one ping to the next of the sam
     }
     expect(longest / (500 * MILLISECOND)).toBeLessThanOrEqual(2 * 8 - 1);
     expect(longest / (500 * MILLISECOND)).toBeGreaterThan(8);
-    expect(told.size).toBeGreaterThan(3);
-    expect(Math.max(...told.values())).toBeLessThanOrEqual(retransmitLimit(8));
+    expect(notified.size).toBeGreaterThan(3);
+    expect(Math.max(...notified.values())).toBeLessThanOrEqual(retransmitLimit(8));
   }
 });

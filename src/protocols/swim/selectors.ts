@@ -10,6 +10,6 @@ export const MEMBER = "member";
 export const { memoryOf } = nodesOf<MemberContext>(MEMBER);
 
 /** What one member holds of another; null while it is down. */
-export function standingOf(world: World, who: NodeId, whom: NodeId): Status | null {
+export function believedStatus(world: World, who: NodeId, whom: NodeId): Status | null {
   return memoryOf(world.node(who))?.members[whom]?.status ?? null;
 }

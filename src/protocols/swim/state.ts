@@ -76,7 +76,7 @@ type MemberNode = ProtocolNode<SwimMessage, typeof logEvents, MemberContext>;
 type News = Logged<typeof logEvents> | null;
 
 /** On one message, beside what concerns sender, receiver and target. */
-const ALONG = 4;
+const MAX_PIGGYBACKED = 4;
 
 /** How many members there are, with oneself. */
 export function sizeOf({ members }: Pick<MemberContext, "members">): number {
@@ -147,16 +147,15 @@ type Unsent<M = SwimMessage> = M extends SwimMessage ? Omit<M, "updates"> : neve
  * What rides on a message: always how its sender is, what the receiver is held for if that is bad, and what is known of the member that it
  * is about; then the rumours that have been told least. `about`: whom it concerns beside the two.
  */
-function send(node: MemberNode, to: NodeId, message: Unsent, about: NodeId | null = null): void {
+function send(node: MemberNode, to: NodeId, message: Unsent, subject: NodeId | null = null): void {
   const member = node.context;
   const { id, members, rumors } = member;
   const updates = [ownUpdate(member)];
   if (members[to]!.status !== "alive") updates.push(updateOn(member, to));
-  if (about !== null && about !== id && about !== to) updates.push(updateOn(member, about));
-  const isIn = ({ update }: Rumor) =>
-    updates.some((candidate) => candidate.member === update.member);
+  if (subject !== null && subject !== id && subject !== to) updates.push(updateOn(member, subject));
+  const isIn = ({ update }: Rumor) => updates.some((entry) => entry.member === update.member);
   const least = rumors.filter((rumor) => !isIn(rumor)).toSorted((a, b) => b.left - a.left);
-  updates.push(...least.slice(0, ALONG).map(({ update }) => update));
+  updates.push(...least.slice(0, MAX_PIGGYBACKED).map(({ update }) => update));
   const remaining = rumors
     .map((rumor) => (isIn(rumor) ? { ...rumor, left: rumor.left - 1 } : rumor))
     .filter(({ left }) => left > 0);
@@ -183,7 +182,7 @@ function updateOn({ members }: MemberContext, other: NodeId): Update {
 }
 
 /** Takes over how another member stands, and spreads it. */
-function regard(node: MemberNode, update: Update): void {
+function adoptUpdate(node: MemberNode, update: Update): void {
   const { members, settings } = node.context;
   const { member: other, status, life, incarnation } = update;
   const until =
@@ -206,7 +205,7 @@ export function isSuspected(member: MemberContext, updates: readonly Update[]): 
 }
 
 /** Takes in what is said of the member itself. */
-function takeInOwn(node: MemberNode, update: Update, from: NodeId, refutes: boolean): News {
+function applyOwnUpdate(node: MemberNode, update: Update, from: NodeId, refutes: boolean): News {
   const member = node.context;
   const { status, life, incarnation } = update;
   // After a loss of its disk it may be told of lives that it does not remember.
@@ -230,16 +229,16 @@ function takeInOwn(node: MemberNode, update: Update, from: NodeId, refutes: bool
 }
 
 /** Takes in what is said of another member. */
-function takeIn(node: MemberNode, update: Update, from: NodeId): News {
+function applyUpdate(node: MemberNode, update: Update, from: NodeId): News {
   const { member: other, status, life, incarnation } = update;
   const known = node.context.members[other]!;
   if (!overrides(update, known)) return null;
-  regard(node, update);
-  const about = { member: other, from, incarnation, life };
-  if (status === "suspect") return { name: "hears-suspicion", data: about };
-  if (status === "confirm") return { name: "hears-failure", data: about };
-  if (known.status === "suspect") return { name: "hears-refutation", data: about };
-  return known.status === "confirm" ? { name: "takes-back", data: about } : null;
+  adoptUpdate(node, update);
+  const data = { member: other, from, incarnation, life };
+  if (status === "suspect") return { name: "hears-suspicion", data };
+  if (status === "confirm") return { name: "hears-failure", data };
+  if (known.status === "suspect") return { name: "hears-refutation", data };
+  return known.status === "confirm" ? { name: "takes-back", data } : null;
 }
 
 /**
@@ -251,8 +250,8 @@ export function receive(node: MemberNode, message: Received<SwimMessage>, refute
   const { from, seq, updates } = message;
   const allNews = updates.map((update) =>
     update.member === before.id
-      ? takeInOwn(node, update, from, refutes)
-      : takeIn(node, update, from),
+      ? applyOwnUpdate(node, update, from, refutes)
+      : applyUpdate(node, update, from),
   );
   if (message.type === "Ping")
     send(node, from, { type: "Ack", seq, of: before.id, for: message.for }, message.for);
@@ -279,19 +278,19 @@ export function isAwaited({ probe }: MemberContext, ack: Received<Ack>): boolean
 }
 
 /** No answer within the round-trip time: k others are asked, those confirmed as failed only if too few are left. */
-export function askOthers(node: MemberNode): void {
+export function probeIndirectly(node: MemberNode): void {
   const { members, settings } = node.context;
   const probe = node.context.probe!;
   const { seq, target } = probe;
   const failed = (other: NodeId): number => (members[other]!.status === "confirm" ? 1 : 0);
   const others = Object.keys(members).filter((other) => other !== target);
-  const asked = shuffled(others, node.random)
+  const helpers = shuffled(others, node.random)
     .toSorted((a, b) => failed(a) - failed(b))
-    .slice(0, parameters.helpersAsked(settings));
-  node.assign({ probe: { ...probe, asked } });
-  for (const helper of asked) send(node, helper, { type: "PingReq", seq, target }, target);
+    .slice(0, parameters.indirectProbeCount(settings));
+  node.assign({ probe: { ...probe, asked: helpers } });
+  for (const helper of helpers) send(node, helper, { type: "PingReq", seq, target }, target);
   const suspected = members[target]!.status === "suspect";
-  node.log("asks-others", { member: target, asked, suspected });
+  node.log("asks-others", { member: target, asked: helpers, suspected });
 }
 
 /** Whether this period's member has to answer for its silence. */
@@ -307,14 +306,12 @@ function checkSilence(node: MemberNode): News {
   const known = member.members[target]!;
   const { life, incarnation } = known;
   const hasty = !ruleOn(member.settings, parameters.SUSPICION);
-  const about = { member: target, life, incarnation, asked };
+  const data = { member: target, life, incarnation, asked };
   const status = hasty ? "confirm" : "suspect";
   const verdict: Update = { member: target, status, life, incarnation };
-  if (!overrides(verdict, known)) return { name: "still-silent", data: about };
-  regard(node, verdict);
-  return hasty
-    ? { name: "confirms", data: { ...about, hasty } }
-    : { name: "suspects", data: about };
+  if (!overrides(verdict, known)) return { name: "still-silent", data };
+  adoptUpdate(node, verdict);
+  return hasty ? { name: "confirms", data: { ...data, hasty } } : { name: "suspects", data };
 }
 
 /** The period is over. The next one begins with a ping. */
@@ -375,7 +372,7 @@ export function timeOut(node: MemberNode): void {
     ([, { until }]) => until !== null && until <= node.monotonic,
   );
   for (const [member, { life, incarnation }] of expired)
-    regard(node, { member, status: "confirm", life, incarnation });
+    adoptUpdate(node, { member, status: "confirm", life, incarnation });
   // The timer has just fired, so set it again even if the earliest deadline is the same.
   const due = nextDue(node.context);
   if (due !== null) setSuspicionTimer(node, due);

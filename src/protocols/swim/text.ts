@@ -13,7 +13,7 @@ import type { Update } from "./messages.ts";
 
 type Member = Omit<Update, "status">;
 /** What somebody else tells of a member. */
-type Told = Member & { readonly from: NodeId };
+type UpdateData = Member & { readonly from: NodeId };
 /** A probe that has failed. `asked`: who was asked to ping, too. */
 type Silence = Member & { readonly asked: readonly NodeId[] };
 type Question = Pick<Silence, "member" | "asked"> & { readonly suspected: boolean };
@@ -63,45 +63,45 @@ export const logEvents = {
           source: "Das, Gupta & Motivala 2002 §4.2",
           weight: "turn",
         },
-  "hears-suspicion": (n, { member, from, incarnation }: Told) => ({
+  "hears-suspicion": (n, { member, from, incarnation }: UpdateData) => ({
     label: "hears a suspicion",
     eli5: `${n} hears from ${from} that nobody can hear ${member}, and lights a candle, too.`,
     expert: `${n} takes over from ${from} the suspicion of ${member} (incarnation ${incarnation}) and starts its own time-out.`,
     source: "Das, Gupta & Motivala 2002 §4.2",
   }),
-  "hears-failure": (n, { member, from }: Told) => ({
+  "hears-failure": (n, { member, from }: UpdateData) => ({
     label: "hears of a failure",
     eli5: `${n} hears from ${from} that ${member} is gone, and crosses the name out.`,
     expert: `${n} takes over from ${from} that ${member} is confirmed as failed: Confirm overrides whatever was known of this life.`,
     source: "Das, Gupta & Motivala 2002 §4.2",
   }),
-  "hears-refutation": (n, { member, from, incarnation }: Told) => ({
+  "hears-refutation": (n, { member, from, incarnation }: UpdateData) => ({
     label: "hears a refutation",
     eli5: `${n} hears from ${from}: ${member} is there after all! It has hung out lamp number ${incarnation}. ${n} blows the candle out.`,
     expert: `Alive ${member} with incarnation ${incarnation} has come by ${from} and overrides the suspicion at ${n}.`,
     source: "Das, Gupta & Motivala 2002 §4.2",
   }),
-  "takes-back": (n, { member, life }: Told) => ({
+  "takes-back": (n, { member, life }: UpdateData) => ({
     label: "takes back",
     eli5: `${member} has come back with a new name tag. ${n} writes it on the list again.`,
     expert: `${member} has joined again (life ${life}); for ${n} it is a new member.`,
     source: "Das, Gupta & Motivala 2002 §3.2",
   }),
-  refutes: (n, { from, incarnation }: Pick<Told, "from" | "incarnation">) => ({
+  refutes: (n, { from, incarnation }: Pick<UpdateData, "from" | "incarnation">) => ({
     label: "refutes",
     eli5: `${n} hears that it is being missed: “But I’m here!” It hangs out one more lamp, number ${incarnation}.`,
     expert: `${n} hears of its own suspicion by ${from}, raises its incarnation to ${incarnation} and spreads Alive with it.`,
     source: "Das, Gupta & Motivala 2002 §4.2",
     weight: "turn",
   }),
-  "cannot-refute": (n, { from }: Pick<Told, "from">) => ({
+  "cannot-refute": (n, { from }: Pick<UpdateData, "from">) => ({
     label: "cannot refute",
     eli5: `${n} hears that it is being missed. It is there, but it has no lamp with which to show that this is news.`,
     expert: `${n} hears of its own suspicion by ${from}. Without a higher incarnation, no Alive of its overrides the suspicion.`,
     source: "Das, Gupta & Motivala 2002 §4.2",
     weight: "turn",
   }),
-  "joins-again": (n, { from, life }: Pick<Told, "from" | "life">) => ({
+  "joins-again": (n, { from, life }: Pick<UpdateData, "from" | "life">) => ({
     label: "joins again",
     eli5: `${n} hears that its name was crossed out. It takes a new name tag and joins the circle again.`,
     expert: `${n} learns from ${from} that it was confirmed as failed. Nothing overrides that, so it joins as a new member, life ${life}.`,

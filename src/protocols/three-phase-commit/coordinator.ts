@@ -47,7 +47,11 @@ function start(boot: Boot): Coordinator {
   };
 }
 
-const kit = listProtocol<Coordinator, typeof logEvents, Message>()({
+const { machine, broadcast, assign, log, restart, sendEach, persist } = listProtocol<
+  Coordinator,
+  typeof logEvents,
+  Message
+>()({
   guards: {
     ...twoPhase.parts.guards,
     "has sent a pre-commit": ({ transactions }) => transactions.some(state.isCollecting),
@@ -63,11 +67,10 @@ const kit = listProtocol<Coordinator, typeof logEvents, Message>()({
     askInterval: ({ config }) => config.resend,
   },
 });
-const { broadcast, assign, log, restart, sendEach } = kit;
 
 const preCommit = [
   assign(({ last }) => ({ preCommitted: last, acks: [] })),
-  kit.persist(({ preCommitted }) => ({ preCommitted })),
+  persist(({ preCommitted }) => ({ preCommitted })),
   broadcast(({ participants, last }) => ({
     to: participants,
     message: { type: "PreCommit", tx: last, attempt: 0 },
@@ -105,7 +108,7 @@ const adopt = (decision: Decision) =>
   }) as const;
 const adopts = { Commit: adopt("commit"), Abort: adopt("abort") };
 
-const ask = broadcast(({ participants, preCommitted }) => ({
+const requestDecision = broadcast(({ participants, preCommitted }) => ({
   to: participants,
   message: { type: "DecisionReq", tx: preCommitted },
 }));
@@ -113,7 +116,7 @@ const ask = broadcast(({ participants, preCommitted }) => ({
 const { recovering, idle, busy } = twoPhase.chart.states;
 const { collecting, announcing } = busy.states;
 
-export const coordinator = kit.machine({
+export const coordinator = machine({
   id: "coordinator",
   context: ({ input }) => start(input),
   initial: "recovering",
@@ -153,8 +156,11 @@ export const coordinator = kit.machine({
           },
         },
         asking: {
-          entry: [ask, log("coordinator-asks", ({ preCommitted }) => ({ tx: preCommitted }))],
-          after: { askInterval: { actions: [ask, restart("askInterval")] } },
+          entry: [
+            requestDecision,
+            log("coordinator-asks", ({ preCommitted }) => ({ tx: preCommitted })),
+          ],
+          after: { askInterval: { actions: [requestDecision, restart("askInterval")] } },
           on: adopts,
         },
         announcing: {

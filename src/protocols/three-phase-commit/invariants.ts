@@ -11,7 +11,7 @@ import {
   type Monitor,
 } from "#sdk";
 import { atomicCommitment, sameDecision } from "../two-phase-commit/invariants.ts";
-import { breaches, onlyCrashes, SYNCHRONY } from "./text.ts";
+import { assumptionViolations, onlyCrashes, SYNCHRONY } from "./text.ts";
 import { PROTOCOLS } from "./termination.ts";
 
 /** All timeouts are made for messages that take no longer, in simulated µs. */
@@ -22,20 +22,20 @@ function violationBy(what: Intervention): string | undefined {
   if (what.type === "latency" && longestOf(what.latency) <= SLOWEST) return undefined;
   if ((what.type === "loss" && what.share === 0) || (what.type === "slow" && what.by === 0))
     return undefined;
-  return breaches[what.type];
+  return assumptionViolations[what.type];
 }
 
 /** The synchronous model: a node that does not answer in time has crashed. */
 const silenceMeansCrash: Assumption = (known, event) => {
-  const told = event.type === "intervention" ? violationBy(event.data.what) : undefined;
-  if (told === undefined || known.some(({ what }) => what.startsWith(told))) return known;
+  const violation = event.type === "intervention" ? violationBy(event.data.what) : undefined;
+  if (violation === undefined || known.some(({ what }) => what.startsWith(violation))) return known;
   return [
     ...known,
     {
-      what: `${told} at ${formatSeconds(event.time)}`,
+      what: `${violation} at ${formatSeconds(event.time)}`,
       needs: SYNCHRONY,
       until: Infinity,
-      amend: (what) => (violationBy(what) === told ? null : what),
+      amend: (what) => (violationBy(what) === violation ? null : what),
     },
   ];
 };

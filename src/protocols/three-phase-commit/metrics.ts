@@ -10,7 +10,7 @@ const { defineMetric } = defineChecks();
 const participants = nodesOf<never>(PARTICIPANT);
 
 /** Where each participant that has heard of the latest transaction stands in it, by its disk. */
-function standings(world: World): readonly ParticipantRecord["standing"][] {
+function participantStatuses(world: World): readonly ParticipantRecord["standing"][] {
   const records = participants
     .all(world)
     .flatMap(({ disk }) => (disk["log"] as readonly ParticipantRecord[] | undefined) ?? []);
@@ -24,8 +24,8 @@ export const outcome: VisualMetric<number> = defineMetric<number>({
   start: () => 0,
   on: { persist: (_, { id }) => id },
   read(_, world) {
-    const all = standings(world);
-    const count = (standing: string): number => all.filter((status) => status === standing).length;
+    const all = participantStatuses(world);
+    const count = (wanted: string): number => all.filter((status) => status === wanted).length;
     const tone = count("commit") > 0 && count("abort") > 0 ? "bad" : "plain";
     return [
       metricValue("committed", "committed", count("commit"), { tone }),
@@ -63,7 +63,7 @@ export const cost = defineMetric<Sent>({
     if (tx === 0) return null;
     const two = world.settings.parameters["protocol"] === PROTOCOLS.two;
     const phases = PHASES.filter(([name]) => !two || name !== "pre-commit");
-    const [each, n] = [2 * phases.length, participants.all(world).length];
+    const [perParticipant, n] = [2 * phases.length, participants.all(world).length];
     const total = Object.values(counts).reduce((sum: number, count = 0) => sum + count, 0);
     return {
       type: "table",
@@ -76,7 +76,7 @@ export const cost = defineMetric<Sent>({
           { text: String(counts[back] ?? 0), tone: "follower" },
         ],
       })),
-      below: `Counted: ${total}. Computed: ${each} × ${n} = ${each * n}.`,
+      below: `Counted: ${total}. Computed: ${perParticipant} × ${n} = ${perParticipant * n}.`,
     };
   },
 });

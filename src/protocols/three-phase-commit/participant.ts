@@ -71,7 +71,11 @@ function reportOf({ progress: { tx, stance, accepted }, recovered }: Participant
 const isCurrent = ({ progress }: Participant, { tx, attempt }: Attempt): boolean =>
   tx === progress.tx && attempt === progress.attempt;
 
-const kit = listProtocol<Participant, typeof logEvents, Message>()({
+const { machine, broadcast, assign, log, reply, persist } = listProtocol<
+  Participant,
+  typeof logEvents,
+  Message
+>()({
   guards: {
     ...twoPhase.parts.guards,
     "has a pre-commit": ({ progress }) => progress.stance === "committable",
@@ -95,12 +99,11 @@ const kit = listProtocol<Participant, typeof logEvents, Message>()({
     answerTimeout: ({ config }) => config.answerTimeout,
   },
 });
-const { broadcast, assign, log, reply } = kit;
 
 /** Changes its progress, and writes that to disk. */
 const advance = <E>(how: (here: Participant, cause: E) => Partial<Progress>) => [
   assign((here, cause: E) => ({ progress: { ...here.progress, ...how(here, cause) } })),
-  kit.persist(({ progress }) => ({ progress })),
+  persist(({ progress }) => ({ progress })),
 ];
 
 // ── Following a coordinator ───────────────────────────────────────────────────────────────────────────────────
@@ -216,13 +219,18 @@ const giveUp = {
 
 // ── The chart ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-const { whenAsked } = twoPhase;
+const { onDecisionRequest } = twoPhase;
 
-export const participant = kit.machine({
+export const participant = machine({
   id: "participant",
   context: ({ input }) => start(input),
   initial: "recovering",
-  on: { ...twoPhase.chart.on, PreCommit: whenAsked, PreAbort: whenAsked, StateReq: whenAsked },
+  on: {
+    ...twoPhase.chart.on,
+    PreCommit: onDecisionRequest,
+    PreAbort: onDecisionRequest,
+    StateReq: onDecisionRequest,
+  },
   states: {
     recovering: {
       entry: twoPhase.chart.states.recovering.entry,
@@ -270,7 +278,7 @@ export const participant = kit.machine({
             { target: "blocked" },
           ],
         },
-        blocked: { entry: twoPhase.ask, after: { decisionTimeout: "backup" } },
+        blocked: { entry: twoPhase.requestDecision, after: { decisionTimeout: "backup" } },
         backup: {
           initial: "asking",
           on: { Commit: passOn("commit", "committed"), Abort: passOn("abort", "aborted") },

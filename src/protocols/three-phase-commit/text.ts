@@ -14,13 +14,13 @@ import { PROTOCOLS } from "./termination.ts";
 
 // What three-phase commit tells beside the notes of two-phase commit. To a child it is the same party, with one more phone call.
 
-interface About {
+interface TransactionData {
   readonly tx: Tx;
 }
-interface Decided extends About {
+interface Decided extends TransactionData {
   readonly decision: Decision;
 }
-interface Proposed extends About {
+interface Proposed extends TransactionData {
   readonly stance: Stance;
 }
 
@@ -32,12 +32,12 @@ const happens = (decision: Decision): string => (decision === "commit" ? "happen
 
 export const logEvents = {
   ...twoPhase,
-  "pre-commit-sent": (n, { tx }: About) => ({
+  "pre-commit-sent": (n, { tx }: TransactionData) => ({
     eli5: `${n} tells every shop: “All have promised T${tx}.”`,
     expert: `${n} has every Yes on T${tx} and sends a pre-commit. It has not decided yet.`,
     source: BHG,
   }),
-  "commit-sent": (n, { tx, silent }: About & { readonly silent: readonly NodeId[] }) => ({
+  "commit-sent": (n, { tx, silent }: TransactionData & { readonly silent: readonly NodeId[] }) => ({
     eli5: `${n} writes “T${tx} happens” into its book and tells everybody.`,
     expert:
       silent.length === 0
@@ -46,7 +46,7 @@ export const logEvents = {
     source: BHG,
     weight: "turn",
   }),
-  "coordinator-asks": (n, { tx }: About) => ({
+  "coordinator-asks": (n, { tx }: TransactionData) => ({
     eli5: `${n} does not know what has become of T${tx}, and asks the shops.`,
     expert: `${n} has sent a pre-commit for T${tx}, but cannot finish. The participants may have decided, so it asks them.`,
     source: BHG,
@@ -61,7 +61,7 @@ export const logEvents = {
     expert: `${n} is ${stance} for T${tx}: it has written that to disk and acknowledges to ${from}.`,
     source: stance === "committable" ? BHG : E3PC,
   }),
-  "took-over": (n, { tx }: About) => ({
+  "took-over": (n, { tx }: TransactionData) => ({
     eli5: `${n} has waited long enough. It asks the other shops what they know about T${tx}.`,
     expert: `${n} has timed out on T${tx}. As backup coordinator it asks the other participants for their states.`,
     source: TERMINATION,
@@ -85,7 +85,7 @@ export const logEvents = {
     source: TERMINATION,
     weight: "turn",
   }),
-  "too-few": (n, { tx }: About) => ({
+  "too-few": (n, { tx }: TransactionData) => ({
     eli5: `Too few shops answer ${n}. It keeps waiting for news of T${tx}.`,
     expert: `${n} is blocked on T${tx}: those that answer cannot rule out that the others have decided.`,
     source: TERMINATION,
@@ -110,7 +110,7 @@ export const onlyCrashes = {
 
 export const SYNCHRONY = "this holds only while every running node answers in time";
 
-export const breaches: Partial<Record<Intervention["type"], string>> = {
+export const assumptionViolations: Partial<Record<Intervention["type"], string>> = {
   partition: "the network was split",
   cut: "a link was cut",
   stall: "a link was stalled",

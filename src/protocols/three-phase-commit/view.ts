@@ -51,9 +51,9 @@ function marked(
   { tx, stance }: Pick<Progress, "tx" | "stance"> = { tx: 0, stance: "uncertain" },
 ): readonly Cell[] {
   if (stance === "uncertain") return cells;
-  const [text, means] = stance === "committable" ? ["P", "pre-commit"] : ["PA", "pre-abort"];
+  const [text, legend] = stance === "committable" ? ["P", "pre-commit"] : ["PA", "pre-abort"];
   return cells.map((cell) =>
-    cell.epoch === tx && !cell.settled ? { ...cell, text, title: `T${tx}: ${means}` } : cell,
+    cell.epoch === tx && !cell.settled ? { ...cell, text, title: `T${tx}: ${legend}` } : cell,
   );
 }
 

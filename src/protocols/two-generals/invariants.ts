@@ -18,18 +18,18 @@ const GRAY = "Gray 1978";
 /** `accuse`: what is wrong with a night, in a sentence for each reader; null: nothing. */
 function invariant({
   accuse,
-  ...card
+  ...info
 }: InvariantInfo & {
   readonly accuse: (outcome: Outcome) => readonly [string, string] | null;
 }): Monitor {
   return defineChecks<typeof logEvents>().defineInvariant<Dawn>({
-    ...card,
+    ...info,
     start: () => BEFORE_DAWN,
     on: {
       log: atDawn<Dawn, Violation>((state, outcome) => {
-        const sentences = accuse(outcome);
-        if (!sentences) return state;
-        const [eli5, expert] = sentences;
+        const text = accuse(outcome);
+        if (!text) return state;
+        const [eli5, expert] = text;
         return violated({ eli5, expert, nodes: outcome.nodes, events: outcome.events });
       }),
     },

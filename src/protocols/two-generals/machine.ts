@@ -82,7 +82,7 @@ const { machine, assign, persist, sendEach, log } = listProtocol<
 });
 
 const write = persist(({ night, last, received }) => ({ night, last, received }));
-const about = (_: General, { night, number }: Letter) => ({ night, number });
+const logData = (_: General, { night, number }: Letter) => ({ night, number });
 const known = ({ night, last, received }: General): Known => ({ night, last, received });
 
 /** Sends the same message as often as the knob says: each copy takes its own way. */
@@ -97,11 +97,11 @@ const inCopies = (letter: (general: General) => Letter) =>
 const receive = [
   assign((_, { number, last }: Letter) => ({ received: number, last })),
   write,
-  log("received", about),
+  log("received", logData),
 ];
 
 const atNight = [
-  { guard: "is of another night", actions: log("outdated", about) },
+  { guard: "is of another night", actions: log("outdated", logData) },
   { guard: "has come before" },
   { guard: "is the last", actions: receive },
   {
@@ -128,7 +128,7 @@ const forget = [
   write,
 ];
 
-const tooLate = { actions: log("late", about) };
+const tooLate = { actions: log("late", logData) };
 const byDay = {
   after: {
     dusk: [

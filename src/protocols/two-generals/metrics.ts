@@ -10,14 +10,14 @@ import {
   type World,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { oddsOf, type Odds } from "./probabilities.ts";
+import { outcomeProbabilities, type Probabilities } from "./probabilities.ts";
 import { atDawn, BEFORE_DAWN, type Dawn, type Outcome } from "./outcome.ts";
 import type { Letter } from "./machine.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
 const ENDS = { both: "both", alone: "one alone", nobody: "nobody" } as const;
-const endOf = ({ attackers }: Outcome): keyof Odds =>
+const endOf = ({ attackers }: Outcome): keyof Probabilities =>
   attackers.length === 2 ? "both" : attackers.length === 1 ? "alone" : "nobody";
 
 // ── The last nights ─────────────────────────────────────────────────────────────────────────────────────────────
@@ -37,7 +37,7 @@ const SHOWN = 4;
 /** Changes what is remembered of one night. */
 const amend = (state: Nights, night: number, change: Partial<Night>): Nights => ({
   ...state,
-  nights: state.nights.map((other) => (other.night === night ? { ...other, ...change } : other)),
+  nights: state.nights.map((entry) => (entry.night === night ? { ...entry, ...change } : entry)),
 });
 
 /** In each row who has received which message; struck through: it was lost. */
@@ -70,12 +70,12 @@ export const lastNights = defineMetric<Nights>({
       received: (state, { night, number }) => amend(state, night, { received: number }),
       ...atDawn<Nights, never>((state, outcome) => {
         const end = endOf(outcome);
-        const told = {
+        const description = {
           both: "both attack",
           alone: `only ${outcome.attackers[0]} attacks`,
           nobody: "nobody attacks",
         }[end];
-        return amend(state, outcome.night, { end: told });
+        return amend(state, outcome.night, { end: description });
       }),
     },
   },
@@ -95,7 +95,7 @@ export const lastNights = defineMetric<Nights>({
 // ── All nights, counted ─────────────────────────────────────────────────────────────────────────────────────────
 
 /** The nights under one setting. */
-export interface Tried extends Odds {
+export interface Tried extends Probabilities {
   readonly loss: number;
   readonly confirmations: number;
   readonly copies: number;
@@ -114,17 +114,18 @@ type Setting = ReturnType<typeof settingOf>;
 
 const isSame = (a: Setting, b: Setting): boolean =>
   a.loss === b.loss && a.confirmations === b.confirmations && a.copies === b.copies;
-const nightsOf = ({ both, alone, nobody }: Odds): number => both + alone + nobody;
+const nightsOf = ({ both, alone, nobody }: Probabilities): number => both + alone + nobody;
 /** In per cent, with one digit behind the point. */
 const percent = (share: number): number => Math.round(1_000 * share) / 10;
 /** Rounding must not turn “unlikely” into “impossible”. */
-function chance(share: number): string {
+function formatProbability(share: number): string {
   if (share > 0 && percent(share) === 0) return "< 0.1 %";
   return share < 1 && percent(share) === 100 ? "> 99.9 %" : `${percent(share)} %`;
 }
-const shareOf = (tried: Tried, end: keyof Odds): number => percent(tried[end] / nightsOf(tried));
-const expected = ({ loss, confirmations, copies }: Setting): Odds =>
-  oddsOf(loss, confirmations, copies);
+const shareOf = (tried: Tried, end: keyof Probabilities): number =>
+  percent(tried[end] / nightsOf(tried));
+const expected = ({ loss, confirmations, copies }: Setting): Probabilities =>
+  outcomeProbabilities(loss, confirmations, copies);
 
 export const tally = defineMetric<Tally>({
   id: "tally",
@@ -152,7 +153,7 @@ export const tally = defineMetric<Tally>({
     const now = tried.at(-1);
     if (!now) return [];
     const alike = tried
-      .filter((candidate) => isSame({ ...now, confirmations: candidate.confirmations }, candidate))
+      .filter((entry) => isSame({ ...now, confirmations: entry.confirmations }, entry))
       .toSorted((a, b) => a.confirmations - b.confirmations);
     const all = Array.from({ length: 11 }, (_, k) => k);
     return [
@@ -166,7 +167,7 @@ export const tally = defineMetric<Tally>({
             "run",
             "counted",
             "points",
-            alike.map((other) => [other.confirmations, shareOf(other, "alone")]),
+            alike.map((entry) => [entry.confirmations, shareOf(entry, "alone")]),
           ),
           published(
             "formula",
@@ -182,7 +183,7 @@ export const tally = defineMetric<Tally>({
     const now = tried.at(-1);
     if (!now) return null;
     const ends = ["both", "alone", "nobody"] as const;
-    const odds = expected(now);
+    const probabilities = expected(now);
     return {
       type: "table",
       title: plural(nightsOf(now), "{n} night", "{n} nights"),
@@ -192,7 +193,10 @@ export const tally = defineMetric<Tally>({
           label: "counted",
           cells: ends.map((end) => ({ text: `${shareOf(now, end)} %`, tone: "leader" })),
         },
-        { label: "computed", cells: ends.map((end) => ({ text: chance(odds[end]) })) },
+        {
+          label: "computed",
+          cells: ends.map((end) => ({ text: formatProbability(probabilities[end]) })),
+        },
       ],
     };
   },

@@ -42,8 +42,8 @@ export function atDawn<M extends Dawn, R>(
       const both = [first, decision];
       const outcome: Outcome = {
         night: known.night,
-        attackers: both.filter((candidate) => candidate.attacks).map((other) => other.node),
-        nodes: both.map((other) => other.node),
+        attackers: both.filter((decision) => decision.attacks).map((decision) => decision.node),
+        nodes: both.map((decision) => decision.node),
         last: Math.max(...both.map(({ last }) => last ?? -1)),
         received: Math.max(...both.map(({ received }) => received)),
         events: both.map(({ event }) => event),

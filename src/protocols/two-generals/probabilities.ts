@@ -1,6 +1,6 @@
 /** How likely each end of a night is when every message is lost with the same chance, each by itself. */
 
-export interface Odds {
+export interface Probabilities {
   readonly both: number;
   readonly alone: number;
   readonly nobody: number;
@@ -13,7 +13,11 @@ export interface Odds {
  * @param confirmations k: how many follow the plan.
  * @param copies of each message; it is lost when all of them are.
  */
-export function oddsOf(loss: number, confirmations: number, copies = 1): Odds {
+export function outcomeProbabilities(
+  loss: number,
+  confirmations: number,
+  copies = 1,
+): Probabilities {
   const p = loss ** copies;
   const allButLast = (1 - p) ** confirmations;
   return { both: allButLast * (1 - p), alone: allButLast * p, nobody: 1 - allButLast };

@@ -11,12 +11,12 @@ export interface BookingClientConfig extends ClientConfig {
   readonly bookings: number;
 }
 
-interface Memory {
+interface ClientState {
   readonly participants: readonly string[];
 }
 
 /** A client. `config` of its node is {@link BookingClientConfig}. */
-export const bookingClient = defineClient<BookingClientConfig, Memory>({
+export const bookingClient = defineClient<BookingClientConfig, ClientState>({
   remembers: ({ members }) => ({ participants: members["participant"] ?? [] }),
   thinks({ config: { days, reads, bookings } }, random) {
     const key = pick(drawAgain(random, 1), days);

@@ -1,6 +1,6 @@
 /** What a coordinator knows, what of it is on its disk, and the pure functions that move it. */
 import { ruleOn, type Boot, type ClientRequest, type Micros, type NodeId } from "#sdk";
-import type { Decision, Refusal, Tx, Work } from "./messages.ts";
+import type { Decision, RejectionReason, Tx, Work } from "./messages.ts";
 
 /** A coordinator's parameters, in local µs. All times here are its monotonic clock's. */
 export interface CoordinatorConfig {
@@ -24,7 +24,7 @@ export interface CoordinatorRecord extends Work {
 }
 
 /** Why a transaction was aborted. */
-export type Why = Refusal | "no-vote-in-time" | "coordinator-restarted";
+export type Why = RejectionReason | "no-vote-in-time" | "coordinator-restarted";
 
 export interface Transaction extends CoordinatorRecord {
   /** The decision is on disk. */
@@ -273,7 +273,7 @@ export function endsBy(context: CoordinatorContext, { tx, from }: Answer): boole
   );
 }
 
-export function countTold(context: CoordinatorContext, { tx, from }: Answer): Change {
+export function countNotified(context: CoordinatorContext, { tx, from }: Answer): Change {
   return changed(context, tx, (transaction) =>
     endsBy(context, { tx, from })
       ? { told: withMember(transaction.told, from), ended: true, logged: true }
@@ -290,7 +290,7 @@ export function isUnanswered(
   return !ended && asked + config.resend <= now;
 }
 
-export function asksAgain(context: CoordinatorContext, now: Micros): Change {
+export function markResent(context: CoordinatorContext, now: Micros): Change {
   return {
     transactions: context.transactions.map((transaction) =>
       isUnanswered(context, transaction, now) ? { ...transaction, asked: now } : transaction,
@@ -299,7 +299,7 @@ export function asksAgain(context: CoordinatorContext, now: Micros): Change {
 }
 
 /** Who has yet to hear the decision. */
-export function untold(
+export function notYetNotified(
   { participants }: CoordinatorContext,
   { told }: Transaction,
 ): readonly NodeId[] {

@@ -66,11 +66,13 @@ export const parts = {
   },
 } satisfies Parameters<typeof define>[0];
 
-const kit = define(parts);
-const { broadcast, assign, log, reply, restart, sendEach } = kit;
+const builder = define(parts);
+const { broadcast, assign, log, reply, restart, sendEach } = builder;
 
 /** Writes its log to disk. */
-export const persist = kit.persist((coordinator) => ({ ...state.coordinatorDisk(coordinator) }));
+export const persist = builder.persist((coordinator) => ({
+  ...state.coordinatorDisk(coordinator),
+}));
 
 const voteReq = ({ tx, day, change: by }: Transaction): VoteReq => ({
   type: "VoteReq",
@@ -88,7 +90,7 @@ function unanswered(
   return decision === null
     ? state.silent(coordinator, transaction).map((to) => ({ to, message: voteReq(transaction) }))
     : state
-        .untold(coordinator, transaction)
+        .notYetNotified(coordinator, transaction)
         .map((to) => ({ to, message: decisionMessage(tx, decision) }));
 }
 
@@ -212,7 +214,7 @@ export const chart = {
           {
             guard: "all have acknowledged",
             actions: [
-              assign(state.countTold),
+              assign(state.countNotified),
               persist,
               log("transaction-ended", (coordinator, { tx }: Ack) => ({
                 tx,
@@ -220,7 +222,7 @@ export const chart = {
               })),
             ],
           },
-          { guard: "acknowledges a decision", actions: assign(state.countTold) },
+          { guard: "acknowledges a decision", actions: assign(state.countNotified) },
         ],
       },
       after: {
@@ -231,7 +233,7 @@ export const chart = {
                 .filter((transaction) => state.isUnanswered(coordinator, transaction, monotonic))
                 .flatMap((transaction) => unanswered(coordinator, transaction)),
             ),
-            assign((coordinator, { monotonic }) => state.asksAgain(coordinator, monotonic)),
+            assign((coordinator, { monotonic }) => state.markResent(coordinator, monotonic)),
             restart("resendInterval"),
           ],
         },
@@ -295,7 +297,7 @@ export const chart = {
       },
     },
   },
-} satisfies Parameters<typeof kit.machine>[0];
+} satisfies Parameters<typeof builder.machine>[0];
 
 /** The coordinator. `config` of its node is {@link state.CoordinatorConfig}. */
-export const coordinator = kit.machine(chart);
+export const coordinator = builder.machine(chart);

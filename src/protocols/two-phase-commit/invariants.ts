@@ -22,7 +22,7 @@ import { invariantInfo, verdicts } from "./text.ts";
 import type { CommitMessage, Decision, Tx, Yes } from "./messages.ts";
 import {
   coordinatorIn,
-  disturbs,
+  isFault,
   faultless,
   participantIn,
   participantsOf,
@@ -50,7 +50,7 @@ function reached(step: StepView): readonly (Reached & { readonly tx: Tx })[] {
   );
 }
 
-function tell(decision: Decision): string {
+function formatDecision(decision: Decision): string {
   return decision === "commit" ? "committed" : "aborted";
 }
 
@@ -60,19 +60,19 @@ export const sameDecision = defineInvariant<ReadonlyMap<Tx, readonly Reached[]>>
   start: () => new Map(),
   step(decisions, step) {
     let next = decisions;
-    for (const item of reached(step)) {
-      const { tx, process, decision } = item;
+    for (const entry of reached(step)) {
+      const { tx, process, decision } = entry;
       const before = next.get(tx) ?? [];
       if (before.some((one) => one.process === process && one.decision === decision)) continue;
-      next = remember(next, tx, [...before, item], REMEMBERED);
+      next = remember(next, tx, [...before, entry], REMEMBERED);
       // A process that contradicts itself breaks AC2.
       const other = before.find((one) => one.process !== process && one.decision !== decision);
       if (!other) continue;
-      const [did, didNot] = decision === "commit" ? [item, other] : [other, item];
+      const [did, didNot] = decision === "commit" ? [entry, other] : [other, entry];
       return violated({
         ...verdicts.notAtomic(did.process, tx, didNot.process),
         nodes: [did.process, didNot.process],
-        events: [other.event, item.event],
+        events: [other.event, entry.event],
       });
     }
     return next;
@@ -85,15 +85,20 @@ const decisionStands = defineInvariant<ReadonlyMap<string, Reached>>({
   start: () => new Map(),
   step(decided, step) {
     let next = decided;
-    for (const item of reached(step)) {
-      const { tx, process, decision } = item;
+    for (const entry of reached(step)) {
+      const { tx, process, decision } = entry;
       const before = next.get(`${process} ${tx}`);
-      if (!before) next = remember(next, `${process} ${tx}`, item, REMEMBERED);
+      if (!before) next = remember(next, `${process} ${tx}`, entry, REMEMBERED);
       else if (before.decision !== decision)
         return violated({
-          ...verdicts.reversed(process, tx, tell(before.decision), tell(decision)),
+          ...verdicts.reversed(
+            process,
+            tx,
+            formatDecision(before.decision),
+            formatDecision(decision),
+          ),
           nodes: [process],
-          events: [before.event, item.event],
+          events: [before.event, entry.event],
         });
     }
     return next;
@@ -148,17 +153,16 @@ const noNeedlessAbort = defineInvariant<Reasons>({
   step(state, step, world) {
     const { votes } = state;
     let { calm } = state;
-    if ([...calm.values()].some(Boolean) && (disturbs(step) || !faultless(world)))
+    if ([...calm.values()].some(Boolean) && (isFault(step) || !faultless(world)))
       calm = new Map([...calm.keys()].map((tx) => [tx, false]));
     for (const { tx, decision } of coordinatorIn(step.node) ? positionsOf(step) : []) {
       const wasCalm = calm.get(tx);
       if (decision === null) {
-        if (wasCalm === undefined)
-          calm = new Map(calm).set(tx, faultless(world) && !disturbs(step));
+        if (wasCalm === undefined) calm = new Map(calm).set(tx, faultless(world) && !isFault(step));
         continue;
       }
       if (wasCalm === undefined) continue;
-      calm = new Map([...calm].filter(([each]) => each !== tx));
+      calm = new Map([...calm].filter(([key]) => key !== tx));
       const all = participantsOf(world).every((participant) =>
         votes.get(tx)?.includes(participant),
       );
@@ -190,7 +194,7 @@ const decidesInTheEnd = defineInvariant<Progress>({
   step(state, step, world) {
     const { time } = world;
     let { since, began } = state;
-    if (disturbs(step) || !faultless(world)) since = time;
+    if (isFault(step) || !faultless(world)) since = time;
     for (const { tx } of positionsOf(step))
       if (!began.has(tx)) began = remember(began, tx, time, REMEMBERED);
     const tx = time - since < WITHIN ? null : undecided(step);

@@ -31,11 +31,16 @@ export interface Yes {
 export interface No {
   readonly type: "No";
   readonly tx: Tx;
-  readonly reason: Refusal;
+  readonly reason: RejectionReason;
 }
 
 /** Why a participant votes No. */
-export type Refusal = "locked" | "sold-out" | "nothing-booked" | "unwilling" | "aborted-before";
+export type RejectionReason =
+  | "locked"
+  | "sold-out"
+  | "nothing-booked"
+  | "unwilling"
+  | "aborted-before";
 
 /** Phase two: the decision. A participant that knows it may send it, too, to one that asks. */
 export interface Commit {

@@ -19,7 +19,7 @@ function reading(run: Run, id: string): number | null | undefined {
   const metricValues = run.world.metrics.flatMap((state, i) =>
     cluster.metrics[i]!.read(state, run.world),
   );
-  return metricValues.find((candidate) => candidate.id === id)?.value;
+  return metricValues.find((metric) => metric.id === id)?.value;
 }
 
 test("without failures: three rounds and 3n messages (BHG §7.4), n more with acknowledgements", () => {

@@ -37,9 +37,9 @@ export const blocking = defineMetric<Locks>({
     return held === state.held && !some ? state : { held, now: world.time };
   },
   read({ held, now }) {
-    const since = [...held.values()].flatMap((item) => [...item.values()]);
+    const since = [...held.values()].flatMap((locks) => [...locks.values()]);
     const age = since.length === 0 ? null : now - Math.min(...since);
-    const holders = [...held].filter(([, each]) => each.size > 0).map(([id]) => id);
+    const holders = [...held].filter(([, locks]) => locks.size > 0).map(([id]) => id);
     const tone = age !== null && age > LONG ? "bad" : "plain";
     return [
       metricValue("locks-held", "locks held", since.length, {

@@ -12,12 +12,12 @@ import {
   isPrepared,
   participantDisk,
   prepare,
-  refusal,
+  rejectionReason,
   startParticipant,
   type ParticipantContext,
 } from "./participant-state.ts";
 
-const PLACES = { mon: 2, tue: 1 };
+const CAPACITY = { mon: 2, tue: 1 };
 
 function started(
   disk: Boot["disk"],
@@ -29,16 +29,16 @@ function started(
     members: { coordinator: ["tm"], participant: ["p1", "p2"] },
     disk,
     settings: { parameters: {}, rules },
-    config: { good: "rooms", places: PLACES, free: PLACES, decisionTimeout: 1_000, ask: 500 },
+    config: { good: "rooms", places: CAPACITY, free: CAPACITY, decisionTimeout: 1_000, ask: 500 },
     now: 0,
     monotonic: 0,
     random: 0,
   });
 }
 
-type Asked = { readonly work: Work; readonly decision: Decision | null };
+type TransactionInput = { readonly work: Work; readonly decision: Decision | null };
 
-const asked: fc.Arbitrary<Asked> = fc.record({
+const transactionInput: fc.Arbitrary<TransactionInput> = fc.record({
   work: fc.record({
     day: fc.constantFrom("mon", "tue"),
     change: fc.constantFrom<-1 | 1>(-1, 1),
@@ -48,13 +48,13 @@ const asked: fc.Arbitrary<Asked> = fc.record({
 
 /** Votes on each in turn and hears a decision, or none, of what it said Yes to. */
 function after(
-  history: readonly Asked[],
+  history: readonly TransactionInput[],
   rules: Readonly<Record<string, boolean>> = {},
 ): ParticipantContext {
   return history.reduce<ParticipantContext>(
     (context, { work, decision }, i) => {
       const tx = i + 1;
-      const no = refusal(context, work) !== null;
+      const no = rejectionReason(context, work) !== null;
       const voted = {
         ...context,
         ...(no ? abortAlone(context, tx, work, i) : prepare(context, tx, work, i)),
@@ -65,7 +65,7 @@ function after(
   );
 }
 
-const histories = fc.array(asked, { maxLength: 60 });
+const histories = fc.array(transactionInput, { maxLength: 60 });
 
 test("no day is locked twice, and no more is given away than there is", () => {
   fc.assert(
@@ -73,9 +73,9 @@ test("no day is locked twice, and no more is given away than there is", () => {
       const { entries, free } = after(history);
       const locked = entries.filter(isPrepared).map(({ day }) => day);
       expect(new Set(locked).size).toBe(locked.length);
-      for (const [day, places] of Object.entries(PLACES)) {
+      for (const [day, capacity] of Object.entries(CAPACITY)) {
         expect(free[day]).toBeGreaterThanOrEqual(0);
-        expect(free[day]).toBeLessThanOrEqual(places);
+        expect(free[day]).toBeLessThanOrEqual(capacity);
       }
     }),
   );
@@ -92,7 +92,7 @@ test("a crash changes nothing of what was voted and decided, and locks are held 
         floor,
       });
       expect(seen(again)).toEqual(seen(before));
-      for (const day of Object.keys(PLACES))
+      for (const day of Object.keys(CAPACITY))
         expect(holderOf(again, day)).toBe(holderOf(before, day));
       expect(again.undone).toEqual([]);
     }),

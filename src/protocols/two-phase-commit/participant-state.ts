@@ -1,6 +1,6 @@
 /** What a participant knows, what of it is on its disk, and the pure functions that move it. */
 import { ruleOn, type Boot, type Micros, type NodeId, type Settings } from "#sdk";
-import type { Decision, Refusal, Tx, Work } from "./messages.ts";
+import type { Decision, RejectionReason, Tx, Work } from "./messages.ts";
 
 /** A participant's parameters. Times are local µs, here and below its monotonic clock's. */
 export interface ParticipantConfig {
@@ -106,7 +106,10 @@ export function holderOf({ entries }: ParticipantContext, day: string): Tx | nul
 }
 
 /** Why it cannot say Yes; null when it can. A locked day is not waited for, so there are no deadlocks. */
-export function refusal(context: ParticipantContext, { day, change }: Work): Refusal | null {
+export function rejectionReason(
+  context: ParticipantContext,
+  { day, change }: Work,
+): RejectionReason | null {
   if (context.parameters["unwilling"] === context.id) return "unwilling";
   if (holderOf(context, day) !== null) return "locked";
   const free = context.free[day] ?? 0;
@@ -139,8 +142,8 @@ export function abortAlone(
   damaged = false,
 ): Change {
   const { day, change } = work ?? { day: "", change: -1 };
-  const standing = "abort";
-  return added(context, { tx, day, change, standing, damaged, logged: true, since: now });
+  const status = "abort";
+  return added(context, { tx, day, change, standing: status, damaged, logged: true, since: now });
 }
 
 function added(context: ParticipantContext, entry: Entry): Change {
@@ -206,7 +209,7 @@ export function abortOverdue(context: ParticipantContext, now: Micros): Change {
 }
 
 /** Whom it asks for a decision. */
-export function asked(context: ParticipantContext): readonly NodeId[] {
+export function decisionSources(context: ParticipantContext): readonly NodeId[] {
   const { coordinator, peers, parameters, config } = context;
   const cooperative = config.cooperative ?? parameters["termination"] === "cooperative";
   return cooperative ? [coordinator, ...peers] : [coordinator];

@@ -29,7 +29,7 @@ import * as state from "./participant-state.ts";
 import type { ParticipantContext } from "./participant-state.ts";
 
 /** Whatever is said of a transaction. */
-type About = Pick<DecisionReq, "tx">;
+type TransactionRef = Pick<DecisionReq, "tx">;
 
 const define = listProtocol<ParticipantContext, typeof logEvents, CommitMessage>();
 
@@ -38,13 +38,16 @@ export const parts = {
   guards: {
     "something prepared": ({ entries }) => entries.some(state.isPrepared),
     "nothing prepared": ({ entries }) => !entries.some(state.isPrepared),
-    "over and forgotten": (participant, { tx }: About) => state.isForgotten(participant, tx),
-    "voted yes": (participant, { tx }: About) => state.entryOf(participant, tx)?.standing === "yes",
-    "has aborted": (participant, { tx }: About) =>
+    "over and forgotten": (participant, { tx }: TransactionRef) =>
+      state.isForgotten(participant, tx),
+    "voted yes": (participant, { tx }: TransactionRef) =>
+      state.entryOf(participant, tx)?.standing === "yes",
+    "has aborted": (participant, { tx }: TransactionRef) =>
       state.entryOf(participant, tx)?.standing === "abort",
-    "has committed": (participant, { tx }: About) =>
+    "has committed": (participant, { tx }: TransactionRef) =>
       state.entryOf(participant, tx)?.standing === "commit",
-    "cannot do it": (participant, work: VoteReq) => state.refusal(participant, work) !== null,
+    "cannot do it": (participant, work: VoteReq) =>
+      state.rejectionReason(participant, work) !== null,
     "still in time": (participant, { monotonic }: StepInput) =>
       !participant.entries.some((entry) => state.isOverdue(participant, entry, monotonic)),
     "may decide alone": (participant) => !ruleOn(participant, "wait-when-prepared"),
@@ -55,11 +58,13 @@ export const parts = {
   },
 } satisfies Parameters<typeof define>[0];
 
-const kit = define(parts);
-const { assign, log, reply, restart, sendEach } = kit;
+const builder = define(parts);
+const { assign, log, reply, restart, sendEach } = builder;
 
 /** Writes its log and its places to disk. */
-export const persist = kit.persist((participant) => ({ ...state.participantDisk(participant) }));
+export const persist = builder.persist((participant) => ({
+  ...state.participantDisk(participant),
+}));
 
 // ── Votes ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -68,10 +73,10 @@ const sendYes = reply((_, { tx }: VoteReq) => ({ type: "Yes", tx }));
 const sendNo = reply((participant, request: VoteReq) => ({
   type: "No",
   tx: request.tx,
-  reason: state.refusal(participant, request) ?? "aborted-before",
+  reason: state.rejectionReason(participant, request) ?? "aborted-before",
 }));
 
-const promise = [
+const voteYes = [
   assign((participant, request: Received<VoteReq>) =>
     state.prepare(participant, request.tx, request, request.monotonic),
   ),
@@ -115,7 +120,7 @@ const learnDamage = (heard: Decision) => [
   logDamage(heard),
 ];
 
-const abortUnheard = assign((participant, { tx, monotonic }: Received<About>) =>
+const abortUnheard = assign((participant, { tx, monotonic }: Received<TransactionRef>) =>
   state.abortAlone(participant, tx, null, monotonic),
 );
 
@@ -133,22 +138,24 @@ const decideAlone = [
 // ── Questions ─────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Asks what was decided about all that it is prepared for. */
-export const ask = sendEach((participant) =>
+export const requestDecision = sendEach((participant) =>
   participant.entries
     .filter(state.isPrepared)
     .flatMap(({ tx }) =>
-      state.asked(participant).map((to) => ({ to, message: { type: "DecisionReq", tx } })),
+      state
+        .decisionSources(participant)
+        .map((to) => ({ to, message: { type: "DecisionReq", tx } })),
     ),
 );
 
 /** It can tell what it has decided or heard, and nothing of what it is only prepared for. */
-const answerDecisionReq = reply((participant, { tx }: About) => {
-  const standing = state.entryOf(participant, tx)?.standing;
-  return standing === "commit" || standing === "abort" ? decisionMessage(tx, standing) : null;
+const answerDecisionReq = reply((participant, { tx }: TransactionRef) => {
+  const status = state.entryOf(participant, tx)?.standing;
+  return status === "commit" || status === "abort" ? decisionMessage(tx, status) : null;
 });
 
 /** What it does when another process wants to know about a transaction. */
-export const whenAsked = [
+export const onDecisionRequest = [
   { guard: "over and forgotten" },
   { guard: "voted yes" },
   { guard: "has aborted", actions: answerDecisionReq },
@@ -158,7 +165,7 @@ export const whenAsked = [
       abortUnheard,
       persist,
       answerDecisionReq,
-      log("aborted-when-asked", (_, { tx, from }: Received<About>) => ({ tx, from })),
+      log("aborted-when-asked", (_, { tx, from }: Received<TransactionRef>) => ({ tx, from })),
     ],
   },
 ] as const;
@@ -210,7 +217,7 @@ export const chart = {
           log("voted-no", (participant, request: VoteReq) => ({
             tx: request.tx,
             day: request.day,
-            why: state.refusal(participant, request) ?? "aborted-before",
+            why: state.rejectionReason(participant, request) ?? "aborted-before",
             holder: state.holderOf(participant, request.day) ?? 0,
           })),
           assign((participant, request) =>
@@ -221,8 +228,8 @@ export const chart = {
         ],
       },
       // A participant that is prepared for another transaction keeps its timer.
-      { guard: "something prepared", actions: promise },
-      { target: ".prepared", actions: promise },
+      { guard: "something prepared", actions: voteYes },
+      { target: ".prepared", actions: voteYes },
     ],
     Commit: [
       { guard: "over and forgotten", actions: acknowledge },
@@ -248,7 +255,7 @@ export const chart = {
       // The question may still be on its way: it must not be answered with Yes when it comes.
       { actions: [abortUnheard, persist, acknowledge] },
     ],
-    DecisionReq: whenAsked,
+    DecisionReq: onDecisionRequest,
   },
   states: {
     recovering: {
@@ -280,27 +287,27 @@ export const chart = {
         },
         blocked: {
           entry: [
-            ask,
+            requestDecision,
             log("blocked", (participant) => {
               const prepared = participant.entries.filter(state.isPrepared);
               return {
                 txs: prepared.map(({ tx }) => tx),
                 days: prepared.map(({ day }) => day),
-                asks: state.asked(participant),
+                asks: state.decisionSources(participant),
               };
             }),
           ],
           after: {
             askInterval: [
               { guard: "may decide alone", actions: [...decideAlone, restart("askInterval")] },
-              { actions: [ask, restart("askInterval")] },
+              { actions: [requestDecision, restart("askInterval")] },
             ],
           },
         },
       },
     },
   },
-} satisfies Parameters<typeof kit.machine>[0];
+} satisfies Parameters<typeof builder.machine>[0];
 
 /** A participant. `config` of its node is {@link state.ParticipantConfig}. */
-export const participant = kit.machine(chart);
+export const participant = builder.machine(chart);

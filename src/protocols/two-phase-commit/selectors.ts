@@ -57,7 +57,7 @@ export function preparedOf(context: ParticipantContext): readonly Tx[] {
 // ── Whether anything is wrong ─────────────────────────────────────────────────────────────────────────────────
 
 /** Whether a step is a failure, or a hand's that may be one. */
-export function disturbs(step: StepView): boolean {
+export function isFault(step: StepView): boolean {
   return step.events.some(
     ({ type, data }) =>
       type === "crash" ||

@@ -1,7 +1,7 @@
 /** The text that this protocol shows to learners. */
 import { formatSeconds, type LogEvents, type Micros, type NodeId } from "#sdk";
 import type { Why } from "./coordinator-state.ts";
-import type { Decision, Refusal, Tx, Work } from "./messages.ts";
+import type { Decision, RejectionReason, Tx, Work } from "./messages.ts";
 
 // Each note of two-phase commit as a sentence: to a child (a party, promises, a key in the pocket), and to an expert with the book's section.
 
@@ -23,7 +23,7 @@ interface Decided {
 interface VotedNo {
   readonly tx: Tx;
   readonly day: string;
-  readonly why: Refusal;
+  readonly why: RejectionReason;
   /** The transaction that holds the day locked; 0 when it is free. */
   readonly holder: Tx;
 }

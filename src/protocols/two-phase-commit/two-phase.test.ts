@@ -39,7 +39,7 @@ const INIT: Abstract = {
 };
 
 function put<T>(list: readonly T[], at: number, value: T): readonly T[] {
-  return list.map((item, i) => (i === at ? value : item));
+  return list.map((element, i) => (i === at ? value : element));
 }
 
 /** The next-state relation of TwoPhase. */
@@ -84,9 +84,9 @@ function within(steps: number, relation: Relation, from: Abstract): ReadonlySet<
   const seen = new Set([JSON.stringify(from)]);
   let frontier = [from];
   for (let i = 0; i < steps && frontier.length > 0; i++) {
-    frontier = frontier.flatMap(relation).filter((item) => {
-      const print = JSON.stringify(item);
-      return !seen.has(print) && seen.add(print);
+    frontier = frontier.flatMap(relation).filter((successor) => {
+      const fingerprint = JSON.stringify(successor);
+      return !seen.has(fingerprint) && seen.add(fingerprint);
     });
   }
   return seen;
@@ -96,9 +96,9 @@ function within(steps: number, relation: Relation, from: Abstract): ReadonlySet<
 function remembering(relation: Relation): (from: Abstract) => ReadonlySet<string> {
   const known = new Map<string, ReadonlySet<string>>();
   return (from) => {
-    const print = JSON.stringify(from);
-    const found = known.get(print) ?? within(2, relation, from);
-    known.set(print, found);
+    const fingerprint = JSON.stringify(from);
+    const found = known.get(fingerprint) ?? within(2, relation, from);
+    known.set(fingerprint, found);
     return found;
   };
 }
@@ -148,10 +148,10 @@ function refines(relation: Relation, seen: Set<string>, managersOnly: boolean): 
       if (changed.size === 0) return monitorState;
       for (const [tx, state] of changed) {
         const before = checked(monitorState.states.get(tx) ?? INIT);
-        const print = JSON.stringify(checked(state));
-        seen.add(print);
-        if (reachable(before).has(print)) continue;
-        const expert = `T${tx}: ${JSON.stringify(before)} → ${print}`;
+        const fingerprint = JSON.stringify(checked(state));
+        seen.add(fingerprint);
+        if (reachable(before).has(fingerprint)) continue;
+        const expert = `T${tx}: ${JSON.stringify(before)} → ${fingerprint}`;
         return { ...monitorState, result: { verdict: "violated", expert } };
       }
       return { ...monitorState, states: new Map([...monitorState.states, ...changed]) };

@@ -37,8 +37,8 @@ export const messages: MessageStyles<CommitMessage> = {
 };
 
 /** A message about a transaction, labelled `T3: commit`. */
-export function style(glyph: Glyph, tone: Tone, means: string): MessageStyle<{ readonly tx: Tx }> {
-  return { glyph, tone, label: ({ tx }) => `T${tx}: ${means}`, legend: means };
+export function style(glyph: Glyph, tone: Tone, legend: string): MessageStyle<{ readonly tx: Tx }> {
+  return { glyph, tone, label: ({ tx }) => `T${tx}: ${legend}`, legend };
 }
 
 export const message = messageView(messages);
@@ -60,7 +60,7 @@ function describeWork({ day, change }: Work): string {
 }
 
 /** One after the other, or what to say when there are none. */
-const told = (parts: readonly string[], none: string, between = "  "): string =>
+const joinOr = (parts: readonly string[], none: string, between = "  "): string =>
   parts.join(between) || none;
 
 // ── The coordinator ───────────────────────────────────────────────────────────────────────────────────────────
@@ -139,23 +139,25 @@ export const coordinatorStyle: NodeStyle<
           "last number": `T${last}`,
         }),
         ...inMemory({
-          "only remembered": told(
+          "only remembered": joinOr(
             transactions
               .filter(({ decision, logged }) => decision !== null && !logged)
               .map(({ tx, decision }) => `T${tx} ${decision}`),
             "nothing",
           ),
-          votes: told(
+          votes: joinOr(
             open
               .filter(({ decision }) => decision === null)
-              .map(({ tx, yes }) => `T${tx}: ${told(yes, "none", " ")}`),
+              .map(({ tx, yes }) => `T${tx}: ${joinOr(yes, "none", " ")}`),
             "none awaited",
             ", ",
           ),
-          acknowledged: told(
+          acknowledged: joinOr(
             open
               .filter(({ decision }) => decision !== null)
-              .map((transaction) => `T${transaction.tx}: ${told(transaction.told, "nobody", " ")}`),
+              .map(
+                (transaction) => `T${transaction.tx}: ${joinOr(transaction.told, "nobody", " ")}`,
+              ),
             "all",
             ", ",
           ),
@@ -199,22 +201,22 @@ const participantStyles = {
 } satisfies Record<string, StateStyle>;
 
 /** How each standing is written in a cell, and told. */
-const STANDINGS = {
-  began: { text: "…", settled: false, means: "begun, no vote written" },
-  yes: { text: "Y", settled: false, means: "voted Yes, prepared" },
-  commit: { text: "C", settled: true, means: "committed" },
-  abort: { text: "A", settled: true, means: "aborted" },
+const STATUS_STYLES = {
+  began: { text: "…", settled: false, description: "begun, no vote written" },
+  yes: { text: "Y", settled: false, description: "voted Yes, prepared" },
+  commit: { text: "C", settled: true, description: "committed" },
+  abort: { text: "A", settled: true, description: "aborted" },
 };
 
 function participantCell({ tx, standing, damaged, ...work }: ParticipantRecord): Cell {
-  const { text, settled, means } = STANDINGS[standing];
+  const { text, settled, description } = STATUS_STYLES[standing];
   return {
     column: `T${tx}`,
     epoch: tx,
     ...(damaged ? { conflict: true } : {}),
     text,
     settled,
-    title: `T${tx}, ${describeWork(work)}: ${means}`,
+    title: `T${tx}, ${describeWork(work)}: ${description}`,
   };
 }
 
@@ -222,20 +224,20 @@ function participantCell({ tx, standing, damaged, ...work }: ParticipantRecord):
 function formatDay(context: ParticipantContext): string {
   const { entries, free, config } = context;
   const day = entries.findLast((entry) => entry.day !== "")?.day ?? Object.keys(free)[0]!;
-  const state = holderOf(context, day) === null ? " free" : ", locked";
+  const suffix = holderOf(context, day) === null ? " free" : ", locked";
   const good = free[day] === 1 ? config.good.replace(/s$/, "") : config.good;
-  return `${day}: ${free[day]} ${good}${state}`;
+  return `${day}: ${free[day]} ${good}${suffix}`;
 }
 
 function durableFields(
   free: Readonly<Record<string, number>>,
   entries: readonly (ParticipantRecord & Partial<Pick<Entry, "logged">>)[],
 ): Field[] {
-  const places = Object.entries(free).map(([day, left]) => `${day} ${left}`);
+  const availability = Object.entries(free).map(([day, left]) => `${day} ${left}`);
   const records = lastOf(entries.filter(({ logged = true }) => logged));
   return onDisk({
-    free: places.join(", "),
-    log: told(
+    free: availability.join(", "),
+    log: joinOr(
       records.map(({ tx, standing }) => `T${tx} ${standing}`),
       "empty",
     ),
@@ -264,11 +266,11 @@ export const participantStyle: NodeStyle<
       fields: [
         ...durableFields(free, entries),
         ...inMemory({
-          "only remembered": told(
+          "only remembered": joinOr(
             prepared.filter(({ logged }) => !logged).map(({ tx }) => `T${tx} yes`),
             "nothing",
           ),
-          locks: told(
+          locks: joinOr(
             prepared.map(({ tx, day }) => `${day}: T${tx}`),
             "none",
             ", ",

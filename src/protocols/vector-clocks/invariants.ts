@@ -76,9 +76,9 @@ export const strongClockCondition = defineChecks<typeof logEvents, Letter>().def
       deliver: (order, delivered) => ({ ...order, delivered }),
       log: {
         local: happen,
-        received(order, about, event, world) {
+        received(order, data, event, world) {
           const { id, message } = order.delivered;
-          return happen(order, about, { ...event, id }, world, order.sent.get(message));
+          return happen(order, data, { ...event, id }, world, order.sent.get(message));
         },
       },
     },

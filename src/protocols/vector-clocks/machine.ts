@@ -70,13 +70,13 @@ const pause = (timer: Timer, draw: number) => (process: Process, random: RandomV
     ...process.config.pauses[process.parameters["workload"]!]![timer],
   );
 
-const kit = listProtocol<Process, typeof logEvents, Letter>()({
+const builder = listProtocol<Process, typeof logEvents, Letter>()({
   guards: {
     "knows of everybody": ({ vector }) => Object.values(vector).every((count) => count > 0),
   },
   delays: { nextEvent: pause("nextEvent", 1), nextLetter: pause("nextLetter", 2) },
 });
-const { assign, log, restart, send } = kit;
+const { assign, log, restart, send } = builder;
 
 const nameOf = (process: NodeId, vector: Vector): string => `${process}${vector[process]}`;
 const dated = ({ id, vector }: Process): Dated => ({ event: nameOf(id, vector), vector });
@@ -93,7 +93,7 @@ const happens = (kind: "local" | "sent" | "received") =>
     return { vector, letters, recent: [...process.recent, event].slice(-5) };
   });
 
-const persist = kit.persist(({ id, peers, rules, vector, letters, recent }): Disk => {
+const persist = builder.persist(({ id, peers, rules, vector, letters, recent }): Disk => {
   const kept = rules[DURABLE_CLOCK] === false ? zero([id, ...peers]) : vector;
   return { vector: kept, letters, recent } satisfies ProcessDisk;
 });
@@ -106,7 +106,7 @@ const written = (by: Process, { to }: TimerEvent) => ({
   ...dated(by),
 });
 
-export const processNode = kit.machine({
+export const processNode = builder.machine({
   id: "process",
   context: ({ input: { id, peers, config, settings, disk } }) => ({
     ...{
@@ -124,7 +124,7 @@ export const processNode = kit.machine({
   initial: "partial",
   on: {
     // A knob that was turned counts from now on.
-    settings: { actions: kit.learnSettings({ workload: ["nextEvent", "nextLetter"] }) },
+    settings: { actions: builder.learnSettings({ workload: ["nextEvent", "nextLetter"] }) },
     Letter: {
       actions: [
         log("received", (process, letter: Received<Letter>) => {

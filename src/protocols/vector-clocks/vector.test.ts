@@ -29,7 +29,7 @@ describe("vector clocks", () => {
         const events = play(all);
         events.forEach(({ at, clock, past }) =>
           PROCESSES.forEach((name, i) => {
-            const known = [...past].filter((place) => events[place]!.at === i).length;
+            const known = [...past].filter((index) => events[index]!.at === i).length;
             expect(clock[name]).toBe(known + Number(at === i));
           }),
         );

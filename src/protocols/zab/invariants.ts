@@ -76,7 +76,7 @@ const primaryIntegrity = defineInvariant<Epochs>({
       },
       delivered(epochs, change, { node, id }) {
         const [delivered, { openings, latestDelivered }] = [{ ...change, node, event: id }, epochs];
-        const opening = openings.find((candidate) => misses(candidate, delivered));
+        const opening = openings.find((entry) => misses(entry, delivered));
         if (opening) return missed(opening, delivered);
         const isLatest = !latestDelivered || compare(delivered, latestDelivered) > 0;
         return isLatest ? { openings, latestDelivered: delivered } : epochs;

@@ -108,7 +108,7 @@ export function commit(node: ZabNode, ack: ReceivedMessage<"Ack" | "AckLeader">)
   countAck(node, ack);
   const { currentEpoch: epoch, history, state, acks, peers } = node.context;
   const held = ({ zxid }: Transaction) =>
-    1 + Object.values(acks).filter((candidate) => compare(candidate, zxid) >= 0).length;
+    1 + Object.values(acks).filter((acked) => compare(acked, zxid) >= 0).length;
   const last = after(history, state.zxid).findLast(
     (transaction) => held(transaction) >= quorumOf(node.context),
   );

@@ -27,7 +27,7 @@ export function networkOf(miners: number, latency: Micros, maxDeficit: number): 
   const joining = 1 * MILLISECOND;
   const nodes = line.map((id, i): NodeSpec => {
     const config: PeerConfig = {
-      neighbors: [line[i - 1], line[i + 1]].filter((item) => item !== undefined),
+      neighbors: [line[i - 1], line[i + 1]].filter((neighbor) => neighbor !== undefined),
       joining,
     };
     if (id === "shop") {
@@ -40,12 +40,12 @@ export function networkOf(miners: number, latency: Micros, maxDeficit: number): 
     }
     return { id, kind: MINER, behavior: minerNode, config: { ...config, power: 1 / miners } };
   });
-  const place = new Map(line.map((id, i) => [id, i]));
+  const indexById = new Map(line.map((id, i) => [id, i]));
   return lesson({
     id: "nakamoto",
     nodes,
     links: (a, b) => {
-      const hops = Math.abs(place.get(a.id)! - place.get(b.id)!);
+      const hops = Math.abs(indexById.get(a.id)! - indexById.get(b.id)!);
       // The customer stands in the shop.
       const counter = [a, b].every(({ kind }) => kind !== MINER);
       return hops === 1 || counter ? { latency: { type: "fixed", value: latency } } : null;

@@ -181,15 +181,15 @@ function checkCandidate(
     // A poll lasts at most one election timeout of a clock that may run slow.
     const window = 2 * raft.config.electionHigh;
     const inTouch = world.nodes.filter((node) => {
-      const each = touches.get(node.spec.id);
+      const touch = touches.get(node.spec.id);
       const server = raftOf(node);
       if (!server || node.status !== "up") return false;
-      if (each?.leader !== leading.id || each.term !== leading.currentTerm) return false;
+      if (touch?.leader !== leading.id || touch.term !== leading.currentTerm) return false;
       const fresh =
         server.leader === server.id ||
         (server.lastHeard !== null &&
           readMonotonic(node.clock, world.time) - server.lastHeard < server.config.electionLow);
-      return fresh && world.time - each.since >= window;
+      return fresh && world.time - touch.since >= window;
     });
     if (inTouch.length < majority(raft.peers.length + 1)) continue;
     const names = inTouch.map((node) => node.spec.id);

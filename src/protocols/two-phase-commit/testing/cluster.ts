@@ -10,9 +10,9 @@ import { blocking, messagesPerCommit } from "../metrics.ts";
 import type { ParticipantConfig } from "../participant-state.ts";
 import { participant } from "../participant.ts";
 
-const asking: CoordinatorConfig = { voteTimeout: 1.5 * SECOND, resend: 0.6 * SECOND };
+const coordinatorDefaults: CoordinatorConfig = { voteTimeout: 1.5 * SECOND, resend: 0.6 * SECOND };
 
-const holding: ParticipantConfig = {
+const participantDefaults: ParticipantConfig = {
   good: "rooms",
   places: { mon: 3, tue: 3 },
   free: { mon: 2, tue: 2 },
@@ -20,7 +20,7 @@ const holding: ParticipantConfig = {
   ask: 0.8 * SECOND,
 };
 
-const silent: BookingClientConfig = {
+const idleClientConfig: BookingClientConfig = {
   servers: "coordinator",
   days: ["mon", "tue"],
   reads: 0,
@@ -37,19 +37,19 @@ export function commitCluster(
   latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
   clientConfig: Partial<BookingClientConfig> = {},
 ): LessonScenario {
-  const asked = { ...silent, ...clientConfig };
+  const mergedClientConfig = { ...idleClientConfig, ...clientConfig };
   return lesson({
     id: "cluster",
     nodes: [
-      { id: "tm", kind: "coordinator", behavior: coordinator, config: asking },
+      { id: "tm", kind: "coordinator", behavior: coordinator, config: coordinatorDefaults },
       ...["p1", "p2", "p3"].map((id) => ({
         id,
         kind: "participant",
         behavior: participant,
-        config: holding,
+        config: participantDefaults,
       })),
-      { id: "c1", kind: "client", behavior: bookingClient, config: asked },
-      { id: "c2", kind: "client", behavior: bookingClient, config: asked },
+      { id: "c1", kind: "client", behavior: bookingClient, config: mergedClientConfig },
+      { id: "c2", kind: "client", behavior: bookingClient, config: mergedClientConfig },
     ],
     links: () => ({ latency }),
     keys: ["mon", "tue"],
