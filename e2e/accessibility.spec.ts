@@ -88,8 +88,8 @@ test("nothing is drawn when nothing changes", async ({ page }) => {
 });
 
 test("the page makes no third-party requests @fast", async ({ page, baseURL }) => {
-  const asked: string[] = [];
-  page.on("request", (request) => asked.push(request.url()));
+  const requested: string[] = [];
+  page.on("request", (request) => requested.push(request.url()));
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(5);
@@ -97,7 +97,7 @@ test("the page makes no third-party requests @fast", async ({ page, baseURL }) =
   await page.waitForTimeout(500);
   const origin = new URL(baseURL!).origin;
   expect(
-    asked.filter(
+    requested.filter(
       (url) => !url.startsWith(origin) && !url.startsWith("data:") && !url.startsWith("blob:"),
     ),
   ).toEqual([]);
@@ -115,7 +115,7 @@ test("with a keyboard, the canvas and log are one tab stop each, dialogs restore
   await lab.node("n1").focus();
   await keyboard.press("Shift+ArrowDown");
   await expect(page.locator("[data-link]:focus")).toHaveCount(1);
-  await expect(lab.stage.locator('[tabindex="0"]')).toHaveCount(1);
+  await expect(lab.canvas.locator('[tabindex="0"]')).toHaveCount(1);
   await keyboard.press("Shift+ArrowUp");
   await keyboard.press("?");
   await page.getByLabel("Screen readers read").selectOption("only while paused");
@@ -142,11 +142,11 @@ test("in forced colors mode, the canvas uses the system background and stays vis
   await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
   await lab.open("raft-election");
   await lab.goTo(6);
-  const lit = () =>
-    lab.stage.locator("canvas").evaluate((canvas: HTMLCanvasElement) => {
+  const paintedFraction = () =>
+    lab.canvas.locator("canvas").evaluate((canvas: HTMLCanvasElement) => {
       const { data } = canvas.getContext("2d")!.getImageData(0, 0, canvas.width, canvas.height);
       return data.filter((red, i) => i % 4 === 0 && red > 0).length / (data.length / 4);
     });
-  await expect.poll(lit).toBeGreaterThan(0.02);
-  expect(await lit()).toBeLessThan(0.5);
+  await expect.poll(paintedFraction).toBeGreaterThan(0.02);
+  expect(await paintedFraction()).toBeLessThan(0.5);
 });

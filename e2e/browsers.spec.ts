@@ -47,7 +47,7 @@ test("the share dialog still shows the link when copying is blocked", async ({ p
   await lab.button("Share").click();
   await expect(page.getByRole("dialog")).toContainText("Your browser blocked copying.");
   await expect(page.getByRole("textbox", { name: "Link to this run" })).toHaveValue(/#\/cap/);
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 for (const [failure, message] of [
@@ -83,7 +83,7 @@ for (const [failure, message] of [
     await expect(lab.toast).toContainText(message);
     await expect(lab.button(/^Record$/)).toBeVisible();
     expect(saved).toEqual([]);
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
 test("a flyout at the bottom of the window opens where it can be seen", async ({ page }) => {

@@ -33,5 +33,5 @@ test("the learner forges two traitors' messages in an exercise, and the lab show
   await send.click();
   await expect(send).toBeDisabled();
   await expect(choice("g1 tells g2")).toHaveValue("truth");
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });

@@ -7,7 +7,7 @@ test.describe("the CAP lesson", () => {
     lab = new Lab(page);
   });
   test.afterEach(() => {
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("it opens already running, with messages in flight @fast", async ({ page }) => {
@@ -65,7 +65,7 @@ test.describe("the CAP lesson", () => {
   }) => {
     await lab.open("cap");
     await lab.goTo(2);
-    await lab.turn("AP");
+    await lab.chooseMainSetting("AP");
     await lab.drawPartition(["n1", "n2", "c1"], ["n3", "n4", "n5", "c2"]);
     await lab.goTo(14);
     const history = await page.evaluate(() => window.netsplit.history());
@@ -133,7 +133,7 @@ test.describe("the CAP lesson", () => {
   }) => {
     await lab.open("cap");
     await lab.goTo(8);
-    await lab.turn("AP");
+    await lab.chooseMainSetting("AP");
     await lab.goTo(16);
     await lab.openPanel("Checks");
     const terms = page.getByRole("region", { name: "All metrics" }).locator("dt");

@@ -41,7 +41,7 @@ test("a challenge uses the search's run as the best score, shows it on request, 
   await lab.goTo(30);
   await expect(card).toContainText(`Solved in ${actions.length} actions. You earned a star!`);
   await expect(rule).toContainText("Solved with a star");
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("on a phone, the challenge card leaves room for Play and Undo", async ({ page }) => {
@@ -54,5 +54,5 @@ test("on a phone, the challenge card leaves room for Play and Undo", async ({ pa
   await expect(page.getByRole("region", { name: "Playback controls" })).toBeInViewport({
     ratio: 0.99,
   });
-  await expect(lab.stage).toBeInViewport({ ratio: 0.99 });
+  await expect(lab.canvas).toBeInViewport({ ratio: 0.99 });
 });

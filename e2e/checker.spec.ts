@@ -33,8 +33,8 @@ test("in AP mode, a partition violates linearizability, and the page highlights 
   const history = page.getByRole("region", { name: "Client history", exact: true });
   // Verify that the highlighted read really happened and returned a stale value.
   const operations = await page.evaluate(() => window.netsplit.history());
-  const accused = history.locator("button[data-culprit=true]");
-  const last = accused.and(history.getByRole("button", { name: /\bread\b/ })).last();
+  const highlighted = history.locator("button[data-culprit=true]");
+  const last = highlighted.and(history.getByRole("button", { name: /\bread\b/ })).last();
   const [, client, key, value] = /^(\S+) read (\S+) → (\S+),/.exec(
     (await last.getAttribute("aria-label")) ?? "",
   )!;
@@ -68,7 +68,7 @@ test("in CP mode, linearizability holds during a partition until the user switch
   await expect(page.getByRole("region", { name: "Consistency of this run" })).toContainText(
     /after \d+ operations/,
   );
-  await lab.turn("AP");
+  await lab.chooseMainSetting("AP");
   await lab.goTo(26);
   await expect(model(page, "Linearizable")).toHaveAccessibleName("Linearizable: no");
 });
@@ -100,15 +100,15 @@ test("a violation alert links to the exact operations in its evidence", async ({
   await expect(breakReason).toBeVisible({ timeout: 60_000 });
   await breakReason.getByRole("button", { name: "Show evidence" }).click();
   const history = page.getByRole("region", { name: "Client history", exact: true });
-  const accused = history.locator("button[data-culprit=true]");
-  await expect(accused.filter({ hasText: "read x → a" })).toHaveCount(1);
-  await expect(accused.filter({ hasText: "read x → b" })).toHaveCount(1);
+  const highlighted = history.locator("button[data-culprit=true]");
+  await expect(highlighted.filter({ hasText: "read x → a" })).toHaveCount(1);
+  await expect(highlighted.filter({ hasText: "read x → b" })).toHaveCount(1);
   await expect(history).toContainText("c2 read a");
   const answers = (await page.evaluate(() => window.netsplit.history()))
     .filter((op) => op.client === "c2")
     .map((op) => op.value);
   expect(answers).toEqual(["b", "a"]);
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 const STALE = `{:process 0, :type :invoke, :f :write, :value 1}
@@ -212,9 +212,9 @@ test("a gzipped history with a partition produces a single-file report with evid
   const bars = page.getByRole("group", { name: "Operations as bars" });
   await expect(bars.getByRole("list", { name: "Faults" })).toHaveText("partition");
   const frame = (await bars.boundingBox())!;
-  const accused = bars.getByRole("button", { name: /can’t be explained/ });
+  const highlighted = bars.getByRole("button", { name: /can’t be explained/ });
   await expect
-    .poll(async () => ((await accused.boundingBox())!.x - frame.x) / frame.width)
+    .poll(async () => ((await highlighted.boundingBox())!.x - frame.x) / frame.width)
     .toBeCloseTo(0.5, 1);
   expect(await axeViolations(page)).toEqual([]);
   const download = page.waitForEvent("download");
@@ -300,6 +300,6 @@ test("the keyboard alone can go from the palette to a result and through its bar
   // The lab's run was kept while the checker was open.
   await page.getByRole("link", { name: "Netsplit home" }).press("Enter");
   await lab.ready("cap");
-  await expect(lab.stage).toBeVisible();
+  await expect(lab.canvas).toBeVisible();
   expect((await lab.state()).hash).toBe(hash);
 });

@@ -2,7 +2,7 @@
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 
-const act = (page: Page, script: string) =>
+const intervene = (page: Page, script: string) =>
   page.evaluate((line) => window.netsplit.do(line), script);
 
 test.describe("branches", () => {
@@ -14,7 +14,7 @@ test.describe("branches", () => {
     await lab.goTo(8);
     const first = (await lab.state()).hash;
     await lab.goTo(4);
-    await act(page, "crash n1");
+    await intervene(page, "crash n1");
     await lab.goTo(8);
     const second = (await lab.state()).hash;
     expect(second).not.toBe(first);
@@ -38,7 +38,7 @@ test.describe("branches", () => {
     await expect(dialog.getByRole("listitem")).toHaveCount(1);
     await page.keyboard.press("Escape");
     await expect(lab.button("Branches (2)")).toBeHidden();
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("can be compared side by side on one clock", async ({ page }) => {
@@ -46,7 +46,7 @@ test.describe("branches", () => {
     await lab.open("raft-election");
     await lab.goTo(8);
     await lab.goTo(4);
-    await act(page, "crash n1");
+    await intervene(page, "crash n1");
     await lab.goTo(7);
     await lab.moreTools();
     await lab.button("Branches (2)").click();
@@ -56,12 +56,12 @@ test.describe("branches", () => {
     await expect(left.getByRole("button", { name: "Node n1, down" })).toBeAttached();
     await expect(right.getByRole("button", { name: /^Node n1, (leader|follower)/ })).toBeAttached();
     // A new intervention applies only to the current branch.
-    await act(page, "crash n2");
+    await intervene(page, "crash n2");
     await expect(left.getByRole("button", { name: "Node n2, down" })).toBeAttached();
     await expect(right.getByRole("button", { name: /^Node n2, (leader|follower)/ })).toBeAttached();
     await lab.button("Stop comparing").first().click();
     await expect(right).toBeHidden();
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 });
 
@@ -80,7 +80,7 @@ test.describe("two runs of the same script", () => {
     ];
     await expect(lab.button("More tools")).toHaveAttribute("aria-expanded", "false");
     await lab.goTo(3);
-    await act(page, "partition n1 n2 c1 | n3 n4 n5 c2");
+    await intervene(page, "partition n1 n2 c1 | n3 n4 n5 c2");
     await lab.goTo(9);
     for (const side of [left, right])
       await expect(side.getByRole("button", { name: "Link n1 to n3, cut" })).toBeAttached();
@@ -104,7 +104,7 @@ test.describe("two runs of the same script", () => {
       await expect(side.getByRole("button", { name: "Link n1 to n3", exact: true })).toBeAttached();
     await lab.button("Stop comparing").last().click();
     await expect(table).toBeHidden();
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("the keyboard alone can start and stop comparing Raft with and without pre-vote", async ({
@@ -147,8 +147,8 @@ test.describe("two runs of the same script", () => {
     const region = (name: string) => page.getByRole("region", { name, exact: true });
     for (const part of [region("AP"), region("CP"), lab.button("Play")])
       await expect(part).toBeInViewport({ ratio: 0.99 });
-    const table = await lab.placeOf(region("Two runs compared"));
-    expect(table.y).toBeLessThan((await lab.placeOf(lab.rightNow)).y);
+    const table = await lab.centerOf(region("Two runs compared"));
+    expect(table.y).toBeLessThan((await lab.centerOf(lab.rightNow)).y);
   });
 
   test("comparing with a lesson that has different nodes is rejected with a message", async ({
@@ -157,7 +157,7 @@ test.describe("two runs of the same script", () => {
     const lab = new Lab(page);
     await lab.open("cap");
     await lab.goTo(2);
-    await act(page, "crash n1; client c2 read x");
+    await intervene(page, "crash n1; client c2 read x");
     await lab.moreTools();
     await lab.button("Compare two runs").click();
     await page.getByRole("dialog").getByRole("button", { name: "Raft: leader election" }).click();

@@ -58,7 +58,7 @@ test.describe("a page that embeds the lab", () => {
     await expect.poll(async () => (await state()).playing).toBe(false);
     await lab.button("Restart").click();
     await expect.poll(async () => (await state()).seed).toBe(7);
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("gets a response to every call, and an error message for an invalid one", async ({
@@ -103,7 +103,7 @@ test.describe("a page that embeds the lab", () => {
     const frame = await labFrame(page);
     await expect(page.getByRole("status")).toHaveText("The lab is ready.");
     await sendToFrame(page, { call: "pause" });
-    const told = await page.evaluate(async () => {
+    const received = await page.evaluate(async () => {
       let events = 0;
       const began = performance.now();
       addEventListener("message", ({ data }) => {
@@ -119,8 +119,8 @@ test.describe("a page that embeds the lab", () => {
       );
       return { events, most: (performance.now() - began) / 50 + 2 };
     });
-    expect(told.events).toBeGreaterThan(0);
-    expect(told.events).toBeLessThanOrEqual(told.most);
+    expect(received.events).toBeGreaterThan(0);
+    expect(received.events).toBeLessThanOrEqual(received.most);
     const { time } = await frame.evaluate(() => window.netsplit.state());
     await expect(page.locator("#time")).toHaveText(`${(time / 1_000_000).toFixed(3)} s`);
   });
@@ -191,13 +191,13 @@ test.describe("in an iframe", () => {
         expect(box.x + box.width).toBeLessThanOrEqual(width + 0.5);
         expect(box.y + box.height).toBeLessThanOrEqual(height + 0.5);
       }
-      const [stage, caption, transport] = boxes;
+      const [stage, caption, playbackBar] = boxes;
       expect(stage!.height).toBeGreaterThan(height * 0.5);
       expect(caption!.y).toBeGreaterThanOrEqual(stage!.y + stage!.height - 1);
-      expect(transport!.y).toBeGreaterThanOrEqual(caption!.y + caption!.height - 1);
+      expect(playbackBar!.y).toBeGreaterThanOrEqual(caption!.y + caption!.height - 1);
       await lab.play();
       await expect.poll(async () => (await lab.state()).playing).toBe(true);
-      expect(lab.complaints).toEqual([]);
+      expect(lab.consoleErrors).toEqual([]);
     });
   }
 

@@ -21,10 +21,10 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
       if (part.type === "beat") {
         ({ caption } = part);
         if (part.run) before = 0;
-        const { time } = await reader.rests(caption);
+        const { time } = await reader.waitForBeat(caption);
         expect(time, caption).toBeGreaterThanOrEqual(before);
         before = time;
-        if (stage) expect(await reader.cast()).toEqual(stage.map(({ id }) => id).toSorted());
+        if (stage) expect(await reader.nodeIds()).toEqual(stage.map(({ id }) => id).toSorted());
       } else {
         await expect(reader.text.getByRole("heading", { level: 2 })).toHaveText(part.ask);
         const right = part.answers.findIndex((answer) => answer.right);
@@ -35,7 +35,7 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
         await keyboard.press(String(right + 1));
         await expect(reply).not.toHaveText(wrongly);
         // The run stays paused while the learner considers the question.
-        expect((await reader.rests(caption)).time).toBe(before);
+        expect((await reader.waitForBeat(caption)).time).toBe(before);
       }
       await keyboard.press("Space");
     }
@@ -52,7 +52,7 @@ for (const lesson of LESSONS) {
     const [first] = scenes.scenes[0]!.parts;
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`./#/${lesson}`);
-    await reader.rests(first!.type === "beat" ? first!.caption : "");
+    await reader.waitForBeat(first!.type === "beat" ? first!.caption : "");
 
     await test.step("opens with only the basic controls and no accessibility violations", async () => {
       await expect(page.getByRole("tab")).toHaveCount(0);
@@ -69,11 +69,11 @@ for (const lesson of LESSONS) {
     await test.step("its lab matches the approved screenshot", async () => {
       await lab.open(lesson);
       await lab.goTo(6);
-      await expect(lab.stage).toHaveScreenshot(`${lesson}.png`);
+      await expect(lab.canvas).toHaveScreenshot(`${lesson}.png`);
     });
 
     await test.step("its lab opens with a quiet first screen", () => expectQuietFirstScreen(lab));
     await test.step("its lab fits on a phone", () => expectPhoneFirstScreen(lab));
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 }

@@ -1,6 +1,6 @@
 /** Tests the “Your turn” exercises in lessons. */
 import { expect, test } from "@playwright/test";
-import { placeText } from "../src/ui/store/scene-positions.ts";
+import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 
@@ -9,7 +9,7 @@ test("a learner who acts too late can rewind and try again earlier @fast", async
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/quorum?scene=1.2");
-  await reader.rests("c1 is told “done”. n3 does not have Oslo yet.");
+  await reader.waitForBeat("c1 is told “done”. n3 does not have Oslo yet.");
   await page.keyboard.press("Space");
   await reader.button("Try it").click();
   await expect(reader.button("Play")).toBeVisible();
@@ -24,7 +24,7 @@ test("a learner who acts too late can rewind and try again earlier @fast", async
   await page.evaluate(() => window.netsplit.do("cut n1-n2"));
   await lab.goTo(60);
   await expect(reader.caption).toHaveText("Solved!");
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("for a tool that takes an amount, a click selects the target and the amount is set next to the canvas", async ({
@@ -34,7 +34,7 @@ test("for a tool that takes an amount, a click selects the target and the amount
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/lock-lease?scene=3.2");
-  await reader.rests("alice looks at her clock: there is time left. She goes on.");
+  await reader.waitForBeat("alice looks at her clock: there is time left. She goes on.");
   await reader.button("Try it").click();
   await lab.node("alice").click();
   const speed = page.getByRole("slider", { name: "Clock rate for alice" });
@@ -47,7 +47,7 @@ test("for a tool that takes an amount, a click selects the target and the amount
   await reader.button("Try it").click();
   await lab.link("alice", "storage").click();
   await expect(page.getByRole("slider", { name: "Latency alice → storage" })).toBeVisible();
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("in a partition exercise, drawing a line on the canvas creates a partition", async ({
@@ -57,11 +57,11 @@ test("in a partition exercise, drawing a line on the canvas creates a partition"
   const lesson = scenesOf("cap");
   const scene = lesson.scenes.findIndex(({ turn }) => turn?.tools.includes("partition"));
   await page.goto(
-    `./#/cap?scene=${placeText(lesson, { scene, part: lesson.scenes[scene]!.parts.length - 1 })}`,
+    `./#/cap?scene=${formatPosition(lesson, { scene, part: lesson.scenes[scene]!.parts.length - 1 })}`,
   );
   await lab.button("Try it").click();
   await expect(lab.button("Pick nodes…")).toBeVisible();
-  const { x, y, width, height } = (await lab.stage.boundingBox())!;
+  const { x, y, width, height } = (await lab.canvas.boundingBox())!;
   await page.mouse.move(x + width * 0.55, y + 8);
   await page.mouse.down();
   await page.mouse.move(x + width * 0.55, y + height - 8, { steps: 8 });
@@ -72,7 +72,7 @@ test("in a partition exercise, drawing a line on the canvas creates a partition"
 test("T opens the exercise and focuses its tools, and Space plays it", async ({ page }) => {
   const reader = new Reader(page);
   await page.goto("./#/quorum?scene=2.3");
-  await reader.rests("n1 and n2 confirmed Oslo. n3 and n2 answered the read.");
+  await reader.waitForBeat("n1 and n2 confirmed Oslo. n3 and n2 answered the read.");
   await page.keyboard.press("t");
   await expect(page.getByRole("group", { name: "Tools" })).toBeFocused();
   for (const key of ["ArrowRight", "Space"]) await page.keyboard.press(key);

@@ -53,7 +53,7 @@ test("a day-long run shows its progress, can be stopped, and doesn't block openi
   await page.evaluate(() => void window.netsplit.seek(86_400_000_000));
   await expect(page.getByRole("progressbar", { name: "Replay progress" })).toBeVisible();
   await lab.open("cap");
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("a crashed worker is replaced, and the run keeps its position", async ({ page }) => {

@@ -23,7 +23,7 @@ test("a dropped script opens, and the URL links to it @fast", async ({ page }) =
   expect((await lab.state()).hash).toBe(hash);
   await page.goBack();
   await expect.poll(async () => (await lab.state()).scenario).toBe("cap");
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("a saved run opens at its end time, with a warning if it replays differently", async ({
@@ -103,7 +103,7 @@ test("an unsupported file is rejected, and the current run stays open", async ({
     await expect(lab.toast).toContainText(why);
     expect(await lab.state()).toEqual(before);
   }
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("a run keeps playing when a file is rejected", async ({ page }) => {
@@ -132,7 +132,7 @@ test("a file of 50 MB does not freeze the page", async ({ page }) => {
       if (watching) requestAnimationFrame(watch);
     };
     requestAnimationFrame(watch);
-    const told = new Promise<void>((resolve) => {
+    const notified = new Promise<void>((resolve) => {
       const observer = new MutationObserver(() => {
         if (!document.querySelector("#stage")?.textContent?.includes("50 MB")) return;
         observer.disconnect();
@@ -141,7 +141,7 @@ test("a file of 50 MB does not freeze the page", async ({ page }) => {
       observer.observe(document.body, { subtree: true, childList: true, characterData: true });
     });
     window.dispatchEvent(new DragEvent("drop", { dataTransfer: transfer, cancelable: true }));
-    await told;
+    await notified;
     watching = false;
     return longest;
   });

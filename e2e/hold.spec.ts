@@ -11,7 +11,7 @@ test.describe("manual delivery", () => {
     await lab.open("raft-election");
   });
   test.afterEach(() => {
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("the keyboard alone can drive a whole election", async ({ page }) => {

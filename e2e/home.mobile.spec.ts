@@ -37,5 +37,5 @@ test("on a phone, the lesson list and map are available, and a tap shows a term'
   await page.goto("./#/raft-election/sheet");
   await expect(page.getByRole("heading", { name: "For the lecture" })).toBeVisible();
   await fits();
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });

@@ -13,7 +13,7 @@ test.describe("the home page", () => {
     home = new Home(page);
   });
   test.afterEach(() => {
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("shows every lesson on the map; a click opens one, and it plays @fast", async ({ page }) => {
@@ -172,7 +172,7 @@ test.describe("glossary terms", () => {
     await page.keyboard.press("Enter");
     await expect(page).toHaveURL(/#\/glossary\/leader$/);
     await expect(page.getByRole("article", { name: "leader", exact: true })).toBeFocused();
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("all have a glossary entry that links back to the lesson", async ({ page }) => {
@@ -201,7 +201,7 @@ test.describe("glossary terms", () => {
       .getByRole("link", { name: "Raft: membership changes" })
       .click();
     await expect(page).toHaveURL(/#\/raft-membership$/);
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("can be searched at both explanation levels", async ({ page }) => {
@@ -243,7 +243,7 @@ test("the teaching notes link to each beat and print without the surrounding pag
   await expect(page.getByText("Scene 2 of")).toBeVisible();
   await page.goBack();
   await expect(page.getByRole("heading", { name: "Scene by scene" })).toBeVisible();
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 const scanning = (page: Page) => async (what: string, within?: string) => {

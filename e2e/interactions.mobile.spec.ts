@@ -1,5 +1,5 @@
 import { expect, test, type CDPSession } from "@playwright/test";
-import { Lab, type Place } from "./pages/lab.ts";
+import { Lab, type Point } from "./pages/lab.ts";
 
 test.describe("touch interactions", () => {
   test.slow();
@@ -12,13 +12,13 @@ test.describe("touch interactions", () => {
     session = await page.context().newCDPSession(page);
   });
   test.afterEach(() => {
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
-  const touch = async (type: "touchStart" | "touchMove" | "touchEnd", place?: Place) =>
-    session.send("Input.dispatchTouchEvent", { type, touchPoints: place ? [place] : [] });
+  const touch = async (type: "touchStart" | "touchMove" | "touchEnd", point?: Point) =>
+    session.send("Input.dispatchTouchEvent", { type, touchPoints: point ? [point] : [] });
   /** Touches the first point, drags through the others, and lifts the finger. */
-  const draw = async (...points: readonly Place[]) => {
+  const draw = async (...points: readonly Point[]) => {
     await touch("touchStart", points[0]!);
     for (const [i, to] of points.slice(1).entries()) {
       const from = points[i]!;
@@ -28,7 +28,7 @@ test.describe("touch interactions", () => {
           y: from.y + (to.y - from.y) * part,
         });
     }
-    const intent = await lab.stage.getAttribute("data-hand");
+    const intent = await lab.canvas.getAttribute("data-hand");
     await touch("touchEnd");
     return intent ?? "";
   };
@@ -40,17 +40,17 @@ test.describe("touch interactions", () => {
 
   test("a message can be dragged forward or dropped", async () => {
     const [one, two] = (await lab.messages()) as [number, number];
-    const from = await lab.placeOf(lab.message(one));
-    expect(await draw(from, await lab.beside(one, 22, 0))).toMatch(`move m${one} `);
+    const from = await lab.centerOf(lab.message(one));
+    expect(await draw(from, await lab.pointNearMessage(one, 22, 0))).toMatch(`move m${one} `);
     await expect.poll(async () => lab.script()).toContain(`move m${one} `);
-    const away = await lab.placeOf(lab.message(two));
-    expect(await draw(away, await lab.beside(two, 10, 100))).toBe(`drop m${two}`);
+    const away = await lab.centerOf(lab.message(two));
+    expect(await draw(away, await lab.pointNearMessage(two, 10, 100))).toBe(`drop m${two}`);
     await expect(lab.message(two)).toHaveCount(0);
     await expect.poll(async () => lab.script()).toContain(`drop m${two}`);
   });
 
   test("a long press opens a menu", async ({ page }) => {
-    await touch("touchStart", await lab.placeOf(lab.node("n4")));
+    await touch("touchStart", await lab.centerOf(lab.node("n4")));
     const menu = page.getByRole("menu", { name: "n4" });
     await expect(menu).toBeVisible();
     await touch("touchEnd");
@@ -63,13 +63,13 @@ test.describe("touch interactions", () => {
   test("the cut tool stalls a link in TCP mode", async () => {
     await (await faults()).getByRole("button", { name: "Cut several links" }).tap();
     await lab.page.getByRole("switch", { name: "TCP mode (delay instead of drop)" }).tap();
-    await draw(await lab.placeOf(lab.link("n2", "n5")));
+    await draw(await lab.centerOf(lab.link("n2", "n5")));
     await expect(lab.link("n2", "n5")).toHaveAccessibleName(/, stalled$/);
   });
 
   test("a link is cut in one direction near its end, and in both at its middle", async () => {
     await (await faults()).getByRole("button", { name: "Cut several links" }).tap();
-    const [a, b] = [await lab.placeOf(lab.node("n2")), await lab.placeOf(lab.node("n5"))];
+    const [a, b] = [await lab.centerOf(lab.node("n2")), await lab.centerOf(lab.node("n5"))];
     const at = (share: number) => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
     await draw(at(0.5));
     await expect(lab.link("n2", "n5")).toHaveAccessibleName(/, cut$/);
@@ -84,8 +84,8 @@ test.describe("touch interactions", () => {
     await sheet.getByRole("switch", { name: "Each line adds another partition" }).tap();
     await sheet.getByRole("button", { name: "Close" }).tap();
     await expect(sheet).toBeHidden();
-    const box = (await lab.stage.boundingBox())!;
-    const y = ((await lab.placeOf(lab.node("n1"))).y + (await lab.placeOf(lab.node("n2"))).y) / 2;
+    const box = (await lab.canvas.boundingBox())!;
+    const y = ((await lab.centerOf(lab.node("n1"))).y + (await lab.centerOf(lab.node("n2"))).y) / 2;
     await draw(
       { x: box.x + 6, y },
       { x: box.x + box.width / 2, y },

@@ -11,7 +11,7 @@ test.describe("canvas interactions", () => {
     await lab.goTo(9.3);
   });
   test.afterEach(() => {
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   const hash = async () => (await lab.state()).hash;
@@ -22,7 +22,7 @@ test.describe("canvas interactions", () => {
   test("a message arrives before its duplicate when dragged forward, and after it when dragged back", async () => {
     const id = await first();
     const usual = await lab.arrivalOf(id);
-    expect(await lab.drag(id, await lab.beside(id, 50, 0))).toMatch(`move m${id} `);
+    expect(await lab.drag(id, await lab.pointNearMessage(id, 50, 0))).toMatch(`move m${id} `);
     await expect.poll(async () => lab.script()).toMatch(new RegExp(`at 9.3s +move m${id} \\d+%`));
     const sooner = await lab.arrivalOf(id);
     expect(sooner).toBeLessThan(usual);
@@ -34,7 +34,7 @@ test.describe("canvas interactions", () => {
     await lab.goTo((sooner + usual) / 2);
     expect(await lab.messages()).toContain(id);
     await lab.goTo(9.3);
-    expect(await lab.drag(id, await lab.beside(id, -40, 0))).toMatch(`move m${id} `);
+    expect(await lab.drag(id, await lab.pointNearMessage(id, -40, 0))).toMatch(`move m${id} `);
     await expect.poll(async () => lab.arrivalOf(id)).toBeGreaterThan(usual);
   });
 
@@ -42,28 +42,28 @@ test.describe("canvas interactions", () => {
     page,
   }) => {
     const [one, two, three] = (await lab.messages()) as [number, number, number];
-    const leader = await lab.placeOf(lab.node("n3"));
+    const leader = await lab.centerOf(lab.node("n3"));
     expect(await lab.drag(one, leader)).toBe(`deliver m${one}`);
     await expect(lab.message(one)).toHaveCount(0);
 
-    expect(await lab.drag(two, await lab.beside(two, 0, 52))).toMatch(/^(drop|duplicate) m/);
+    expect(await lab.drag(two, await lab.pointNearMessage(two, 0, 52))).toMatch(/^(drop|duplicate) m/);
     await page.keyboard.press("Control+z");
     await expect(lab.message(two)).toHaveCount(1);
-    expect(await lab.drag(two, await lab.beside(two, 30, -110))).toBe(`drop m${two}`);
+    expect(await lab.drag(two, await lab.pointNearMessage(two, 30, -110))).toBe(`drop m${two}`);
     await expect(lab.message(two)).toHaveCount(0);
 
     const before = await lab.messages();
-    expect(await lab.drag(three, await lab.beside(three, 8, 0), "Alt")).toBe(`duplicate m${three}`);
+    expect(await lab.drag(three, await lab.pointNearMessage(three, 8, 0), "Alt")).toBe(`duplicate m${three}`);
     await expect.poll(async () => (await lab.messages()).length).toBe(before.length + 1);
     // The ×2 drop target is on whichever side of the link has more room.
-    const sides = [await lab.beside(three, 0, 69), await lab.beside(three, 0, -69)];
-    const told = [];
+    const sides = [await lab.pointNearMessage(three, 0, 69), await lab.pointNearMessage(three, 0, -69)];
+    const intents = [];
     for (const side of sides) {
-      told.push(await lab.drag(three, side));
+      intents.push(await lab.drag(three, side));
       await page.keyboard.press("Control+z");
       await expect(lab.message(three)).toHaveCount(1);
     }
-    expect(told.sort()).toEqual([`drop m${three}`, `duplicate m${three}`]);
+    expect(intents.sort()).toEqual([`drop m${three}`, `duplicate m${three}`]);
     const script = await lab.script();
     for (const line of [`deliver m${one}`, `drop m${two}`, `duplicate m${three}`])
       expect(script).toContain(line);
@@ -87,7 +87,7 @@ test.describe("canvas interactions", () => {
     await expect
       .poll(async () => (await lab.arrivalOf(behind)) > (await lab.arrivalOf(ahead)))
       .toBe(true);
-    await lab.drag(behind, await lab.before(behind, 10));
+    await lab.drag(behind, await lab.pointBeforeReceiver(behind, 10));
     await expect
       .poll(async () => (await lab.arrivalOf(behind)) < (await lab.arrivalOf(ahead)))
       .toBe(true);
@@ -96,7 +96,7 @@ test.describe("canvas interactions", () => {
   test("Escape cancels a message drag, and a click cuts the message's link", async ({ page }) => {
     const id = await first();
     const before = await hash();
-    const from = await lab.placeOf(lab.message(id));
+    const from = await lab.centerOf(lab.message(id));
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move(from.x, from.y + 90, { steps: 4 });
@@ -112,7 +112,7 @@ test.describe("canvas interactions", () => {
     await page.evaluate(() => window.netsplit.do("hold all"));
     await lab.goTo(9.6);
     const id = await first();
-    const from = await lab.placeOf(lab.message(id));
+    const from = await lab.centerOf(lab.message(id));
     await lab.play();
     await expect.poll(async () => (await lab.state()).time).toBeGreaterThan(9_620_000);
     await page.mouse.move(from.x, from.y);
@@ -153,7 +153,7 @@ test.describe("canvas interactions", () => {
   test("the cut tool cuts one direction near a link's end, and both at its middle", async ({
     page,
   }) => {
-    const [a, b] = [await lab.placeOf(lab.node("n2")), await lab.placeOf(lab.node("n5"))];
+    const [a, b] = [await lab.centerOf(lab.node("n2")), await lab.centerOf(lab.node("n5"))];
     const cutAt = async (share: number) =>
       page.mouse.click(a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share);
     await page.keyboard.press("x");
@@ -306,8 +306,8 @@ test.describe("canvas interactions", () => {
     await lab.drawPartition(["n1", "n2"], ["n3", "n4"]);
     await lab.openPanel("Faults");
     await page.getByRole("switch", { name: "Each line adds another partition" }).click();
-    const box = (await lab.stage.boundingBox())!;
-    const [n3, n4] = [await lab.placeOf(lab.node("n3")), await lab.placeOf(lab.node("n4"))];
+    const box = (await lab.canvas.boundingBox())!;
+    const [n3, n4] = [await lab.centerOf(lab.node("n3")), await lab.centerOf(lab.node("n4"))];
     const y = (n3.y + n4.y) / 2;
     await page.mouse.move(box.x + 8, y);
     await page.mouse.down();

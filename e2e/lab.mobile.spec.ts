@@ -1,6 +1,6 @@
 /** A newcomer's first minutes in the lab, by touch on a small phone. */
 import { expect, test, type CDPSession } from "@playwright/test";
-import { Lab, type Place } from "./pages/lab.ts";
+import { Lab, type Point } from "./pages/lab.ts";
 
 test.use({ viewport: { width: 360, height: 640 } });
 
@@ -11,10 +11,10 @@ test.beforeEach(async ({ page }) => {
   await lab.open("cap");
   session = await page.context().newCDPSession(page);
 });
-test.afterEach(() => expect(lab.complaints).toEqual([]));
+test.afterEach(() => expect(lab.consoleErrors).toEqual([]));
 
 /** Puts fingers down, moves them all by the same amount, and lifts them. */
-async function swipe(fingers: readonly Place[], by: Place): Promise<void> {
+async function swipe(fingers: readonly Point[], by: Point): Promise<void> {
   const at = (part: number) =>
     fingers.map(({ x, y }, id) => ({ id, x: x + by.x * part, y: y + by.y * part }));
   await session.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: at(0) });
@@ -31,7 +31,7 @@ test("crash, cut, partition, switch the mode, and switch the level, without scro
   await expect(lab.button("Undo crash n3")).toBeVisible();
   await lab.link("n2", "n4").tap();
   await expect(lab.button("Undo cut n2-n4")).toBeVisible();
-  const [n2, n3] = [await lab.placeOf(lab.node("n2")), await lab.placeOf(lab.node("n3"))];
+  const [n2, n3] = [await lab.centerOf(lab.node("n2")), await lab.centerOf(lab.node("n3"))];
   await swipe([{ x: (n2.x + n3.x) / 2, y: n3.y - 20 }], { x: 0, y: 230 });
   await expect(lab.button("Undo partition n1 n2 c1 | n3 n4 n5 c2")).toBeVisible();
   await page.getByRole("radio", { name: "AP available" }).tap();
@@ -42,7 +42,7 @@ test("crash, cut, partition, switch the mode, and switch the level, without scro
 });
 
 test("a long press opens the menu without crashing the node", async ({ page }) => {
-  const touchPoints = [await lab.placeOf(lab.node("n1"))];
+  const touchPoints = [await lab.centerOf(lab.node("n1"))];
   await session.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints });
   await expect(page.getByRole("menu")).toBeVisible();
   await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
@@ -52,7 +52,7 @@ test("a long press opens the menu without crashing the node", async ({ page }) =
 });
 
 test("two fingers pan without partitioning", async () => {
-  const before = await lab.placeOf(lab.node("n1"));
+  const before = await lab.centerOf(lab.node("n1"));
   await expect(async () => {
     await swipe(
       [
@@ -63,6 +63,6 @@ test("two fingers pan without partitioning", async () => {
     );
     await expect(lab.button("Reset view")).toBeVisible({ timeout: 500 });
   }).toPass();
-  expect((await lab.placeOf(lab.node("n1"))).x).toBeGreaterThan(before.x + 30);
+  expect((await lab.centerOf(lab.node("n1"))).x).toBeGreaterThan(before.x + 30);
   await expect(lab.button("Undo")).toBeDisabled();
 });

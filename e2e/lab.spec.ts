@@ -7,7 +7,7 @@ let lab: Lab;
 test.beforeEach(({ page }) => {
   lab = new Lab(page);
 });
-test.afterEach(() => expect(lab.complaints).toEqual([]));
+test.afterEach(() => expect(lab.consoleErrors).toEqual([]));
 
 const statusOf = async (id: string) => (await lab.state()).nodes.find((n) => n.id === id)?.status;
 const WEST = ["n1", "n2", "c1"];
@@ -32,7 +32,7 @@ test("entered from a scene, the lab has traffic, and an outage shows within seco
   await lab.goTo(9);
   await expect(lab.rightNow).toContainText(/c1 and c2 (aren’t being served|are stuck)/);
   await expect(lab.metrics).not.toContainText("100%");
-  await lab.turn("AP available");
+  await lab.chooseMainSetting("AP available");
   await lab.goTo(16);
   await expect(lab.metrics).toContainText("100%");
   await expect(lab.rightNow).toContainText("In AP mode");
@@ -75,7 +75,7 @@ test("a click on a passing message cuts its link, and a second click heals it", 
   // No other link crosses this one, so the click can't be meant for anything else.
   await lab.goTo(0.12);
   const message = page.getByRole("button", { name: /^Message .* from n1 to n3/ });
-  const { x, y } = await lab.placeOf(message);
+  const { x, y } = await lab.centerOf(message);
   await page.mouse.click(x, y);
   await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut$/);
   await lab.link("n1", "n3").click();
@@ -90,7 +90,7 @@ test("the run keeps playing after a message is clicked or dragged", async ({ pag
   const [id] = await lab.messages();
   await page.evaluate((line) => window.netsplit.do(line), `move m${id} 50%`);
   await lab.goTo(0.11);
-  const [from, to] = [await lab.placeOf(lab.message(id!)), await lab.beside(id!, 0, 120)];
+  const [from, to] = [await lab.centerOf(lab.message(id!)), await lab.pointNearMessage(id!, 0, 120)];
   await lab.play();
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
@@ -105,7 +105,7 @@ test("a click that slips a few pixels cuts the link and doesn’t partition the 
   page,
 }) => {
   await lab.open("cap");
-  const { x, y } = await lab.placeOf(lab.link("n1", "n3"));
+  const { x, y } = await lab.centerOf(lab.link("n1", "n3"));
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x + 3, y + 14, { steps: 3 });
@@ -124,7 +124,7 @@ test("hovering says what a click does, and Inspect leaves the explanation in pla
   await expect(tooltip).toContainText("Click to send “write x v1”");
   await lab.node("n5").hover();
   await expect(tooltip).toContainText("Click to crash n5");
-  const { x, y } = await lab.placeOf(tooltip.getByRole("button", { name: "Inspect" }));
+  const { x, y } = await lab.centerOf(tooltip.getByRole("button", { name: "Inspect" }));
   await page.mouse.move(x, y, { steps: 4 });
   await tooltip.getByRole("button", { name: "Inspect" }).click();
   await expect(page.getByRole("region", { name: "Inspector" })).toContainText("n5");
@@ -191,7 +191,7 @@ test("the hint fades once its gestures have been used, and stays away", async ({
 
 test("the middle button pans, and “Reset view” undoes it", async ({ page }) => {
   await lab.open("cap");
-  const before = await lab.placeOf(lab.node("n1"));
+  const before = await lab.centerOf(lab.node("n1"));
   await expect(async () => {
     await page.mouse.move(100, 700);
     await page.mouse.down({ button: "middle" });
@@ -199,12 +199,12 @@ test("the middle button pans, and “Reset view” undoes it", async ({ page }) 
     await page.mouse.up({ button: "middle" });
     await expect(lab.button("Reset view")).toBeVisible({ timeout: 500 });
   }).toPass();
-  const after = await lab.placeOf(lab.node("n1"));
+  const after = await lab.centerOf(lab.node("n1"));
   expect([after.x - before.x, after.y - before.y].map(Math.round)).toEqual([80, -40]);
   await lab.node("n1").click();
   await expect.poll(() => statusOf("n1")).toBe("crashed");
   await lab.button("Reset view").click();
-  expect(await lab.placeOf(lab.node("n1"))).toEqual(before);
+  expect(await lab.centerOf(lab.node("n1"))).toEqual(before);
 });
 
 test("one explanation level applies to the pane, the log, the lesson, and the glossary", async ({
@@ -282,11 +282,11 @@ test("Undo turns chaos mode off before it takes back anything else", async () =>
 
 test("a line that starts on a node says where to start instead", async ({ page }) => {
   await lab.open("cap");
-  const { x, y } = await lab.placeOf(lab.node("n1"));
+  const { x, y } = await lab.centerOf(lab.node("n1"));
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x + 60, y + 300, { steps: 4 });
   await page.mouse.up();
-  await expect(lab.stage).toContainText("start your line on empty canvas");
+  await expect(lab.canvas).toContainText("start your line on empty canvas");
   await expect(lab.button("Undo")).toBeDisabled();
 });

@@ -44,7 +44,7 @@ test("in an election under a partition, a reload keeps the current stop, the cus
   await expect.poll(() => timeOf(lab)).toBe(elected);
   await clickUntil(lab, /won term/);
   expect(await timeOf(lab)).toBeGreaterThan(12_000_000);
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("Figure 8 can be presented up to the violated guarantee", async ({ page }) => {
@@ -73,8 +73,8 @@ test("a CP and AP comparison stops at AP's stale read, survives a reload, and ca
   page,
 }) => {
   const lab = new Lab(page);
-  const beside = "&beside=set:mode:AP&left=CP&right=AP";
-  await present(lab, "cap", "at 3s partition n1 n2 c1 | n3 n4 n5 c2", beside);
+  const comparisonQuery = "&beside=set:mode:AP&left=CP&right=AP";
+  await present(lab, "cap", "at 3s partition n1 n2 c1 | n3 n4 n5 c2", comparisonQuery);
   await expect(
     page.getByRole("region", { name: "AP", exact: true }).locator("[data-node]").first(),
   ).toBeAttached();
@@ -91,7 +91,7 @@ test("a CP and AP comparison stops at AP's stale read, survives a reload, and ca
   await expect(code).toBeVisible();
   await page.keyboard.press("PageDown");
   await expect(code).toHaveCount(0);
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("the steps in the teaching notes play in order to the end of the lesson", async ({ page }) => {
@@ -99,13 +99,13 @@ test("the steps in the teaching notes play in order to the end of the lesson", a
   await page.goto("./#/quorum/sheet");
   await expect(page.getByRole("img", { name: /QR code for scene/ })).toHaveCount(7);
   await page.getByRole("link", { name: "Present these steps" }).click();
-  await reader.rests("n1 stores Oslo and sends it to n2 and n3.");
+  await reader.waitForBeat("n1 stores Oslo and sends it to n2 and n3.");
   await page.goto(`${page.url()}&scene=5.3&caption.7.1=Look+at+n4`);
   await expect(page).toHaveURL(/\?scene=5\.3&present=1/);
   await page.keyboard.press("F5");
   // Scene 6 is homework.
   await page.keyboard.press("PageDown");
-  await reader.rests("Look at n4");
+  await reader.waitForBeat("Look at n4");
   for (let clicks = 0; clicks < 4; clicks++) await page.keyboard.press("PageDown");
   await expect(page).toHaveURL(/scene=end/);
   await page.reload();
@@ -137,6 +137,6 @@ test("clicks that are still queued when the presentation ends don't affect the n
   await present(new Lab(page), "quorum");
   for (let clicks = 0; clicks < 9; clicks++) await page.keyboard.press("PageDown");
   await page.goto("./#/quorum?scene=2.2");
-  const { time } = await reader.rests("n2 answers Oslo, which is newer. So c2 gets Oslo.");
+  const { time } = await reader.waitForBeat("n2 answers Oslo, which is newer. So c2 gets Oslo.");
   expect(time).toBe(1_900_000);
 });

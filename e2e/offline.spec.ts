@@ -202,7 +202,7 @@ test("the install button appears only if the browser supports installing", async
   await lab.moreTools();
   const button = lab.button("Install app");
   await expect(button).toHaveCount(0);
-  const asked = await page.evaluate(() => {
+  const prompted = await page.evaluate(() => {
     const offer = new Event("beforeinstallprompt", { cancelable: true });
     let prompts = 0;
     Object.assign(offer, { prompt: async () => void (prompts += 1) });
@@ -210,7 +210,7 @@ test("the install button appears only if the browser supports installing", async
     window.dispatchEvent(offer);
     return offer.defaultPrevented;
   });
-  expect(asked).toBe(true);
+  expect(prompted).toBe(true);
   await button.click();
   expect(await page.evaluate(() => (window as unknown as { prompts(): number }).prompts())).toBe(1);
   await expect(button).toHaveCount(0);

@@ -23,7 +23,7 @@ test("on a phone, the canvas is on top, the playback bar is at the bottom, and p
     await page.keyboard.press("Escape");
     await expect(page.getByRole("dialog")).toBeHidden();
   }
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("a tap crashes a node, and its inspector restarts it", async ({ page }) => {
@@ -84,8 +84,8 @@ test("a touched node stays highlighted until the finger lifts, and then it crash
   const node = page.locator('[data-node="n2"]');
   const first = await node.evaluateHandle((button) => {
     const seen = { color: "" };
-    const look = (): string => (seen.color = getComputedStyle(button).backgroundColor);
-    addEventListener("pointerup", look, { once: true });
+    const recordColor = (): string => (seen.color = getComputedStyle(button).backgroundColor);
+    addEventListener("pointerup", recordColor, { once: true });
     return seen;
   });
   await node.tap();

@@ -78,37 +78,37 @@ test("the spotlight follows the pointer, or the node that has keyboard focus", a
   const lab = new Lab(page);
   await lab.open("cap");
   await present(page);
-  const light = page.locator("[data-spotlight]");
-  const place = async () =>
-    await light.evaluate((shade) => [
+  const spotlight = page.locator("[data-spotlight]");
+  const position = async () =>
+    await spotlight.evaluate((shade) => [
       shade.style.getPropertyValue("--x"),
       shade.style.getPropertyValue("--y"),
     ]);
   await page.mouse.move(400, 300);
   await page.keyboard.press("Shift+L");
-  await expect(light).toBeAttached();
-  expect(await place()).toEqual(["400px", "300px"]);
+  await expect(spotlight).toBeAttached();
+  expect(await position()).toEqual(["400px", "300px"]);
   await page.mouse.move(640, 350);
-  expect(await place()).toEqual(["640px", "350px"]);
+  expect(await position()).toEqual(["640px", "350px"]);
   await lab.node("n3").focus();
   const box = (await lab.node("n3").boundingBox())!;
-  const [x] = await place();
+  const [x] = await position();
   expect(Number.parseFloat(x!)).toBeCloseTo(box.x + box.width / 2, 0);
   await page.keyboard.press("Shift+L");
-  await expect(light).toHaveCount(0);
+  await expect(spotlight).toHaveCount(0);
 });
 
 test("Shift R shows the explanation, and Escape closes one layer at a time", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await present(page);
-  const reading = page.getByRole("complementary", { name: "Explanation" });
+  const explanation = page.getByRole("complementary", { name: "Explanation" });
   await page.keyboard.press("Shift+R");
-  await expect(reading.getByRole("heading").first()).toBeVisible();
+  await expect(explanation.getByRole("heading").first()).toBeVisible();
   await page.keyboard.press("Shift+T");
   await page.keyboard.press("Shift+L");
   await page.keyboard.press("Escape");
-  await expect(reading).toHaveCount(0);
+  await expect(explanation).toHaveCount(0);
   await page.keyboard.press("Escape");
   await expect(page.getByRole("region", { name: "Presenter tools" })).toHaveCount(0);
   await page.keyboard.press("Escape");
@@ -136,13 +136,13 @@ for (const [width, height] of [
       lab.caption,
       page.getByRole("region", { name: "Playback controls" }),
     ];
-    const [stage, caption, transport] = await Promise.all(
+    const [stage, caption, playbackBar] = await Promise.all(
       parts.map(async (part) => (await part.boundingBox())!),
     );
     expect(stage!.height).toBeGreaterThan(height * 0.5);
     expect(caption!.y).toBeGreaterThanOrEqual(stage!.y + stage!.height - 1);
-    expect(transport!.y).toBeGreaterThanOrEqual(caption!.y + caption!.height - 1);
-    expect(transport!.y + transport!.height).toBeLessThanOrEqual(height + 1);
+    expect(playbackBar!.y).toBeGreaterThanOrEqual(caption!.y + caption!.height - 1);
+    expect(playbackBar!.y + playbackBar!.height).toBeLessThanOrEqual(height + 1);
     const letters = await lab.caption
       .getByRole("button")
       .first()
@@ -200,7 +200,7 @@ test("when presenting a lesson, a clicker advances it, questions are large, and 
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/quorum?scene=1.2");
-  await reader.rests("c1 is told “done”. n3 does not have Oslo yet.");
+  await reader.waitForBeat("c1 is told “done”. n3 does not have Oslo yet.");
   const before = (await reader.caption.boundingBox())!;
   await page.keyboard.press("f");
   await expect(page.getByRole("banner")).toHaveCount(0);
@@ -218,11 +218,11 @@ test("when presenting a lesson, a clicker advances it, questions are large, and 
   await page.keyboard.press("PageDown");
   await expect(black).toHaveCount(0);
   await page.keyboard.press("PageDown");
-  await reader.rests("c2 asks n3, the only replica that still has Rome.");
+  await reader.waitForBeat("c2 asks n3, the only replica that still has Rome.");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("banner")).toHaveCount(0);
   await page.keyboard.press("f");
   await expect(page.getByRole("banner")).toBeVisible();
   await expect(page).toHaveURL(/#\/quorum\?scene=2\.1$/);
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });

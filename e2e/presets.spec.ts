@@ -8,7 +8,7 @@ import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations, PANELS } from "./pages/scan.ts";
 
-const act = (page: Page, script: string) =>
+const intervene = (page: Page, script: string) =>
   page.evaluate((line) => window.netsplit.do(line), script);
 
 test.describe("start-time settings", () => {
@@ -18,7 +18,7 @@ test.describe("start-time settings", () => {
     await lab.open("raft-replication");
   });
   test.afterEach(() => {
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   const ids = async () => (await lab.state()).nodes.map(({ id }) => id).join(" ");
@@ -27,7 +27,7 @@ test.describe("start-time settings", () => {
     page,
   }) => {
     await lab.goTo(4);
-    await act(page, "crash n5");
+    await intervene(page, "crash n5");
     await lab.inspect(lab.node("n5"));
     await lab.goTo(5);
     const { hash } = await lab.state();
@@ -71,7 +71,7 @@ test.describe("start-time settings", () => {
     await expect(lab.toast).toContainText("Started a new run (Figure 7).");
     await lab.pause();
     await lab.goTo(12);
-    await act(page, "crash n7");
+    await intervene(page, "crash n7");
     await lab.goTo(13);
     const { hash } = await lab.state();
     const address = await lab.copyLink();
@@ -81,7 +81,7 @@ test.describe("start-time settings", () => {
     await fresh.ready("raft-replication");
     await expect.poll(async () => (await fresh.state()).hash).toBe(hash);
     await expect(fresh.node("n7")).toHaveAccessibleName(/down/);
-    expect(fresh.complaints).toEqual([]);
+    expect(fresh.consoleErrors).toEqual([]);
     await context.close();
     const root = fileURLToPath(new URL("..", import.meta.url));
     const words = ["tools/scripts/netsplit.mjs", "replay", address, "--json"];
@@ -106,11 +106,11 @@ test.describe("start-time settings", () => {
   }) => {
     await lab.run("set servers 3");
     await expect.poll(ids).toBe("n1 n2 n3 c1 c2");
-    await expect(act(page, "at 5s set servers 5")).rejects.toThrow(
+    await expect(intervene(page, "at 5s set servers 5")).rejects.toThrow(
       /servers is chosen before the run starts; write “set servers 5” before the first “at”/,
     );
-    await expect(act(page, "set servers 4")).rejects.toThrow(/there is no value of servers “4”/);
-    await expect(act(page, "crash n5")).rejects.toThrow(/there is no node “n5”/);
+    await expect(intervene(page, "set servers 4")).rejects.toThrow(/there is no value of servers “4”/);
+    await expect(intervene(page, "crash n5")).rejects.toThrow(/there is no node “n5”/);
     expect(await ids()).toBe("n1 n2 n3 c1 c2");
   });
 
@@ -124,7 +124,7 @@ test.describe("start-time settings", () => {
     await expect(left.getByRole("button", { name: /^Node n5, / })).toBeAttached();
     await expect(right.getByRole("button", { name: /^Node n3, / })).toBeAttached();
     await expect(right.getByRole("button", { name: /^Node n5, / })).toHaveCount(0);
-    await act(page, "crash n2");
+    await intervene(page, "crash n2");
     for (const side of [left, right])
       await expect(side.getByRole("button", { name: "Node n2, down" })).toBeAttached();
   });

@@ -8,7 +8,7 @@ test.describe("the Raft election lesson", () => {
     await lab.open("raft-election");
   });
   test.afterEach(() => {
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   const leaders = async () =>

@@ -29,7 +29,7 @@ test("a user's recording plays, is read-only, and reopens from its link", async 
   await page.goto(`${link}&embed=1`);
   await expect(page.getByRole("note")).toContainText("not a simulation");
   expect((await lab.state()).hash).toBe(hash);
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("OpenTelemetry spans open in the space-time diagram and play to the end", async ({ page }) => {
@@ -44,7 +44,7 @@ test("OpenTelemetry spans open in the space-time diagram and play to the end", a
   await lab.play();
   await expect.poll(async () => (await lab.state()).time).toBeLessThan(end);
   await expect.poll(() => lab.state()).toMatchObject({ time: end, playing: false });
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("the end of a lesson links to a real recording, which can be compared with its simulation and opened in the lab", async ({
@@ -76,5 +76,5 @@ test("the end of a lesson links to a real recording, which can be compared with 
   await expect(page.getByRole("note")).toHaveCount(0);
   await expect(page.getByRole("region", { name: "Simulation", exact: true })).toHaveCount(0);
   await page.evaluate(() => window.netsplit.do("crash carol"));
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });

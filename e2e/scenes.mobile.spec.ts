@@ -16,7 +16,7 @@ for (const size of [
     await page.setViewportSize(size);
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto("./#/quorum?scene=1.2");
-    await reader.rests("c1 is told “done”. n3 does not have Oslo yet.");
+    await reader.waitForBeat("c1 is told “done”. n3 does not have Oslo yet.");
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(wide).toBeLessThanOrEqual(0);
     const next = (await reader.button("Next").boundingBox())!;
@@ -35,7 +35,7 @@ for (const size of [
     await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut/);
     await reader.button("Play").tap();
     await expect(reader.caption).toHaveText("Solved!");
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
 test("in landscape, the answers appear next to the canvas", async ({ page }) => {

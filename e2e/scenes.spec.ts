@@ -17,11 +17,11 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
     const opening = beats[0]![0]!;
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`./#/${lesson}`);
-    const stands = await reader.rests(opening);
+    const stands = await reader.waitForBeat(opening);
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await reader.button("Replay slowly").click();
     await expect(reader.caption).toHaveAttribute("aria-busy", "true");
-    expect(await reader.rests(opening)).toEqual(stands);
+    expect(await reader.waitForBeat(opening)).toEqual(stands);
   });
 
   test(`${lesson}: an exercise detects when it's solved and returns to its beat`, async ({
@@ -36,7 +36,7 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
     await page.goto(`./#/${lesson}?scene=${at + 1}.${beats[at]!.length}`);
 
     await test.step("the exercise is solved", async () => {
-      await reader.rests(caption);
+      await reader.waitForBeat(caption);
       if (parts.at(-1)!.type === "question") await page.keyboard.press("Space");
       await reader.button("Try it").click();
       await expect(reader.text).toContainText(turn!.title);
@@ -46,20 +46,20 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
       await lab.goTo(60);
       await expect(reader.caption).toHaveText("Solved!");
       await reader.button("Back to lesson").click();
-      await reader.rests(caption);
+      await reader.waitForBeat(caption);
     });
 
     await test.step("the beat is restored after a reload and after visiting the lab", async () => {
       const address = page.url();
       await page.reload();
-      const beat = await reader.rests(caption);
+      const beat = await reader.waitForBeat(caption);
       await reader.button("Lab").click();
       await expect(page.getByRole("region", { name: "Playback controls" })).toBeVisible();
       await expect(page.locator("#stage")).toHaveAttribute("aria-busy", "false");
       const script = await lab.script();
       await lab.goTo(1);
       await page.getByRole("banner").getByRole("link", { name: "Lesson", exact: true }).click();
-      expect(await reader.rests(caption)).toEqual(beat);
+      expect(await reader.waitForBeat(caption)).toEqual(beat);
       expect(page.url()).toBe(address);
 
       // The lab's run was the beat's run, plus a last action that started traffic.
@@ -68,6 +68,6 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
       await page.evaluate((text) => window.netsplit.open(text), withoutTraffic);
       await expect.poll(() => lab.state()).toMatchObject(beat);
     });
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 }

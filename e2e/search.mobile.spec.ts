@@ -1,19 +1,19 @@
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
-import { BadRuns } from "./pages/search.ts";
+import { SearchPanel } from "./pages/search.ts";
 
 test("on a phone, the user can turn off a rule and watch the counterexample", async ({ page }) => {
   const lab = new Lab(page);
-  const bad = new BadRuns(lab);
+  const search = new SearchPanel(lab);
   await lab.open("raft-election");
   await lab.button("More tools").tap();
   await lab.button("Settings").tap();
   await page.getByRole("button", { name: "See what breaks: one vote per term" }).tap();
-  await bad.go.tap();
-  await expect(bad.found).toBeVisible({ timeout: 90_000 });
+  await search.searchButton.tap();
+  await expect(search.found).toBeVisible({ timeout: 90_000 });
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   expect(wide).toBeLessThanOrEqual(0);
-  const last = bad.found.getByRole("listitem").last().getByRole("button");
+  const last = search.found.getByRole("listitem").last().getByRole("button");
   expect((await last.boundingBox())?.height).toBeGreaterThanOrEqual(44);
   await last.tap();
   // The sheet closes to reveal the canvas.

@@ -4,16 +4,16 @@
  */
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
-import { BadRuns } from "./pages/search.ts";
+import { SearchPanel } from "./pages/search.ts";
 import { axeViolations, PANELS } from "./pages/scan.ts";
 
 /** A search uses all but one core, so it can be slow while another test is running. */
 const LONG_TIMEOUT = { timeout: 90_000 };
 
-async function opened(page: Page): Promise<{ lab: Lab; bad: BadRuns }> {
+async function opened(page: Page): Promise<{ lab: Lab; bad: SearchPanel }> {
   const lab = new Lab(page);
   await lab.open("raft-election");
-  return { lab, bad: new BadRuns(lab) };
+  return { lab, bad: new SearchPanel(lab) };
 }
 
 test("with a rule turned off, the search finds a counterexample that shows why the rule is needed @fast", async ({
@@ -27,11 +27,11 @@ test("with a rule turned off, the search finds a counterexample that shows why t
   await expect(rules).toContainText("Zeebe, 2020");
   await expect(rules).toContainText("A server grants at most one vote in a term");
   await rules.getByRole("button", { name: "See what breaks: one vote per term" }).click();
-  await expect(bad.go).toBeVisible();
+  await expect(bad.searchButton).toBeVisible();
   await lab.openPanel("Settings");
   await expect(rules.getByRole("switch", { name: "one vote per term" })).not.toBeChecked();
   await bad.open();
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.found).toBeVisible(LONG_TIMEOUT);
   await expect(bad.found).toContainText("Guarantee violated: Election Safety");
   const verdict = (await bad.found.locator("p").first().textContent()) ?? "";
@@ -59,7 +59,7 @@ test("with a rule turned off, the search finds a counterexample that shows why t
   await bad.found.getByRole("button", { name: "Back to my run" }).click();
   await expect.poll(async () => (await lab.state()).time).toBe(own.time);
   expect((await lab.state()).seed).toBe(own.seed);
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("a counterexample that's exported as a link or script violates the guarantee again", async ({
@@ -77,7 +77,7 @@ test("a counterexample that's exported as a link or script violates the guarante
     (await lab.state()).verdicts.find(({ name }) => name === "election-safety")?.verdict;
   await lab.run("rule one-vote-per-term off");
   await page.keyboard.press("b");
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.found).toBeVisible(LONG_TIMEOUT);
   await bad.found.getByRole("button", { name: "Copy link" }).click();
   await expect(bad.found).toContainText("Copied. The link opens");
@@ -99,12 +99,12 @@ test("a counterexample that's exported as a link or script violates the guarante
 test("a search that's stopped early keeps its statistics and makes no claims", async ({ page }) => {
   const { bad } = await opened(page);
   await bad.open();
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect.poll(async () => await bad.count("runs"), LONG_TIMEOUT).toBeGreaterThan(3);
   const seen = await bad.count("runs");
   await bad.stop.click();
   await expect(bad.explored).toBeVisible(LONG_TIMEOUT);
-  expect(await bad.runsLookedAt()).toBeGreaterThanOrEqual(seen);
+  expect(await bad.runsExplored()).toBeGreaterThanOrEqual(seen);
   await expect(bad.explored).toContainText("Stopped before finding a counterexample.");
   await expect(bad.panel).not.toContainText(/correct|safe\b|proved/i);
 });
@@ -117,11 +117,11 @@ test("with all rules on, a small search finds nothing and reports what it explor
   await expect(bad.panel).toContainText("All protocol rules are on");
   await bad.set("Strategy", "Time limit", "2");
   await bad.set("Allowed faults", "Crashes", "1");
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.explored).toBeVisible(LONG_TIMEOUT);
   await expect(bad.explored).toContainText("No counterexample was found in 2 s.");
   await expect(bad.explored).toContainText("at most 1 crash,");
-  expect(await bad.runsLookedAt()).toBeGreaterThan(0);
+  expect(await bad.runsExplored()).toBeGreaterThan(0);
   await expect(bad.explored).toContainText("This isn’t a proof");
 });
 
@@ -131,17 +131,17 @@ test("invalid numbers are rejected with a message, and the form keeps its values
   const { bad } = await opened(page);
   await bad.open();
   await bad.set("Allowed faults", "Crashes", "many");
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.panel.getByRole("alert")).toContainText("Crashes: “many” isn’t a whole number");
   await bad.set("Allowed faults", "Crashes", "-2");
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.panel.getByRole("alert")).toContainText("“-2” is not a valid limit");
   await bad.set("Allowed faults", "Crashes", "2");
   await bad.set("Strategy", "Time limit", "0");
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.panel.getByRole("alert")).toContainText("Time limit: “0” isn’t valid");
   await bad.set("Strategy", "Time limit", "1");
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.explored).toContainText("at most 2 crashes", LONG_TIMEOUT);
   await expect(bad.panel.getByRole("alert")).toHaveCount(0);
 });
@@ -155,7 +155,7 @@ test("a search from the current time keeps the earlier interventions in its coun
   await lab.run("crash n5");
   await bad.open();
   await bad.panel.getByRole("radio", { name: "From current time" }).check({ force: true });
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.found).toBeVisible(LONG_TIMEOUT);
   await expect(bad.found.getByRole("listitem").filter({ hasText: "crash n5" })).toHaveCount(1);
   const times = await bad.found.getByRole("listitem").locator("time").allTextContents();
@@ -170,7 +170,7 @@ test("workers share the search, and if one crashes, the page shows a message and
   });
   const { bad } = await opened(page);
   await bad.open();
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.progress).toContainText("3 workers");
   await expect.poll(async () => await bad.count("runs"), LONG_TIMEOUT).toBeGreaterThan(3);
   const searchers = page.workers().filter((worker) => worker.url().includes("search.worker"));
@@ -185,7 +185,7 @@ test("workers share the search, and if one crashes, the page shows a message and
   await expect.poll(async () => await bad.count("runs"), LONG_TIMEOUT).toBeGreaterThan(seen);
   await bad.stop.click();
   await expect(bad.explored).toBeVisible(LONG_TIMEOUT);
-  expect(await bad.runsLookedAt()).toBeGreaterThan(seen);
+  expect(await bad.runsExplored()).toBeGreaterThan(seen);
 });
 
 test("window.netsplit runs the same search and returns plain data", async ({ page }) => {
@@ -213,9 +213,9 @@ test("the keyboard alone can go from the palette to the counterexample's last st
   await page.keyboard.press("Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill("see what breaks: one vote");
   await page.keyboard.press("Enter");
-  await expect(bad.go).toBeVisible();
+  await expect(bad.searchButton).toBeVisible();
   await expect(page.getByRole("heading", { name: "Find a counterexample" })).toBeFocused();
-  for (let i = 0; i < 20 && !(await bad.go.evaluate((e) => e === document.activeElement)); i++)
+  for (let i = 0; i < 20 && !(await bad.searchButton.evaluate((e) => e === document.activeElement)); i++)
     await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await expect(bad.found).toBeVisible(LONG_TIMEOUT);
@@ -238,11 +238,11 @@ test("the search panel has no accessibility violations", async ({ page }) => {
   await expect(page.getByRole("region", { name: "Protocol rules" })).toBeVisible();
   await scan(PANELS);
   await lab.button("See what breaks: one vote per term").click();
-  await expect(bad.go).toBeVisible();
+  await expect(bad.searchButton).toBeVisible();
   await bad.set("Allowed faults", "Crashes", "1");
   await bad.set("Strategy", "Seed", "1");
   await scan();
-  await bad.go.click();
+  await bad.searchButton.click();
   await expect(bad.progress.or(bad.found)).toBeVisible();
   await scan(PANELS);
   await expect(bad.found).toBeVisible(LONG_TIMEOUT);

@@ -40,7 +40,7 @@ test("a copied link replays exactly the same run in a new page and in the CLI @f
   await fresh.ready("raft-election");
   await expect.poll(async () => (await fresh.state()).time).toBe(14_250_000);
   expect((await fresh.state()).hash).toBe(hash);
-  expect(fresh.complaints).toEqual([]);
+  expect(fresh.consoleErrors).toEqual([]);
   await context.close();
   expect(netsplit("replay", address)).toMatchObject({ hash, hashMatches: true });
 });
@@ -150,7 +150,7 @@ test("window.netsplit emits events for frames, alarms, and opened runs", async (
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(10);
-  const told = await page.evaluate(async () => {
+  const received = await page.evaluate(async () => {
     const { netsplit } = window;
     const frames: number[] = [];
     const quit = netsplit.on("frame", (state) => frames.push(state.time));
@@ -179,7 +179,7 @@ test("window.netsplit emits events for frames, alarms, and opened runs", async (
     })();
     return { frames: frames.length, sentence, unknown };
   });
-  expect(told.frames).toBeGreaterThan(3);
-  expect(told.sentence).toMatch(/Election Safety.*n\d and n\d/);
-  expect(told.unknown).toBe("There is no event “framed”; known: frame, alarm, open.");
+  expect(received.frames).toBeGreaterThan(3);
+  expect(received.sentence).toMatch(/Election Safety.*n\d and n\d/);
+  expect(received.unknown).toBe("There is no event “framed”; known: frame, alarm, open.");
 });

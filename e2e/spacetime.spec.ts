@@ -26,7 +26,7 @@ test.describe("the space-time diagram", () => {
     await lab.open("raft-election");
   });
   test.afterEach(() => {
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("shows the run: states as bands, messages as lines, losses where they happened", async ({
@@ -34,23 +34,23 @@ test.describe("the space-time diagram", () => {
   }) => {
     await lab.goTo(2);
     await view.open();
-    expect((await view.sight()).lost).toBe(0);
-    const bands = (await view.sight()).bands;
+    expect((await view.viewport()).lost).toBe(0);
+    const bands = (await view.viewport()).bands;
     expect(bands).toBeGreaterThanOrEqual(6);
     await faults(lab);
-    await expect.poll(async () => (await view.sight()).lost).toBeGreaterThan(3);
-    const sight = await view.sight();
+    await expect.poll(async () => (await view.viewport()).lost).toBeGreaterThan(3);
+    const sight = await view.viewport();
     expect(sight.messages).toBeGreaterThan(40);
     await view.tool("Zoom to fit").click();
-    await expect.poll(async () => (await view.sight()).bands).toBeGreaterThan(bands);
+    await expect.poll(async () => (await view.viewport()).bands).toBeGreaterThan(bands);
     await view.tool("Follow").click();
     await page.evaluate(() => window.netsplit.do("hold all"));
     await lab.goTo(10);
-    await expect.poll(async () => (await view.sight()).held).toBeGreaterThan(0);
+    await expect.poll(async () => (await view.viewport()).held).toBeGreaterThan(0);
     // Branching the run removes the old branch's lines from the diagram.
     await lab.goTo(3);
     await page.evaluate(() => window.netsplit.do("crash n2"));
-    await expect.poll(async () => (await view.sight()).held).toBe(0);
+    await expect.poll(async () => (await view.viewport()).held).toBe(0);
   });
 
   test("shares its playhead with the playback bar, so dragging either one moves both", async ({
@@ -58,8 +58,8 @@ test.describe("the space-time diagram", () => {
   }) => {
     await lab.goTo(6);
     await view.open();
-    const from = await view.gripOf(6);
-    const to = await view.gripOf(2.5);
+    const from = await view.playheadHandleAt(6);
+    const to = await view.playheadHandleAt(2.5);
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move((from.x + to.x) / 2, from.y, { steps: 4 });
@@ -83,31 +83,31 @@ test.describe("the space-time diagram", () => {
     await lab.goTo(12);
     await view.open();
     const { hash } = await lab.state();
-    const before = await view.sight();
-    const body = await view.placeOf(before.from / 1_000_000 + 2, "n4");
+    const before = await view.viewport();
+    const body = await view.pointAt(before.from / 1_000_000 + 2, "n4");
     await page.mouse.move(body.x, body.y + 13);
     await page.mouse.down();
     await page.mouse.move(body.x + 150, body.y + 13, { steps: 5 });
     await page.mouse.up();
-    await expect.poll(async () => (await view.sight()).from).toBeLessThan(before.from);
+    await expect.poll(async () => (await view.viewport()).from).toBeLessThan(before.from);
     await expect(view.tool("Follow")).toHaveAttribute("aria-pressed", "false");
     await page.mouse.wheel(0, 200);
-    await expect.poll(async () => (await view.sight()).span).toBeGreaterThan(before.span);
-    const wide = (await view.sight()).span;
+    await expect.poll(async () => (await view.viewport()).span).toBeGreaterThan(before.span);
+    const wide = (await view.viewport()).span;
     await view.tool("Zoom in").click();
-    await expect.poll(async () => (await view.sight()).span).toBeLessThan(wide);
+    await expect.poll(async () => (await view.viewport()).span).toBeLessThan(wide);
     await view.tool("Zoom to fit").click();
-    await expect.poll(async () => (await view.sight()).from).toBe(0);
-    const all = (await view.sight()).span;
+    await expect.poll(async () => (await view.viewport()).from).toBe(0);
+    const all = (await view.viewport()).span;
     expect(all).toBeGreaterThanOrEqual(12_000_000);
     await view.line("n1").focus();
     await page.keyboard.press("+");
-    await expect.poll(async () => (await view.sight()).span).toBeLessThan(all);
-    const { from } = await view.sight();
+    await expect.poll(async () => (await view.viewport()).span).toBeLessThan(all);
+    const { from } = await view.viewport();
     await page.keyboard.press("Shift+ArrowLeft");
-    await expect.poll(async () => (await view.sight()).from).toBeLessThan(from);
+    await expect.poll(async () => (await view.viewport()).from).toBeLessThan(from);
     await page.keyboard.press("0");
-    await expect.poll(async () => (await view.sight()).span).toBe(all);
+    await expect.poll(async () => (await view.viewport()).span).toBe(all);
     expect((await lab.state()).hash).toBe(hash);
     expect((await lab.state()).time).toBe(12_000_000);
   });
@@ -115,15 +115,15 @@ test.describe("the space-time diagram", () => {
   test("keeps the playhead in view", async () => {
     await lab.goTo(1);
     await view.open();
-    const { from } = await view.sight();
+    const { from } = await view.viewport();
     await lab.goTo(20);
-    await expect.poll(async () => (await view.sight()).from).toBeGreaterThan(from);
+    await expect.poll(async () => (await view.viewport()).from).toBeGreaterThan(from);
     const { time } = await lab.state();
-    const sight = await view.sight();
+    const sight = await view.viewport();
     expect(time).toBeGreaterThanOrEqual(sight.from);
     expect(time).toBeLessThanOrEqual(sight.from + sight.span);
     await lab.goTo(2);
-    await expect.poll(async () => (await view.sight()).from).toBeLessThanOrEqual(2_000_000);
+    await expect.poll(async () => (await view.viewport()).from).toBeLessThanOrEqual(2_000_000);
   });
 
   test("highlights and describes an event's causal cone: what happened before, after, and concurrently", async ({
@@ -137,26 +137,26 @@ test.describe("the space-time diagram", () => {
     expect(name).toMatch(/^(n\d|c\d), .+, at \d+\.\d{3} s$/);
     const id = Number(await view.event.getAttribute("data-event"));
     await page.keyboard.press("Enter");
-    await expect(view.sentence).toHaveText(
+    await expect(view.eventDescription).toHaveText(
       /: \d+ events? happened before, .+ happened after, .+ concurrent\.$/,
     );
     // The event log shows the same selection.
     await lab.tab("Event log").click();
     await expect(page.locator('[data-selected="true"]')).toBeVisible();
     await lab.tab("Space").click();
-    await expect(view.sentence).toContainText("happened before");
+    await expect(view.eventDescription).toContainText("happened before");
     // Clicking the event's position in the diagram selects the same event.
     await page.keyboard.press("Escape");
-    await expect(view.sentence).toContainText("Select an event");
+    await expect(view.eventDescription).toContainText("Select an event");
     await view.enter();
     expect(Number(await view.event.getAttribute("data-event"))).toBe(id);
     for (let i = 0; i < 3; i++) await page.keyboard.press("ArrowLeft");
     const at = (await view.event.boundingBox())!;
     const chosen = (await view.event.getAttribute("aria-label"))!;
     await page.mouse.click(at.x + at.width / 2, at.y + at.height / 2);
-    await expect(view.sentence).toContainText("happened before");
+    await expect(view.eventDescription).toContainText("happened before");
     const node = chosen.slice(0, 2);
-    await expect(view.sentence).toContainText(node);
+    await expect(view.eventDescription).toContainText(node);
   });
 
   test("supports keyboard navigation along a timeline, between timelines, to a cause, and to an event's time", async ({
@@ -194,7 +194,7 @@ test.describe("the space-time diagram", () => {
   test("hovering over an item in one view highlights it in the others", async ({ page }) => {
     await faults(lab);
     await view.open();
-    const stage = lab.stage.locator("canvas");
+    const stage = lab.canvas.locator("canvas");
     const drawn = async () => Number(await stage.getAttribute("data-draws"));
     const before = await drawn();
     await view.line("n3").hover();
@@ -254,7 +254,7 @@ test("a highlighted causal cone has no accessibility violations", async ({ page 
   await view.open();
   await view.enter();
   await page.keyboard.press("Enter");
-  await expect(view.sentence).toContainText("happened before");
+  await expect(view.eventDescription).toContainText("happened before");
   const within = 'section[aria-label="Other views of the run"]';
   expect(await axeViolations(page, { within })).toEqual([]);
 });

@@ -12,7 +12,7 @@ test("links can be stalled with the cut tool, the menu, or the list, and their m
 
   await page.keyboard.press("x");
   await page.getByRole("switch", { name: "TCP mode (delay instead of drop)" }).click();
-  const { x, y } = await lab.placeOf(link("n3 to n4"));
+  const { x, y } = await lab.centerOf(link("n3 to n4"));
   await page.mouse.click(x, y);
   await expect(link("n3 to n4")).toHaveAccessibleName(/stalled/);
 
@@ -32,5 +32,5 @@ test("links can be stalled with the cut tool, the menu, or the list, and their m
   await page.keyboard.press("p");
   await page.getByRole("button", { name: "Split brain" }).click();
   await expect.poll(async () => lab.script()).toMatch(/at 13.5s +stall n\d.* \| /);
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });

@@ -25,7 +25,7 @@ test.describe("state tables", () => {
     await expect(row.getByText(/entry 1, term \d+/).first()).toBeAttached();
     await lab.button("Step back").click();
     await expect(row.getByText(/just changed, was: (leader|follower)/)).toBeHidden();
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   test("highlight a node on the canvas, and vice versa", async ({ page }) => {
@@ -76,7 +76,7 @@ test("a state machine can be tested in isolation by firing timers and delivering
   await expect(bench.getByRole("status")).toContainText("is in leader");
   await press(/^Restart/);
   await expect(bench.getByRole("status")).toContainText("is in follower");
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("a lesson's deep dive has its own page, with deep links into prepared runs", async ({
@@ -114,7 +114,7 @@ test.describe("export", () => {
     expect(png.suggestedFilename()).toBe("raft-election-1-at-6s.png");
     expect((await readFile(await png.path())).subarray(1, 4).toString()).toBe("PNG");
     expect((await readFile(await png.path())).readUInt32BE(16)).toBe(
-      2 * (await lab.stage.evaluate(({ clientWidth }) => clientWidth)),
+      2 * (await lab.canvas.evaluate(({ clientWidth }) => clientWidth)),
     );
 
     const svg = await textOf(await taken(page, /^Image \(SVG\)/));
@@ -141,7 +141,7 @@ test.describe("export", () => {
 
     const log = await textOf(await taken(page, /^Trace \(ShiViz\)/));
     expect(log).toMatch(/^\n\n(.*\n\S+ \{.*\}\n)+$/);
-    expect(lab.complaints).toEqual([]);
+    expect(lab.consoleErrors).toEqual([]);
   });
 
   for (const [format, signature] of [
@@ -222,7 +222,7 @@ test("charts compare a run's measurements with published values, if the lesson h
   await lab.open("cap");
   await expect(lab.tab("Charts")).toHaveCount(0);
   await expect(lab.tab("Event log")).toHaveAttribute("aria-selected", "true");
-  expect(lab.complaints).toEqual([]);
+  expect(lab.consoleErrors).toEqual([]);
 });
 
 test("an invalid setting is rejected with a reason and keeps its old value", async ({ page }) => {
@@ -251,7 +251,7 @@ test("“Why?” on a check names the rule, even when no alert is showing", asyn
   const lab = new Lab(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/paxos?scene=1.3");
-  await new Reader(page).rests(
+  await new Reader(page).waitForBeat(
     "fig arrives late. All three accept that as well, so fig is chosen, too.",
   );
   await page.getByText("Lab", { exact: true }).click();

@@ -19,12 +19,12 @@ for (const lesson of ["cap", "raft-election"]) {
         await lab.goTo(6);
         await page.evaluate(() => window.netsplit.do("partition n1 n2 | n3 n4 n5"));
         await lab.goTo(9.4);
-        for (const place of [
+        for (const region of [
           page.getByRole("group", { name: "Canvas", exact: true }),
           page.getByRole("region", { name: "Playback controls" }),
           lab.rightNow.getByRole("heading", { level: 3 }),
         ]) {
-          await expect(place).toBeInViewport();
+          await expect(region).toBeInViewport();
         }
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
           width,
@@ -50,7 +50,7 @@ for (const lesson of ["cap", "raft-election"]) {
         await page.screenshot({
           path: `test-results/looks/${lesson}-${screen}-${colorScheme}.png`,
         });
-        expect(lab.complaints).toEqual([]);
+        expect(lab.consoleErrors).toEqual([]);
       });
     }
   }

@@ -23,7 +23,7 @@ export async function expectPhoneFirstScreen(lab: Lab): Promise<void> {
   await page.setViewportSize({ width: 360, height: 640 });
   await expect(page.getByRole("button", { name: "Present" })).toHaveCount(0);
   const essentials = [
-    lab.stage,
+    lab.canvas,
     page.locator("[data-main-setting]"),
     page.locator("[data-gesture-hint]"),
     lab.metrics.locator("dd").first(),

@@ -5,14 +5,14 @@ import type { PageState } from "../../src/ui/app/page-object.ts";
 const SECOND = 1_000_000;
 
 /** A point in client coordinates. */
-export interface Place {
+export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
 export class Lab {
   /** The console errors, console warnings, and uncaught exceptions that the page has produced. */
-  readonly complaints: string[] = [];
+  readonly consoleErrors: string[] = [];
 
   /** @param offline Whether to allow the service worker. It caches two megabytes, which most tests don't need. */
   constructor(
@@ -26,9 +26,9 @@ export class Lab {
     }
     page.on("console", (message) => {
       if (message.type() === "error" || message.type() === "warning")
-        this.complaints.push(message.text());
+        this.consoleErrors.push(message.text());
     });
-    page.on("pageerror", (error) => this.complaints.push(error.message));
+    page.on("pageerror", (error) => this.consoleErrors.push(error.message));
   }
 
   /** Opens a lesson's lab and pauses it at time 0, so that the test doesn't depend on the machine's speed. */
@@ -119,7 +119,7 @@ export class Lab {
 
   /** Draws a line from the top of the canvas to its bottom, between two groups of nodes. */
   async drawPartition(left: readonly string[], right: readonly string[]): Promise<void> {
-    const stage = await boxOf(this.stage);
+    const stage = await boxOf(this.canvas);
     const boxes = (ids: readonly string[]) => Promise.all(ids.map((id) => boxOf(this.node(id))));
     const x =
       (Math.max(...(await boxes(left)).map((box) => box.x + box.width)) +
@@ -133,7 +133,7 @@ export class Lab {
   }
 
   /** Returns the center of an element on the canvas, in client coordinates. */
-  async placeOf(locator: Locator): Promise<Place> {
+  async centerOf(locator: Locator): Promise<Point> {
     const box = await boxOf(locator);
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   }
@@ -142,43 +142,43 @@ export class Lab {
    * Returns a point relative to a message: `forward` pixels along its link (negative for backward) and `right` pixels
    * to its right.
    */
-  async beside(id: number, forward: number, right: number): Promise<Place> {
+  async pointNearMessage(id: number, forward: number, right: number): Promise<Point> {
     const name = (await this.message(id).getAttribute("aria-label")) ?? "";
     const [, from = "", to = ""] = / from (\S+) to (\w+)/.exec(name) ?? [];
-    const [a, b] = [await this.placeOf(this.node(from)), await this.placeOf(this.node(to))];
-    const here = await this.placeOf(this.message(id));
+    const [a, b] = [await this.centerOf(this.node(from)), await this.centerOf(this.node(to))];
+    const here = await this.centerOf(this.message(id));
     const length = Math.hypot(b.x - a.x, b.y - a.y);
     const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
     return { x: here.x + dx * forward - dy * right, y: here.y + dy * forward + dx * right };
   }
 
   /** Returns the point on a message's link that is `pixels` short of its receiver. */
-  async before(id: number, pixels: number): Promise<Place> {
+  async pointBeforeReceiver(id: number, pixels: number): Promise<Point> {
     const name = (await this.message(id).getAttribute("aria-label")) ?? "";
     const [, to = ""] = / to (\w+)/.exec(name) ?? [];
-    const here = await this.placeOf(this.message(id));
+    const here = await this.centerOf(this.message(id));
     const { x, y, width } = await boxOf(this.node(to));
     const middle = { x: x + width / 2, y: y + width / 2 };
     const distance = Math.hypot(middle.x - here.x, middle.y - here.y) - width / 2;
-    return await this.beside(id, distance - pixels, 0);
+    return await this.pointNearMessage(id, distance - pixels, 0);
   }
 
   /** Drags a message to a point and releases it. Returns the action that the canvas previewed just before the release. */
-  async drag(id: number, to: Place, key?: "Alt" | "Control"): Promise<string> {
+  async drag(id: number, to: Point, key?: "Alt" | "Control"): Promise<string> {
     const { mouse, keyboard } = this.page;
-    const from = await this.placeOf(this.message(id));
+    const from = await this.centerOf(this.message(id));
     await mouse.move(from.x, from.y);
     await mouse.down();
     await mouse.move((from.x + to.x) / 2, (from.y + to.y) / 2, { steps: 3 });
     await mouse.move(to.x, to.y, { steps: 3 });
     if (key) await keyboard.down(key);
-    const intent = await this.stage.getAttribute("data-hand");
+    const intent = await this.canvas.getAttribute("data-hand");
     await mouse.up();
     if (key) await keyboard.up(key);
     return intent ?? "";
   }
 
-  get stage(): Locator {
+  get canvas(): Locator {
     return this.page.getByRole("group", { name: "Canvas", exact: true });
   }
 
@@ -188,8 +188,8 @@ export class Lab {
     await this.page.keyboard.press("Enter");
     const pane = this.page.getByRole("region", { name: "Inspector" });
     await expect(pane).toContainText(`m${id}`);
-    const told = await pane.locator("dl > div", { hasText: "arrives" }).locator("dd").textContent();
-    return Number.parseFloat(told ?? "");
+    const arrivalText = await pane.locator("dl > div", { hasText: "arrives" }).locator("dd").textContent();
+    return Number.parseFloat(arrivalText ?? "");
   }
 
   /** Returns the run's script up to the current time, as shown in the share dialog. */
@@ -211,7 +211,7 @@ export class Lab {
   }
 
   /** Chooses a value of the main setting. */
-  async turn(value: string): Promise<void> {
+  async chooseMainSetting(value: string): Promise<void> {
     const radio = this.page.locator("[data-main-setting]").getByRole("radio", { name: value });
     await radio.check();
     await expect(radio).toBeChecked();

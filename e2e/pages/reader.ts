@@ -27,7 +27,7 @@ export class Reader {
   }
 
   /** Waits for the beat with this caption to finish playing, and returns the run's time and hash. */
-  async rests(caption: string): Promise<Pick<PageState, "time" | "hash">> {
+  async waitForBeat(caption: string): Promise<Pick<PageState, "time" | "hash">> {
     await expect(this.caption).toHaveText(caption);
     await expect(this.caption).toHaveAttribute("aria-busy", "false");
     const { time, hash, playing } = await this.page.evaluate(() => window.netsplit.state());
@@ -36,7 +36,7 @@ export class Reader {
   }
 
   /** Returns the sorted IDs of the nodes on the canvas. */
-  async cast(): Promise<string[]> {
+  async nodeIds(): Promise<string[]> {
     const ids = await this.page
       .locator("[data-node]")
       .evaluateAll((all) => all.map((one) => (one as HTMLElement).dataset["node"]!));

@@ -2,7 +2,7 @@
 import { expect, type Locator } from "@playwright/test";
 import type { Lab } from "./lab.ts";
 
-export class BadRuns {
+export class SearchPanel {
   constructor(private readonly lab: Lab) {}
 
   get panel(): Locator {
@@ -21,7 +21,7 @@ export class BadRuns {
     return this.panel.getByRole("region", { name: "Progress" });
   }
 
-  get go(): Locator {
+  get searchButton(): Locator {
     return this.panel.getByRole("button", { name: "Search", exact: true });
   }
 
@@ -32,7 +32,7 @@ export class BadRuns {
   /** Opens the Counterexamples panel under “More tools.” */
   async open(): Promise<void> {
     await this.lab.openPanel("Counterexamples");
-    await expect(this.go).toBeVisible();
+    await expect(this.searchButton).toBeVisible();
   }
 
   /** Fills in a numeric field, expanding its section of the form if needed. */
@@ -52,7 +52,7 @@ export class BadRuns {
   }
 
   /** Returns the number of runs that the finished search explored. */
-  async runsLookedAt(): Promise<number> {
+  async runsExplored(): Promise<number> {
     const text = (await this.explored.textContent()) ?? "";
     return Number((/Explored ([\d,]+) runs?/.exec(text)?.[1] ?? "0").replaceAll(",", ""));
   }

@@ -5,7 +5,7 @@ import type { Lab } from "./lab.ts";
 const SECOND = 1_000_000;
 
 /** The diagram's visible time range and the number of items drawn in it, from its data attributes. */
-export interface Sight {
+export interface Viewport {
   /** The start of the visible range, in simulated µs. */
   readonly from: number;
   readonly span: number;
@@ -31,7 +31,7 @@ export class SpacetimeView {
   }
 
   /** The diagram's description of the selected event. */
-  get sentence(): Locator {
+  get eventDescription(): Locator {
     return this.page.getByRole("status").filter({ hasText: /happened before|Select an event/ });
   }
 
@@ -57,16 +57,16 @@ export class SpacetimeView {
     await expect(this.canvas).toBeVisible();
   }
 
-  async sight(): Promise<Sight> {
+  async viewport(): Promise<Viewport> {
     const data: Readonly<Record<string, string | undefined>> = await this.canvas.evaluate(
       (canvas: HTMLElement) => Object.fromEntries(Object.entries(canvas.dataset)),
     );
     const names = ["from", "span", "bands", "messages", "lost", "held"] as const;
-    return Object.fromEntries(names.map((name) => [name, Number(data[name])])) as unknown as Sight;
+    return Object.fromEntries(names.map((name) => [name, Number(data[name])])) as unknown as Viewport;
   }
 
   /** Returns the page coordinates of a simulated time on a node's timeline. */
-  async placeOf(seconds: number, node: string): Promise<{ x: number; y: number }> {
+  async pointAt(seconds: number, node: string): Promise<{ x: number; y: number }> {
     const x = await this.canvas.evaluate((canvas: HTMLElement, time) => {
       const [from, span, left, right] = ["from", "span", "left", "right"].map((name) =>
         Number(canvas.dataset[name]),
@@ -78,9 +78,9 @@ export class SpacetimeView {
   }
 
   /** Returns the page coordinates of the playhead's handle on the time axis, when the playhead is at `seconds`. */
-  async gripOf(seconds: number): Promise<{ x: number; y: number }> {
+  async playheadHandleAt(seconds: number): Promise<{ x: number; y: number }> {
     const box = (await this.canvas.boundingBox())!;
-    const { x } = await this.placeOf(seconds, "n1");
+    const { x } = await this.pointAt(seconds, "n1");
     return { x, y: box.y + box.height - 14 };
   }
 

@@ -9,10 +9,10 @@ export class HistoryError extends Error {
 
   constructor(
     readonly line: number,
-    readonly sentence: string,
+    readonly reason: string,
     /** Parse options that would make the file acceptable. */
     readonly remedy?: ParseOptions,
   ) {
-    super(line > 0 ? `line ${line}: ${sentence}` : sentence);
+    super(line > 0 ? `line ${line}: ${reason}` : reason);
   }
 }

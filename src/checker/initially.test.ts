@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { check } from "./offline/check.ts";
 import { readHistory } from "./formats/read-history.ts";
-import { fitModel } from "./models/for-history.ts";
+import { validateHistory } from "./models/for-history.ts";
 import { modelNamed } from "./models/index.ts";
 import type { HistoryOperation } from "./operation.ts";
 import { smallHistory } from "./testing/histories.ts";
@@ -90,7 +90,7 @@ function checked(consistency: Consistency, before: object, ...operations: readon
   }));
   const { history } = readHistory(JSON.stringify(items));
   const model = modelNamed(history.model!)!;
-  fitModel(history, model);
+  validateHistory(history, model);
   return check(history, { model, consistency }).answer;
 }
 

@@ -7,15 +7,15 @@
  * Returns a canonical string that is the same for two values if and only if they are equal. The format is JSON with
  * sorted object keys.
  */
-export function textOf(value: unknown): string {
+export function canonicalString(value: unknown): string {
   if (value === undefined) return "undefined";
   if (value === null || typeof value === "number") return String(value);
   if (typeof value !== "object") return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${value.map(textOf).join(",")}]`;
+  if (Array.isArray(value)) return `[${value.map(canonicalString).join(",")}]`;
   const fields = value as Readonly<Record<string, unknown>>;
   return `{${Object.keys(fields)
     .sort()
-    .map((name) => `${JSON.stringify(name)}:${textOf(fields[name])}`)
+    .map((name) => `${JSON.stringify(name)}:${canonicalString(fields[name])}`)
     .join(",")}}`;
 }
 
@@ -24,7 +24,7 @@ export function equal(a: unknown, b: unknown): boolean {
   if (a === null || b === null || typeof a !== "object" || typeof b !== "object") return false;
   if (Array.isArray(a) && Array.isArray(b))
     return a.length === b.length && a.every((item, i) => equal(item, b[i]));
-  return textOf(a) === textOf(b);
+  return canonicalString(a) === canonicalString(b);
 }
 
 export function isMap(value: unknown): value is Readonly<Record<string, unknown>> {

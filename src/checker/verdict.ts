@@ -85,7 +85,7 @@ export interface Arrow {
 export interface Budget {
   /** The maximum number of states to explore. */
   readonly states: number;
-  /** The maximum bytes that a search may use for visited states, by its own estimate. Defaults to {@link MEMORY}. */
+  /** The maximum bytes that a search may use for visited states, by its own estimate. Defaults to {@link DEFAULT_MEMORY_LIMIT}. */
   readonly memory?: number;
   /** Polled periodically. Returning true cancels the search, which then answers `unknown`. */
   stop?(): boolean;
@@ -94,7 +94,7 @@ export interface Budget {
 }
 
 /** The default memory limit in bytes. It keeps the process under 1 GB, including the history and garbage. */
-export const MEMORY = 256_000_000;
+export const DEFAULT_MEMORY_LIMIT = 256_000_000;
 
 /** The default budget, which is enough for any history small enough for a person to read. */
 export const DEFAULT_BUDGET: Budget = { states: 20_000_000 };

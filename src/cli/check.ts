@@ -1,15 +1,15 @@
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { CHECKERS, check, usualQuestion } from "../checker/offline/check.ts";
-import { LARGEST, type ReadHistory } from "../checker/formats/read-history.ts";
+import { CHECKERS, check, defaultConsistency } from "../checker/offline/check.ts";
+import { MAX_HISTORY_LENGTH, type ReadHistory } from "../checker/formats/read-history.ts";
 import { HistoryError } from "../checker/history-error.ts";
-import { fitModel } from "../checker/models/for-history.ts";
+import { validateHistory } from "../checker/models/for-history.ts";
 import type { HistoryOperation } from "../checker/operation.ts";
 import type { ParseOptions } from "../checker/parse-options.ts";
 import { reportOf } from "../checker/report/page.ts";
 import { suggestionFor } from "../checker/offline/suggestion.ts";
 import { describeWithOutcome } from "../checker/describe.ts";
-import { MEMORY, type Answer, type Consistency } from "../checker/verdict.ts";
+import { DEFAULT_MEMORY_LIMIT, type Answer, type Consistency } from "../checker/verdict.ts";
 import { SECOND } from "../sim/time.ts";
 import { unknownWord } from "../sim/suggest.ts";
 import { readHistoryOrRecording } from "../recordings/history.ts";
@@ -89,15 +89,15 @@ export function checkCommand(file: string, options: CheckOptions): CommandResult
   const text = readText(file);
   const parsed = parseHistory(text, parseOptions);
   const { history, model } = parsed;
-  fitModel(history, model);
+  validateHistory(history, model);
   const start = performance.now();
   const deadline = start + (options.budget ?? DEFAULT_BUDGET) / 1000;
   const budget = {
     states: Infinity,
-    memory: options.memory === undefined ? MEMORY : options.memory * MEGABYTE,
+    memory: options.memory === undefined ? DEFAULT_MEMORY_LIMIT : options.memory * MEGABYTE,
     stop: () => performance.now() > deadline,
   };
-  const verdict = check(history, { model, consistency: requested ?? usualQuestion(model), budget });
+  const verdict = check(history, { model, consistency: requested ?? defaultConsistency(model), budget });
   const { evidence, last, cycle, witness, anomaly } = verdict;
   const suggestion = suggestionFor(history, model, verdict, budget);
   const { html } = options;
@@ -199,12 +199,12 @@ function parseHistory(text: string, parseOptions: ParseOptions): ReadHistory {
 /** Reads a file or standard input, and decompresses it if it is gzipped. */
 function readText(file: string): string {
   const size = file === "-" ? 0 : tryTo(`read ${file}`, () => statSync(file).size);
-  if (size > LARGEST) throw new UsageError(`${file} is ${size} bytes; the limit is ${LARGEST}`);
+  if (size > MAX_HISTORY_LENGTH) throw new UsageError(`${file} is ${size} bytes; the limit is ${MAX_HISTORY_LENGTH}`);
   const bytes = tryTo(`read ${file}`, () => readFileSync(file === "-" ? 0 : file));
   const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
   return String(
     isGzip
-      ? tryTo(`decompress ${file}`, () => gunzipSync(bytes, { maxOutputLength: LARGEST }))
+      ? tryTo(`decompress ${file}`, () => gunzipSync(bytes, { maxOutputLength: MAX_HISTORY_LENGTH }))
       : bytes,
   );
 }

@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { checkClaims, type CheckedClaim } from "../sdk/teaching/claims.ts";
 import { scenarioOf, ScriptError } from "../sim/script.ts";
-import { checkTwin } from "../recordings/measure.ts";
-import { LARGEST, readRecording } from "../recordings/read.ts";
+import { checkCounterpart } from "../recordings/measure.ts";
+import { MAX_FILE_LENGTH, readRecording } from "../recordings/read.ts";
 import { playable } from "../recordings/scenario.ts";
 import { EXIT, type CommandResult } from "./command.ts";
 import { scenarioNamed } from "./lessons.ts";
@@ -47,7 +47,7 @@ export async function claimsCommand(paths: readonly string[]): Promise<CommandRe
 function checkFile(file: string, text: string, scenario: LessonScenario): CheckedClaim[] {
   const recording = file.replace(/\.txt$/, ".jsonl");
   if (recording === file || !existsSync(recording)) return checkClaims(scenario, text);
-  return checkTwin(text, scenario, playable(readRecording(readScriptFile(recording, LARGEST))));
+  return checkCounterpart(text, scenario, playable(readRecording(readScriptFile(recording, MAX_FILE_LENGTH))));
 }
 
 function claimToJson(checked: CheckedClaim): ClaimJson {

@@ -1,4 +1,4 @@
-import { lessonOf, lessons } from "../lessons/catalog/lessons.ts";
+import { findLesson, lessons } from "../lessons/catalog/lessons.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { unknownWord } from "../sim/suggest.ts";
 import { UsageError } from "./usage.ts";
@@ -41,7 +41,7 @@ export interface LessonJson {
 export async function listLessons(): Promise<LessonJson[]> {
   const rows = lessons.map(async ({ id }): Promise<LessonJson> => {
     const scenario = await scenarioNamed(id);
-    const { title = id, chapter = "" } = lessonOf(id) ?? {};
+    const { title = id, chapter = "" } = findLesson(id) ?? {};
     return {
       id,
       title,

@@ -8,7 +8,7 @@ import { scriptSchemaOf, type ScriptSchema } from "../sim/script-schema.ts";
 import { unknownWord } from "../sim/suggest.ts";
 import { playsRecording } from "../recordings/kinds.ts";
 import { openRecording } from "../recordings/open.ts";
-import { LARGEST } from "../recordings/read.ts";
+import { MAX_FILE_LENGTH } from "../recordings/read.ts";
 import { recordingOfTrace } from "../recordings/traces.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { EXIT, type CommandResult } from "./command.ts";
@@ -64,7 +64,7 @@ export async function replayCommand(
   source: string,
   options: DetailOptions,
 ): Promise<CommandResult<ReplayJson>> {
-  const text = readScript(source, LARGEST);
+  const text = readScript(source, MAX_FILE_LENGTH);
   const recording = playsRecording(text)
     ? text
     : scenarioOf(text) === null && recordingOfTrace(text);

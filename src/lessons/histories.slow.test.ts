@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { SECOND, type LessonScenario, type Micros } from "#sdk";
 import { check } from "../checker/offline/check.ts";
 import { readHistory } from "../checker/formats/read-history.ts";
-import { fitModel } from "../checker/models/for-history.ts";
+import { validateHistory } from "../checker/models/for-history.ts";
 import { modelNamed } from "../checker/models/index.ts";
 import { historyIn } from "../checker/run-operations.ts";
 import { emptyScript, type TimedIntervention } from "../sim/intervention.ts";
@@ -56,7 +56,7 @@ function answerOf(
   run.seek(time);
   const { history } = readHistory(JSON.stringify(historyIn(run)));
   const model = modelNamed(history.model!)!;
-  fitModel(history, model);
+  validateHistory(history, model);
   return check(history, { model }).answer;
 }
 

@@ -7,10 +7,10 @@ import type { Script } from "../sim/intervention.ts";
 import { parseScript } from "../sim/script.ts";
 import { isCut } from "../recordings/faults.ts";
 import { readHistoryOrRecording } from "../recordings/history.ts";
-import { checkTwin } from "../recordings/measure.ts";
+import { checkCounterpart } from "../recordings/measure.ts";
 import { readRecording } from "../recordings/read.ts";
 import { playable } from "../recordings/scenario.ts";
-import { readTwin } from "../recordings/simulated-counterpart.ts";
+import { readCounterpart } from "../recordings/simulated-counterpart.ts";
 
 const scenarios = import.meta.glob<LessonScenario>("./*/scenario.ts", { import: "scenario" });
 const files = import.meta.glob<string>("./*/recordings/*", {
@@ -52,14 +52,14 @@ describe.each(names)("%s", (name) => {
 
   test("has a simulated counterpart with the same faults, and all of its claims hold", async () => {
     const recording = playable(readRecording(text));
-    const script = parseScript(readTwin(counterpartText).script);
+    const script = parseScript(readCounterpart(counterpartText).script);
     expect(faultsOf(script)).toEqual(faultsOf(recording.script));
     const lesson = await scenarios[`./${script.scenario}/scenario.ts`]!();
-    expect(checkTwin(counterpartText, lesson, recording).filter(({ holds }) => !holds)).toEqual([]);
+    expect(checkCounterpart(counterpartText, lesson, recording).filter(({ holds }) => !holds)).toEqual([]);
   });
 
   test("appears in docs/recordings.md with its table and verdict", () => {
-    const { rows } = readTwin(counterpartText);
+    const { rows } = readCounterpart(counterpartText);
     expect(rows.length).toBeGreaterThan(0);
     const table = rows.map(
       ({ what, real, simulated }) => `| ${what} | ${real.text} | ${simulated.text} |`,

@@ -1,5 +1,5 @@
 import type { Intervention } from "../sim/intervention.ts";
-import type { Disturbance } from "../sdk/recorded.ts";
+import type { RecordedFault } from "../sdk/recorded.ts";
 import { formatIntervention } from "../sim/script-text.ts";
 import type { Recording } from "./recording.ts";
 
@@ -8,9 +8,9 @@ export function isCut(what: Intervention): boolean {
 }
 
 /** Returns each fault with its start and end times. Faults that begin almost together and end together are merged. */
-export function listFaults({ entries }: Recording): Disturbance[] {
+export function listFaults({ entries }: Recording): RecordedFault[] {
   const steps = entries.filter((entry) => entry.kind === "intervention");
-  const found: Disturbance[] = [];
+  const found: RecordedFault[] = [];
   steps.forEach(({ time: from, what }, i) => {
     if (!isCut(what) && what.type !== "crash" && what.type !== "pause") return;
     const to = steps.slice(i + 1).find((later) => undoes(later.what, what))?.time ?? null;

@@ -11,29 +11,29 @@
  */
 import { operationsIn } from "../checker/run-operations.ts";
 import { elementsOf } from "../checker/models/set.ts";
-import { textOf } from "../checker/value.ts";
+import { canonicalString } from "../checker/value.ts";
 import { formatEvent } from "../sdk/view/run-text.ts";
 import { Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript, ScriptError } from "../sim/script.ts";
-import { checkClaims, tells, type CheckedClaim } from "../sdk/teaching/claims.ts";
+import { checkClaims, matchesClaim, type CheckedClaim } from "../sdk/teaching/claims.ts";
 import { SECOND, type Micros } from "../sim/time.ts";
 import { scriptSchemaOf } from "../sim/script-schema.ts";
 import { numeral } from "../sim/text/plural.ts";
 import type { Playable } from "./scenario.ts";
-import { readTwin, type Cell } from "./simulated-counterpart.ts";
+import { readCounterpart, type Cell } from "./simulated-counterpart.ts";
 
 /**
  * Checks a simulated counterpart's claims, and checks each table cell against the real or simulated run. The simulation
  * plays for as long as the recording lasts.
  * @throws ScriptError
  */
-export function checkTwin(
+export function checkCounterpart(
   text: string,
   lesson: LessonScenario,
   recording: Playable,
 ): CheckedClaim[] {
-  const { script, rows } = readTwin(text);
+  const { script, rows } = readCounterpart(text);
   const { duration } = recording.scenario.recorded.facts;
   const real = new Measured(new Run(recording.scenario, recording.script), duration);
   const simulated = new Measured(
@@ -110,11 +110,11 @@ class Measured {
       ({ operation, returned }) =>
         operation.f === "add" &&
         returned! <= (read?.called ?? 0) &&
-        !found.has(textOf(operation.value)),
+        !found.has(canonicalString(operation.value)),
     ).length;
   }
 }
 
 function names(event: string, line: string): boolean {
-  return event.split(" or ").some((words) => tells(line, words));
+  return event.split(" or ").some((words) => matchesClaim(line, words));
 }

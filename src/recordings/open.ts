@@ -17,7 +17,7 @@ import { isRecordingFile } from "./kinds.ts";
 import { readRecording } from "./read.ts";
 import { RecordingError } from "./recording.ts";
 import { playable, type Playable } from "./scenario.ts";
-import { differencesIn, readTwin } from "./simulated-counterpart.ts";
+import { differencesIn, readCounterpart } from "./simulated-counterpart.ts";
 
 /** Lazy loaders for recordings and their simulated counterparts, by path: `/src/lessons/cap/recordings/galera.jsonl`. */
 export type RecordingLoaders = Readonly<Record<string, () => Promise<string>>>;
@@ -80,7 +80,7 @@ async function loadNamedRecording(source: string, loaders: RecordingLoaders) {
   ]).catch(() => {
     throw new ScriptError(0, "this recording couldn’t be loaded");
   });
-  const counterpart = counterpartFile === undefined ? null : readTwin(counterpartFile);
+  const counterpart = counterpartFile === undefined ? null : readCounterpart(counterpartFile);
   const differences = counterpart && differencesIn(counterpart);
   return {
     ...playable(readRecording(file), { lesson, differences }),

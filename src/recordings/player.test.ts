@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../checker/offline/check.ts";
 import { historyIn } from "../checker/run-operations.ts";
-import { formatEvent, standingIn } from "../sdk/view/run-text.ts";
+import { formatEvent, summarizeWorld } from "../sdk/view/run-text.ts";
 import { Run } from "../sim/run.ts";
 import { stateHash } from "../sim/testing/state-hash.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
@@ -57,7 +57,7 @@ describe("playing a recording", () => {
     const run = runOf();
     const visibleAt = (time: number) => {
       run.seek(time);
-      return standingIn(run.world, run.scenario).messages.map((text) =>
+      return summarizeWorld(run.world, run.scenario).messages.map((text) =>
         text.replace(/ \(.*\)/, ""),
       );
     };

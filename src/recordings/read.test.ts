@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { LARGEST, MAX_LINES, readRecording } from "./read.ts";
+import { MAX_FILE_LENGTH, MAX_LINES, readRecording } from "./read.ts";
 import { RecordingError } from "./recording.ts";
 import { recordingText, SMALL } from "./testing/small.ts";
 
@@ -173,7 +173,7 @@ describe("a damaged or malicious recording is rejected with the line number", ()
   it("a file that is too large, too long, too deeply nested, or truncated", () => {
     const small = recordingText(SMALL);
     const deep = `{"time":1,"kind":"operation","client":"c1","f":"add","outcome":"unknown","value":${"[".repeat(1e5)}${"]".repeat(1e5)}}`;
-    expect(errorMessage(" ".repeat(LARGEST + 1))).toMatch(/the limit is 5000000$/);
+    expect(errorMessage(" ".repeat(MAX_FILE_LENGTH + 1))).toMatch(/the limit is 5000000$/);
     expect(errorMessage(`${small}${"\n".repeat(MAX_LINES)}.`)).toBe(
       "line 20001: too many lines; the limit is 20000",
     );

@@ -22,7 +22,7 @@ import { readHeader } from "./header.ts";
 import { RecordingError, type Entry, type Header, type Recording } from "./recording.ts";
 
 /** In characters. */
-export const LARGEST = 5_000_000;
+export const MAX_FILE_LENGTH = 5_000_000;
 export const MAX_LINES = 20_000;
 const MAX_INTERVENTIONS = 1_000;
 
@@ -102,8 +102,8 @@ export function readRecording(text: string): Recording {
 
 /** @throws RecordingError if the text is too long to parse. */
 export function checkSize(text: string): void {
-  if (text.length > LARGEST)
-    throw new RecordingError(0, `the file has ${text.length} characters; the limit is ${LARGEST}`);
+  if (text.length > MAX_FILE_LENGTH)
+    throw new RecordingError(0, `the file has ${text.length} characters; the limit is ${MAX_FILE_LENGTH}`);
 }
 
 function splitLines(text: string): string[] {

@@ -35,7 +35,7 @@ export interface SimulatedCounterpart {
 }
 
 /** Splits a simulated counterpart into its script, table rows, and paragraphs. @throws ScriptError */
-export function readTwin(text: string): SimulatedCounterpart {
+export function readCounterpart(text: string): SimulatedCounterpart {
   const lines = text.split("\n");
   const cell = (word: string, at: number): Cell => {
     const [, shown, measure] = new RegExp(`^#${word} (.+?) <= (.+)$`).exec(lines[at] ?? "") ?? [];

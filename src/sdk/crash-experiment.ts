@@ -12,12 +12,12 @@ import type { LogEvents } from "./logs.ts";
 import { metricValue } from "./metrics.ts";
 
 /** One of a trial's two commands. A trial is identified by its leader's ballot or epoch. */
-export interface DrillCommand {
+export interface CrashExperimentCommand {
   readonly trial: number;
   readonly nth: 1 | 2;
 }
 
-export const drillParameter: Parameter = {
+export const crashExperimentParameter: Parameter = {
   id: "drill",
   label: "Crash drill",
   help: "Each leader sends two commands and stops, until there is a new leader. Add message loss, and see which commands survive.",
@@ -27,21 +27,21 @@ export const drillParameter: Parameter = {
   ],
 };
 
-export const inDrill = ({ parameters }: Pick<Settings, "parameters">): boolean =>
+export const isCrashExperimentOn = ({ parameters }: Pick<Settings, "parameters">): boolean =>
   parameters["drill"] === "on";
 
 /** How long a stopped leader waits for a successor before it restarts anyway, in simulated µs on its clock. */
 export const RESTART_DELAY = 60 * SECOND;
 
-export const stoppedLook: StateStyle = { role: "stopped", tone: "crashed", shape: "circle" };
+export const stoppedStyle: StateStyle = { role: "stopped", tone: "crashed", shape: "circle" };
 
-export const drillLogEvents = {
-  stopped: (node, _: Pick<DrillCommand, "trial">) => ({
+export const crashExperimentLogEvents = {
+  stopped: (node, _: Pick<CrashExperimentCommand, "trial">) => ({
     eli5: `${node} calls out two things and falls asleep.`,
     expert: `${node} sends two commands and stops, as part of the crash drill.`,
     weight: "detail",
   }),
-  survived: (node, { nth }: DrillCommand) => ({
+  survived: (node, { nth }: CrashExperimentCommand) => ({
     eli5: `${node} does the ${nth === 1 ? "first" : "second"} of the two things.`,
     expert: `${node} applies command ${nth} of the stopped leader.`,
     weight: "detail",
@@ -71,9 +71,9 @@ export function tally({ counts }: Trials) {
  * @param expected - Maps a message loss rate to the expected fraction of trials in which only the second command
  * survives. Both are from 0 to 1.
  */
-export function drillMetric(protocol: string, expected: (loss: number, world: World) => number) {
+export function crashExperimentMetric(protocol: string, expected: (loss: number, world: World) => number) {
   const percent = (share: number) => ({ text: `${(100 * share).toFixed(1)} %` });
-  return defineChecks<typeof drillLogEvents>().defineMetric<Trials>({
+  return defineChecks<typeof crashExperimentLogEvents>().defineMetric<Trials>({
     id: "drill",
     start: () => ({ trial: null, survivors: 0, counts: OUTCOMES.map(() => 0) }),
     on: {

@@ -6,19 +6,19 @@
 
 // Writing a protocol
 export {
-  logEventIn,
-  narrator,
+  logEventMatcher,
+  createNarrator,
   type LogDataOf,
   type LogEvents,
-  type Logged,
+  type LoggedEvent,
   type LogText,
 } from "./logs.ts";
 export type { Action } from "./protocol/chart.ts";
 export {
   listProtocol,
   type ManualRequest,
-  type Params,
-  type Started,
+  type TypedEffectParams,
+  type BootEvent,
 } from "./protocol/list-protocol.ts";
 export {
   contextOf,
@@ -80,19 +80,19 @@ export {
 export * as clientParts from "./clients/client-parts.ts";
 export * as queueView from "./request-queue-view.ts";
 export {
-  atWorkload,
+  scaleByWorkload,
   enqueue,
   idleState,
-  lastOp,
-  MAX_WAITING,
+  lastOpNumber,
+  MAX_QUEUED_OPERATIONS,
   thinkTime,
   timeoutOutcome,
   type ClosedLoop,
-  type Completed,
+  type CompletedOperation,
   type NextOperation,
   type ThinkTime,
 } from "./clients/client-parts.ts";
-export { clientRenderer, clientStyle, outcomeOf, workloadLabel } from "./clients/client-view.ts";
+export { clientRenderer, clientStyle, describeLastOutcome, workloadLabel } from "./clients/client-view.ts";
 export {
   defineClient,
   type ClientConfig,
@@ -105,7 +105,7 @@ export {
   clientTimers,
   dataOperations,
   nextDataOperation,
-  readsAndWrites,
+  readWriteSeries,
   serviceLinks,
   workloadParameter,
   workloadTraffic,
@@ -113,20 +113,20 @@ export {
   type DataWorkload,
 } from "./clients/workload.ts";
 export {
-  furtherAttempt,
-  queueDress,
+  retryStyle,
+  queueDecorations,
   queueFields,
-  requestsField,
+  requestCountField,
   requestStyles,
   shortId,
-  startsField,
+  bootCountField,
 } from "./request-queue-view.ts";
 export {
   exponentialTime,
-  lengthOf,
-  queueNode,
+  outstandingRequests,
+  defineQueueServer,
   type Alive,
-  type Discipline,
+  type QueueDiscipline,
   type Job,
   type Probe,
   type QueueConfig,
@@ -152,45 +152,45 @@ export { staleReads } from "../checker/online/staleness.ts";
 export type { HistoryOperation, MicroOperation } from "../checker/operation.ts";
 export { operationsIn } from "../checker/run-operations.ts";
 export {
-  drillLogEvents,
-  drillMetric,
-  drillParameter,
-  inDrill,
+  crashExperimentLogEvents,
+  crashExperimentMetric,
+  crashExperimentParameter,
+  isCrashExperimentOn,
   RESTART_DELAY,
-  stoppedLook,
-  type DrillCommand,
+  stoppedStyle,
+  type CrashExperimentCommand,
 } from "./crash-experiment.ts";
 export {
-  causeOf,
+  firstEventId,
   defineChecks,
-  forget,
+  withoutEntry,
   outOfModel,
-  picture,
-  remember,
+  figureMetric,
+  withBoundedEntry,
   violated,
   Violation,
-  type Happened,
+  type ObservedEvent,
   type InvariantInfo,
-  type Proof,
+  type ViolationEvidence,
 } from "./invariants.ts";
 export {
   axis,
   badAbove,
   errorCount,
-  measured,
+  measuredSeries,
   metricValue,
   percentile,
-  published,
-  share,
-  span,
+  publishedSeries,
+  percentValue,
+  durationValue,
 } from "./metrics.ts";
-export { commonLatency, nodesOf, valuesByKey } from "./selectors.ts";
+export { commonLatency, nodeSelectors, valuesByKey } from "./selectors.ts";
 export {
   assuming,
   clocksAgree,
   disksSurvive,
   driftWithin,
-  timersRing,
+  timersFire,
   type Assumption,
 } from "../sim/assumptions.ts";
 export {
@@ -205,11 +205,11 @@ export {
 // Drawing and text
 export {
   inMemory,
-  legendOf,
+  createLegend,
   messageFields,
-  messageView,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type MessageStyle,
   type MessageStyles,
   type NodeStyle,
@@ -221,7 +221,7 @@ export type {
   Color,
   Figure,
   Outline,
-  Owned,
+  RingOwnership,
   Ring,
   RingKey,
   RingPoint,
@@ -229,7 +229,7 @@ export type {
   Table,
   TableCell,
   TableRow,
-  TimeLine,
+  Timeline,
   TreeBlock,
   Waterfall,
 } from "./view/figure.ts";
@@ -254,24 +254,24 @@ export { numeral, plural } from "../sim/text/plural.ts";
 export * as replicatedLog from "./structures/log.ts";
 export * as siblings from "./structures/siblings.ts";
 export { nextBallot } from "./structures/ballots.ts";
-export { boundedOwners, capacityOf } from "./structures/bounded-loads.ts";
+export { boundedOwners, boundedCapacity } from "./structures/bounded-loads.ts";
 export {
-  enterJointTo,
+  jointConfiguration,
   isJoint,
   isVoter,
-  leaveJointOf,
+  finalConfiguration,
   membersOf,
   votersOf,
   votersOnly,
   type Configuration,
 } from "./structures/configuration.ts";
-export { gCounter, total, type GCounter } from "./structures/g-counter.ts";
+export { gCounter, gCounterValue, type GCounter } from "./structures/g-counter.ts";
 export {
   clockwiseFrom,
   expectedSpread,
   ownerAt,
-  ringOf,
-  spreadOf,
+  createRing,
+  measuredSpread,
   virtualNodes,
   type HashRing,
 } from "./structures/hash-ring.ts";
@@ -285,19 +285,19 @@ export {
   isUpToDate,
   lastIndex,
   lastTerm,
-  logOf,
+  createLog,
   termAt,
   type Log,
   type LogEntry,
 } from "./structures/log.ts";
-export { lwwRegister, type Assignment, type LWWRegister } from "./structures/lww-register.ts";
-export { elementsOf, orSet, type ORSet, type SetOperation } from "./structures/or-set.ts";
+export { lwwRegister, type LWWWrite, type LWWRegister } from "./structures/lww-register.ts";
+export { orSetElements, orSet, type ORSet, type SetOperation } from "./structures/or-set.ts";
 export { kStaleness, type QuorumSizes } from "./structures/partial-quorum.ts";
-export { balance, pnCounter, type Count, type PNCounter } from "./structures/pn-counter.ts";
+export { pnCounterValue, pnCounter, type PNCounterOperation, type PNCounter } from "./structures/pn-counter.ts";
 export { majority } from "./structures/quorum.ts";
 export { rendezvous } from "./structures/rendezvous-hash.ts";
 export type { ReplicatedType } from "./structures/replicated-type.ts";
-export { lettersOf, rga, textOf, type RGA, type TextUpdate } from "./structures/rga.ts";
+export { visibleCharacters, rga, rgaText, type RGA, type TextUpdate } from "./structures/rga.ts";
 export {
   compareTags,
   hasSeen,
@@ -306,7 +306,7 @@ export {
   newest,
   overwrite,
   sameVersions,
-  seenBy,
+  causalContext,
   type Merge,
   type Siblings,
   type Tag,
@@ -323,8 +323,8 @@ export {
 // Writing a lesson
 export type { SceneLesson } from "./teaching/scenes.ts";
 export type { LessonScenario, LessonVariant } from "./lesson-scenario.ts";
-export { group, inCircle, lesson, uniformMs, USUAL_FAULTS } from "./lesson.ts";
-export { after, ifFound, isolate, presetsOf } from "./presets.ts";
+export { nodeGroup, circleLayout, lesson, uniformMs, DEFAULT_FAULTS } from "./lesson.ts";
+export { afterMs, ifFound, isolate, definePresets } from "./presets.ts";
 export type { LabGuide } from "./teaching/lab-guide.ts";
 export type { LessonMeta } from "./teaching/lesson-meta.ts";
 export type { FaultPreset, Preset } from "./teaching/preset.ts";
@@ -336,14 +336,14 @@ export { TRUTH, type Topic } from "../sim/byzantine.ts";
 export { offsetOf, readClock, readMonotonic, TRUE_RATE, type Clock } from "../sim/clock.ts";
 export {
   formatLatency,
-  longestOf,
+  maxLatency,
   sampleLatency,
   type Latency,
   type LinkConditions,
 } from "../sim/conditions.ts";
 export { Engine } from "../sim/engine.ts";
 export type { Intervention, MessageId } from "../sim/intervention.ts";
-export { faultlessWhen } from "../sim/is-healthy.ts";
+export { healthyWhen } from "../sim/is-healthy.ts";
 export { jsonLength } from "../sim/json-length.ts";
 export { LARGE_CLUSTER } from "../sim/large-cluster.ts";
 export { willLose } from "../sim/message-transport.ts";

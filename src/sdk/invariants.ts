@@ -40,10 +40,10 @@ export function outOfModel(result: CheckResult, reason: string): CheckResult {
  * The evidence for a violation: an explanation at each level, plus the nodes and trace events involved. Event ID 0 is
  * ignored.
  */
-export type Proof = Required<Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">>;
+export type ViolationEvidence = Required<Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">>;
 
 /** Reports a violation. Return the result from an invariant's handler instead of a new state. */
-export function violated(proof: Proof): Violation {
+export function violated(proof: ViolationEvidence): Violation {
   return new Violation({
     verdict: "violated",
     ...proof,
@@ -52,12 +52,12 @@ export function violated(proof: Proof): Violation {
 }
 
 /** Returns the ID of the event that started a step, or 0 if the step recorded no events. */
-export function causeOf({ events }: StepView): EventId {
+export function firstEventId({ events }: StepView): EventId {
   return events[0]?.id ?? 0;
 }
 
 /** Returns a copy of `map` with the entry added. Evicts the oldest entry if the size would exceed `maxSize`. */
-export function remember<K, V>(
+export function withBoundedEntry<K, V>(
   map: ReadonlyMap<K, V>,
   key: K,
   value: V,
@@ -69,7 +69,7 @@ export function remember<K, V>(
 }
 
 /** Returns a copy of `map` without `key`. */
-export function forget<K, V>(map: ReadonlyMap<K, V>, key: K): ReadonlyMap<K, V> {
+export function withoutEntry<K, V>(map: ReadonlyMap<K, V>, key: K): ReadonlyMap<K, V> {
   const next = new Map(map);
   next.delete(key);
   return next;
@@ -81,13 +81,13 @@ type MessageEventType = "send" | "duplicate" | "deliver" | "drop" | "held" | "st
 type GlobalEventType = "intervention" | "verdict";
 
 /** A trace event of type `K`, with `node` and `peer` narrowed to non-null if that type always has them. */
-export type Happened<K extends TraceEventType> = TraceEventOf<K> &
+export type ObservedEvent<K extends TraceEventType> = TraceEventOf<K> &
   (K extends GlobalEventType ? unknown : { readonly node: NodeId }) &
   (K extends MessageEventType ? { readonly peer: NodeId } : unknown);
 
 type EventHandler<M, R, K extends TraceEventType> = (
   state: M,
-  event: Happened<K>,
+  event: ObservedEvent<K>,
   world: World,
 ) => R;
 
@@ -95,7 +95,7 @@ type EventHandler<M, R, K extends TraceEventType> = (
 type DataHandler<M, R, K extends TraceEventType, A> = (
   state: M,
   data: A,
-  event: Happened<K>,
+  event: ObservedEvent<K>,
   world: World,
 ) => R;
 
@@ -220,18 +220,18 @@ export function defineChecks<
   }
 
   /** Turns handlers into a per-step reducer, for state that several checks track in the same way. */
-  function follow<M>(on: Handlers<M, M, N, S>): Monitor<M>["observe"] {
+  function defineReducer<M>(on: Handlers<M, M, N, S>): Monitor<M>["observe"] {
     return toReducer<M>(on as never, undefined) as Monitor<M>["observe"];
   }
 
-  return { defineInvariant, defineMonitor, defineMetric, follow };
+  return { defineInvariant, defineMonitor, defineMetric, defineReducer };
 }
 
 /**
  * Creates a metric that only draws the current world. Its state is the ID of the last event, because a figure is
  * redrawn only when its metric's state changes.
  */
-export function picture(id: string, draw: (world: World) => Figure | null): VisualMetric<EventId> {
+export function figureMetric(id: string, draw: (world: World) => Figure | null): VisualMetric<EventId> {
   return {
     id,
     start: () => 0,

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { emptyScript } from "../sim/intervention.ts";
 import { Run } from "../sim/run.ts";
-import { group, inCircle, lesson, uniformMs, USUAL_FAULTS } from "./lesson.ts";
-import { after, ifFound, isolate, presetsOf } from "./presets.ts";
+import { nodeGroup, circleLayout, lesson, uniformMs, DEFAULT_FAULTS } from "./lesson.ts";
+import { afterMs, ifFound, isolate, definePresets } from "./presets.ts";
 import { listProtocol } from "./protocol/list-protocol.ts";
 
 function nodesWith(timer: string) {
@@ -14,7 +14,7 @@ function nodesWith(timer: string) {
     initial: "waiting",
     states: { waiting: { after: { [timer]: "done" } }, done: {} },
   });
-  return group(["n1", "n2", "n3"], { kind: "node", behavior });
+  return nodeGroup(["n1", "n2", "n3"], { kind: "node", behavior });
 }
 
 const own = {
@@ -29,7 +29,7 @@ const own = {
 const { world } = new Run(lesson(own), emptyScript(own.id, 1));
 
 test("a lesson's own fields override the defaults", () => {
-  expect(lesson({ ...own, pace: 2 })).toMatchObject({ pace: 2, rules: [], faults: USUAL_FAULTS });
+  expect(lesson({ ...own, pace: 2 })).toMatchObject({ pace: 2, rules: [], faults: DEFAULT_FAULTS });
 });
 
 test("timers default to those in each variant's statecharts", () => {
@@ -47,7 +47,7 @@ test("a variant receives the seed", () => {
 });
 
 test("a circular layout runs clockwise from the top", () => {
-  expect(inCircle(["a", "b", "c", "d"], { y: 0.5, rx: 0.4, ry: 0.2 })).toEqual({
+  expect(circleLayout(["a", "b", "c", "d"], { y: 0.5, rx: 0.4, ry: 0.2 })).toEqual({
     a: { x: 0.5, y: 0.3 },
     b: { x: 0.9, y: 0.5 },
     c: { x: 0.5, y: 0.7 },
@@ -61,7 +61,7 @@ test("a function preset acts on the current run, and a list preset starts a new 
     heal: { label: "Heal", help: "Heals." },
   };
   const heal = () => ["heal"];
-  expect(presetsOf(texts, { heal, calm: ["seed 2"] })).toEqual([
+  expect(definePresets(texts, { heal, calm: ["seed 2"] })).toEqual([
     { id: "heal", ...texts.heal, script: heal },
     { id: "calm", ...texts.calm, opens: ["seed 2"] },
   ]);
@@ -71,5 +71,5 @@ test("a preset's lines depend on the current world", () => {
   const cutOff = (id: string) => [isolate(world, id)];
   expect(ifFound(() => "n2", cutOff)(world)).toEqual(["partition n2 | n1 n3"]);
   expect(ifFound(() => null, cutOff)(world)).toEqual([]);
-  expect(after({ time: 100_000 }, 250, "heal")).toBe("at 350ms heal");
+  expect(afterMs({ time: 100_000 }, 250, "heal")).toBe("at 350ms heal");
 });

@@ -9,7 +9,7 @@ import { MILLISECOND, SECOND } from "../sim/time.ts";
  * The default fault model: crashes, cuts, partitions, pauses, slight clock drift, and lost, duplicated, or delayed
  * messages. At most one node is down at a time.
  */
-export const USUAL_FAULTS: FaultModel = {
+export const DEFAULT_FAULTS: FaultModel = {
   crash: true,
   cut: true,
   partition: true,
@@ -35,7 +35,7 @@ export function lesson(
     parameters: [],
     rules: [],
     metrics: [],
-    faults: USUAL_FAULTS,
+    faults: DEFAULT_FAULTS,
     operations: [],
     keys: [],
     timers: fields.timers ?? timersOf(fields.nodes),
@@ -77,7 +77,7 @@ type Ellipse = Readonly<Record<"x" | "y" | "rx" | "ry" | "offset", number>>;
  * Lays out nodes on a circle or ellipse, clockwise from the top. Positions are rounded so that all JavaScript engines
  * agree.
  */
-export function inCircle(
+export function circleLayout(
   ids: readonly string[],
   { x = 0.5, y = 0.46, rx = 0.34, ry = rx, offset = 0 }: Partial<Ellipse> = {},
 ): Readonly<Record<string, Position>> {
@@ -91,7 +91,7 @@ export function inCircle(
 }
 
 /** Creates one node per ID, all with the same spec. */
-export function group(ids: readonly string[], spec: Omit<NodeSpec, "id">): NodeSpec[] {
+export function nodeGroup(ids: readonly string[], spec: Omit<NodeSpec, "id">): NodeSpec[] {
   return ids.map((id) => ({ id, ...spec }));
 }
 

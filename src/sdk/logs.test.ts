@@ -1,7 +1,7 @@
 /** Tests describing log events and finding them in a trace. */
 import { expect, test } from "vitest";
 import type { TraceEvent } from "../sim/trace.ts";
-import { narrator, logEventIn, type LogEvents } from "./logs.ts";
+import { createNarrator, logEventMatcher, type LogEvents } from "./logs.ts";
 
 const logEvents = {
   voted: (node, { term }: { term: number }) => ({
@@ -10,7 +10,7 @@ const logEvents = {
   }),
   won: () => ({ eli5: "Won.", expert: "Elected.", weight: "turn" }),
 } satisfies LogEvents;
-const narrate = narrator(logEvents);
+const narrate = createNarrator(logEvents);
 
 test("a log event's weight defaults to “event”", () => {
   expect(narrate("voted", { term: 2 }, "n1")).toEqual({
@@ -26,7 +26,7 @@ test("an unknown log event has no description", () => {
 });
 
 test("a trace event is matched by its log event name", () => {
-  const matchLog = logEventIn<typeof logEvents>();
+  const matchLog = logEventMatcher<typeof logEvents>();
   const data: Record<string, unknown> = { term: 2 };
   const event = { type: "log", node: "n1", data: { name: "voted", data } } as TraceEvent;
   expect(matchLog(event, "voted")).toEqual({ node: "n1", data });

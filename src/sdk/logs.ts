@@ -16,14 +16,14 @@ export type LogEvents = Readonly<Record<string, LogEvent<never>>>;
 export type LogDataOf<T> = T extends (node: NodeId, data: infer A) => LogText ? A : never;
 
 /** Any log event from the table `N` as a plain object: its name and, if it has any, its data. */
-export type Logged<N extends LogEvents> = {
+export type LoggedEvent<N extends LogEvents> = {
   readonly [K in keyof N]: unknown extends LogDataOf<N[K]>
     ? { readonly name: K }
     : { readonly name: K; readonly data: LogDataOf<N[K]> };
 }[keyof N];
 
 /** Creates a renderer's `narrate` function from a table of log events. That function returns null for an unknown name. */
-export function narrator(logEvents: LogEvents): NodeRenderer["narrate"] {
+export function createNarrator(logEvents: LogEvents): NodeRenderer["narrate"] {
   return (name, data, node) => {
     const text = logEvents[name]?.(node, data as never);
     return text ? { weight: "event", ...text } : null;
@@ -34,7 +34,7 @@ export function narrator(logEvents: LogEvents): NodeRenderer["narrate"] {
  * Creates a typed matcher for the log events in `N`. Given a trace event and a name, the matcher returns the node and
  * the data, or null if the trace event is anything else.
  */
-export function logEventIn<N extends LogEvents>() {
+export function logEventMatcher<N extends LogEvents>() {
   return <K extends keyof N & string>(
     event: TraceEvent,
     name: K,

@@ -28,7 +28,7 @@ export function metricValue(
 }
 
 /** Creates a metric value from a duration in simulated µs, rounded to whole ms. */
-export function span(
+export function durationValue(
   id: string,
   label: string,
   time: Micros | null,
@@ -39,7 +39,7 @@ export function span(
 }
 
 /** Creates a metric value that shows `part` as a whole percentage of `all`. The value is null while `all` is 0. */
-export function share(
+export function percentValue(
   id: string,
   label: string,
   part: number,
@@ -73,7 +73,7 @@ type Curve = (
 ) => Series;
 
 /** Creates a series of values measured in this run. */
-export const measured: Curve = (id, label, shape, points) => ({
+export const measuredSeries: Curve = (id, label, shape, points) => ({
   id,
   label,
   kind: "measured",
@@ -82,7 +82,7 @@ export const measured: Curve = (id, label, shape, points) => ({
 });
 
 /** Creates a series of reference values from a paper or a formula. */
-export const published: Curve = (id, label, shape, points) => ({
+export const publishedSeries: Curve = (id, label, shape, points) => ({
   id,
   label,
   kind: "published",

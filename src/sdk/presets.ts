@@ -1,5 +1,5 @@
 /** Helpers for a lesson's presets. The button text goes in the lesson's `text.ts`, separate from the scripts. */
-import type { Preset, SetUp, FaultPreset } from "./teaching/preset.ts";
+import type { Preset, SetupPreset, FaultPreset } from "./teaching/preset.ts";
 import { MILLISECOND, formatDuration } from "../sim/time.ts";
 import type { World } from "../sim/world.ts";
 
@@ -10,11 +10,11 @@ type PresetText = Pick<Preset, "label" | "key" | "help">;
  * Pairs each script with its text by ID, in the order of `scripts`. A function returns script lines to apply to the
  * current run. An array of lines starts a new run instead.
  */
-export function presetsOf<Id extends string>(
+export function definePresets<Id extends string>(
   texts: Readonly<Record<Id, PresetText>>,
-  scripts: Readonly<Record<NoInfer<Id>, FaultPreset["script"] | SetUp["opens"]>>,
+  scripts: Readonly<Record<NoInfer<Id>, FaultPreset["script"] | SetupPreset["opens"]>>,
 ): readonly Preset[] {
-  return Object.entries<FaultPreset["script"] | SetUp["opens"]>(scripts).map(([id, script]) => ({
+  return Object.entries<FaultPreset["script"] | SetupPreset["opens"]>(scripts).map(([id, script]) => ({
     id,
     ...texts[id as Id],
     ...(typeof script === "function" ? { script } : { opens: script }),
@@ -22,7 +22,7 @@ export function presetsOf<Id extends string>(
 }
 
 /** Returns a script line that schedules `line` exactly `ms` simulated milliseconds from now. */
-export function after({ time }: Pick<World, "time">, ms: number, line: string): string {
+export function afterMs({ time }: Pick<World, "time">, ms: number, line: string): string {
   return `at ${formatDuration(time + ms * MILLISECOND)} ${line}`;
 }
 

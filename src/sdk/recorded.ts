@@ -21,7 +21,7 @@ export interface RecordingInfo {
 }
 
 /** A period during which a fault affected the recorded system. `to` is null if the fault lasts to the end. */
-export interface Disturbance {
+export interface RecordedFault {
   readonly label: string;
   readonly from: Micros;
   readonly to: Micros | null;
@@ -44,7 +44,7 @@ export interface RecordingFacts extends RecordingInfo {
   readonly stretch: Micros;
   /** The median latency of the messages that were faster than that minimum, or null if there were none. */
   readonly usual: Micros | null;
-  readonly disturbances: readonly Disturbance[];
+  readonly disturbances: readonly RecordedFault[];
   /** Null if the recording has no simulated counterpart. */
   readonly differences: Differences | null;
 }

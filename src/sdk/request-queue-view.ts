@@ -1,7 +1,7 @@
 /** Rendering for the queueing server in `request-queue.ts` and for its requests, regardless of who sends them. */
 import type { Field, NodeView } from "./view/view.ts";
 import { inMemory, onDisk, type MessageStyle, type MessageStyles, type Row } from "./styles.ts";
-import { lengthOf, type QueueContext, type Request, type Response } from "./request-queue.ts";
+import { outstandingRequests, type QueueContext, type Request, type Response } from "./request-queue.ts";
 
 /** Returns the sequence number in a request ID. For example, `c1.17` (the 17th request from c1) becomes `17`. */
 export function shortId(id: string): string {
@@ -26,12 +26,12 @@ export const requestStyles: MessageStyles<Request | Response> = {
 };
 
 /** Returns the style of a retried request, with the given legend text. */
-export function furtherAttempt(legend: string): MessageStyle<Request> {
+export function retryStyle(legend: string): MessageStyle<Request> {
   return { ...requestStyles.Request, tone: "candidate", legend };
 }
 
 /** Returns a server's caption (its queue length) and a badge if `share`, its fraction of full speed, isn't 100%. */
-export function queueDress(
+export function queueDecorations(
   context: QueueContext,
   share: number,
 ): Pick<NodeView, "badge" | "caption"> {
@@ -42,7 +42,7 @@ export function queueDress(
       ? {}
       : { badge: { text: `${speed}%`, title: `running at ${speed}% of full speed` } }),
     caption:
-      lengthOf(context) === 0 ? "idle" : queue.length === 0 ? "busy" : `${queue.length} waiting`,
+      outstandingRequests(context) === 0 ? "idle" : queue.length === 0 ? "busy" : `${queue.length} waiting`,
   };
 }
 
@@ -62,11 +62,11 @@ export function queueFields({ served, start }: QueueContext, share: number, wait
         "Its speed for the next request, relative to full speed.",
       ],
     ),
-    ...startsField(start),
+    ...bootCountField(start),
   ];
 }
 
-export function startsField(start: number): Field[] {
+export function bootCountField(start: number): Field[] {
   return onDisk([
     "starts",
     start,
@@ -74,7 +74,7 @@ export function startsField(start: number): Field[] {
   ]);
 }
 
-export function requestsField(op: number): Field[] {
+export function requestCountField(op: number): Field[] {
   return onDisk([
     "requests",
     op,

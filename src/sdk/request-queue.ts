@@ -3,7 +3,7 @@
  * exponentially distributed duration. By default nothing is bounded or dropped, so the queue grows under overload. The server keeps working
  * on a request even if its sender gave up long ago. A crash empties the queue, and health probes bypass it.
  *
- * The lesson supplies the server's current speed ({@link Pace}), and may also bound the queue or change its order ({@link Discipline}).
+ * The lesson supplies the server's current speed ({@link Pace}), and may also bound the queue or change its order ({@link QueueDiscipline}).
  */
 import type { Behavior, NodeId, NodeEvent } from "../sim/behavior.ts";
 import { drawAgain, exponential, type RandomValue } from "../sim/random.ts";
@@ -12,7 +12,7 @@ import type { ProtocolNode } from "./protocol/node.ts";
 import { protocol } from "./protocol/protocol.ts";
 import type { Received } from "./protocol/machine.ts";
 import type { LogEvent } from "./logs.ts";
-import type { Started } from "./protocol/list-protocol.ts";
+import type { BootEvent } from "./protocol/list-protocol.ts";
 
 export interface Request {
   readonly type: "Request";
@@ -60,7 +60,7 @@ export interface Job {
   readonly attempt: number;
   /**
    * When the request was queued, in µs on the server's monotonic clock. Set only if the server has a
-   * {@link Discipline}.
+   * {@link QueueDiscipline}.
    */
   readonly queued?: Micros;
 }
@@ -77,7 +77,7 @@ export interface QueueContext {
   readonly id: NodeId;
   readonly config: QueueConfig;
   readonly parameters: Readonly<Record<string, string>>;
-  /** Present only if the server has a {@link Discipline}. */
+  /** Present only if the server has a {@link QueueDiscipline}. */
   readonly rules?: Readonly<Record<string, boolean>>;
   /** The waiting requests, oldest first. */
   readonly queue: readonly Job[];
@@ -91,7 +91,7 @@ export interface QueueContext {
 type Pace = (context: QueueContext) => number;
 
 /** How a server manages its queue. */
-export interface Discipline {
+export interface QueueDiscipline {
   /** Whether the queue is last in, first out. A request in service is never preempted. */
   readonly newestFirst: boolean;
   /** The maximum queue length. When it is exceeded, the request that would be served last is rejected. */
@@ -103,7 +103,7 @@ export interface Discipline {
   readonly maxWait: Micros;
 }
 
-const UNBOUNDED: Discipline = { newestFirst: false, limit: Infinity, maxWait: Infinity };
+const UNBOUNDED: QueueDiscipline = { newestFirst: false, limit: Infinity, maxWait: Infinity };
 
 /** The event that fires when a worker finishes a request. */
 interface Done {
@@ -123,7 +123,7 @@ export function exponentialTime(random: RandomValue, mean: Micros): Micros {
 }
 
 /** Returns the number of requests that are waiting or in service. */
-export function lengthOf({ queue, served }: QueueContext): number {
+export function outstandingRequests({ queue, served }: QueueContext): number {
   return queue.length + served.reduce((count, job) => count + (job === null ? 0 : 1), 0);
 }
 
@@ -132,9 +132,9 @@ function toJob({ from, id, attempt }: Received<Request>): Job {
 }
 
 /** Creates a server that works at the given pace. Its node's `config` is a `QueueConfig`. */
-export function queueNode(
+export function defineQueueServer(
   pace: Pace,
-  discipline?: (context: QueueContext) => Discipline,
+  discipline?: (context: QueueContext) => QueueDiscipline,
 ): Behavior {
   const disciplineOf = discipline ?? (() => UNBOUNDED);
 
@@ -184,7 +184,7 @@ export function queueNode(
   });
 
   /** Counts this boot. After a restart, it also tells callers that their requests are gone. */
-  const boot = action((node, { input }: Started) => {
+  const boot = action((node, { input }: BootEvent) => {
     const { config, start } = node.context;
     node.assign({ start: start + 1 });
     if (start === 0) return;

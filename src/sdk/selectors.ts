@@ -7,7 +7,7 @@ import type { NodeState, World } from "../sim/world.ts";
 import { contextOf } from "./protocol/machine.ts";
 
 /** Returns typed selectors for the nodes of one kind. `C` is a running node's context, and `D` is what it has on disk. */
-export function nodesOf<C, D = Partial<C>>(kind: string) {
+export function nodeSelectors<C, D = Partial<C>>(kind: string) {
   const is = (node: NodeState | null): node is NodeState => node?.spec.kind === kind;
   const all = ({ nodes }: World): readonly NodeState[] => nodes.filter(is);
   /** Returns a node's context, or null if the node is down or of another kind. */
@@ -17,7 +17,7 @@ export function nodesOf<C, D = Partial<C>>(kind: string) {
     all,
     memoryOf: readContext,
     /** Returns the context that the step's node had before the step, or null if it had none or is of another kind. */
-    memoryBefore: ({ node, before }: StepView): C | null =>
+    contextBefore: ({ node, before }: StepView): C | null =>
       is(node) ? contextOf<C>({ state: before }) : null,
     /** Returns a node's context or, while the node is down, its disk. */
     knownTo: (node: NodeState): C | D => readContext(node) ?? (node.disk as D),

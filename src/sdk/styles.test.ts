@@ -2,10 +2,10 @@
 import { expect, test } from "vitest";
 import {
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type MessageStyles,
 } from "./styles.ts";
 
@@ -35,11 +35,11 @@ const messages: MessageStyles<Vote> = {
     varies: ({ granted }) => (granted ? {} : { glyph: "cross" }),
   },
 };
-const renderer = rendererOf<{ term: number }, { term: number }>({
+const renderer = createRenderer<{ term: number }, { term: number }>({
   stateStyles,
   logEvents: {},
   help: { term: "The latest term." },
-  message: messageView(messages),
+  message: createMessageRenderer(messages),
   view: ({ term }) => ({ fields: onDisk({ term }) }),
   down: ({ term = 0 }) => ({ fields: onDisk(["term", term, "What is left."]) }),
 });
@@ -86,6 +86,6 @@ test.each([
 });
 
 test("the legend lists each entry once, with nodes before messages", () => {
-  const labels = legendOf([stateStyles, stateStyles], messages).map(({ label }) => label);
+  const labels = createLegend([stateStyles, stateStyles], messages).map(({ label }) => label);
   expect(labels).toEqual(["follower", "leader", "down", "vote"]);
 });

@@ -12,7 +12,7 @@ import type {
 } from "./view/view.ts";
 import type { ClientReply, ClientRequest } from "./clients/client.ts";
 import { stateNameOf, type Snapshot } from "./protocol/machine.ts";
-import { narrator, type LogEvents } from "./logs.ts";
+import { createNarrator, type LogEvents } from "./logs.ts";
 
 /** How a node is drawn in one state. `legend` is its legend text, which you can omit if another entry covers it. */
 export type StateStyle = Pick<NodeView, "role" | "tone" | "shape" | "ring" | "isLeader"> & {
@@ -108,7 +108,7 @@ function viewClientMessage(message: ClientRequest | ClientReply): MessageView {
 }
 
 /** Creates a renderer's `message` function from a table of message styles. */
-export function messageView<M extends Message>(
+export function createMessageRenderer<M extends Message>(
   styles: MessageStyles<M>,
 ): (message: Message) => MessageView {
   return (message) => {
@@ -148,7 +148,7 @@ export interface NodeStyle<C, D> {
 }
 
 /** Creates the renderer for one kind of node from its style tables and view functions. */
-export function rendererOf<C, D = Disk>(style: NodeStyle<C, D>): NodeRenderer {
+export function createRenderer<C, D = Disk>(style: NodeStyle<C, D>): NodeRenderer {
   const { stateStyles, logEvents, message, help = {} } = style;
   const styleOf = (stateName: string): StateStyle | undefined =>
     stateStyles[stateName] ??
@@ -165,7 +165,7 @@ export function rendererOf<C, D = Disk>(style: NodeStyle<C, D>): NodeRenderer {
       const rows = [...fields, ...(style.fields?.(context, stateName) ?? [])];
       return { cells: [], fields: withHelp(rows), ...shown, ...view };
     },
-    glance(state) {
+    summary(state) {
       const { value, context } = state as Snapshot<C>;
       const stateName = stateNameOf(value);
       return Object.assign({ cells: [] }, styleOf(stateName)!, style.view(context, stateName));
@@ -175,12 +175,12 @@ export function rendererOf<C, D = Disk>(style: NodeStyle<C, D>): NodeRenderer {
       return { cells: [], fields: withHelp(fields), ...view };
     },
     message,
-    narrate: narrator(logEvents),
+    narrate: createNarrator(logEvents),
   };
 }
 
 /** Builds the legend from every style that has `legend` text, without duplicates. Adds an entry for crashed nodes. */
-export function legendOf(
+export function createLegend(
   stateStyles: readonly Readonly<Record<string, StateStyle>>[],
   messages: Readonly<Record<string, MessageStyle<never>>>,
 ): readonly LegendEntry[] {

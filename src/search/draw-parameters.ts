@@ -1,7 +1,7 @@
 import { isLargeCluster } from "../sim/large-cluster.ts";
 import type { Script } from "../sim/intervention.ts";
 import type { Scenario } from "../sim/scenario.ts";
-import { canWork, startingSettings } from "../sim/settings.ts";
+import { areSettingsValid, startingSettings } from "../sim/settings.ts";
 import { scenarioAt } from "../sim/variant.ts";
 import type { Rng } from "./rng.ts";
 
@@ -28,7 +28,7 @@ export function drawParameters(
     });
     const becomesLarge =
       isLargeCluster(scenarioAt(scenario, settings.parameters).nodes) && !startsLarge;
-    if (!becomesLarge && canWork(scenario, settings)) parameters[id] = value;
+    if (!becomesLarge && areSettingsValid(scenario, settings)) parameters[id] = value;
   }
   return parameters;
 }

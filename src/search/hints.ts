@@ -6,7 +6,7 @@
 import type { Intervention, Script } from "../sim/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../sim/script.ts";
-import { canWork, startingSettings } from "../sim/settings.ts";
+import { areSettingsValid, startingSettings } from "../sim/settings.ts";
 import type { Micros } from "../sim/time.ts";
 import { scriptSchemaOf } from "../sim/script-schema.ts";
 import type { Move } from "./moves.ts";
@@ -64,7 +64,7 @@ export function hintsFor(
     } = parseScript(record.script.join("\n"), scriptSchemaOf(scenario));
     const parameters = { ...recorded, ...script.parameters };
     const settings = startingSettings(scenario, { rules: script.rules, parameters });
-    if (!canWork(scenario, settings)) return [];
+    if (!areSettingsValid(scenario, settings)) return [];
     return {
       parameters,
       steps: steps.flatMap(({ at, what }, i) => {

@@ -5,7 +5,7 @@
 import type { NodeId, Operation } from "../sim/behavior.ts";
 import type { Intervention } from "../sim/intervention.ts";
 import type { OperationSpec, Scenario } from "../sim/scenario.ts";
-import { applySetting, canWork } from "../sim/settings.ts";
+import { applySetting, areSettingsValid } from "../sim/settings.ts";
 import { MILLISECOND, SECOND, type Micros } from "../sim/time.ts";
 import type { InFlightMessage, NodeState, World } from "../sim/world.ts";
 import type { FaultBudget } from "./fault-budget.ts";
@@ -455,7 +455,7 @@ export class Moves {
     );
     const possible = changes.filter((turn) => {
       const after = applySetting(settings, turn);
-      if (!canWork(this.scenario, after)) return false;
+      if (!areSettingsValid(this.scenario, after)) return false;
       return (
         fixed === null ||
         this.scenario.monitors.every(

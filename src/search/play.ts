@@ -1,4 +1,4 @@
-import { aimedStep, type Step } from "../sim/message-ref.ts";
+import { withMessageRef, type Step } from "../sim/message-ref.ts";
 import { Engine, type Reaction } from "../sim/engine.ts";
 import type { Intervention, Script } from "../sim/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
@@ -97,7 +97,7 @@ export class Play {
 
   /** Applies an intervention after processing everything due at or before `at`. `events` includes both. */
   act(at: Micros, what: Intervention): void {
-    const step = aimedStep(this.world, { at, what });
+    const step = withMessageRef(this.world, { at, what });
     this.events.length = 0;
     this.engine.apply(at, what);
     this.played++;

@@ -1,8 +1,8 @@
-import { aimed, type Step } from "../sim/message-ref.ts";
+import { resolveMessageRef, type Step } from "../sim/message-ref.ts";
 import type { NodeId } from "../sim/behavior.ts";
 import type { Intervention } from "../sim/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { applySetting, canWork } from "../sim/settings.ts";
+import { applySetting, areSettingsValid } from "../sim/settings.ts";
 import type { Micros } from "../sim/time.ts";
 import type { World } from "../sim/world.ts";
 import type { SearchTarget } from "./target.ts";
@@ -63,10 +63,10 @@ export function replay(
     if (key !== undefined && !play.scenario.keys.includes(key)) continue;
     while (!over() && play.next(step.at)) continue;
     if (over()) break;
-    const what = aimed(play.world, step);
+    const what = resolveMessageRef(play.world, step);
     if (
       !what ||
-      (what.type === "set" && !canWork(play.scenario, applySetting(play.world.settings, what)))
+      (what.type === "set" && !areSettingsValid(play.scenario, applySetting(play.world.settings, what)))
     )
       continue;
     checkpoints.push({ world: play.world.copy(), steps: play.steps.slice() });

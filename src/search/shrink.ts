@@ -4,7 +4,7 @@
  */
 import type { Intervention, LinkRef } from "../sim/intervention.ts";
 import type { NodeId } from "../sim/behavior.ts";
-import { canWork, startingSettings } from "../sim/settings.ts";
+import { areSettingsValid, startingSettings } from "../sim/settings.ts";
 import { MILLISECOND, SECOND, type Micros } from "../sim/time.ts";
 import type { Start } from "./play.ts";
 import type { Step } from "../sim/message-ref.ts";
@@ -121,7 +121,7 @@ class Shrinker {
       const { [parameter]: _, ...parameters } = this.best.start.parameters;
       const start = { ...this.best.start, parameters };
       const { scenario } = this.config;
-      if (canWork(scenario, startingSettings(scenario, start)))
+      if (areSettingsValid(scenario, startingSettings(scenario, start)))
         yield* this.attempt(this.steps, start);
     }
   }

@@ -92,7 +92,7 @@ export class Signatures {
     const view =
       node.status === "crashed"
         ? renderer?.down(node.disk)
-        : (renderer?.glance?.(node.state) ?? renderer?.view(node.state, { id: node.spec.id }));
+        : (renderer?.summary?.(node.state) ?? renderer?.view(node.state, { id: node.spec.id }));
     const isLeader = view !== undefined && "isLeader" in view && view.isLeader === true;
     const tone = view !== undefined && "tone" in view ? view.tone : "crashed";
     const claims = isLeader || tone === "leader" || tone === "candidate";

@@ -149,7 +149,7 @@ export class StateHasher {
       take(this.stallsFingerprint(world, positions, names));
     take(world.holdTimers ? 1 : 0);
     take(this.cached(world.settings, world.settings, SAME_NAMES, Infinity).a);
-    for (const state of world.memories) {
+    for (const state of world.monitorStates) {
       if (typeof state !== "object" || state === null) continue;
       const fingerprint = this.cached(state, state, names, MIN_MONITOR_STAMP);
       take(fingerprint.a);

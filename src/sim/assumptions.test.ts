@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { assuming, clocksAgree, disksSurvive, timersRing, type Assumption } from "./assumptions.ts";
+import { assuming, clocksAgree, disksSurvive, timersFire, type Assumption } from "./assumptions.ts";
 import { readClock } from "./clock.ts";
 import { HOLDS, type Monitor } from "./monitor.ts";
 import { Run } from "./run.ts";
@@ -100,17 +100,17 @@ describe("an invariant with an assumption", () => {
 
   test("is guaranteed again some time after timers are released", () => {
     const held = ["at 1s hold timers", "at 1.8s crash n3"];
-    expect(resultAt(3, held, timersRing(2 * SECOND))).toMatchObject({
+    expect(resultAt(3, held, timersFire(2 * SECOND))).toMatchObject({
       verdict: "unknown",
       eli5: expect.stringMatching(/^n1 is silent\. But timers were put on hold at 1\.00 s/),
     });
     const briefly = ["at 1s hold timers", "at 1.1s release timers"];
-    expect(resultAt(6, [...briefly, "at 5s crash n1"], timersRing(2 * SECOND)).verdict).toBe(
+    expect(resultAt(6, [...briefly, "at 5s crash n1"], timersFire(2 * SECOND)).verdict).toBe(
       "violated",
     );
     // A violation that began while the invariant wasn't guaranteed doesn't count against the system later.
     const long = [...held, "at 2s release timers"];
-    expect(resultAt(6, long, timersRing(2 * SECOND)).verdict).toBe("unknown");
+    expect(resultAt(6, long, timersFire(2 * SECOND)).verdict).toBe("unknown");
   });
 
   test("is inconclusive after a brief clock error only if that error caused the failure", () => {

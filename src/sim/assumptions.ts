@@ -105,7 +105,7 @@ export function driftWithin(bound: number): Assumption {
  *
  * @param settles - How long the nodes may need to catch up after the user releases the timers, in simulated µs.
  */
-export function timersRing(settles: Micros): Assumption {
+export function timersFire(settles: Micros): Assumption {
   return (violations, event) => {
     if (event.type !== "intervention") return violations;
     const { what } = event.data;

@@ -39,7 +39,7 @@ export function sampleLatency(latency: Latency, random: RandomValue): Micros {
 }
 
 /** Returns the longest possible delay in simulated µs, or Infinity if the distribution is unbounded. */
-export function longestOf(latency: Latency): Micros {
+export function maxLatency(latency: Latency): Micros {
   switch (latency.type) {
     case "fixed":
       return latency.value;

@@ -1,4 +1,4 @@
-import { aimed, aimedStep } from "./message-ref.ts";
+import { resolveMessageRef, withMessageRef } from "./message-ref.ts";
 import type { Behavior, Boot, Effect, Message, NodeId, Step, NodeEvent } from "./behavior.ts";
 import { drawAt, fingerprint, streamOf, type Seed } from "./random.ts";
 import { readClock, readMonotonic, realDelay, withOffset, withRate } from "./clock.ts";
@@ -410,7 +410,7 @@ export class Engine {
     }
     const world = this.world;
     const { past } = world;
-    world.past = { ...past, steps: [...past.steps, aimedStep(world, { at: time, what })] };
+    world.past = { ...past, steps: [...past.steps, withMessageRef(world, { at: time, what })] };
     this.idle(time);
     world.steps++;
     const event = this.emit("intervention", null, null, 0, 0, { what });
@@ -434,7 +434,7 @@ export class Engine {
     replayEngine.start(past.initially.flatMap((what) => amend(what) ?? []));
     for (const step of past.steps) {
       while (replayEngine.next(step.at)) continue;
-      const what = aimed(replayEngine.world, step);
+      const what = resolveMessageRef(replayEngine.world, step);
       const amended = what && amend(what);
       if (amended) replayEngine.apply(step.at, amended);
     }

@@ -1,6 +1,6 @@
 /** Detects fault-free periods, which liveness properties depend on. */
 import { TRUE_RATE } from "./clock.ts";
-import { longestOf, type LinkConditions } from "./conditions.ts";
+import { maxLatency, type LinkConditions } from "./conditions.ts";
 import type { Network } from "./network.ts";
 import type { Micros } from "./time.ts";
 import type { World } from "./world.ts";
@@ -12,7 +12,7 @@ import type { World } from "./world.ts";
  * @param inTime - Returns whether a link direction with this worst-case delay is fast enough for the protocol's
  * timeouts. It can also check the other conditions, for example if duplicates are harmful.
  */
-export function faultlessWhen(
+export function healthyWhen(
   inTime: (slowest: Micros, world: World, conditions: LinkConditions) => boolean,
 ): (world: World) => boolean {
   // Cache the result per network, which is immutable and rarely replaced.
@@ -21,7 +21,7 @@ export function faultlessWhen(
     for (const [from, to] of world.network.directions()) {
       const { cut, held, conditions } = world.network.link(from, to)!;
       if (cut || held || conditions.loss > 0) return false;
-      if (!inTime(longestOf(conditions.latency), world, conditions)) return false;
+      if (!inTime(maxLatency(conditions.latency), world, conditions)) return false;
     }
     return true;
   };

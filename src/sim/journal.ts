@@ -75,8 +75,8 @@ export class Journal {
     if (!this.monitored) return;
     const { world } = this.host;
     const { monitors } = this.scenario;
-    world.memories = monitors.map((monitor) => monitor.start(world));
-    world.results = monitors.map((monitor, i) => monitor.check(world.memories[i], world));
+    world.monitorStates = monitors.map((monitor) => monitor.start(world));
+    world.results = monitors.map((monitor, i) => monitor.check(world.monitorStates[i], world));
     world.metrics = this.metrics.map((metric) => metric.start(world));
   }
 
@@ -135,9 +135,9 @@ export class Journal {
     }
     for (let i = 0; i < monitors.length; i++) {
       const monitor = monitors[i]!;
-      const state = monitor.observe(world.memories[i], view, world);
-      if (state === world.memories[i]) continue;
-      world.memories[i] = state;
+      const state = monitor.observe(world.monitorStates[i], view, world);
+      if (state === world.monitorStates[i]) continue;
+      world.monitorStates[i] = state;
       const last = world.results[i]!;
       let result = monitor.check(state, world);
       if (result.verdict === "violated" && result.guaranteed === undefined) {

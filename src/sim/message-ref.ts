@@ -13,26 +13,26 @@ export interface MessageRef {
 
 /** An intervention with enough information to find its target message in a slightly different run. */
 export interface Step extends TimedIntervention {
-  readonly aim?: MessageRef;
+  readonly messageRef?: MessageRef;
 }
 
 /** Adds a {@link MessageRef} to an intervention that targets a message. Call it before applying the intervention. */
-export function aimedStep(world: World, { at, what }: TimedIntervention): Step {
+export function withMessageRef(world: World, { at, what }: TimedIntervention): Step {
   const packet = "message" in what ? world.packets.get(what.message) : undefined;
   if (!packet) return { at, what };
-  return { at, what, aim: { from: packet.from, to: packet.to, type: packet.message.type } };
+  return { at, what, messageRef: { from: packet.from, to: packet.to, type: packet.message.type } };
 }
 
 /**
  * Returns the step's intervention with its message ID updated for this world, or null if no matching message is in
  * flight.
  */
-export function aimed(world: World, { what, aim }: Step): Intervention | null {
-  if (!("message" in what) || !aim) return what;
+export function resolveMessageRef(world: World, { what, messageRef }: Step): Intervention | null {
+  if (!("message" in what) || !messageRef) return what;
   const meant = world.packets.get(what.message);
   const alike = [meant, ...world.packets.values()].find(
     (packet) =>
-      packet?.from === aim.from && packet.to === aim.to && packet.message.type === aim.type,
+      packet?.from === messageRef.from && packet.to === messageRef.to && packet.message.type === messageRef.type,
   );
   return alike ? { ...what, message: alike.id } : null;
 }

@@ -85,7 +85,7 @@ export function startingSettings(
 }
 
 /** Returns whether the scenario accepts these settings. */
-export function canWork(
+export function areSettingsValid(
   scenario: { validateSettings?(settings: Settings): string | null },
   settings: Settings,
 ): boolean {

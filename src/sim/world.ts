@@ -181,7 +181,7 @@ export class World {
   tails = new Map<number, Micros>();
   /** The stalled connections, by direction key. Immutable, and empty in a run without stalls. */
   connections = NO_CONNECTIONS;
-  memories: unknown[] = [];
+  monitorStates: unknown[] = [];
   results: CheckResult[] = [];
   metrics: unknown[] = [];
   past: Past;
@@ -249,7 +249,7 @@ export class World {
     copy.queue.length = this.queue.length;
     copy.tails = new Map(this.tails);
     copy.connections = this.connections;
-    copy.memories = this.memories.slice();
+    copy.monitorStates = this.monitorStates.slice();
     copy.results = this.results.slice();
     copy.metrics = this.metrics.slice();
     copy.past = this.past;

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { formatScript } from "../sim/script-text.ts";
 import { parseScript } from "../sim/script.ts";
 import type { ScriptChanges } from "./messages/index.ts";
-import { changed, withoutEnd } from "./change-script.ts";
+import { applyChanges, withoutEnd } from "./change-script.ts";
 
 const SCRIPT = `scenario cap
 version 1
@@ -19,7 +19,7 @@ hash v2-0123456789abcdef
 const END = "until 5s\nhash v2-0123456789abcdef\n";
 
 const change = (changes: ScriptChanges): string =>
-  formatScript(changed(parseScript(SCRIPT), changes));
+  formatScript(applyChanges(parseScript(SCRIPT), changes));
 
 describe("a changed script", () => {
   test("applies the requested settings for the whole run", () => {

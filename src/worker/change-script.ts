@@ -6,7 +6,7 @@ import type { ScriptChanges } from "./messages/index.ts";
  * applies to the whole run, so steps that set it are removed. Switching to another lesson drops all of the script's
  * settings.
  */
-export function changed(script: Script, changes: ScriptChanges): Script {
+export function applyChanges(script: Script, changes: ScriptChanges): Script {
   const { scenario, seed = script.seed, parameters = {}, rules = {} } = changes;
   const other = scenario !== undefined;
   const isReplaced = (what: Intervention): boolean =>

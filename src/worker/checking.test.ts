@@ -102,7 +102,7 @@ describe("checking a run", () => {
 
 describe("checking a history given as text", () => {
   test("reports the detected format and the available checks", () => {
-    const read = reply(replies({ type: "read", text: LOG, reading: {} }), "read");
+    const read = reply(replies({ type: "read", text: LOG, parseOptions: {} }), "read");
     expect(read).toMatchObject({ format: "Jepsen log", operations: 3, processes: 2 });
     expect(read.model).toBe("register");
     expect(read.note).toContain("register");
@@ -112,7 +112,7 @@ describe("checking a history given as text", () => {
   });
 
   test("runs the default check and then all the others", () => {
-    const sent = replies({ type: "check", text: LOG, reading: {}, consistency: null });
+    const sent = replies({ type: "check", text: LOG, parseOptions: {}, consistency: null });
     const { verdict, excerpt } = reply(sent, "verdict");
     expect(verdict).toMatchObject({ consistency: "linearizable", answer: "no" });
     expect(excerpt.operations.map((op) => op.line)).toEqual([1, 3, 5]);
@@ -125,7 +125,7 @@ describe("checking a history given as text", () => {
     const sent = replies({
       type: "check",
       text: LOG,
-      reading: { model: "register" },
+      parseOptions: { model: "register" },
       consistency: "sequential",
     });
     expect(reply(sent, "verdict").verdict).toMatchObject({
@@ -135,21 +135,21 @@ describe("checking a history given as text", () => {
   });
 
   test("rejects text that isn't a history", () => {
-    const sent = replies({ type: "read", text: "dear diary", reading: {} });
+    const sent = replies({ type: "read", text: "dear diary", parseOptions: {} });
     expect(sent).toHaveLength(1);
     expect(reply(sent, "refused").sentence).toContain("supported formats are");
   });
 
   test("rejects a malformed history with the line number", () => {
     const text = LOG.replace(":invoke :read nil", ":ok :read 1");
-    expect(reply(replies({ type: "read", text, reading: {} }), "refused").line).toBe(5);
+    expect(reply(replies({ type: "read", text, parseOptions: {} }), "refused").line).toBe(5);
   });
 
   test("rejects a model that doesn't support the history's functions", () => {
     const sent = replies({
       type: "check",
       text: LOG,
-      reading: { model: "queue" },
+      parseOptions: { model: "queue" },
       consistency: null,
     });
     expect(reply(sent, "refused").sentence).toContain("queue");
@@ -160,7 +160,7 @@ test("applies a deadline to every check except the requested one", () => {
   const text = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil";
   let minutes = 0;
   const sent = replies(
-    { type: "check", text, reading: {}, consistency: "linearizable" },
+    { type: "check", text, parseOptions: {}, consistency: "linearizable" },
     () => 60_000 * minutes++,
   );
   expect(reply(sent, "verdict").verdict.answer).toBe("no");

@@ -1,11 +1,11 @@
 /** Handles the page's checker requests. It doesn't use worker APIs, so tests can call it directly. */
-import { CHECKERS, usualQuestion } from "../checker/offline/check.ts";
+import { CHECKERS, defaultConsistency } from "../checker/offline/check.ts";
 import type { Checker } from "../checker/offline/checker.ts";
 import { excerptOf, quotesOf } from "../checker/excerpt.ts";
 import { historyOf } from "../checker/formats/client-operations.ts";
 import { HistoryError } from "../checker/history-error.ts";
 import { latticeOf, OBJECT_LATTICE, TRANSACTION_LATTICE } from "../checker/offline/lattice.ts";
-import { fitModel, modelThatFits } from "../checker/models/for-history.ts";
+import { validateHistory, detectModel } from "../checker/models/for-history.ts";
 import { MODELS } from "../checker/models/index.ts";
 import type { AnyModel } from "../checker/models/model.ts";
 import type { History } from "../checker/operation.ts";
@@ -19,7 +19,7 @@ import type {
   CheckerRequest,
   HistoryStatus,
   LatticeResult,
-  Understood,
+  ParsedHistoryInfo,
 } from "./messages/checking.ts";
 
 /** The state budget for each check of a live run. It's small because the run is rechecked as it plays. */
@@ -49,7 +49,7 @@ export function answer(
           ...historyStatus(historyOf(request.operations), request.model),
         });
       case "read":
-        return send({ type: "read", ...inspectHistory(request.text, request.reading) });
+        return send({ type: "read", ...inspectHistory(request.text, request.parseOptions) });
       case "check":
         return check(request, send, now);
       default:
@@ -61,23 +61,23 @@ export function answer(
 }
 
 function historyStatus(history: History, named = ""): HistoryStatus {
-  const model = named === "none" ? null : modelThatFits({ ...history, model: named });
+  const model = named === "none" ? null : detectModel({ ...history, model: named });
   const lattice = model
     ? runCheckers(
         history,
         model,
         LIVE_BUDGET,
-        inSameLattice(usualQuestion(model), applicableCheckers(history, model)),
+        inSameLattice(defaultConsistency(model), applicableCheckers(history, model)),
       )
     : [];
   const completed = history.operations.filter((op) => op.returned !== null).length;
   return { lattice, excerpt: excerptOf(history, verdictsOf(lattice)), completed };
 }
 
-function inspectHistory(text: string, options: ParseOptions): Understood {
+function inspectHistory(text: string, options: ParseOptions): ParsedHistoryInfo {
   const { history, format, model, note, remark } = parseHistory(text, options);
   const functions = new Set(history.operations.map((op) => op.f));
-  const usual = usualQuestion(model);
+  const usual = defaultConsistency(model);
   const questions = applicableCheckers(history, model).map(({ consistency }) => consistency);
   return {
     format,
@@ -96,15 +96,15 @@ function inspectHistory(text: string, options: ParseOptions): Understood {
 }
 
 function check(
-  { text, reading, consistency }: Extract<CheckerRequest, { type: "check" }>,
+  { text, parseOptions, consistency }: Extract<CheckerRequest, { type: "check" }>,
   send: (reply: CheckerReply) => void,
   now: () => number,
 ): void {
-  const read = parseHistory(text, reading);
+  const read = parseHistory(text, parseOptions);
   const { history, model } = read;
   const began = now();
   const questions = applicableCheckers(history, model);
-  const requested = consistency ?? usualQuestion(model);
+  const requested = consistency ?? defaultConsistency(model);
   const checker = questions.find((question) => question.consistency === requested);
   if (!checker) throw new HistoryError(0, whyNotApplicable(requested, history, model));
   const budget: Budget = {
@@ -119,7 +119,7 @@ function check(
     excerpt: excerptOf(history, [verdict]),
     quotes: quotesOf(history, verdict, text),
     suggestion: suggestionFor(history, model, verdict, SECONDARY_BUDGET),
-    report: reportOf(read, reading, verdict, text),
+    report: reportOf(read, parseOptions, verdict, text),
     took,
   });
   const known: Checker = { ...checker, check: () => verdict };
@@ -180,7 +180,7 @@ function verdictsOf(lattice: readonly LatticeResult[]) {
 /** @throws HistoryError */
 function parseHistory(text: string, options: ParseOptions) {
   const read = readHistoryOrRecording(text, options);
-  fitModel(read.history, read.model);
+  validateHistory(read.history, read.model);
   return read;
 }
 
@@ -203,7 +203,7 @@ function errorReply(error: unknown): CheckerReply {
     return {
       type: "refused",
       line: error.line,
-      sentence: error.sentence,
+      sentence: error.reason,
       ...(error.remedy && { remedy: error.remedy }),
     };
   const why = error instanceof Error ? error.message : String(error);

@@ -152,9 +152,9 @@ function shortened(
 function causesOf(rows: readonly TraceRow[], events: readonly EventId[]): (id: EventId) => boolean {
   const order = new HappenedBefore();
   for (const row of rows) order.push(row);
-  const cones = events.map((event) => order.cone(order.placeOf(event)).sides);
+  const cones = events.map((event) => order.cone(order.indexOf(event)).sides);
   return (id) => {
-    const at = order.placeOf(id);
+    const at = order.indexOf(id);
     return cones.some((sides) => sides[at] === PAST || sides[at] === ITSELF);
   };
 }

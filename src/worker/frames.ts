@@ -159,9 +159,9 @@ export class Frames {
   }
 
   private nodeFrame(node: NodeState): NodeFrame {
-    const { chance = {} } = this.run.scenario.renderers[node.spec.kind] ?? {};
+    const { randomTimers = {} } = this.run.scenario.renderers[node.spec.kind] ?? {};
     const timers = node.timers
-      .filter(({ label, waits }) => waits !== null || !Object.hasOwn(chance, label))
+      .filter(({ label, waits }) => waits !== null || !Object.hasOwn(randomTimers, label))
       .map(({ label, set, time, waits }) => ({ label, set, due: time, waits: waits !== null }));
     return {
       id: node.spec.id,

@@ -16,7 +16,7 @@ import { nextFault } from "../sim/live-faults.ts";
 import { historyIn } from "../checker/run-operations.ts";
 import { playsRecording } from "../recordings/kinds.ts";
 import type { Progress, Reply, Request, ScriptChanges, ChaosLevel } from "./messages/index.ts";
-import { changed, withoutEnd } from "./change-script.ts";
+import { applyChanges, withoutEnd } from "./change-script.ts";
 import { Frames } from "./frames.ts";
 import { exportTrace } from "./export.ts";
 import { manifestOf } from "./manifest.ts";
@@ -100,7 +100,7 @@ export class Host {
 
   private async read(given: string, changes?: ScriptChanges): Promise<Read> {
     if (playsRecording(given)) return this.readRecording(given, changes);
-    const text = changes ? formatScript(changed(parseScript(given), changes)) : given;
+    const text = changes ? formatScript(applyChanges(parseScript(given), changes)) : given;
     const id = scenarioOf(text);
     if (id === null)
       throw new ScriptError(
@@ -120,7 +120,7 @@ export class Host {
     });
     const { scenario, script, counterpart, print } = await recordings.open(text);
     if (!changes) return { scenario, script, print: ({ until }) => print(until) };
-    if (!changes.twin || counterpart === null) throw new ActionError(UNCHANGEABLE);
+    if (!changes.counterpart || counterpart === null) throw new ActionError(UNCHANGEABLE);
     return this.read(counterpart, {});
   }
 
@@ -247,7 +247,7 @@ export class Host {
   ): Reply {
     const session = this.session!;
     const frame = session.frames.make(whole, breakReason);
-    const status = session.following?.look() ?? null;
+    const status = session.following?.status() ?? null;
     const sent = status === session.lastStatus;
     session.lastStatus = status;
     return {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { testSize } from "../../tools/vite/test-tiers.ts";
 import type { SceneLesson } from "../sdk/teaching/scenes.ts";
-import { stretchesOf } from "../sdk/teaching/stops.ts";
+import { splitIntoSegments } from "../sdk/teaching/stops.ts";
 import { parseActions } from "../sim/script.ts";
 import { SECOND } from "../sim/time.ts";
 import { scriptSchemaOf } from "../sim/script-schema.ts";
@@ -92,7 +92,7 @@ describe.each(labIds)("the %s lab", (id) => {
   test("is alive when it's entered from the start, middle, or end of any scene", async () => {
     const lesson = await lessonFiles[`/src/lessons/${id}/lesson.md`]!();
     for (const [i, scene] of lesson.scenes.entries())
-      for (const { script, opens } of stretchesOf(scene)) {
+      for (const { script, opens } of splitIntoSegments(scene)) {
         const scenario = (await loadScenario(/^scenario (\S+)/m.exec(script)![1]!))!;
         for (const fraction of [0, 0.5, 1]) {
           const session = await LabSession.enter(scenario, script, opens, fraction);

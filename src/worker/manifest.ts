@@ -2,7 +2,7 @@ import { isLargeCluster } from "../sim/large-cluster.ts";
 import { topicInfos } from "../sim/byzantine.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { USAGE } from "../sim/script.ts";
-import { recordsOf } from "../sdk/teaching/record.ts";
+import { searchRecords } from "../sdk/teaching/record.ts";
 import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
 import type { Chart, Manifest } from "./messages/manifest.ts";
 
@@ -37,8 +37,8 @@ export function manifestOf(scenario: LessonScenario): Manifest {
       kinds,
     })),
     ...(scenario.topics && { topics: topicInfos(scenario) }),
-    chances: Object.entries(scenario.renderers).flatMap(([kind, { chance = {} }]) =>
-      Object.entries(chance).map(([timer, action]) => ({ kind, timer, action })),
+    chances: Object.entries(scenario.renderers).flatMap(([kind, { randomTimers = {} }]) =>
+      Object.entries(randomTimers).map(([timer, action]) => ({ kind, timer, action })),
     ),
     legend: scenario.legend,
     presets: scenario.presets.map((preset) => ({
@@ -59,7 +59,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
     plots: scenario.metrics.some((metric) => metric.plots !== undefined),
     ...(scenario.dashboard && { dashboard: scenario.dashboard }),
     pace: scenario.pace,
-    records: recordsOf(scenario),
+    records: searchRecords(scenario),
     ...(scenario.recorded && { recording: scenario.recorded.facts }),
   };
 }

@@ -13,8 +13,8 @@ import { MAX_TIME } from "../../src/sim/time.ts";
 import { EXAMPLES } from "../../src/ui/features/checker/check/examples.ts";
 import { readHistoryOrRecording } from "../../src/recordings/history.ts";
 import { recordingText, SMALL } from "../../src/recordings/testing/small.ts";
-import { placeOf, readAddress } from "../../src/ui/store/routes.ts";
-import { FileError, scriptIn } from "../../src/ui/store/files.ts";
+import { toRoute, readAddress } from "../../src/ui/store/routes.ts";
+import { FileError, extractScript } from "../../src/ui/store/files.ts";
 import { LinkError, pack, unpack } from "../../src/ui/store/link.ts";
 import { readPresentation } from "../../src/ui/store/presentation.ts";
 import {
@@ -146,7 +146,7 @@ await fuzz(
   async (hash) => {
     const address = readAddress(hash);
     const beside = readPresentation(hash).compared?.beside;
-    if (placeOf(address).type !== "lesson" || address.run === null) return false;
+    if (toRoute(address).type !== "lesson" || address.run === null) return false;
     return send({
       type: "open",
       script: await unpack(address.run),
@@ -158,7 +158,7 @@ await fuzz(
   "trace files",
   1_000,
   () => corrupt(JSON.stringify({ netsplit: "trace", version: 1, script: any(SCRIPTS) })),
-  async (text) => send({ type: "open", script: (await scriptIn(new Blob([text]))).script }),
+  async (text) => send({ type: "open", script: (await extractScript(new Blob([text]))).script }),
 );
 await fuzz(
   "progress files",
@@ -186,7 +186,7 @@ await fuzz(
 
 /** Opens the text as a dropped file and plays it to the end. Returns whether it was accepted. */
 async function drop(text: string): Promise<boolean> {
-  const { script } = await scriptIn(new Blob([text]));
+  const { script } = await extractScript(new Blob([text]));
   return (await send({ type: "open", script })) && send({ type: "seek", to: MAX_TIME });
 }
 

@@ -3,9 +3,9 @@ import { describe, expect, test } from "vitest";
 import {
   enterJoint,
   leaveJoint,
-  NOBODY,
-  simple,
-  type ChangeRefused,
+  EMPTY_MEMBERSHIP,
+  simpleChange,
+  type ChangeRejected,
   type MemberChange,
   type Membership,
 } from "../../src/sdk/structures/configuration.ts";
@@ -51,7 +51,7 @@ describe("etcd's membership change cases", () => {
   });
 
   test.each(files)("%s", (file) => {
-    let membership = NOBODY;
+    let membership = EMPTY_MEMBERSHIP;
     const cases = parseCases(readCase(`raft/confchange/${file}`));
     expect(cases.length).toBeGreaterThan(0);
     cases.forEach(({ line, command, given, input, expected }, lastIndex) => {
@@ -70,10 +70,10 @@ function run(
   given: Readonly<Record<string, readonly string[]>>,
   changes: readonly MemberChange[],
   lastIndex: number,
-): Membership | ChangeRefused {
+): Membership | ChangeRejected {
   switch (command) {
     case "simple":
-      return simple(membership, changes, lastIndex);
+      return simpleChange(membership, changes, lastIndex);
     case "enter-joint":
       return enterJoint(membership, changes, lastIndex, given["autoleave"]?.[0] === "true");
     case "leave-joint":

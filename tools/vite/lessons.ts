@@ -27,13 +27,13 @@ import type {
   ExamQuestion,
   Html,
   LessonScene,
-  Light,
+  Highlight,
   Move,
   Question,
   Level,
   SceneLesson,
   ScenePart,
-  ScenePlace,
+  SceneNodePosition,
   SceneRun,
   Stop,
   TaskEvent,
@@ -231,7 +231,7 @@ function number(text: string, line: number): number {
 }
 
 /** Parses node positions such as `n1 20 40, n2 50 20`, given as percentages of the canvas width and height. */
-function parsePositions(text: string, line: number): readonly ScenePlace[] {
+function parsePositions(text: string, line: number): readonly SceneNodePosition[] {
   return text.split(",").map((one) => {
     const [id = "", x = "", y = "", ...more] = one.trim().split(/\s+/);
     if (y === "" || more.length > 0)
@@ -263,7 +263,7 @@ function stop(text: string, line: number): Stop {
  * Parses the nodes and links to highlight, such as `n1 n2 n1>n3`. With `n1 n2 only`, messages between the nodes stay
  * dimmed.
  */
-function parseHighlight(text: string, line: number): Light {
+function parseHighlight(text: string, line: number): Highlight {
   if (text === "") throw new LessonError(line, "“light” needs nodes or links, such as n1 n1>n2");
   const words = text.split(" ");
   return {
@@ -304,7 +304,7 @@ function textsByLevel(body: readonly Node[]): Beat["texts"] {
 function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
   let run: SceneRun | null = null;
   const moves: Move[] = [];
-  let light: Light | null = null;
+  let light: Highlight | null = null;
   let figures: readonly string[] | null = null;
   let shows: { readonly shows?: string | null } = {};
   applyDirectives(section, {

@@ -45,7 +45,7 @@ function initialValue(text: string): unknown {
     if (!(error instanceof HistoryError)) throw error;
     throw new HistoryError(
       0,
-      `in the initial value, ${error.sentence}; write it like 0, "a" or {x 1, y 2}`,
+      `in the initial value, ${error.reason}; write it like 0, "a" or {x 1, y 2}`,
     );
   }
 }

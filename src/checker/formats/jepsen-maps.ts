@@ -1,5 +1,5 @@
 import { HistoryError } from "../history-error.ts";
-import { textOf } from "../value.ts";
+import { canonicalString } from "../value.ts";
 import { UNNAMED, type HistoryEvent } from "./events.ts";
 
 const TYPES = ["invoke", "ok", "fail", "info"] as const;
@@ -50,7 +50,7 @@ function microsecondsOf(time: unknown): number | null {
 
 /** Converts a process or key to a string. */
 export function nameOf(value: unknown): string {
-  return typeof value === "string" ? value : textOf(value);
+  return typeof value === "string" ? value : canonicalString(value);
 }
 
 function short(value: unknown): string {

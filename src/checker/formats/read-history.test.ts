@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { check } from "../offline/check.ts";
 import { HistoryError } from "../history-error.ts";
-import { fitModel } from "../models/for-history.ts";
+import { validateHistory } from "../models/for-history.ts";
 import { MODELS, modelNamed } from "../models/index.ts";
 import type { HistoryOperation } from "../operation.ts";
 import { smallHistory } from "../testing/histories.ts";
@@ -392,10 +392,10 @@ describe("invalid input", () => {
 
   test("rejects an operation that the chosen model doesn't support", () => {
     const { history } = readHistory(`${call}\n{:process 1, :type :invoke, :f :cas, :value 3}`);
-    expect(() => fitModel(history, modelNamed("cas-register")!)).toThrow(
+    expect(() => validateHistory(history, modelNamed("cas-register")!)).toThrow(
       "line 2: a cas takes two values",
     );
-    expect(() => fitModel(history, modelNamed("register")!)).toThrow(
+    expect(() => validateHistory(history, modelNamed("register")!)).toThrow(
       "line 2: a register has no function “cas”",
     );
   });

@@ -32,7 +32,7 @@ export interface ReadHistory {
 type Parsed = Pick<ReadHistory, "history" | "format" | "remark">;
 
 /** The maximum file size, in characters. Larger files are rejected. */
-export const LARGEST = 50_000_000;
+export const MAX_HISTORY_LENGTH = 50_000_000;
 const MAX_LINES = 1_000_000;
 
 export const FORMATS =
@@ -44,8 +44,8 @@ export const FORMATS =
  * @throws HistoryError with a one-sentence message and, if applicable, the line number.
  */
 export function readHistory(text: string, options: ParseOptions = {}): ReadHistory {
-  if (text.length > LARGEST)
-    throw new HistoryError(0, `the history has ${text.length} characters; the limit is ${LARGEST}`);
+  if (text.length > MAX_HISTORY_LENGTH)
+    throw new HistoryError(0, `the history has ${text.length} characters; the limit is ${MAX_HISTORY_LENGTH}`);
   if (text.trim() === "")
     throw new HistoryError(0, `the history is empty; supported formats are ${FORMATS}`);
   const lines = text.split("\n");

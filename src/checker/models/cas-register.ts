@@ -1,4 +1,4 @@
-import { equal, textOf } from "../value.ts";
+import { equal, canonicalString } from "../value.ts";
 import type { HistoryOperation } from "../operation.ts";
 import type { Model } from "./model.ts";
 import { register } from "./register.ts";
@@ -20,7 +20,7 @@ export const casRegister: Model<unknown> = {
     if (op.outcome !== "unknown" && isRejected(op)) return met ? [] : [state];
     return met ? [setBy(op)] : [];
   },
-  fingerprint: textOf,
+  fingerprint: canonicalString,
   readsOnly: (op) =>
     op.f === "read" || (op.f === "cas" && op.outcome !== "unknown" && isRejected(op)),
   stateAfter: (op) => (op.f === "read" ? seenBy(op) : writtenBy(op)),
@@ -28,15 +28,15 @@ export const casRegister: Model<unknown> = {
   pruningHints: {
     needs: (op) =>
       op.f === "read"
-        ? textOf(op.output ?? null)
+        ? canonicalString(op.output ?? null)
         : op.f === "cas" && (op.outcome === "unknown" || !isRejected(op))
-          ? textOf(expectedBy(op))
+          ? canonicalString(expectedBy(op))
           : null,
     makes: (op) =>
       op.f === "write"
-        ? textOf(op.input ?? null)
+        ? canonicalString(op.input ?? null)
         : op.f === "cas" && (op.outcome === "unknown" || !isRejected(op))
-          ? textOf(setBy(op))
+          ? canonicalString(setBy(op))
           : null,
   },
   failureIsObservation: (op) => op.f === "cas" && op.output === false,

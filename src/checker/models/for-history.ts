@@ -13,7 +13,7 @@ import type { AnyModel } from "./model.ts";
 export function modelFor(history: History): { readonly model: AnyModel; readonly note: string } {
   const all = allIn(history);
   const functions = functionsOf(all);
-  const model = modelThatFits(history);
+  const model = detectModel(history);
   if (!model) {
     const [best] = [...MODELS].sort((a, b) => knownTo(b, functions) - knownTo(a, functions));
     const op = all.find(({ f }) => !best!.functions.includes(f))!;
@@ -42,7 +42,7 @@ function functionsOf(all: readonly HistoryOperation[]): readonly string[] {
 }
 
 /** Returns the model that matches a history, or null if none supports all of its functions. */
-export function modelThatFits(history: History): AnyModel | null {
+export function detectModel(history: History): AnyModel | null {
   const functions = functionsOf(allIn(history));
   const able = MODELS.filter((model) => functions.every((f) => model.functions.includes(f)));
   return (
@@ -69,7 +69,7 @@ function noteOf({ id }: AnyModel, functions: readonly string[]): string {
  *
  * @throws HistoryError for the first operation that the model doesn't support.
  */
-export function fitModel(history: History, model: AnyModel): void {
+export function validateHistory(history: History, model: AnyModel): void {
   for (const op of [...(history.initially ?? []), ...history.operations]) {
     if (!model.functions.includes(op.f))
       throw new HistoryError(

@@ -1,5 +1,5 @@
 import type { HistoryOperation } from "../operation.ts";
-import { equal, textOf } from "../value.ts";
+import { equal, canonicalString } from "../value.ts";
 import type { Model } from "./model.ts";
 
 /** The state of an absent key, which reads as nil or the empty string. */
@@ -27,7 +27,7 @@ export const keyValue: Model<unknown> = {
         return op.outcome === "unknown" || equal(op.output ?? NOTHING, state) ? [state] : [];
     }
   },
-  fingerprint: (state) => (state === UNREAD ? 0 : textOf(state)),
+  fingerprint: (state) => (state === UNREAD ? 0 : canonicalString(state)),
   readsOnly: (op) => op.f === "get",
   stateAfter: (op) =>
     op.f === "append"
@@ -102,5 +102,5 @@ function joined(state: unknown, input: unknown): string {
 
 /** Converts a value to the string that an append would concatenate. Strings are returned unquoted. */
 export function plain(value: unknown): string {
-  return typeof value === "string" ? value : textOf(value);
+  return typeof value === "string" ? value : canonicalString(value);
 }

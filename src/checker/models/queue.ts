@@ -1,5 +1,5 @@
 import type { HistoryOperation } from "../operation.ts";
-import { textOf } from "../value.ts";
+import { canonicalString } from "../value.ts";
 import type { Model } from "./model.ts";
 
 /** The queued elements as canonical strings, oldest first. */
@@ -14,20 +14,20 @@ export const queue: Model<Waiting> = {
   initial: [],
   partition: "by key",
   step(state, op) {
-    if (op.f === "enqueue") return [[...state, textOf(op.input)]];
+    if (op.f === "enqueue") return [[...state, canonicalString(op.input)]];
     if (op.f === "drain") {
       if (op.outcome === "unknown") return [[]];
-      const drained = Array.isArray(op.output) ? op.output.map(textOf) : [];
-      return textOf(drained) === textOf(state) ? [[]] : [];
+      const drained = Array.isArray(op.output) ? op.output.map(canonicalString) : [];
+      return canonicalString(drained) === canonicalString(state) ? [[]] : [];
     }
     if (op.outcome === "unknown") return state.length === 0 ? [] : [state.slice(1)];
     if ((op.output ?? null) === null) return state.length === 0 ? [state] : [];
-    return state[0] === textOf(op.output) ? [state.slice(1)] : [];
+    return state[0] === canonicalString(op.output) ? [state.slice(1)] : [];
   },
-  fingerprint: textOf,
+  fingerprint: canonicalString,
   stateAfter: (op) =>
     op.f === "drain" || (op.f === "dequeue" && takenBy(op).length === 0) ? [] : undefined,
-  isSource: (op, read) => op.f === "enqueue" && takenBy(read)[0] === textOf(op.input),
+  isSource: (op, read) => op.f === "enqueue" && takenBy(read)[0] === canonicalString(op.input),
   pruningHints: {
     assumesEmpty: true,
     // With unique values and no drains, no other operation can take the head, and concurrent enqueues don't affect it.
@@ -38,12 +38,12 @@ export const queue: Model<Waiting> = {
     },
     mayMatter(certain) {
       const taken = new Set(certain.flatMap(takenBy));
-      return (op) => op.f !== "enqueue" || taken.has(textOf(op.input));
+      return (op) => op.f !== "enqueue" || taken.has(canonicalString(op.input));
     },
     rank(certain) {
       const takers = takersOf(certain);
       return (op) =>
-        (op.f === "enqueue" ? takers.get(textOf(op.input))?.returned : op.returned) ?? Infinity;
+        (op.f === "enqueue" ? takers.get(canonicalString(op.input))?.returned : op.returned) ?? Infinity;
     },
     precedence(certain, optional) {
       const all = [...certain, ...optional];
@@ -51,8 +51,8 @@ export const queue: Model<Waiting> = {
       const takers = takersOf(certain);
       const othersTake = optional.some((op) => op.f !== "enqueue");
       const passages = all
-        .filter((op) => op.f === "enqueue" && (op.outcome === "ok" || takers.has(textOf(op.input))))
-        .map((enqueue) => ({ enqueue, taker: takers.get(textOf(enqueue.input)) }))
+        .filter((op) => op.f === "enqueue" && (op.outcome === "ok" || takers.has(canonicalString(op.input))))
+        .map((enqueue) => ({ enqueue, taker: takers.get(canonicalString(enqueue.input)) }))
         .sort((a, b) => a.enqueue.called - b.enqueue.called);
       return precedenceOf(passages, othersTake);
     },
@@ -67,14 +67,14 @@ export const queue: Model<Waiting> = {
 
 /** Returns true if no value is enqueued twice. With duplicates, there is no way to tell which copy a dequeue took. */
 function areDifferent(operations: readonly HistoryOperation[]): boolean {
-  const values = operations.filter((op) => op.f === "enqueue").map((op) => textOf(op.input));
+  const values = operations.filter((op) => op.f === "enqueue").map((op) => canonicalString(op.input));
   return new Set(values).size === values.length;
 }
 
 /** Returns the elements that an operation removed from the queue, as canonical strings. */
 export function takenBy(op: HistoryOperation): readonly string[] {
-  if (op.f === "drain" && Array.isArray(op.output)) return op.output.map(textOf);
-  return op.f === "dequeue" && (op.output ?? null) !== null ? [textOf(op.output)] : [];
+  if (op.f === "drain" && Array.isArray(op.output)) return op.output.map(canonicalString);
+  return op.f === "dequeue" && (op.output ?? null) !== null ? [canonicalString(op.output)] : [];
 }
 
 /** Maps each value to the operation that removed it. */

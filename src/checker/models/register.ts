@@ -1,4 +1,4 @@
-import { equal, textOf } from "../value.ts";
+import { equal, canonicalString } from "../value.ts";
 import type { Model } from "./model.ts";
 
 /** Models a read/write register that starts at nil. */
@@ -13,13 +13,13 @@ export const register: Model<unknown> = {
     if (op.f === "write") return [op.input ?? null];
     return op.outcome === "unknown" || equal(op.output ?? null, state) ? [state] : [];
   },
-  fingerprint: textOf,
+  fingerprint: canonicalString,
   readsOnly: (op) => op.f === "read",
   stateAfter: (op) => (op.f === "write" ? op.input : op.output) ?? null,
   isSource: (op, read) =>
     op.f === "write" && read.f === "read" && equal(op.input, read.output ?? null),
   pruningHints: {
-    needs: (op) => (op.f === "read" ? textOf(op.output ?? null) : null),
-    makes: (op) => (op.f === "write" ? textOf(op.input ?? null) : null),
+    needs: (op) => (op.f === "read" ? canonicalString(op.output ?? null) : null),
+    makes: (op) => (op.f === "write" ? canonicalString(op.input ?? null) : null),
   },
 };

@@ -1,4 +1,4 @@
-import { textOf } from "../value.ts";
+import { canonicalString } from "../value.ts";
 import type { Model } from "./model.ts";
 
 /** The set's elements as sorted canonical strings. */
@@ -15,9 +15,9 @@ export const set: Model<Elements> = {
   step(state, op) {
     if (op.f === "read") {
       if (op.outcome === "unknown") return [state];
-      return textOf(elementsOf(op.output)) === textOf(state) ? [state] : [];
+      return canonicalString(elementsOf(op.output)) === canonicalString(state) ? [state] : [];
     }
-    const element = textOf(op.input);
+    const element = canonicalString(op.input);
     const present = state.includes(element);
     if (op.f === "contains")
       return op.outcome === "unknown" || op.output === present ? [state] : [];
@@ -31,13 +31,13 @@ export const set: Model<Elements> = {
   stateAfter: (op) => (op.f === "read" ? elementsOf(op.output) : undefined),
   pruningHints: {
     mayMatter(certain) {
-      const named = new Set(certain.map((op) => textOf(op.input)));
+      const named = new Set(certain.map((op) => canonicalString(op.input)));
       const listed = new Set(
         certain.flatMap((op) => (op.f === "read" ? elementsOf(op.output) : [])),
       );
       const reads = certain.some((op) => op.f === "read");
       return (op) => {
-        const element = textOf(op.input);
+        const element = canonicalString(op.input);
         return named.has(element) || (op.f === "add" ? listed.has(element) : reads);
       };
     },
@@ -51,5 +51,5 @@ export const set: Model<Elements> = {
 
 /** Returns the elements in a read's result as sorted canonical strings. */
 export function elementsOf(answer: unknown): Elements {
-  return Array.isArray(answer) ? answer.map(textOf).sort() : [];
+  return Array.isArray(answer) ? answer.map(canonicalString).sort() : [];
 }

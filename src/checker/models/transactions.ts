@@ -1,5 +1,5 @@
 import { actionsOf } from "../operation.ts";
-import { equal, textOf } from "../value.ts";
+import { equal, canonicalString } from "../value.ts";
 import type { Model } from "./model.ts";
 
 /** Maps each key to its value, which is a list if the key is appended to. */
@@ -29,21 +29,21 @@ export const transactions: Model<Store> = {
     }
     return [store];
   },
-  fingerprint: textOf,
+  fingerprint: canonicalString,
   pruningHints: {
     mayMatter(certain) {
       const seen = new Set(
         certain.flatMap((op) =>
           actionsOf(op).flatMap(([f, key, value]) =>
             f === "r"
-              ? [emptyIsNil(value), ...itemsOf(value)].map((item) => textOf([key, item]))
+              ? [emptyIsNil(value), ...itemsOf(value)].map((item) => canonicalString([key, item]))
               : [],
           ),
         ),
       );
       return (op) =>
         actionsOf(op).some(
-          ([f, key, value]) => f !== "r" && seen.has(textOf([key, emptyIsNil(value)])),
+          ([f, key, value]) => f !== "r" && seen.has(canonicalString([key, emptyIsNil(value)])),
         );
     },
   },

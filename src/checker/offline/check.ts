@@ -40,7 +40,7 @@ export interface CheckerOptions {
  */
 export function check(history: History, options: CheckerOptions = {}): Verdict {
   const model = options.model ?? modelFor(history).model;
-  const consistency = options.consistency ?? usualQuestion(model);
+  const consistency = options.consistency ?? defaultConsistency(model);
   const checker = CHECKERS.find((candidate) => candidate.consistency === consistency);
   const inapplicable = checker
     ? checker.applies(history, model)
@@ -57,6 +57,6 @@ export function check(history: History, options: CheckerOptions = {}): Verdict {
 }
 
 /** Returns the consistency model to check when the caller doesn't specify one. */
-export function usualQuestion(model: AnyModel): Consistency {
+export function defaultConsistency(model: AnyModel): Consistency {
   return model.id === "transactions" ? "serializable" : "linearizable";
 }

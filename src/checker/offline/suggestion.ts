@@ -11,7 +11,7 @@ import {
   type HistoryOperation,
 } from "../operation.ts";
 import type { ParseOptions } from "../parse-options.ts";
-import { equal, isMap, textOf } from "../value.ts";
+import { equal, isMap, canonicalString } from "../value.ts";
 import type { Budget, Verdict } from "../verdict.ts";
 
 export interface Suggestion {
@@ -72,17 +72,17 @@ function firstValues({ operations }: History): ReadonlyMap<string, unknown> {
   for (const op of operations.toReversed())
     for (const [f, key, value] of accessesOf(op)) {
       if (f === "append") return first;
-      if (f === "w" && op.outcome !== "fail") writtenAt.set(textOf([key, value]), op.called);
+      if (f === "w" && op.outcome !== "fail") writtenAt.set(canonicalString([key, value]), op.called);
     }
   // A value that a process reads after its own write doesn't indicate an initial value.
   const overwritten = new Set<string>();
   for (const op of operations)
     for (const [f, key, value] of op.outcome === "ok" ? accessesOf(op) : [])
-      if (f === "w") overwritten.add(textOf([op.process, key]));
+      if (f === "w") overwritten.add(canonicalString([op.process, key]));
       else if (
-        !overwritten.has(textOf([op.process, key])) &&
+        !overwritten.has(canonicalString([op.process, key])) &&
         !first.has(key) &&
-        (writtenAt.get(textOf([key, value])) ?? Infinity) > op.returned!
+        (writtenAt.get(canonicalString([key, value])) ?? Infinity) > op.returned!
       )
         first.set(key, value);
   return first;

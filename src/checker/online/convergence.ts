@@ -3,7 +3,7 @@
  * replicas must agree within a fixed time. The check runs at the first event after that time has passed.
  */
 import type { NodeId, Operation } from "../../sim/behavior.ts";
-import { faultlessWhen } from "../../sim/is-healthy.ts";
+import { healthyWhen } from "../../sim/is-healthy.ts";
 import { HOLDS, type CheckResult, type Monitor } from "../../sim/monitor.ts";
 import type { Settings } from "../../sim/settings.ts";
 import { formatSeconds, type Micros } from "../../sim/time.ts";
@@ -34,7 +34,7 @@ interface QuietPeriod {
 
 /** Creates a monitor that checks that the replicas agree after faults and writes stop. */
 export function convergence(options: ConvergenceOptions): Monitor<QuietPeriod> {
-  const faultless = faultlessWhen(
+  const faultless = healthyWhen(
     (slowest) => slowest <= options.within / (options.trips ?? TRIPS),
   );
   return {

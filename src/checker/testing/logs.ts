@@ -1,7 +1,7 @@
 /** Helpers for writing test histories in the compact format of Jepsen's `history.txt`. */
 import { check } from "../offline/check.ts";
 import { readHistory } from "../formats/read-history.ts";
-import { fitModel } from "../models/for-history.ts";
+import { validateHistory } from "../models/for-history.ts";
 import type { ParseOptions } from "../parse-options.ts";
 import { suggestionFor } from "../offline/suggestion.ts";
 import { DEFAULT_BUDGET, type Consistency } from "../verdict.ts";
@@ -22,7 +22,7 @@ export function checked(
   options: ParseOptions & { readonly consistency?: Consistency } = {},
 ) {
   const { history, model } = readHistory(text, options);
-  fitModel(history, model);
+  validateHistory(history, model);
   const verdict = check(history, { ...options, model });
   return {
     ...verdict,

@@ -17,7 +17,7 @@ testLesson(scenario, {
     question: ["off", "on"][seed % 2]!,
   }),
   // Over the seeds, cancellations meet every phase of a job.
-  hands: (seed) =>
+  interventions: (seed) =>
     [500, 5_000].flatMap((ms) =>
       parseActions(`at ${ms + 20 * seed}ms client c1 cancel`, schema, 0),
     ),

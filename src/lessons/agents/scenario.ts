@@ -1,5 +1,5 @@
 /** A manager and four agents of two companies: cards, bids, tasks, and work that is sometimes wrong. */
-import { lesson, SECOND, uniformMs, USUAL_FAULTS } from "#sdk";
+import { lesson, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
 import { AGENT, agentNode, DELAYS } from "../../protocols/agents/agent.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/agents/text.ts";
@@ -47,7 +47,7 @@ export const scenario = lesson({
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,
   presets,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
   counterexamples,

@@ -1,17 +1,17 @@
 /** Two or three replicas of one table, and two clients that write, read and delete. */
 import {
-  after,
+  afterMs,
   dataOperations,
   defineClient,
   drawAgain,
-  group,
+  nodeGroup,
   happens,
   lesson,
   nextDataOperation,
-  presetsOf,
+  definePresets,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type ClientConfig,
   type NodeSpec,
@@ -38,13 +38,13 @@ const config: ClientConfig = {
 
 /** c1 asks n1 first, and c2 asks n2. */
 const client = defineClient<ClientConfig, object>({
-  remembers: () => ({}),
-  thinks({ op, id }, random) {
+  initialState: () => ({}),
+  nextOperation({ op, id }, random) {
     const next = nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id);
     const deletes = next.f === "write" && happens(drawAgain(random, 3), 0.3);
     return deletes ? { f: "delete", key: next.key! } : next;
   },
-  asks: ({ id }) => id.replace("c", "n"),
+  firstTarget: ({ id }) => id.replace("c", "n"),
 });
 
 const POSITIONS = { n1: { x: 0.3, y: 0.2 }, n2: { x: 0.7, y: 0.2 }, n3: { x: 0.5, y: 0.74 } };
@@ -60,7 +60,7 @@ function cluster({ replicas = "3", table = "small", missed }: Choices, seed: num
       behavior: replicaNode,
       disk: { rows: id === "n2" ? SMALL : current },
     })),
-    ...group(["c1", "c2"], { kind: "client", behavior: client, config }),
+    ...nodeGroup(["c1", "c2"], { kind: "client", behavior: client, config }),
   ];
   const layout = {
     ...Object.fromEntries(positions),
@@ -78,7 +78,7 @@ export const scenario = lesson({
   links: (from, to) =>
     from.kind === REPLICA || to.kind === REPLICA ? { latency: uniformMs(80, 120) } : null,
   // Timestamps order the writes and age the tombstones.
-  faults: { ...USUAL_FAULTS, stall: true, drift: 0 },
+  faults: { ...DEFAULT_FAULTS, stall: true, drift: 0 },
   parameters,
   rules,
   monitors,
@@ -95,8 +95,8 @@ export const scenario = lesson({
   keys: [...keys, "e", "n"],
   renderers,
   legend,
-  presets: presetsOf(presetTexts, {
-    "miss-a-write": (world) => ["cut n1-n2", "client c1 write f Oslo", after(world, 600, "heal")],
+  presets: definePresets(presetTexts, {
+    "miss-a-write": (world) => ["cut n1-n2", "client c1 write f Oslo", afterMs(world, 600, "heal")],
     "flip-a-bit": () => ["fire n2 bitRot"],
     "long-holiday": [
       "set workload off",

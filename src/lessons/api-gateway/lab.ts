@@ -10,7 +10,7 @@ export const lab: LabGuide = {
   traffic: workloadTraffic,
   start: ["client alice request films"],
   requests: { "*": ["request films", "request tickets"] },
-  validRefusals: ["401 Unauthorized"],
+  validRejections: ["401 Unauthorized"],
   window: 10 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [

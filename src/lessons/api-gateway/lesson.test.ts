@@ -3,7 +3,7 @@ import { SECOND } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
 import { randomFaults } from "../../sim/random-faults.ts";
 import { Run } from "../../sim/run.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { gateways } from "../../protocols/api-gateway/gateway.ts";
 import { scenario } from "./scenario.ts";
@@ -19,7 +19,7 @@ testLesson(scenario, {
     gateways: ["1", "2"][(seed >> 3) % 2]!,
   }),
   // One second of a flood uses up any limit.
-  hands: (seed) =>
+  interventions: (seed) =>
     seed <= 9 ? [{ at: SECOND, what: { type: "set", parameter: "bot", value: "2" } }] : [],
 });
 
@@ -28,7 +28,7 @@ test("after random faults, a buggy canary is rolled back", () => {
   for (let seed = 1; seed <= 10; seed++) {
     const steps = randomFaults(scenario, seed, 35 * SECOND);
     const run = new Run(scenario, { ...emptyScript(scenario.id, seed), parameters, steps });
-    expect(brokenInvariant(run, 100 * SECOND), `seed ${seed}`).toBe(null);
+    expect(violatedInvariant(run, 100 * SECOND), `seed ${seed}`).toBe(null);
     expect(gateways.memoryOf(gateways.one(run.world))!.weight, `seed ${seed}`).toBe(0);
   }
 });

@@ -3,9 +3,9 @@ import {
   clientTimers,
   lesson,
   MILLISECOND,
-  queueNode,
+  defineQueueServer,
   SECOND,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeSpec,
   type QueueConfig,
 } from "#sdk";
@@ -22,7 +22,7 @@ import { legend, renderers } from "../../protocols/api-gateway/view.ts";
 
 const service = {
   kind: "service",
-  behavior: queueNode((node) =>
+  behavior: defineQueueServer((node) =>
     node.id === CANARY && node.parameters["release"] === "buggy" ? 0.001 : 1,
   ),
   config: { workers: 1, service: 10 * MILLISECOND } satisfies QueueConfig,
@@ -66,7 +66,7 @@ export const scenario = lesson({
   keys: [...Object.keys(ROUTES), "admin"],
   timers: [...clientTimers, "nextRequest", "timeout", "analysis", "serviceTime"],
   recovery: 5 * SECOND,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
   counterexamples,

@@ -4,7 +4,7 @@ import { SECOND, type Settings } from "#sdk";
 import { emptyScript, type TimedIntervention } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
 import { startingSettings } from "../../sim/settings.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { ONCE_IN, riskIn } from "../../protocols/nakamoto/lesson.ts";
 import { deepestFork } from "../../protocols/nakamoto/testing/forks.ts";
 import { scenario } from "./scenario.ts";
@@ -39,7 +39,7 @@ function partitioned(seed: number, rules: Settings["rules"] = {}): Run {
 test("after every partition in two there is one chain again", () => {
   for (let seed = 1; seed < 127; seed += 3) {
     const run = partitioned(seed);
-    expect(brokenInvariant(run, 17 * SECOND), `seed ${seed}`).toBe(null);
+    expect(violatedInvariant(run, 17 * SECOND), `seed ${seed}`).toBe(null);
     expect(deepestFork(run.world), `seed ${seed}`).toBeLessThanOrEqual(4);
   }
 });

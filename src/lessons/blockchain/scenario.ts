@@ -3,9 +3,9 @@ import {
   lesson,
   MILLISECOND,
   parseDuration,
-  presetsOf,
+  definePresets,
   SECOND,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type LessonScenario,
   type NodeId,
   type NodeSpec,
@@ -77,7 +77,7 @@ const layout: Readonly<Record<NodeId, Position>> = {
   shop: { x: 0.72, y: 0.74 },
 };
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   twins: simultaneousBlocks,
   split: (world) => (isCut(world) ? ["heal"] : healAfter(world, SPLIT, 4)),
   eclipse: (world) => (isCut(world) ? ["heal"] : healAfter(world, ECLIPSE, 8)),
@@ -95,7 +95,7 @@ export const scenario = lesson({
   monitors: [commonPrefix, paymentsStay],
   metrics: [chainMetric, attackMetric, blockTree],
   // What the theorems take for granted: messages arrive in time, and a majority of the hash power works. Partitions are for hands.
-  faults: { ...USUAL_FAULTS, cut: false, partition: false, loss: 0.1 },
+  faults: { ...DEFAULT_FAULTS, cut: false, partition: false, loss: 0.1 },
   timers: ["mining", "joining"],
   renderers: nakamotoRenderers,
   layout,

@@ -1,5 +1,5 @@
 /** Byzantine generals: a commander, two to six lieutenants, oral messages, and the traitors whom the learner chooses. */
-import { lesson, presetsOf, SECOND, type FaultPreset } from "#sdk";
+import { lesson, definePresets, SECOND, type FaultPreset } from "#sdk";
 import { relayedReports, reportedOrders } from "../../protocols/byzantine-generals/figure.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
 import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
@@ -19,7 +19,7 @@ function toggleTraitor(who: "first" | "last", as: string): FaultPreset["script"]
   };
 }
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   commander: toggleTraitor("first", "splits"),
   lieutenant: toggleTraitor("last", "inverts"),
   three: [

@@ -1,6 +1,6 @@
 /** The army of a lesson: how many generals there are, and where they stand. */
 import {
-  inCircle,
+  circleLayout,
   MILLISECOND,
   SECOND,
   type Choices,
@@ -50,7 +50,7 @@ export function variant(choices: Choices) {
     layout:
       generals === 7
         ? SEVEN
-        : inCircle(
+        : circleLayout(
             nodes.map(({ id }) => id),
             { y: 0.43, ry: 0.3 },
           ),

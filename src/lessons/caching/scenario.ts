@@ -1,12 +1,12 @@
 /** Web servers of a school that show what there is for lunch: a database knows it, and a cache answers in its place. */
 import {
   dataOperations,
-  group,
+  nodeGroup,
   lesson,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type NodeId,
   type NodeSpec,
@@ -47,7 +47,7 @@ function variantOf({ servers, policy }: Choices) {
   const [low, high] = web.length > 3 ? [75, 85] : [183, 383];
   const config = { thinkLow: low * MILLISECOND, thinkHigh: high * MILLISECOND };
   const nodes: NodeSpec[] = [
-    ...group(web, { kind: "client", behavior: webServer, config }),
+    ...nodeGroup(web, { kind: "client", behavior: webServer, config }),
     { id: "cache", kind: "cache", behavior: cache },
     { id: "db", kind: "database", behavior: database, disk: { row: FIRST } },
   ];
@@ -81,8 +81,8 @@ export const scenario = lesson({
   keys: [KEY],
   object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },
   timers: [...WEB_TIMERS, "ttl", "flush", "query"],
-  presets: presetsOf(presetTexts, { stampede: STAMPEDE, race: ["set workload off", ...RACE] }),
-  faults: { ...USUAL_FAULTS, stall: true },
+  presets: definePresets(presetTexts, { stampede: STAMPEDE, race: ["set workload off", ...RACE] }),
+  faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
   pace: 0.1,

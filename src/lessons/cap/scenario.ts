@@ -3,25 +3,25 @@
  * links between them are cut.
  */
 import {
-  after,
+  afterMs,
   assuming,
   availability,
   convergence,
   dataOperations,
   disksSurvive,
   formatSeconds,
-  group,
+  nodeGroup,
   latencies,
   lesson,
   linearizable,
   MILLISECOND,
-  presetsOf,
-  readsAndWrites,
+  definePresets,
+  readWriteSeries,
   SECOND,
   serviceLinks,
   staleReads,
-  timersRing,
-  USUAL_FAULTS,
+  timersFire,
+  DEFAULT_FAULTS,
   type Assumption,
   type NodeId,
   type NodeSpec,
@@ -77,7 +77,7 @@ const c2: StoreClientConfig = {
 };
 
 const nodes: NodeSpec[] = [
-  ...group(REPLICAS, { kind: "replica", behavior: replica, config: times }),
+  ...nodeGroup(REPLICAS, { kind: "replica", behavior: replica, config: times }),
   { id: "c1", kind: "client", behavior: storeClient, config: c1 },
   { id: "c2", kind: "client", behavior: storeClient, config: c2 },
 ];
@@ -115,7 +115,7 @@ function invariant({ parameters }: Settings): string | null {
   return parameters["mode"] === "CP" ? "CP" : null;
 }
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   split: () => ["partition n1 n2 c1 | n3 n4 n5 c2"],
   "far-from-majority": () => ["partition n1 c1 | n2 n3 n4 | n5 c2"],
   conflict(world) {
@@ -130,15 +130,15 @@ const presets = presetsOf(presetTexts, {
       "set workload off",
       "set mode CP",
       // Whatever is under way is over by then, and the old value is everywhere.
-      after(world, 2_000, "client c1 write x old"),
-      after(world, 4_000, "client c1 write x new"),
+      afterMs(world, 2_000, "client c1 write x old"),
+      afterMs(world, 4_000, "client c1 write x new"),
       // The questions for tags have arrived, the answers still come back, and the value can reach only n2.
-      ...["n3", "n4", "n5"].map((id) => after(world, 4_180, `cut n1>${id}`)),
-      after(world, 4_800, "crash n1"),
-      after(world, 5_000, "partition n2 n4 n5 c2 | n3 n1 c1"),
-      after(world, 5_100, "client c2 read x"),
-      after(world, 6_200, "partition n3 n4 n5 c2 | n1 n2 c1"),
-      after(world, 6_300, "client c2 read x"),
+      ...["n3", "n4", "n5"].map((id) => afterMs(world, 4_180, `cut n1>${id}`)),
+      afterMs(world, 4_800, "crash n1"),
+      afterMs(world, 5_000, "partition n2 n4 n5 c2 | n3 n1 c1"),
+      afterMs(world, 5_100, "client c2 read x"),
+      afterMs(world, 6_200, "partition n3 n4 n5 c2 | n1 n2 c1"),
+      afterMs(world, 6_300, "client c2 read x"),
     ];
   },
 });
@@ -165,13 +165,13 @@ export const scenario = lesson({
         copies: versionsHeld,
       }),
       disksSurvive,
-      timersRing(CONVERGED_WITHIN),
+      timersFire(CONVERGED_WITHIN),
       modeUnchanged,
     ),
   ],
   metrics: [
     availability("client", layout),
-    latencies("latency", readsAndWrites),
+    latencies("latency", readWriteSeries),
     latencies(
       "price",
       ["CP", "AP", "CA"].map((mode) => ({
@@ -182,7 +182,7 @@ export const scenario = lesson({
     ),
     staleReads,
   ],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: ["x", "y"],
   renderers: { replica: view.replicaRenderer, client: view.storeClientRenderer },

@@ -4,7 +4,7 @@
  */
 
 /** The fields of a preset that a link needs in order to start a run. */
-export interface SetUp {
+export interface LinkablePreset {
   readonly id: string;
   readonly opens?: readonly string[];
 }
@@ -13,7 +13,7 @@ export interface SetUp {
  * Expands a link's semicolon-separated lines into a full script for the given lesson.
  * @throws If a `preset` line names a preset that doesn't exist or doesn't start a new run.
  */
-export function scriptOfMoment(lesson: string, link: string, presets: readonly SetUp[]): string {
+export function expandDeepLink(lesson: string, link: string, presets: readonly LinkablePreset[]): string {
   const lines = link.split(";").map((line) => line.trim());
   const expanded = lines.flatMap((line) => {
     const [, id] = /^preset (\S+)$/.exec(line) ?? [];

@@ -5,7 +5,7 @@ export type {
   Beat,
   Html,
   LessonScene,
-  Light,
+  Highlight,
   Question,
   SceneLesson,
   ScenePart,
@@ -15,6 +15,6 @@ export type {
 const found = import.meta.glob<SceneLesson>("/src/lessons/*/lesson.md", { import: "default" });
 
 /** Returns a function that loads the lesson's scenes, or null if the lesson has none. */
-export function scenesOf(lesson: string): (() => Promise<SceneLesson>) | null {
+export function scenesLoader(lesson: string): (() => Promise<SceneLesson>) | null {
   return found[`/src/lessons/${lesson}/lesson.md`] ?? null;
 }

@@ -12,7 +12,7 @@ const found = import.meta.glob<LessonMeta>("/src/lessons/*/meta.ts", {
 /** All lessons, each after its prerequisites. At the same depth, those that more lessons depend on come first. */
 export const lessons: readonly LessonMeta[] = sortByPrerequisites(Object.values(found));
 
-export function lessonOf(id: string): LessonMeta | null {
+export function findLesson(id: string): LessonMeta | null {
   return lessons.find((lesson) => lesson.id === id) ?? null;
 }
 

@@ -9,7 +9,7 @@ const found = import.meta.glob<readonly string[]>(
 );
 
 /** Maps each lesson ID to the distinct terms that its text links to, spelled as in the links. */
-export const termsOfLessons: ReadonlyMap<string, readonly string[]> = gather();
+export const termsByLesson: ReadonlyMap<string, readonly string[]> = gather();
 
 function gather(): ReadonlyMap<string, readonly string[]> {
   const uses = new Map<string, readonly string[]>();

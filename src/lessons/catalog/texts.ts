@@ -14,6 +14,6 @@ export interface LessonText {
 const found = import.meta.glob<LessonText>("/src/lessons/*/reference.mdx");
 
 /** Returns a function that loads the lesson's deep dive, or null if there is no such lesson. */
-export function referenceOf(lesson: string): (() => Promise<LessonText>) | null {
+export function referenceLoader(lesson: string): (() => Promise<LessonText>) | null {
   return found[`/src/lessons/${lesson}/reference.mdx`] ?? null;
 }

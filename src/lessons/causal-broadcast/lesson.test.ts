@@ -1,10 +1,10 @@
 import { expect } from "vitest";
-import { nodesOf, SECOND } from "#sdk";
+import { nodeSelectors, SECOND } from "#sdk";
 import { testLesson } from "../testing/lesson.ts";
 import { MEMBER, type Member } from "../../protocols/causal-broadcast/machine.ts";
 import { scenario } from "./scenario.ts";
 
-const { all, memoryOf } = nodesOf<Member>(MEMBER);
+const { all, memoryOf } = nodeSelectors<Member>(MEMBER);
 
 testLesson(scenario, {
   lasts: 15 * SECOND,

@@ -1,6 +1,6 @@
 /** How often the answer is first, counted in runs of the protocol, against the formula and against what the lesson says. */
 import { expect, test } from "vitest";
-import { logEventIn, type LessonScenario, type TraceEvent } from "#sdk";
+import { logEventMatcher, type LessonScenario, type TraceEvent } from "#sdk";
 import type { Run } from "../../sim/run.ts";
 import { figureOf, play } from "../testing/played.ts";
 import type { logEvents } from "../../protocols/causal-broadcast/text.ts";
@@ -31,7 +31,7 @@ test.each([
 
 test("among ten, nearly every first answer is first for somebody", () => {
   const run = play(scenario, `set members 10; set thinking 0; ${OFF}; ${RACE}`, 200);
-  const noted = logEventIn<typeof logEvents>();
+  const noted = logEventMatcher<typeof logEvents>();
   const events = run.events(1, run.world.lastEvent);
   const all = (eventName: "posted" | "delivered") =>
     events.flatMap((event: TraceEvent) => noted(event, eventName) ?? []);

@@ -1,15 +1,15 @@
 /** A chain of 3, 5 or 10 servers with its master, two clients and, on request, a web server that makes load. */
 import {
-  after,
+  afterMs,
   clientTimers,
   dataOperations,
-  group,
+  nodeGroup,
   isolate,
   lesson,
-  presetsOf,
+  definePresets,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type NodeSpec,
 } from "#sdk";
@@ -34,9 +34,9 @@ import { legend, renderers } from "../../protocols/chain-replication/view.ts";
 function cluster({ replicas = "3", load }: Choices) {
   const ids = Array.from({ length: Number(replicas) }, (_, i) => `n${i + 1}`);
   const nodes: NodeSpec[] = [
-    ...group(ids, { kind: SERVER, behavior: serverNode, disk: { complete: true } }),
+    ...nodeGroup(ids, { kind: SERVER, behavior: serverNode, disk: { complete: true } }),
     { id: MASTER, kind: MASTER, behavior: masterNode },
-    ...group(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
+    ...nodeGroup(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
     ...(load === "on" ? [{ id: "web", kind: "web", behavior: webNode }] : []),
   ];
   const position = (i: number) => {
@@ -71,7 +71,7 @@ export const scenario = lesson({
   links: (from, to) => (linked(from, to) ? { latency: uniformMs(80, 120), order: "fifo" } : null),
   parameters,
   rules,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   monitors,
   metrics,
   dashboard: ["latency", "throughput"],
@@ -79,14 +79,14 @@ export const scenario = lesson({
   keys,
   renderers,
   legend,
-  presets: presetsOf(presetTexts, {
+  presets: definePresets(presetTexts, {
     "crash-the-head": (world) => {
       const head = chainIn(world)[0]!;
-      return [`crash ${head}`, after(world, 6000, `restart ${head}`)];
+      return [`crash ${head}`, afterMs(world, 6000, `restart ${head}`)];
     },
     "cut-off-the-tail": (world) => [
       isolate(world, chainIn(world).at(-1)!, "c2"),
-      after(world, 8000, "heal"),
+      afterMs(world, 8000, "heal"),
     ],
     "many-reads": ["set replicas 10", "set load on", "set workload off"],
   }),

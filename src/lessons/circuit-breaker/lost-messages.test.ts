@@ -4,7 +4,7 @@ import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scenario } from "./scenario.ts";
 
 function play(...lines: readonly string[]): Run {
@@ -14,14 +14,14 @@ function play(...lines: readonly string[]): Run {
 
 test("a link that stalls is a trigger, and no overload that sustains itself", () => {
   const run = play("seed 2", "at 12s delay m300 5s");
-  expect(brokenInvariant(run, 40 * SECOND)).toBe(null);
+  expect(violatedInvariant(run, 40 * SECOND)).toBe(null);
 });
 
 test.each([{ lines: [] }, { lines: ["at 20s duplication all 0%"] }])(
   "doubled messages are a trigger for as long as they last $lines",
   ({ lines }) => {
     const run = play("set load 70%", "at 1s duplication all 100%", ...lines);
-    expect(brokenInvariant(run, 40 * SECOND)).toBe(null);
+    expect(violatedInvariant(run, 40 * SECOND)).toBe(null);
   },
 );
 

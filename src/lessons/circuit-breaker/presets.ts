@@ -1,5 +1,5 @@
 /** What sets off an overload, one key each, and the switch of all defences. */
-import { later, presetsOf, type World } from "#sdk";
+import { later, definePresets, type World } from "#sdk";
 import { BREAKER, JITTER, RETRY_BUDGET } from "../../protocols/circuit-breaker/state.ts";
 import { presetTexts } from "./text.ts";
 
@@ -29,7 +29,7 @@ export function defences(on: boolean): readonly string[] {
   return DEFENCES.map((rule) => `rule ${rule} ${on ? "on" : "off"}`);
 }
 
-export const faultPresets = presetsOf(presetTexts, {
+export const faultPresets = definePresets(presetTexts, {
   slow: (world) => slowFor(world, 5),
   nap: (world) =>
     world.node("s1").status === "up" ? ["pause s1", `at ${later(world, 6)} resume s1`] : [],

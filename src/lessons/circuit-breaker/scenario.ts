@@ -2,7 +2,7 @@
  * Circuit breaker: three callers with users of their own and one server that they all need. Retries keep an overload alive when its
  * cause is long gone; breakers, a retry budget and jitter are what callers can do about it.
  */
-import { lesson, SECOND, uniformMs, USUAL_FAULTS, type NodeId, type Position } from "#sdk";
+import { lesson, SECOND, uniformMs, DEFAULT_FAULTS, type NodeId, type Position } from "#sdk";
 import * as invariants from "../../protocols/circuit-breaker/invariants.ts";
 import { loadAndGoodput } from "../../protocols/circuit-breaker/metrics.ts";
 import { callingNodes, callingTimers } from "../../protocols/circuit-breaker/nodes.ts";
@@ -31,7 +31,7 @@ export const scenario = lesson({
   rules,
   monitors: [invariants.goodputReturns, invariants.retriesBounded, invariants.retriesSpread],
   metrics: [loadAndGoodput],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0, duplication: 0 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],
   renderers: callingRenderers,

@@ -2,8 +2,8 @@
 import {
   lesson,
   MILLISECOND,
-  queueNode,
-  USUAL_FAULTS,
+  defineQueueServer,
+  DEFAULT_FAULTS,
   type NodeSpec,
   type QueueConfig,
 } from "#sdk";
@@ -31,7 +31,7 @@ export const scenario = lesson({
   id: "client-server",
   nodes: [
     ...NAMES.map((id): NodeSpec => ({ id, kind: CLIENT, behavior: client, config: atClient })),
-    { id: "s1", kind: SERVER, behavior: queueNode(() => 1), config: atServer },
+    { id: "s1", kind: SERVER, behavior: defineQueueServer(() => 1), config: atServer },
   ],
   links: (from, to) =>
     from.kind === to.kind
@@ -51,7 +51,7 @@ export const scenario = lesson({
   operations: [{ f: "request", label: "request", arguments: [] }],
   timers: ["nextCall", "timeout", "serviceTime"],
   presets,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
   counterexamples,

@@ -14,7 +14,7 @@ testLesson(scenario, {
   quietFrom: FAULT_DURATION,
   settings: (seed) => ({ clients: seed % 2 === 0 ? "roam" : "home" }),
   // Each replica’s clock is set wrong by up to three seconds, and once more on the way.
-  hands: (seed) =>
+  interventions: (seed) =>
     Object.values(HOMES).flatMap((node) =>
       [0, 4 * SECOND].map((at): TimedIntervention => {
         const random = streamOf(seed, `clock of ${node} at ${at}`) >>> 0;

@@ -1,10 +1,10 @@
 /** The lesson's troubles, as lines of script that fit the present moment. */
 import {
-  after,
+  afterMs,
   formatDuration,
   ifFound,
   offsetOf,
-  presetsOf,
+  definePresets,
   SECOND,
   type Micros,
   type NodeId,
@@ -41,8 +41,8 @@ const answerFromBehind = ifFound(aheadAndBehind, (pair, world) => {
   const [ahead, behind] = pair;
   return [
     `client ${ahead} write x old`,
-    after(world, 1_000, `client ${behind} read x`),
-    after(world, 1_000, `client ${behind} write x new`),
+    afterMs(world, 1_000, `client ${behind} read x`),
+    afterMs(world, 1_000, `client ${behind} write x new`),
   ];
 });
 
@@ -75,7 +75,7 @@ export const CLOCK_SPIKE_SCRIPT = [
   "at 8s client c1 read x",
 ];
 
-export const faultPresets = presetsOf(presetTexts, {
+export const faultPresets = definePresets(presetTexts, {
   ahead: () => [setClock("n1", 2 * SECOND)],
   answer: answerFromBehind,
   "runs-fast": () => ["drift n2 1.1"],
@@ -85,14 +85,14 @@ export const faultPresets = presetsOf(presetTexts, {
     const back = offsetOf(world.node(home).clock, world.time) - 3 * SECOND;
     return [
       `client ${client} write x old`,
-      after(world, 600, setClock(home, back)),
-      after(world, 800, `client ${client} write x new`),
+      afterMs(world, 600, setClock(home, back)),
+      afterMs(world, 800, `client ${client} write x new`),
     ];
   }),
   "far-ahead": (world) => [
     "clock n3 +3600s",
     "client c3 write x late",
-    after(world, 500, "clock n3 +0s"),
+    afterMs(world, 500, "clock n3 +0s"),
   ],
   "two-kiosks": twoKiosks,
   right: allClocksRight,

@@ -1,11 +1,11 @@
 /** A few nodes that must agree on one bit, and a network that chooses the order of their messages. */
 import {
-  group,
-  inCircle,
+  nodeGroup,
+  circleLayout,
   lesson,
   MILLISECOND,
-  presetsOf,
-  USUAL_FAULTS,
+  definePresets,
+  DEFAULT_FAULTS,
   type Choices,
   type LessonVariant,
 } from "#sdk";
@@ -23,9 +23,9 @@ function variant(choices: Choices) {
   const [n, f] = choices["nodes"]!.split("-").map(Number) as [number, number];
   const ids = Array.from({ length: n }, (_, i) => `n${i + 1}`);
   return {
-    nodes: group(ids, { kind: PEER, behavior: peer, config: { n, f } }),
-    layout: inCircle(ids, { y: 0.48, ry: 0.32 }),
-    faults: { ...USUAL_FAULTS, down: f },
+    nodes: nodeGroup(ids, { kind: PEER, behavior: peer, config: { n, f } }),
+    layout: circleLayout(ids, { y: 0.48, ry: 0.32 }),
+    faults: { ...DEFAULT_FAULTS, down: f },
   } satisfies LessonVariant;
 }
 
@@ -43,7 +43,7 @@ export const scenario = lesson({
   dashboard: ["votes", "average"],
   renderers: { [PEER]: renderer },
   legend,
-  presets: presetsOf(presetTexts, {
+  presets: definePresets(presetTexts, {
     never: ["set scheduler hostile"],
     coins: ["set scheduler hostile", "set fallback coin"],
     seven: ["set nodes 7-3", "set scheduler hostile", "set fallback coin"],

@@ -7,16 +7,16 @@ import {
   convergence,
   dataOperations,
   disksSurvive,
-  group,
+  nodeGroup,
   lesson,
   linearizable,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   SECOND,
   staleReads,
-  timersRing,
+  timersFire,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   workloadParameter,
   type LessonVariant,
   type Monitor,
@@ -65,7 +65,7 @@ function nodesOf(store: Store): NodeSpec[] {
     roundHigh: 1_000 * MILLISECOND,
   };
   return [
-    ...group(Object.values(HOMES), { kind: REPLICA, behavior: stores[store].behavior, config }),
+    ...nodeGroup(Object.values(HOMES), { kind: REPLICA, behavior: stores[store].behavior, config }),
     ...Object.entries(HOMES).map(([id, home]) => {
       const client: StoreClientConfig = {
         home,
@@ -122,7 +122,7 @@ function monitorsOf(store: Store): Monitor[] {
         copies: writesHeld,
       }),
       disksSurvive,
-      timersRing(CONVERGED_WITHIN),
+      timersFire(CONVERGED_WITHIN),
     ),
   ];
 }
@@ -140,7 +140,7 @@ function variantOf(store: Store) {
   } satisfies LessonVariant;
 }
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "far-away": readFromRemoteReplica,
   "each-other": crossReads,
   "answer-first": answerFirstThenRead,
@@ -160,7 +160,7 @@ export const scenario = lesson({
   },
   parameters: [storeParameter, workloadParameter],
   rules,
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: KEYS,
   layout,

@@ -20,7 +20,7 @@ testLesson(scenario, {
   quietFrom: FAULT_DURATION,
   settings: (seed) => ({ placement: PLACEMENTS[seed % PLACEMENTS.length]! }),
   // Hands ask for nodes to come and go, and now and then for another placement.
-  hands(seed) {
+  interventions(seed) {
     const random = streamOf(seed, "comings") >>> 0;
     return Array.from({ length: 5 }, (_, i): TimedIntervention => {
       const at = between(drawAgain(random, 4 * i), 0, FAULT_DURATION - SECOND);

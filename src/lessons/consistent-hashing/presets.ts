@@ -1,5 +1,5 @@
 /** Nodes that come and go, and what goes wrong meanwhile, as lines of script. */
-import { ifFound, presetsOf, soon, type NodeId, type World } from "#sdk";
+import { ifFound, definePresets, soon, type NodeId, type World } from "#sdk";
 import { keysUpTo, tableOf } from "../../protocols/consistent-hashing/placement.ts";
 import { changeIn, keysIn, nodesIn } from "../../protocols/consistent-hashing/selectors.ts";
 import { presetTexts } from "./text.ts";
@@ -85,7 +85,7 @@ const receiverCrashes = ifFound(findChange, ({ line, moves, lead }, world) => {
   return [line, soon(world, lead + 450, `crash ${to}`), soon(world, lead + 2_500, `restart ${to}`)];
 });
 
-export const faultPresets = presetsOf(presetTexts, {
+export const faultPresets = definePresets(presetTexts, {
   join: ifFound(joining, (change) => [change.line]),
   leave: ifFound(leaving, (change) => [change.line]),
   early: readsEarly,

@@ -2,7 +2,7 @@
  * Consistent hashing: nodes that keep keys, clients that compute whom to ask, and a membership service that says who belongs. When nodes
  * come and go, keys are carried from node to node while others ask for them.
  */
-import { assuming, disksSurvive, lesson, SECOND, USUAL_FAULTS } from "#sdk";
+import { assuming, disksSurvive, lesson, SECOND, DEFAULT_FAULTS } from "#sdk";
 import * as invariants from "../../protocols/consistent-hashing/invariants.ts";
 import { copies, ring, keysByNode } from "../../protocols/consistent-hashing/figure.ts";
 import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/metrics.ts";
@@ -32,7 +32,7 @@ export const scenario = lesson({
     invariants.loadBound,
   ],
   metrics: [keysMoved, loadSpread, ring, copies, keysByNode],
-  faults: { ...USUAL_FAULTS, stall: true, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,
   renderers: hashingRenderers,
   legend: hashingLegend,

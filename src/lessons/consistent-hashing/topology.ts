@@ -1,7 +1,7 @@
 /** The service of the lesson: how many nodes there are, how long messages take, and where everybody stands. */
 import {
   fingerprint,
-  inCircle,
+  circleLayout,
   MILLISECOND,
   uniformMs,
   type LessonScenario,
@@ -57,7 +57,7 @@ function layoutFor(members: number): Readonly<Record<NodeId, Position>> {
   return {
     [MEMBERSHIP_ID]: { x: 0.52, y: 0.53 },
     // Below the readings, and none at the very top.
-    ...inCircle(around, { x: 0.52, y: 0.54, rx: 0.35, ry: 0.3, offset: 0.5 }),
+    ...circleLayout(around, { x: 0.52, y: 0.54, rx: 0.35, ry: 0.3, offset: 0.5 }),
     c1: { x: 0.06, y: 0.2 },
     c2: { x: 0.06, y: 0.74 },
   };

@@ -9,7 +9,7 @@ export const lab: LabGuide = {
   mainSetting: { parameter: "spread" },
   traffic: workloadTraffic,
   requests: { "*": ["add cart jam", "read cart", "remove cart jam"] },
-  validRefusals: ["there is nothing to take away"],
+  validRejections: ["there is nothing to take away"],
   window: 3 * SECOND,
   stuckAfter: 500 * MILLISECOND,
   metrics: [

@@ -22,7 +22,7 @@ testLesson(scenario, {
     [SPREAD]: WAYS[(seed >> 3) % WAYS.length]!,
   }),
   // Sometimes updates spread in one way and then in the other.
-  hands: (seed) =>
+  interventions: (seed) =>
     [1, 2, 3].slice(seed % 4).map((i): TimedIntervention => ({
       at: (i * FAULT_DURATION) / 4,
       what: { type: "set", parameter: SPREAD, value: WAYS[i % WAYS.length]! },

@@ -1,5 +1,5 @@
 /** What goes wrong between replicas, or at once on several, from now on, as lines of script. */
-import { presetsOf, soon, type World } from "#sdk";
+import { definePresets, soon, type World } from "#sdk";
 import { valuesHeld } from "../../protocols/crdt/selectors.ts";
 import { presetTexts } from "./text.ts";
 
@@ -71,7 +71,7 @@ function effectBeforeCause(world: World): readonly string[] {
   ];
 }
 
-export const faultPresets = presetsOf(presetTexts, {
+export const faultPresets = definePresets(presetTexts, {
   apart: () => [ISOLATE_REPLICAS],
   "add-against-remove": addAgainstRemove,
   "two-adds-one-remove": twoAddsOneRemove,

@@ -3,12 +3,12 @@ import {
   assuming,
   convergence,
   disksSurvive,
-  group,
+  nodeGroup,
   lesson,
   MILLISECOND,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   workloadParameter,
   type NodeId,
   type NodeSpec,
@@ -47,7 +47,7 @@ const config: ReplicaConfig = {
 const REPLICAS = ["n1", "n2", "n3"];
 
 const nodes: NodeSpec[] = [
-  ...group(REPLICAS, { kind: REPLICA, behavior: replicaNode, config }),
+  ...nodeGroup(REPLICAS, { kind: REPLICA, behavior: replicaNode, config }),
   ...REPLICAS.map((home, i) => ({
     id: `c${i + 1}`,
     kind: "client",
@@ -113,7 +113,7 @@ export const scenario = lesson({
     invariants.neverBelowZero,
   ],
   metrics: [agreement, lostWrites, load, copies],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: crdtOperations,
   keys: Object.keys(schema),
   renderers: crdtRenderers({ schema, replicas: REPLICAS }),

@@ -9,7 +9,7 @@ export const lab: LabGuide = {
   mainSetting: { rule: "outbox" },
   traffic: workloadTraffic,
   requests: { "*": ["deposit 60", "withdraw 20", "read"] },
-  validRefusals: ["not enough money"],
+  validRejections: ["not enough money"],
   window: 8 * SECOND,
   stuckAfter: 2 * SECOND,
   metrics: [{ type: "gauge", metric: "lag", label: "projection lag" }, { type: "latency" }],

@@ -1,15 +1,15 @@
 /** One account: two clients, each with a command handler; the event store; a queue; and a projection that answers reads. */
 import {
-  after,
+  afterMs,
   defineClient,
   drawAgain,
   lesson,
   MILLISECOND,
   pick,
-  presetsOf,
+  definePresets,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type ClientConfig,
   type LessonVariant,
@@ -42,13 +42,13 @@ const serverFor = (f: string, { own }: CustomerConfig): string => (f === "read" 
 
 const customer = {
   ...defineClient<CustomerConfig, object>({
-    remembers: () => ({}),
-    thinks({ config }, random) {
+    initialState: () => ({}),
+    nextOperation({ config }, random) {
       const f = pick(drawAgain(random, 1), config.does);
       return f === "read" ? { f } : { f, key: pick(drawAgain(random, 2), AMOUNTS) };
     },
-    asks: ({ config }, { f }) => serverFor(f, config),
-    insists: ({ target }) => target,
+    firstTarget: ({ config }, { f }) => serverFor(f, config),
+    retryTarget: ({ target }) => target,
   }),
   servers: (f, { config }) => [serverFor(f, config as CustomerConfig)],
 } satisfies NodeSpec["behavior"];
@@ -118,7 +118,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: invariants,
   metrics: [lag, fold],
   dashboard: ["fold", "lag"],
@@ -135,13 +135,13 @@ export const scenario = lesson({
   },
   renderers,
   legend,
-  presets: presetsOf(presetTexts, {
+  presets: definePresets(presetTexts, {
     "both-withdraw": [
       "set workload off",
       "at 1s client c1 withdraw 60",
       "at 1.05s client c2 withdraw 60",
     ],
-    rebuild: (world) => [`crash ${VIEW}`, after(world, 500, `restart ${VIEW} wiped`)],
+    rebuild: (world) => [`crash ${VIEW}`, afterMs(world, 500, `restart ${VIEW} wiped`)],
     outage: [
       "set traffic steady",
       "set speed 1.5",

@@ -9,7 +9,7 @@ export const lab: LabGuide = {
   mainSetting: { parameter: "mode" },
   traffic: workloadTraffic,
   requests: { alice: ["transfer bob 5"], bob: ["transfer carol 5"], carol: ["transfer alice 5"] },
-  validRefusals: ["the account did not hold as much"],
+  validRejections: ["the account did not hold as much"],
   window: 4 * SECOND,
   stuckAfter: 1.5 * SECOND,
   metrics: [

@@ -16,7 +16,7 @@ testLesson(scenario, {
     resend: INTERVALS[seed % INTERVALS.length]!,
   }),
   // Under some seeds the guarantee changes while requests are under way.
-  hands: (seed) =>
+  interventions: (seed) =>
     Array.from({ length: seed % 4 === 0 ? 12 : 0 }, (_, i): TimedIntervention => ({
       at: Math.round((FAULT_DURATION * (i + 1)) / 13),
       what: { type: "set", parameter: "mode", value: GUARANTEES[(seed + i) % GUARANTEES.length]! },

@@ -3,10 +3,10 @@ import {
   latencies,
   lesson,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -58,7 +58,7 @@ const layout: Readonly<Record<NodeId, Position>> = {
   carol: { x: 0.87, y: 0.38 },
 };
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "lose-answer": faultPresets.answerLost,
   "lose-request": faultPresets.requestLost,
   "crash-before-answer": faultPresets.crashBeforeAnswer,
@@ -83,7 +83,7 @@ export const scenario = lesson({
       { id: "transfer", label: "transfer", counts: (op) => op.f === "transfer" },
     ]),
   ],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3 },
   operations: [{ f: "transfer", label: "pay", arguments: ["key", "value"] }],
   object: {
     initially: ACCOUNTS.map((key) => ({

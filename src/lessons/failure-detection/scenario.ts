@@ -1,5 +1,5 @@
 /** Nodes that all watch each other by heartbeats. */
-import { inCircle, lesson, MILLISECOND, SECOND } from "#sdk";
+import { circleLayout, lesson, MILLISECOND, SECOND } from "#sdk";
 import { alarms } from "../../protocols/failure-detection/alarms.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/failure-detection/text.ts";
@@ -25,7 +25,7 @@ function cluster(size: number) {
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   return {
     nodes: ids.map((id) => ({ id, kind: MEMBER, behavior: member })),
-    layout: size > 10 ? inGrid(ids) : inCircle(ids, size > 3 ? { y: 0.5, rx: 0.42 } : {}),
+    layout: size > 10 ? inGrid(ids) : circleLayout(ids, size > 3 ? { y: 0.5, rx: 0.42 } : {}),
   };
 }
 

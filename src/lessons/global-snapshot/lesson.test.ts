@@ -1,10 +1,10 @@
 import { expect } from "vitest";
-import { nodesOf, SECOND } from "#sdk";
+import { nodeSelectors, SECOND } from "#sdk";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 import { BANK, CAPITAL, isOpen, lastOf, type Bank } from "../../protocols/global-snapshot/state.ts";
 
-const { all, memoryOf } = nodesOf<Bank>(BANK);
+const { all, memoryOf } = nodeSelectors<Bank>(BANK);
 
 testLesson(scenario, {
   lasts: 12 * SECOND,
@@ -14,7 +14,7 @@ testLesson(scenario, {
     workload: ["1", "0.2", "2", "4"][seed % 4]!,
   }),
   // A second initiator, at any moment of the first one's snapshots.
-  hands: (seed) => [
+  interventions: (seed) => [
     { at: 2 * SECOND + seed * 10_000, what: { type: "fire", node: "q", timer: "nextSnapshot" } },
   ],
   recovered({ world }, seed) {

@@ -1,5 +1,5 @@
 /** Banks that keep paying each other while their money is counted. */
-import { after, group, inCircle, lesson, presetsOf, SECOND, uniformMs, USUAL_FAULTS } from "#sdk";
+import { afterMs, nodeGroup, circleLayout, lesson, definePresets, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
 import { presetTexts } from "./text.ts";
@@ -13,8 +13,8 @@ import { legend, renderer } from "../../protocols/global-snapshot/view.ts";
 function banksOf(count: number) {
   const names = ["p", "q", "r", "s", "t"].slice(0, count);
   return {
-    nodes: group(names, { kind: BANK, behavior: bankNode }),
-    layout: inCircle(names, { offset: count === 2 ? -0.5 : 0 }),
+    nodes: nodeGroup(names, { kind: BANK, behavior: bankNode }),
+    layout: circleLayout(names, { offset: count === 2 ? -0.5 : 0 }),
   };
 }
 
@@ -25,12 +25,12 @@ export const scenario = lesson({
   links: () => ({ latency: uniformMs(200, 700) }),
   parameters,
   rules,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [consistentCut, conservation],
   metrics: [latestSnapshot, tally],
   dashboard: ["snapshot", "tally"],
-  presets: presetsOf(presetTexts, {
-    two: (world) => ["fire p nextSnapshot", after(world, 50, "fire q nextSnapshot")],
+  presets: definePresets(presetTexts, {
+    two: (world) => ["fire p nextSnapshot", afterMs(world, 50, "fire q nextSnapshot")],
     busy: ["set banks 5", "set workload 4", "latency all 500ms"],
   }),
   renderers: { [BANK]: renderer },

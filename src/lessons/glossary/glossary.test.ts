@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it, test } from "vitest";
 import { lessons } from "../catalog/lessons.ts";
-import { termsOfLessons } from "../catalog/term-uses.ts";
+import { termsByLesson } from "../catalog/term-uses.ts";
 import { Glossary, glossary, type Term } from "./index.ts";
 
 /** All terms: the shared ones, followed by those defined in individual lesson folders. */
@@ -67,7 +67,7 @@ describe("the glossary", () => {
   it("matches the build's list of the terms that each lesson uses", () => {
     for (const { id } of lessons) {
       const own = marked.filter(({ path }) => path.startsWith(`${id}/`) && /\.mdx?$/.test(path));
-      expect([...(termsOfLessons.get(id) ?? [])].toSorted()).toEqual(
+      expect([...(termsByLesson.get(id) ?? [])].toSorted()).toEqual(
         [...new Set(own.map(({ term }) => term))].toSorted(),
       );
       expect(own.length, id).toBeGreaterThan(0);

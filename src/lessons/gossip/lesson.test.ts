@@ -17,7 +17,7 @@ testLesson(scenario, {
     k: String(1 + (seed % 3)),
   }),
   // A second update, while the first is on its way.
-  hands: (seed) => [
+  interventions: (seed) => [
     { at: 2 * SECOND, what: { type: "fire", node: `n${2 + (seed % 19)}`, timer: "news" } },
   ],
   recovered({ world: { nodes } }, seed) {

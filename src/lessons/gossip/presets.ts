@@ -1,5 +1,5 @@
 /** What may happen in the town, one key each. */
-import { ifFound, later, presetsOf, type NodeId, type World } from "#sdk";
+import { ifFound, later, definePresets, type NodeId, type World } from "#sdk";
 import { presetTexts } from "./text.ts";
 
 /** Somebody who is up, another one at another time. */
@@ -15,7 +15,7 @@ function idsOf({ nodes }: World): NodeId[] {
   return nodes.map(({ spec }) => spec.id);
 }
 
-export const faultPresets = presetsOf(presetTexts, {
+export const faultPresets = definePresets(presetTexts, {
   news: ifFound(pickLiveNode, (node) => [`fire ${node} news`]),
   "bad-lines": (world) => ["loss all 50%", `at ${later(world, 6)} loss all 0%`],
   river: (world) => {

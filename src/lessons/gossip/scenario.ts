@@ -2,7 +2,7 @@
  * Gossip: members who tell each other an update as neighbours tell a rumour. Everybody may be told by everybody; whom one tells, chance
  * decides. Up to a thousand members, so that log₂n + ln n is something to see.
  */
-import { lesson, SECOND, USUAL_FAULTS } from "#sdk";
+import { lesson, SECOND, DEFAULT_FAULTS } from "#sdk";
 import { groups, infections } from "../../protocols/epidemic/figure.ts";
 import { everyoneHears, nothingForgotten } from "../../protocols/epidemic/invariants.ts";
 import { spreading } from "../../protocols/epidemic/metrics.ts";
@@ -31,7 +31,7 @@ export const scenario = lesson({
   rules,
   monitors: [everyoneHears, nothingForgotten],
   metrics: [spreading, groups, infections],
-  faults: { ...USUAL_FAULTS, loss: 0.5, duplication: 0.3, drift: 0, down: 5 },
+  faults: { ...DEFAULT_FAULTS, loss: 0.5, duplication: 0.3, drift: 0, down: 5 },
   renderers: { [MEMBER]: memberRenderer },
   legend: epidemicLegend,
   presets: faultPresets,

@@ -1,9 +1,9 @@
 /** Two doctors and a store; or a tester that plays two transactions in every order. */
 import {
   lesson,
-  presetsOf,
+  definePresets,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   workloadParameter,
   type Choices,
   type NodeSpec,
@@ -65,8 +65,8 @@ export const scenario = lesson({
   monitors,
   metrics: [anomalies, orders, schedule, antidependencies],
   operations: TASKS.map((f) => ({ f, label: f.replace("-", " "), arguments: [] })),
-  presets: presetsOf(presetTexts, { admit: both("admit"), "sign-off": both("sign-off") }),
-  faults: { ...USUAL_FAULTS, stall: true },
+  presets: definePresets(presetTexts, { admit: both("admit"), "sign-off": both("sign-off") }),
+  faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
   counterexamples,

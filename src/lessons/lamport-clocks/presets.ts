@@ -1,5 +1,5 @@
 /** The lesson's troubles, as lines of script that fit the present moment. */
-import { after, presetsOf, type NodeId, type World } from "#sdk";
+import { afterMs, definePresets, type NodeId, type World } from "#sdk";
 import { knownTo, processesOf } from "../../protocols/lamport-clocks/selectors.ts";
 import { presetTexts } from "./text.ts";
 
@@ -16,11 +16,11 @@ export function byClock(world: World): readonly NodeId[] {
     .map(({ spec }) => spec.id);
 }
 
-export const faultPresets = presetsOf(presetTexts, {
+export const faultPresets = definePresets(presetTexts, {
   "at-once": (world) => byClock(world).slice(0, 2).map(triggerUpdate),
   answer(world) {
     const [first, , last] = byClock(world);
-    return first && last ? [triggerUpdate(first), after(world, 600, triggerUpdate(last))] : [];
+    return first && last ? [triggerUpdate(first), afterMs(world, 600, triggerUpdate(last))] : [];
   },
   "left-behind"(world) {
     const [first, second, last] = byClock(world);
@@ -28,9 +28,9 @@ export const faultPresets = presetsOf(presetTexts, {
     return [
       `partition ${last} | ${first} ${second}`,
       triggerUpdate(first),
-      after(world, 1_000, triggerUpdate(second)),
-      after(world, 4_000, "heal"),
-      after(world, 6_500, triggerUpdate(last)),
+      afterMs(world, 1_000, triggerUpdate(second)),
+      afterMs(world, 4_000, "heal"),
+      afterMs(world, 6_500, triggerUpdate(last)),
     ];
   },
   "one-sleeps"(world) {
@@ -42,8 +42,8 @@ export const faultPresets = presetsOf(presetTexts, {
     return first
       ? [
           `crash ${first}`,
-          after(world, 200, `restart ${first}`),
-          after(world, 300, triggerUpdate(first)),
+          afterMs(world, 200, `restart ${first}`),
+          afterMs(world, 300, triggerUpdate(first)),
         ]
       : [];
   },

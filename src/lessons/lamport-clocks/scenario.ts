@@ -2,12 +2,12 @@
 import {
   assuming,
   disksSurvive,
-  group,
+  nodeGroup,
   lesson,
   MILLISECOND,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeId,
   type Position,
 } from "#sdk";
@@ -43,7 +43,7 @@ const layout: Readonly<Record<NodeId, Position>> = {
 
 export const scenario = lesson({
   id: "lamport-clocks",
-  nodes: group(PROCESSES, { kind: PROCESS, behavior: processNode, config }),
+  nodes: nodeGroup(PROCESSES, { kind: PROCESS, behavior: processNode, config }),
   // As the paper assumes: messages arrive in the order in which they were sent.
   links: () => ({ latency: uniformMs(250, 450), order: "fifo" }),
   parameters,
@@ -52,7 +52,7 @@ export const scenario = lesson({
     (monitor) => assuming(monitor, disksSurvive),
   ),
   metrics: [orderingCosts],
-  faults: { ...USUAL_FAULTS, loss: 0.3, duplication: 0.3 },
+  faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3 },
   receivers: { nextUpdate: [...PROCESSES, NOBODY] },
   renderers: { [PROCESS]: processRenderer },
   layout,

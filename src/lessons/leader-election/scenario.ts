@@ -1,11 +1,11 @@
 /** Two ways to elect a leader: the bully, in which everybody may ask everybody, and the ring, in which each asks the next one. */
 import {
   drawAgain,
-  inCircle,
+  circleLayout,
   lesson,
   MILLISECOND,
   pick,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type NodeId,
   type NodeSpec,
@@ -51,7 +51,7 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       // A late candidacy of a weaker node would call for another election.
       return isNext(from, to) ? { latency, order: "fifo" as const } : null;
     },
-    layout: inCircle(ids, { y: 0.48, rx: 0.36, ry: 0.36 }),
+    layout: circleLayout(ids, { y: 0.48, rx: 0.36, ry: 0.36 }),
   };
 }
 
@@ -71,7 +71,7 @@ export const scenario = lesson({
   monitors: [strongestWins, oneLeader],
   metrics: [cost, sent, takeovers],
   presets,
-  faults: { ...USUAL_FAULTS, down: 2 },
+  faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },
   legend,
   lab,

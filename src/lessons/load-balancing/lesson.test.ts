@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { SECOND } from "#sdk";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { ALGORITHMS } from "../../protocols/load-balancing/algorithms.ts";
 import { balancerOf, queueAt, serversIn } from "../../protocols/load-balancing/selectors.ts";
 import { testLesson } from "../testing/lesson.ts";
@@ -16,7 +16,7 @@ testLesson(scenario, {
     const busy = () => serversIn(run.world).some((server) => queueAt(server) > 0);
     // A server that was alone for a while may have much to work off.
     while (busy() && run.time < FAULT_DURATION + 60 * SECOND)
-      expect(brokenInvariant(run, run.time + 4 * SECOND), `seed ${seed}`).toBe(null);
+      expect(violatedInvariant(run, run.time + 4 * SECOND), `seed ${seed}`).toBe(null);
     for (const server of serversIn(run.world)) {
       expect(server.status, `seed ${seed}: ${server.spec.id}`).toBe("up");
       expect(queueAt(server), `seed ${seed}: ${server.spec.id} has served all`).toBe(0);

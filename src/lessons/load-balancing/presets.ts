@@ -1,5 +1,5 @@
 /** What goes wrong behind a balancer, one key each. */
-import { after, ifFound, later, presetsOf, type NodeId, type World } from "#sdk";
+import { afterMs, ifFound, later, definePresets, type NodeId, type World } from "#sdk";
 import { queueAt, serversIn } from "../../protocols/load-balancing/selectors.ts";
 import { presetTexts } from "./text.ts";
 
@@ -13,7 +13,7 @@ function busiest(world: World): NodeId | null {
 /** So many come at once. */
 const RUSH = 20;
 
-export const faultPresets = presetsOf(presetTexts, {
+export const faultPresets = definePresets(presetTexts, {
   "slow-server": ({ settings }) => [
     `set speed ${settings.parameters["speed"] === "25%" ? "100%" : "25%"}`,
   ],
@@ -25,6 +25,6 @@ export const faultPresets = presetsOf(presetTexts, {
     `pause ${server}`,
     `at ${later(world, 3)} resume ${server}`,
   ]),
-  blip: (world) => ["cut lb-s1", after(world, 400, "heal lb-s1")],
+  blip: (world) => ["cut lb-s1", afterMs(world, 400, "heal lb-s1")],
   rush: () => Array.from({ length: RUSH }, () => "client c1 request"),
 });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
@@ -18,7 +18,7 @@ const DIES = `scenario lock-lease
 /** When Bob has his turn, and what becomes of it. */
 function turnOfBob(...lines: readonly string[]) {
   const run = new Run(scenario, parseScript([DIES, ...lines].join("\n"), scriptSchemaOf(scenario)));
-  expect(brokenInvariant(run, 12 * SECOND)).toBeNull();
+  expect(violatedInvariant(run, 12 * SECOND)).toBeNull();
   const end = run
     .events(1, run.world.lastEvent)
     .find((event) => event.type === "return" && event.node === "bob");

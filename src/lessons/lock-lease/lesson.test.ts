@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { parseDuration, SECOND } from "#sdk";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { holdersIn } from "../../protocols/lease-lock/selectors.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
@@ -17,14 +17,14 @@ testLesson(scenario, {
   recovered(run, seed) {
     // Who held the lock when trouble ended has lost it, and two others may be served first.
     const idle = FAULT_DURATION + 2 * parseDuration(leaseOf(seed))! + 4 * SECOND;
-    expect(brokenInvariant(run, idle), `seed ${seed}`).toBeNull();
+    expect(violatedInvariant(run, idle), `seed ${seed}`).toBeNull();
     const clients = holdersIn(run.world);
     for (const id of clients)
       expect(run.world.node(id).stateName, `seed ${seed}: ${id}`).toBe("idle");
     const before = run.world.counters.ok;
     for (const node of clients)
       run.intervene({ at: run.time, what: { type: "fire", node, timer: "nextTurn" } });
-    expect(brokenInvariant(run, run.time + scenario.recovery), `seed ${seed}`).toBeNull();
+    expect(violatedInvariant(run, run.time + scenario.recovery), `seed ${seed}`).toBeNull();
     expect(run.world.counters.ok - before, `seed ${seed}: turns`).toBe(clients.length);
   },
 });

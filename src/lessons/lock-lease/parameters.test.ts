@@ -5,7 +5,7 @@ import { seedCount } from "../../../tools/vite/test-tiers.ts";
 import { emptyScript, type TimedIntervention } from "../../sim/intervention.ts";
 import { randomFaults } from "../../sim/random-faults.ts";
 import { Run } from "../../sim/run.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scenario } from "./scenario.ts";
 
 const SEEDS = seedCount(200);
@@ -27,6 +27,6 @@ test(`changing lease and work under way breaks no promise in ${SEEDS} seeds`, ()
       (a, b) => a.at - b.at,
     );
     const one = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
-    expect(brokenInvariant(one, FAULT_DURATION), `seed ${seed}`).toBeNull();
+    expect(violatedInvariant(one, FAULT_DURATION), `seed ${seed}`).toBeNull();
   }
 });

@@ -5,9 +5,9 @@ import {
   lesson,
   MILLISECOND,
   parseDuration,
-  presetsOf,
+  definePresets,
   SECOND,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -56,7 +56,7 @@ const layout: Readonly<Record<NodeId, Position>> = {
   storage: { x: 0.86, y: 0.54 },
 };
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   still: presetScripts.holderPauses,
   dies: presetScripts.holderDies,
   "late-write": presetScripts.writeIsLate,
@@ -93,7 +93,7 @@ export const scenario = lesson({
     invariants.boundedWait,
   ],
   metrics: [lockTally, lockTurns],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   renderers: {
     [LOCK]: view.serviceRenderer,
     [STORAGE]: view.storageRenderer,

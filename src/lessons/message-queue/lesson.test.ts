@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { SECOND } from "#sdk";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { queueOf } from "../../protocols/message-queue/selectors.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
@@ -28,7 +28,7 @@ testLesson(scenario, {
     // Poison takes three timeouts to be put aside; all the more where it holds up a batch.
     const calm = FAULT_DURATION + 2 * scenario.recovery;
     while (run.time < calm && queueOf(run.world).length > 0)
-      expect(brokenInvariant(run, run.time + SECOND), `seed ${seed}`).toBe(null);
+      expect(violatedInvariant(run, run.time + SECOND), `seed ${seed}`).toBe(null);
     expect(queueOf(run.world), `seed ${seed}: still in the queue`).toEqual([]);
     const done = scenario.metrics[0]!.read(run.world.metrics[0], run.world).find(
       ({ id }) => id === "done",

@@ -1,5 +1,5 @@
 /** What goes wrong with a job that is handed over now, as lines of script. */
-import { ifFound, MILLISECOND, presetsOf, soon, type NodeId, type World } from "#sdk";
+import { ifFound, MILLISECOND, definePresets, soon, type NodeId, type World } from "#sdk";
 import { pollsOf, WORKER } from "../../protocols/message-queue/selectors.ts";
 import { presetTexts } from "./text.ts";
 
@@ -44,7 +44,7 @@ function busyWorker({ nodes }: World): NodeId | null {
 }
 
 // A node that is busy loses what it holds; while nobody is, a job is sent to somebody who will be.
-export const faultPresets = presetsOf(presetTexts, {
+export const faultPresets = definePresets(presetTexts, {
   "crash-worker"(world) {
     const busy = busyWorker(world);
     if (busy === null) return crashMidJob(world);

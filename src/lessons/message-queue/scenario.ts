@@ -1,11 +1,11 @@
 /** A work queue: two producers who hand jobs over, a broker who keeps them, three workers who do them. */
 import {
-  group,
+  nodeGroup,
   lesson,
   MILLISECOND,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -57,8 +57,8 @@ const producer: ProducerConfig = {
 
 const nodes: NodeSpec[] = [
   { id: "broker", kind: BROKER, behavior: brokerNode, config: broker },
-  ...group(["p1", "p2"], { kind: PRODUCER, behavior: producerNode, config: producer }),
-  ...group(["w1", "w2", "w3"], {
+  ...nodeGroup(["p1", "p2"], { kind: PRODUCER, behavior: producerNode, config: producer }),
+  ...nodeGroup(["w1", "w2", "w3"], {
     kind: WORKER,
     behavior: workerNode,
     config: worker,
@@ -85,7 +85,7 @@ export const scenario = lesson({
   rules,
   monitors: queueInvariants,
   metrics: [queueTally, jobs],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: [JOB, POISON],
   renderers: queueRenderers,

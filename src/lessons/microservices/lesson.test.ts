@@ -12,7 +12,7 @@ testLesson(scenario, {
     Object.fromEntries(
       scenario.parameters.map(({ id, values }, i) => [id, pick(drawAgain(seed, i), values).value]),
     ),
-  hands: () =>
+  interventions: () =>
     ["orders", "pages"].map((parameter) => ({
       at: lasts,
       what: { type: "set", parameter, value: "0" },

@@ -3,7 +3,7 @@ import {
   lesson,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type NodeSpec,
   type QueueConfig,
@@ -67,7 +67,7 @@ export const scenario = lesson({
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput],
   metrics: [outcomes, goodput, threads, availability],
   // Connections carry nothing twice.
-  faults: { ...USUAL_FAULTS, stall: true, duplication: 0 },
+  faults: { ...DEFAULT_FAULTS, stall: true, duplication: 0 },
   operations: ["order", "page"].map((f) => ({ f, label: f, arguments: [] })),
   renderers,
   legend,

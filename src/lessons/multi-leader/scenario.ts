@@ -1,18 +1,18 @@
 /** Leaders in data centres far from each other. The first three have a client close by. */
 import {
-  after,
+  afterMs,
   dataOperations,
   defineClient,
-  group,
-  inCircle,
+  nodeGroup,
+  circleLayout,
   isolate,
   lesson,
   MILLISECOND,
   nextDataOperation,
-  presetsOf,
+  definePresets,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type ClientConfig,
   type LessonScenario,
@@ -40,10 +40,10 @@ const config: ClientConfig = {
 
 /** It asks the nearest leader or the row's home, and after silence the next one. */
 const client = defineClient<ClientConfig, object>({
-  remembers: () => ({}),
-  thinks: ({ op, id }, random) =>
+  initialState: () => ({}),
+  nextOperation: ({ op, id }, random) =>
     nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id),
-  asks: ({ id, servers, parameters: set }, { f, key }) =>
+  firstTarget: ({ id, servers, parameters: set }, { f, key }) =>
     servers[f === "write" && set["routing"] === "home" ? Number(key !== "x") : leaderIndex(id)]!,
 });
 
@@ -58,7 +58,7 @@ function layoutOf(ids: readonly string[], clients: readonly string[]) {
       ...clients.map((id, i) => [id, { x: positionAt(i).x, y: 0.06 }] as const),
     ]);
   }
-  const positions = inCircle(ids, {
+  const positions = circleLayout(ids, {
     rx: 0.28,
     ry: 0.38,
     y: 0.46,
@@ -86,8 +86,8 @@ function cluster({
   };
   return {
     nodes: [
-      ...group(ids, { kind: LEADER, behavior: leaderNode }),
-      ...group(clients, { kind: "client", behavior: client, config }),
+      ...nodeGroup(ids, { kind: LEADER, behavior: leaderNode }),
+      ...nodeGroup(clients, { kind: "client", behavior: client, config }),
     ],
     layout: layoutOf(ids, clients),
     links: (from, to) =>
@@ -103,7 +103,7 @@ export const scenario = lesson({
   variant: (choices) => cluster(choices),
   parameters,
   rules,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   monitors,
   metrics,
   dashboard: ["versions", "conflicts"],
@@ -111,9 +111,9 @@ export const scenario = lesson({
   keys,
   renderers,
   legend,
-  presets: presetsOf(presetTexts, {
+  presets: definePresets(presetTexts, {
     "write-at-once": () => ["client c1 write x Oslo", "client c2 write x Rome"],
-    "cut-off-a-site": (world) => [isolate(world, "n1", "c1"), after(world, 8000, "heal")],
+    "cut-off-a-site": (world) => [isolate(world, "n1", "c1"), afterMs(world, 8000, "heal")],
     "fast-clock": ["set resolution lww", "clock n1 +5s"],
     "ten-leaders": ["set leaders 10", "set load on", "set workload off", "latency all 1s"],
   }),

@@ -1,20 +1,20 @@
 /** Three or five servers keep a log by Multi-Paxos, and two clients write and read through it. */
 import {
-  after,
+  afterMs,
   dataOperations,
   defineClient,
-  group,
+  nodeGroup,
   ifFound,
-  inCircle,
-  inDrill,
+  circleLayout,
+  isCrashExperimentOn,
   isolate,
   lesson,
   MILLISECOND,
   nextDataOperation,
-  presetsOf,
+  definePresets,
   SECOND,
   serviceLinks,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type ClientConfig,
   type World,
 } from "#sdk";
@@ -30,11 +30,11 @@ import { lab } from "./lab.ts";
 
 const keys = ["x", "y"];
 
-const clients = group(["c1", "c2"], {
+const clients = nodeGroup(["c1", "c2"], {
   kind: "client",
   behavior: defineClient({
-    remembers: () => ({}),
-    thinks: ({ op, id }, random) =>
+    initialState: () => ({}),
+    nextOperation: ({ op, id }, random) =>
       nextDataOperation({ type: "data", keys, reads: 0.3 }, random, op + 1, id),
   }),
   config: {
@@ -50,9 +50,9 @@ const clients = group(["c1", "c2"], {
 function cluster(size: number) {
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   return {
-    nodes: [...group(ids, { kind: "server", behavior: serverNode }), ...clients],
-    layout: { ...inCircle(ids, { rx: 0.3 }), c1: { x: 0.08, y: 0.16 }, c2: { x: 0.92, y: 0.88 } },
-    faults: { ...USUAL_FAULTS, stall: true, down: (size - 1) / 2 },
+    nodes: [...nodeGroup(ids, { kind: "server", behavior: serverNode }), ...clients],
+    layout: { ...circleLayout(ids, { rx: 0.3 }), c1: { x: 0.08, y: 0.16 }, c2: { x: 0.92, y: 0.88 } },
+    faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) / 2 },
   };
 }
 
@@ -62,14 +62,14 @@ const leaderOf = (world: World) =>
     .find(({ status, stateName }) => status === "up" && stateName.startsWith("leader"))?.spec.id ??
   null;
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "crash-leader": ifFound(leaderOf, (leader, world) => [
     `crash ${leader}`,
-    after(world, 6_000, `restart ${leader}`),
+    afterMs(world, 6_000, `restart ${leader}`),
   ]),
   "isolate-leader": ifFound(leaderOf, (leader, world) => [
     isolate(world, leader, "c1"),
-    after(world, 6_000, "heal"),
+    afterMs(world, 6_000, "heal"),
   ]),
   gaps: ["set load 100", "loss all 10%"],
   drill: ["set drill on", "set workload off", "loss all 30%"],
@@ -82,7 +82,7 @@ export const scenario = lesson({
   links: serviceLinks([80_000, 120_000], [50_000, 80_000]),
   parameters,
   rules,
-  validateSettings: (settings) => (inDrill(settings) && jobRate(settings) > 0 ? NOT_BOTH : null),
+  validateSettings: (settings) => (isCrashExperimentOn(settings) && jobRate(settings) > 0 ? NOT_BOTH : null),
   monitors,
   metrics,
   dashboard: ["logs", "gap", "drill"],

@@ -5,7 +5,7 @@ import {
   lesson,
   MILLISECOND,
   SECOND,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type ClientConfig,
 } from "#sdk";
 import { collector } from "../../protocols/observability/collector.ts";
@@ -28,9 +28,9 @@ import {
 import { legend, renderers } from "../../protocols/observability/view.ts";
 
 const customer = defineClient({
-  remembers: () => ({}),
+  initialState: () => ({}),
   servers: () => [FRONT],
-  thinks: () => ({ f: "order" }),
+  nextOperation: () => ({ f: "order" }),
 });
 
 /** A customer gives up before it would ask again. */
@@ -84,7 +84,7 @@ export const scenario = lesson({
   monitors: [oneTrace, wholeTraces],
   operations: [{ f: "order", label: "order", arguments: [] }],
   timers: [...clientTimers, "work", "timeout", "report", "tick"],
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
   presets,

@@ -3,7 +3,7 @@ import type { LessonMeta } from "../catalog/lesson-meta.ts";
 import type { LearningPath, PathStep } from "./path.ts";
 
 /** A learning path whose lesson IDs have been resolved against the catalog. */
-export interface WalkablePath extends Omit<LearningPath, "steps"> {
+export interface ResolvedPath extends Omit<LearningPath, "steps"> {
   readonly steps: readonly (Omit<PathStep, "lessons"> & {
     readonly lessons: readonly LessonMeta[];
   })[];
@@ -11,12 +11,12 @@ export interface WalkablePath extends Omit<LearningPath, "steps"> {
   readonly missing: number;
 }
 
-export async function pathsOf(catalog: readonly LessonMeta[]): Promise<readonly WalkablePath[]> {
+export async function loadPaths(catalog: readonly LessonMeta[]): Promise<readonly ResolvedPath[]> {
   const { paths } = await import("./text.ts");
-  return paths.map((path) => walkable(path, catalog));
+  return paths.map((path) => resolvePath(path, catalog));
 }
 
-export function walkable(path: LearningPath, catalog: readonly LessonMeta[]): WalkablePath {
+export function resolvePath(path: LearningPath, catalog: readonly LessonMeta[]): ResolvedPath {
   const steps = path.steps
     .map((step) => ({
       ...step,

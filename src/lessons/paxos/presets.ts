@@ -1,5 +1,5 @@
 /** The lesson's set-ups, and troubles that fit the present moment. */
-import { after, majority, presetsOf, type NodeId, type World } from "#sdk";
+import { afterMs, majority, definePresets, type NodeId, type World } from "#sdk";
 import { acceptors, proposers } from "../../protocols/paxos/selectors.ts";
 import { presetTexts } from "./text.ts";
 import { NOBODY_KNOWS, ONE_ACCEPTS, OVERTAKES, roundOfP1 } from "./moments.ts";
@@ -19,7 +19,7 @@ function liveAcceptors(world: World, count: number): readonly NodeId[] {
     .slice(0, count);
 }
 
-export const presets = presetsOf(presetTexts, {
+export const presets = definePresets(presetTexts, {
   "one-round": roundOfP1(),
   duel: [
     "set start hand",
@@ -49,11 +49,11 @@ export const presets = presetsOf(presetTexts, {
     const asleep = liveAcceptors(world, majority(acceptors.names(world).length));
     return [
       ...asleep.map((id) => `crash ${id}`),
-      ...asleep.map((id) => after(world, 4_000, `restart ${id}`)),
+      ...asleep.map((id) => afterMs(world, 4_000, `restart ${id}`)),
     ];
   },
   nap(world) {
     const [id] = liveAcceptors(world, 1);
-    return id === undefined ? [] : [`crash ${id}`, after(world, 300, `restart ${id}`)];
+    return id === undefined ? [] : [`crash ${id}`, afterMs(world, 300, `restart ${id}`)];
   },
 });

@@ -2,7 +2,7 @@
  * Paxos: two friends want to name a kitten and ask five keepers of notebooks, who write slowly; two more want to know. One
  * name is chosen, no matter who sleeps and whatever is lost, and it may take chance to come to it.
  */
-import { lesson, SECOND, uniformMs, USUAL_FAULTS } from "#sdk";
+import { lesson, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
 import { ballots } from "../../protocols/paxos/figure.ts";
 import { consensus, p2c } from "../../protocols/paxos/invariants.ts";
 import { acceptances, cost } from "../../protocols/paxos/metrics.ts";
@@ -25,7 +25,7 @@ export const scenario = lesson({
   rules,
   monitors: [...consensus, p2c],
   metrics: [acceptances, cost, ballots],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   renderers: paxosRenderers,
   legend: paxosLegend,
   presets,

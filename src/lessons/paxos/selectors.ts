@@ -1,6 +1,6 @@
 /** Who takes part, as chosen before the start: proposers, acceptors and two learners, and where they stand. */
 import {
-  group,
+  nodeGroup,
   MILLISECOND,
   SECOND,
   type Choices,
@@ -83,8 +83,8 @@ export function world({
         value: PROPOSED_VALUES[i]!,
       } satisfies ProposerConfig,
     })),
-    ...group(accepting, { kind: ACCEPTOR, behavior: acceptor, config: disks[disk!]! }),
-    ...group(learners, { kind: LEARNER, behavior: learner, config: learnerIds }),
+    ...nodeGroup(accepting, { kind: ACCEPTOR, behavior: acceptor, config: disks[disk!]! }),
+    ...nodeGroup(learners, { kind: LEARNER, behavior: learner, config: learnerIds }),
   ];
   const width = accepting.length === 3 ? 0.6 : 0.78;
   // Over and under the gaps between acceptors, so that what stands under a node covers nobody.

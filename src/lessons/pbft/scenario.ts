@@ -2,13 +2,13 @@
 import {
   assuming,
   dataOperations,
-  group,
-  inCircle,
+  nodeGroup,
+  circleLayout,
   lesson,
   linearizable,
-  presetsOf,
+  definePresets,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type LessonVariant,
 } from "#sdk";
@@ -41,11 +41,11 @@ function variant(choices: Choices) {
   });
   return {
     nodes: [
-      ...group(replicas, { kind: REPLICA, behavior: replica }),
-      ...group(clients, { kind: "client", behavior: client }),
+      ...nodeGroup(replicas, { kind: REPLICA, behavior: replica }),
+      ...nodeGroup(clients, { kind: "client", behavior: client }),
     ],
     layout: {
-      ...inCircle(replicas, { rx: 0.27, ry: 0.34, offset: -0.5 }),
+      ...circleLayout(replicas, { rx: 0.27, ry: 0.34, offset: -0.5 }),
       ...Object.fromEntries(besides),
     },
     monitors: [
@@ -57,7 +57,7 @@ function variant(choices: Choices) {
         ...assumptionsFor(f),
       ),
     ],
-    faults: { ...USUAL_FAULTS, traitors: f },
+    faults: { ...DEFAULT_FAULTS, traitors: f },
   } satisfies LessonVariant;
 }
 
@@ -80,7 +80,7 @@ export const scenario = lesson({
   timers: ["viewTimeout", "status", "stall", "thinkTime", "retransmit"],
   renderers,
   legend,
-  presets: presetsOf(presetTexts, {
+  presets: definePresets(presetTexts, {
     equivocate: [
       "set workload off",
       "traitor r0 equivocates",

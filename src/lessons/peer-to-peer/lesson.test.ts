@@ -1,11 +1,11 @@
 import { expect } from "vitest";
-import { nodesOf, SECOND } from "#sdk";
+import { nodeSelectors, SECOND } from "#sdk";
 import { testLesson } from "../testing/lesson.ts";
 import { isWhole } from "../../protocols/peer-to-peer/bitfield.ts";
 import { scenario } from "./scenario.ts";
 import { PEER, type SwarmNode } from "../../protocols/peer-to-peer/state.ts";
 
-const { all, knownTo } = nodesOf<SwarmNode>(PEER);
+const { all, knownTo } = nodeSelectors<SwarmNode>(PEER);
 
 testLesson(scenario, {
   lasts: 15 * SECOND,

@@ -1,5 +1,5 @@
 /** One file, one server, and peers that all want the file at once. */
-import { lesson, presetsOf, SECOND, USUAL_FAULTS } from "#sdk";
+import { lesson, definePresets, SECOND, DEFAULT_FAULTS } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
 import { presetTexts } from "./text.ts";
@@ -18,11 +18,11 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [eachChunkOnce, reciprocation],
   metrics: [chunkTable, progress],
   dashboard: ["chunks", "time"],
-  presets: presetsOf(presetTexts, {
+  presets: definePresets(presetTexts, {
     leaves: () => ["crash server"],
     thirty: THIRTY,
     alone: [...THIRTY, "set sharing off"],

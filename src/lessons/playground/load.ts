@@ -11,7 +11,7 @@ const found = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
 });
 
 /** Loads a lesson and creates a playground for one of its nodes. @throws Error if the lesson or node doesn't exist. */
-export async function nodeAlone(
+export async function loadPlayground(
   lesson: string,
   id: NodeId,
   settings: Settings,

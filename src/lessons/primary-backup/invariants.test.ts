@@ -5,7 +5,7 @@ import { seedCount } from "../../../tools/vite/test-tiers.ts";
 import { emptyScript, type TimedIntervention } from "../../sim/intervention.ts";
 import { randomFaults } from "../../sim/random-faults.ts";
 import { Run } from "../../sim/run.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scenario } from "./scenario.ts";
 
 const SEEDS = seedCount(200);
@@ -29,7 +29,7 @@ test(`turning the knob in the midst of it breaks no promise in ${SEEDS} seeds`, 
       at: Math.round((FAULT_DURATION * (i + 1)) / 9),
       what: { type: "set", parameter: "replication", value: WAYS[(seed + i) % 3]! },
     }));
-    expect(brokenInvariant(faulty(seed, {}, settingChanges), FAULT_DURATION), `seed ${seed}`).toBe(
+    expect(violatedInvariant(faulty(seed, {}, settingChanges), FAULT_DURATION), `seed ${seed}`).toBe(
       null,
     );
   }

@@ -1,15 +1,15 @@
 /** Primary and backups: three servers with a copy of the log each, an operator who decides which one is primary, two clients. */
 import {
   availability,
-  group,
+  nodeGroup,
   ifFound,
   isolate,
   lesson,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -54,9 +54,9 @@ const client: CallerConfig = {
 };
 
 const nodes: NodeSpec[] = [
-  ...group(["n1", "n2", "n3"], { kind: SERVER, behavior: server, config: serving }),
+  ...nodeGroup(["n1", "n2", "n3"], { kind: SERVER, behavior: server, config: serving }),
   { id: "op", kind: OPERATOR, behavior: operator, config: operating },
-  ...group(["c1", "c2"], { kind: "client", behavior: caller, config: client }),
+  ...nodeGroup(["c1", "c2"], { kind: "client", behavior: caller, config: client }),
 ];
 
 const layout: Readonly<Record<NodeId, Position>> = {
@@ -68,7 +68,7 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c2: { x: 0.9, y: 0.16 },
 };
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "crash-primary": ifFound(primaryIn, (primary) => [`crash ${primary}`]),
   "crash-after-answer": (world) => [
     ...(world.settings.parameters["workload"] === "off" ? [] : ["set workload off"]),
@@ -103,7 +103,7 @@ export const scenario = lesson({
   rules,
   monitors: replicationInvariants,
   metrics: [recovery, availability("client", layout), writeLatency],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: replicationOperations,
   keys: ["x", "y"],
   renderers: replicationRenderers,

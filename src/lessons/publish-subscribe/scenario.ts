@@ -2,13 +2,13 @@
 import {
   clientTimers,
   defineClient,
-  inCircle,
+  circleLayout,
   lesson,
   MILLISECOND,
   pick,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type ClientConfig,
   type NodeSpec,
@@ -29,8 +29,8 @@ import { legend, renderers } from "../../protocols/publish-subscribe/view.ts";
 const keys = ["Ann", "Bob", "Cem", "Dan", "Eve", "Fay", "Gus", "Hal", "Ivy", "Joe"];
 
 const producer = defineClient({
-  remembers: () => ({}),
-  thinks: (_, random) => ({ f: "publish", key: pick(random, keys) }),
+  initialState: () => ({}),
+  nextOperation: (_, random) => ({ f: "publish", key: pick(random, keys) }),
 });
 const atProducer: ClientConfig = {
   servers: BROKER,
@@ -51,7 +51,7 @@ function variant({ consumers = "3", partitions = "3", others = "screen" }: Choic
   ];
   const config = emptyTopic(Number(partitions), others === "both" ? [MAIL, "stock"] : [MAIL]);
   const ids = around.map(({ id }) => id);
-  const circle = inCircle(ids, { rx: 0.4, ry: 0.36, offset: -ids.length / 4 });
+  const circle = circleLayout(ids, { rx: 0.4, ry: 0.36, offset: -ids.length / 4 });
   return {
     nodes: [{ id: BROKER, kind: BROKER, behavior: brokerNode, config }, ...around],
     layout: { ...circle, [BROKER]: { x: 0.5, y: 0.46 } },
@@ -75,7 +75,7 @@ export const scenario = lesson({
   operations: [{ f: "publish", label: "publish", arguments: ["key"] }],
   keys,
   timers: [...clientTimers, ...atBroker, ...atConsumer, "subscribeRetry", "renewal"],
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
   presets,

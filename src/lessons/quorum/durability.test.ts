@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { SECOND, type Tag, type World } from "#sdk";
 import { Run } from "../../sim/run.ts";
-import type { SetUp } from "../../sdk/teaching/preset.ts";
+import type { SetupPreset } from "../../sdk/teaching/preset.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { isNewer, type DynamoDisk } from "../../protocols/dynamo/state.ts";
@@ -52,7 +52,7 @@ test("a write that its coordinator stores late is on W disks before it is acknow
 });
 
 test("an acknowledged write that a fast clock’s older one replaces is missed, and nobody had promised that it stays", () => {
-  const { opens } = scenario.presets.find(({ id }) => id === "fast-clock") as SetUp;
+  const { opens } = scenario.presets.find(({ id }) => id === "fast-clock") as SetupPreset;
   const run = played(8, ...opens);
   expect(answers(run)).toEqual(["A", "B", "A"]);
   const [overlap, stays] = run.world.results;

@@ -8,18 +8,18 @@ import {
   convergence,
   dataOperations,
   disksSurvive,
-  group,
+  nodeGroup,
   latencies,
   lesson,
   linearizable,
   MILLISECOND,
-  presetsOf,
-  readsAndWrites,
+  definePresets,
+  readWriteSeries,
   SECOND,
   serviceLinks,
   staleReads,
-  timersRing,
-  USUAL_FAULTS,
+  timersFire,
+  DEFAULT_FAULTS,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -66,8 +66,8 @@ const client: DynamoClientConfig = {
 };
 
 const nodes: NodeSpec[] = [
-  ...group(["n1", "n2", "n3", "n4", "n5"], { kind: REPLICA, behavior: dynamoNode, config }),
-  ...group(["c1", "c2", "c3"], { kind: "client", behavior: dynamoClient, config: client }),
+  ...nodeGroup(["n1", "n2", "n3", "n4", "n5"], { kind: REPLICA, behavior: dynamoNode, config }),
+  ...nodeGroup(["c1", "c2", "c3"], { kind: "client", behavior: dynamoClient, config: client }),
 ];
 
 const layout: Readonly<Record<NodeId, Position>> = {
@@ -80,7 +80,7 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c2: { x: 0.9, y: 0.14 },
   c3: { x: 0.91, y: 0.8 },
 };
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   apart: (world) => isolatedWrite(world, 2_500),
   "apart-and-read": isolatedWriteThenRead,
   split: () => [SPLIT],
@@ -117,7 +117,7 @@ export const scenario = lesson({
         holders: (key, world) => homeIn(world, key),
       }),
       disksSurvive,
-      timersRing(CONVERGED_WITHIN),
+      timersFire(CONVERGED_WITHIN),
     ),
     linearizable({
       // Overlapping quorums alone do not give it: a read during a write may be newer than the next one.
@@ -128,11 +128,11 @@ export const scenario = lesson({
   metrics: [
     staleness,
     availability("client", layout),
-    latencies("latency", readsAndWrites),
+    latencies("latency", readWriteSeries),
     staleReads,
     quorums,
   ],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: KEYS,
   renderers: dynamoRenderers,

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { leaderOf } from "../../protocols/raft/selectors.ts";
 import { scenario } from "./scenario.ts";
@@ -16,7 +16,7 @@ function played(...lines: readonly string[]): Run {
 test("three followers' clocks are set back by a minute, and a crashed leader is replaced as ever", () => {
   const set = ["n1", "n2", "n4"].map((id) => `at 5s clock ${id} -60s`);
   const [right, wrong] = [played("at 5s crash n3"), played(...set, "at 5s crash n3")];
-  for (const run of [right, wrong]) expect(brokenInvariant(run, 12 * SECOND)).toBe(null);
+  for (const run of [right, wrong]) expect(violatedInvariant(run, 12 * SECOND)).toBe(null);
   expect(leaderOf(right.world)).not.toBe(null);
   expect(leaderOf(wrong.world)).toBe(leaderOf(right.world));
 });
@@ -29,6 +29,6 @@ test("a follower whose clock is set forward still refuses to depose a leader tha
   );
   run.seek(5 * SECOND);
   const leader = leaderOf(run.world);
-  expect(brokenInvariant(run, 12 * SECOND)).toBe(null);
+  expect(violatedInvariant(run, 12 * SECOND)).toBe(null);
   expect(leaderOf(run.world)).toBe(leader);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { brokenInvariant, FAULT_DURATION, runWithFaults } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant, FAULT_DURATION, runWithFaults } from "../../sim/testing/faulty-run.ts";
 import { raftOf } from "../../protocols/raft/selectors.ts";
 import { play } from "../testing/played.ts";
 import { scenario } from "./scenario.ts";
@@ -17,6 +17,6 @@ test("no choice of timeouts breaks a promise", () => {
     for (const [k, random] of ["on", "off"].entries()) {
       const parameters = { "election-timeout": value, "random-timeouts": random };
       const run = runWithFaults(scenario, 1 + 2 * i + k, { parameters });
-      expect(brokenInvariant(run, FAULT_DURATION), JSON.stringify(parameters)).toBe(null);
+      expect(violatedInvariant(run, FAULT_DURATION), JSON.stringify(parameters)).toBe(null);
     }
 });

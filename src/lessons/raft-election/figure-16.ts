@@ -7,11 +7,11 @@ import {
   axis,
   between,
   Engine,
-  group,
+  nodeGroup,
   lesson,
-  measured,
+  measuredSeries,
   MILLISECOND,
-  published,
+  publishedSeries,
   streamOf,
   uniformMs,
   type Plot,
@@ -42,7 +42,7 @@ export function downtimes(high: number, latency = uniformMs(7, 8)): readonly num
   };
   const cluster = lesson({
     id: "figure-16",
-    nodes: group(["n1", "n2", "n3", "n4", "n5"], { kind: SERVER, behavior: raftServer, config }),
+    nodes: nodeGroup(["n1", "n2", "n3", "n4", "n5"], { kind: SERVER, behavior: raftServer, config }),
     links: () => ({ latency }),
     ...{ renderers: {}, monitors: [], layout: {}, legend: [] },
   });
@@ -65,7 +65,7 @@ function curve(high: number): Series {
   const share = (count: number) => (100 * count) / TRIALS;
   const steps = new Map(ended.map((time, i) => [Math.ceil(time), share(i + 1)]));
   if (ended.length < TRIALS) steps.set(WATCHED, share(ended.length));
-  return measured(`to-${high}`, `${LOW}–${high} ms`, "steps", [[0, 0], ...steps]);
+  return measuredSeries(`to-${high}`, `${LOW}–${high} ms`, "steps", [[0, 0], ...steps]);
 }
 
 let plot: Plot | undefined;
@@ -84,9 +84,9 @@ export const figure16: VisualMetric<null> = {
       y: axis("has a new leader", { unit: "%", from: 0, to: 100 }),
       series: [
         ...[150, 155, 200].map(curve),
-        published("paper-150", "paper, 150–150", "points", [[WATCHED, 0]]),
-        published("paper-155", "paper, 150–155", "points", [[287, 50]]),
-        published("paper-200", "paper, 150–200", "points", [[513, 100]]),
+        publishedSeries("paper-150", "paper, 150–150", "points", [[WATCHED, 0]]),
+        publishedSeries("paper-155", "paper, 150–155", "points", [[287, 50]]),
+        publishedSeries("paper-200", "paper, 150–200", "points", [[513, 100]]),
       ],
     }),
   ],

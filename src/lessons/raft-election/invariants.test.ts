@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { SECOND, type CheckResult, type Micros } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
@@ -35,7 +35,7 @@ test("a leader that sleeps is not blamed for what it cannot know, even when a kn
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(2.9 * SECOND);
   expect(run.world.node("n5").stateName).toBe("leader");
-  expect(brokenInvariant(run, 12 * SECOND)).toBe(null);
+  expect(violatedInvariant(run, 12 * SECOND)).toBe(null);
 });
 
 test("a slow leader is not blamed for what has not had its turn", () => {

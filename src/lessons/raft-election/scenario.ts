@@ -3,16 +3,16 @@
  * that keeps them honest about their logs.
  */
 import {
-  after,
+  afterMs,
   dataOperations,
   formatDuration,
-  group,
+  nodeGroup,
   ifFound,
   isolate,
   lastIndex,
   lesson,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   readMonotonic,
   SECOND,
   serviceLinks,
@@ -57,7 +57,7 @@ const clientConfig: RaftClientConfig = {
 const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
 
 const nodes: NodeSpec[] = [
-  ...group(SERVERS, { kind: "server", behavior: raftServer, config: times }),
+  ...nodeGroup(SERVERS, { kind: "server", behavior: raftServer, config: times }),
   { id: "c1", kind: "client", behavior: raftClient, config: clientConfig },
 ];
 
@@ -91,7 +91,7 @@ function leaseEnd(world: World, id: NodeId): Micros {
   return Math.max(last, ...coming) + (node.spec.config as RaftConfig).electionLow;
 }
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "split-vote"(world) {
     const leader = leaderOf(world);
     const others = serversUp(world).filter((id) => id !== leader);
@@ -118,9 +118,9 @@ const presets = presetsOf(presetTexts, {
       `cut ${first}-${leader}`,
       `cut ${second}-${other}`,
       `fire ${first} electionTimeout`,
-      after(world, 100, `fire ${second} electionTimeout`),
-      after(world, 205, `crash ${voter}`),
-      after(world, 210, `restart ${voter}`),
+      afterMs(world, 100, `fire ${second} electionTimeout`),
+      afterMs(world, 205, `crash ${voter}`),
+      afterMs(world, 210, `restart ${voter}`),
     ];
   },
   "isolate-leader": ifFound(leaderOf, (leader, world) => [isolate(world, leader)]),
@@ -133,7 +133,7 @@ const presets = presetsOf(presetTexts, {
   ),
   "deaf-over-tcp": ifFound(leaderOf, (leader, world) => [
     ...SERVERS.filter((id) => id !== leader).map((id) => `stall ${id}>${leader}`),
-    after(world, 7_000, "heal"),
+    afterMs(world, 7_000, "heal"),
   ]),
   "partial-partition": partialPartition,
   "stranded-leader": strandedLeader,

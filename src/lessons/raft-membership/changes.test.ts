@@ -3,13 +3,13 @@ import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
 function played(lines: readonly string[]): string | null {
   const text = [`scenario ${scenario.id}`, ...lines].join("\n");
-  return brokenInvariant(
+  return violatedInvariant(
     new Run(scenario, parseScript(text, scriptSchemaOf(scenario))),
     20 * SECOND,
   );

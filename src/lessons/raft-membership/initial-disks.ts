@@ -4,7 +4,7 @@
  * and to nobody else; then all power went out. No rule was broken on the way: either n1 or n5 is elected next and the change
  * goes on, or one of the others, of whom nobody has heard of it.
  */
-import { logOf, votersOnly, type Disk } from "#sdk";
+import { createLog, votersOnly, type Disk } from "#sdk";
 import type { Entry } from "../../protocols/raft/messages.ts";
 
 /** Who votes before the change. */
@@ -22,13 +22,13 @@ const addition: Entry = {
   },
 };
 
-const before: Disk = { currentTerm: 1, votedFor: "n1", log: logOf([opening]) };
+const before: Disk = { currentTerm: 1, votedFor: "n1", log: createLog([opening]) };
 
 export const partlyReplicatedDisks: Readonly<Record<string, Disk>> = {
-  n1: { currentTerm: 1, votedFor: "n1", log: logOf([opening, addition]) },
+  n1: { currentTerm: 1, votedFor: "n1", log: createLog([opening, addition]) },
   n2: before,
   n3: before,
   n4: before,
   // It had no vote yet.
-  n5: { currentTerm: 1, votedFor: null, log: logOf([opening, addition]) },
+  n5: { currentTerm: 1, votedFor: null, log: createLog([opening, addition]) },
 };

@@ -3,13 +3,13 @@
  * and removes servers meanwhile.
  */
 import {
-  after,
+  afterMs,
   dataOperations,
   ifFound,
   lesson,
   linearizable,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   SECOND,
   serviceLinks,
   type Disk,
@@ -119,12 +119,12 @@ const BUG_2015 = [
   "at 2.4s client c1 remove n1",
 ];
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   grow(world) {
     const leader = leaderOf(world);
     const voters = (leader && raftOf(world.node(leader))?.members.configuration.voters) || [];
     const spare = SERVERS.filter((id) => !voters.includes(id));
-    return spare.map((id, i) => after(world, 1_500 * i, `client a1 add ${id}`));
+    return spare.map((id, i) => afterMs(world, 1_500 * i, `client a1 add ${id}`));
   },
   "replace-all": () => ["set method joint", "client a1 members n3+n4+n5"],
   "remove-leader": ifFound(leaderOf, (leader) => [`client a1 remove ${leader}`]),

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { MILLISECOND, formatDuration, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { leaderOf, raftOf } from "../../protocols/raft/selectors.ts";
 import { leaseHolds } from "../../protocols/raft/reads.ts";
@@ -33,7 +33,7 @@ test("reads stay right when the setting is turned just as another server is elec
         "at 5s partition n1 c1 | n2 n3 c2",
         `at ${changedAt} set reads lease`,
       );
-      expect(brokenInvariant(run, 14 * SECOND), `seed ${seed}, ${changedAt}`).toBe(null);
+      expect(violatedInvariant(run, 14 * SECOND), `seed ${seed}, ${changedAt}`).toBe(null);
     }
   }
 });
@@ -46,5 +46,5 @@ test("a leader's lease does not grow when its wall clock is set back", () => {
     clock,
     "at 5s partition n1 c1 | n2 n3 c2",
   ];
-  expect(brokenInvariant(played(...text("at 5s clock n1 -60s")), 14 * SECOND)).toBe(null);
+  expect(violatedInvariant(played(...text("at 5s clock n1 -60s")), 14 * SECOND)).toBe(null);
 });

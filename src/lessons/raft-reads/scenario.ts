@@ -3,20 +3,20 @@
  * is a knob.
  */
 import {
-  after,
+  afterMs,
   assuming,
   dataOperations,
   disksSurvive,
   driftWithin,
-  group,
+  nodeGroup,
   ifFound,
   isolate,
   latencies,
   lesson,
   linearizable,
   MILLISECOND,
-  presetsOf,
-  readsAndWrites,
+  definePresets,
+  readWriteSeries,
   serviceLinks,
   staleReads,
   type NodeId,
@@ -62,7 +62,7 @@ function clientConfig(reads: number): RaftClientConfig {
 }
 
 const nodes: NodeSpec[] = [
-  ...group(["n1", "n2", "n3"], { kind: "server", behavior: raftServer, config }),
+  ...nodeGroup(["n1", "n2", "n3"], { kind: "server", behavior: raftServer, config }),
   { id: "c1", kind: "client", behavior: raftClient, config: clientConfig(0.9) },
   { id: "c2", kind: "client", behavior: raftClient, config: clientConfig(0.5) },
 ];
@@ -75,21 +75,21 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c2: { x: 0.88, y: 0.84 },
 };
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "stale-leader": ifFound(leaderOf, (leader, world) => [isolate(world, leader, "c1")]),
   "slow-clock": ifFound(leaderOf, (leader, world) => {
     const others = serversUp(world).filter((id) => id !== leader);
     return [
       `drift ${leader} ${1 - DRIFT}`,
       ...others.map((id) => `drift ${id} ${1 + DRIFT}`),
-      after(world, 1_000, isolate(world, leader, "c1")),
+      afterMs(world, 1_000, isolate(world, leader, "c1")),
     ];
   }),
   "lagging-follower"(world) {
     const leader = leaderOf(world);
     const follower = serversUp(world).findLast((id) => id !== leader);
     if (leader === null || follower === undefined) return [];
-    return [`cut ${leader}>${follower}`, after(world, 6_000, `heal ${leader}>${follower}`)];
+    return [`cut ${leader}>${follower}`, afterMs(world, 6_000, `heal ${leader}>${follower}`)];
   },
 });
 
@@ -110,7 +110,7 @@ const own = lesson({
     ),
     electionSafety,
   ],
-  metrics: [latencies("latency", readsAndWrites), staleReads, leases],
+  metrics: [latencies("latency", readWriteSeries), staleReads, leases],
   faults: { ...raftFaults, drift: DRIFT, down: 1 },
   operations: dataOperations,
   keys: ["x"],

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
@@ -18,7 +18,7 @@ function slowLeader(seed: number, rule: "on" | "off"): string | null {
     at 0s drift n3 1.3
     at 300ms fire n1 electionTimeout
     at 2s partition n1 c1 | n2 n3 c2`;
-  return brokenInvariant(
+  return violatedInvariant(
     new Run(scenario, parseScript(text, scriptSchemaOf(scenario))),
     12 * SECOND,
   );

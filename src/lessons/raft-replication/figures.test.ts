@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { lastIndex, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { logIn } from "../../protocols/raft/selectors.ts";
 import { scenario } from "./scenario.ts";
@@ -20,15 +20,15 @@ function opened(id: string, without: string | null = null): Run {
 }
 
 test("the set-up of Figure 8 loses a committed entry, and with the rule on it does not", () => {
-  expect(brokenInvariant(opened("figure-8"), 10 * SECOND)).toBe("leader-completeness");
+  expect(violatedInvariant(opened("figure-8"), 10 * SECOND)).toBe("leader-completeness");
   const safe = opened("figure-8", "rule commit-own-term-only off");
-  expect(brokenInvariant(safe, 30 * SECOND)).toBe(null);
+  expect(violatedInvariant(safe, 30 * SECOND)).toBe(null);
 });
 
 test("the set-up of Figure 7: the leader's log becomes that of all six followers", () => {
   const run = opened("figure-7");
   expect(run.world.nodes.filter((node) => node.spec.kind === "server")).toHaveLength(7);
-  expect(brokenInvariant(run, 30 * SECOND)).toBe(null);
+  expect(violatedInvariant(run, 30 * SECOND)).toBe(null);
   const logs = run.world.nodes
     .filter((node) => node.spec.kind === "server")
     .map((node) => logIn(node));

@@ -2,7 +2,7 @@
  * The logs of Figures 7 and 8 of the Raft paper, as servers' disks. The entries write a key of their own, so that they
  * meddle with nobody's reads.
  */
-import { logOf, type Disk } from "#sdk";
+import { createLog, type Disk } from "#sdk";
 import type { Entry } from "../../protocols/raft/messages.ts";
 
 /** The entry that the leader of a term put at an index: everywhere the same. */
@@ -20,7 +20,7 @@ function entry(term: number, index: number): Entry {
 
 /** A server's disk with a log of these terms. */
 function disk(currentTerm: number, votedFor: string | null, terms: readonly number[]): Disk {
-  return { currentTerm, votedFor, log: logOf(terms.map((term, i) => entry(term, i + 1))) };
+  return { currentTerm, votedFor, log: createLog(terms.map((term, i) => entry(term, i + 1))) };
 }
 
 /**

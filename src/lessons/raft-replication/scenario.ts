@@ -3,19 +3,19 @@
  * replaced by a snapshot. The start may be empty, or one of the paper's figures.
  */
 import {
-  after,
+  afterMs,
   assuming,
   dataOperations,
   disksSurvive,
-  group,
+  nodeGroup,
   ifFound,
   isolate,
   latencies,
   lesson,
   linearizable,
   MILLISECOND,
-  presetsOf,
-  readsAndWrites,
+  definePresets,
+  readWriteSeries,
   SECOND,
   serviceLinks,
   type Disk,
@@ -56,7 +56,7 @@ const clientConfig: RaftClientConfig = {
   retry: 200 * MILLISECOND,
 };
 
-const clients: readonly NodeSpec[] = group(["c1", "c2"], {
+const clients: readonly NodeSpec[] = nodeGroup(["c1", "c2"], {
   kind: "client",
   behavior: raftClient,
   config: clientConfig,
@@ -137,7 +137,7 @@ const FIGURE_8 = [
   "at 2.45s fire n5 electionTimeout",
 ];
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "figure-7": [
     "set start figure-7",
     "set workload off",
@@ -148,17 +148,17 @@ const presets = presetsOf(presetTexts, {
   "figure-8": FIGURE_8,
   "crash-leader": ifFound(leaderOf, (leader, world) => [
     `crash ${leader}`,
-    after(world, 5_000, `restart ${leader}`),
+    afterMs(world, 5_000, `restart ${leader}`),
   ]),
   "lagging-follower"(world) {
     const leader = leaderOf(world);
     const sleeper = serversUp(world).findLast((id) => id !== leader);
     if (sleeper === undefined) return [];
-    return [`pause ${sleeper}`, after(world, 15_000, `resume ${sleeper}`)];
+    return [`pause ${sleeper}`, afterMs(world, 15_000, `resume ${sleeper}`)];
   },
   "divergent-logs": ifFound(leaderOf, (leader, world) => [
     isolate(world, leader, "c1"),
-    after(world, 6_000, "heal"),
+    afterMs(world, 6_000, "heal"),
   ]),
 });
 
@@ -179,7 +179,7 @@ const own = lesson({
     assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
     storedIsCommitted,
   ],
-  metrics: [latencies("latency", readsAndWrites)],
+  metrics: [latencies("latency", readWriteSeries)],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],

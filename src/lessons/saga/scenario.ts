@@ -3,10 +3,10 @@ import {
   defineClient,
   lesson,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type ClientConfig,
   type LessonVariant,
@@ -30,9 +30,9 @@ interface TravelerConfig extends ClientConfig {
 }
 
 const traveler = defineClient<TravelerConfig, object>({
-  remembers: () => ({}),
+  initialState: () => ({}),
   servers: ({ own }) => [own],
-  thinks: () => ({ f: "book" }),
+  nextOperation: () => ({ f: "book" }),
 });
 
 const travelerConfig: ClientConfig = {
@@ -84,14 +84,14 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: invariants,
   metrics: [tally, sequence],
   dashboard: ["sequence", "tally"],
   operations: [{ f: "book", label: "book a trip", arguments: [] }],
   renderers,
   legend,
-  presets: presetsOf(presetTexts, {
+  presets: definePresets(presetTexts, {
     "no-cars": () => ["set sold-out car"],
     "last-seat": [
       ...QUIET,

@@ -1,16 +1,16 @@
 /** A client, the root of a search, and four or a hundred leaves. */
 import {
-  after,
+  afterMs,
   clientTimers,
   defineClient,
-  group,
+  nodeGroup,
   lesson,
   MINUTE,
   pick,
-  presetsOf,
+  definePresets,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type ClientConfig,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -31,8 +31,8 @@ import { legend, renderers } from "../../protocols/scatter-gather/view.ts";
 const WORDS = ["cats", "owls", "ships"];
 
 const client = defineClient({
-  remembers: () => ({}),
-  thinks: (_, random) => ({ f: "search", key: pick(random, WORDS) }),
+  initialState: () => ({}),
+  nextOperation: (_, random) => ({ f: "search", key: pick(random, WORDS) }),
 });
 
 /** The client asks once: its patience ends before its first attempt does. */
@@ -58,7 +58,7 @@ function withServers(count: number) {
     nodes: [
       { id: USER, kind: "client", behavior: client, config },
       { id: ROOT, kind: ROOT, behavior: root },
-      ...group(ids, { kind: LEAF, behavior: leaf }),
+      ...nodeGroup(ids, { kind: LEAF, behavior: leaf }),
     ],
     layout: { [USER]: { x: 0.14, y: 0.05 }, [ROOT]: { x: 0.5, y: 0.05 }, ...leaves },
   };
@@ -76,16 +76,16 @@ export const scenario = lesson({
   monitors: [honestResult, bothReplicasQueried, everySearchEnds],
   metrics: [latency],
   dashboard: ["latency"],
-  faults: { ...USUAL_FAULTS, stall: true, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: [{ f: "search", label: "search", arguments: ["key"] }],
   keys: WORDS,
   timers: [...clientTimers, "hedgeDelay", "deadline", "stall"],
   renderers,
   legend,
-  presets: presetsOf(presetTexts, {
-    straggler: (world) => ["pause s2", after(world, 4_000, "resume s2")],
+  presets: definePresets(presetTexts, {
+    straggler: (world) => ["pause s2", afterMs(world, 4_000, "resume s2")],
     "lost-shard": (world) =>
-      ["s2", "s3"].flatMap((id) => [`crash ${id}`, after(world, 6_000, `restart ${id}`)]),
+      ["s2", "s3"].flatMap((id) => [`crash ${id}`, afterMs(world, 6_000, `restart ${id}`)]),
     hundred: ["set servers 100", "rule hedge off"],
   }),
   pace: 0.25,

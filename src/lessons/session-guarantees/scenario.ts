@@ -3,9 +3,9 @@ import {
   dataOperations,
   lesson,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   serviceLinks,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   workloadParameter,
   type Choices,
   type NodeId,
@@ -103,7 +103,7 @@ export const scenario = lesson({
   metrics: [own, vectors],
   operations: dataOperations,
   keys: KEYS,
-  presets: presetsOf(presetTexts, {
+  presets: definePresets(presetTexts, {
     "no-sessions": ["set spreading 60", ...rules.map(({ id }) => `rule ${id} off`)],
     "only-copy": [
       "set spreading 60",
@@ -113,7 +113,7 @@ export const scenario = lesson({
       "at 800ms client c1 read day via n2",
     ],
   }),
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
   counterexamples,

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { nodesOf, SECOND } from "#sdk";
+import { nodeSelectors, SECOND } from "#sdk";
 import { parseActions } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { testLesson } from "../testing/lesson.ts";
@@ -9,7 +9,7 @@ import { scenario } from "./scenario.ts";
 import type { Shard } from "../../protocols/sharding/shard.ts";
 
 const TRAFFIC = ["hot-range", "even", "newest", "scan", "hot-key", "salted", "none"];
-const shards = nodesOf<Shard>(SHARD);
+const shards = nodeSelectors<Shard>(SHARD);
 
 /** A range moves away and back while it is written. Then the balancer stops, so that the map comes to rest. */
 const interventions = parseActions(
@@ -31,9 +31,9 @@ testLesson(scenario, {
     balancer: seed % 5 === 0 ? "off" : "on",
     shards: seed % 200 === 4 ? "100" : seed % 16 === 0 ? "10" : "4",
   }),
-  hands: () => interventions,
+  interventions: () => interventions,
   recovered({ world }, seed) {
-    const { map } = nodesOf<Directory>("directory").memoryOf(world.node(DIRECTORY))!;
+    const { map } = nodeSelectors<Directory>("directory").memoryOf(world.node(DIRECTORY))!;
     const served = shards.all(world).flatMap((shard) => shards.memoryOf(shard)!.ranges);
     expect(
       served.toSorted((a, b) => a.low - b.low),

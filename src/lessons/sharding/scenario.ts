@@ -1,11 +1,11 @@
 /** A shop's table on 4, 10 or 100 shards, with a directory, two clients and a web server that makes the load. */
 import {
   dataOperations,
-  inCircle,
+  circleLayout,
   lesson,
   MILLISECOND,
   SECOND,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeSpec,
 } from "#sdk";
 import { clientConfig, clientNode, keys } from "../../protocols/sharding/client.ts";
@@ -43,7 +43,7 @@ function cluster(size: number) {
 function layoutOf(shards: readonly string[]) {
   const others = ["c1", "web", DIRECTORY, "c2"];
   if (shards.length <= 10)
-    return inCircle([...others, ...shards.toReversed()], { rx: 0.42, offset: -1.5, ry: 0.38 });
+    return circleLayout([...others, ...shards.toReversed()], { rx: 0.42, offset: -1.5, ry: 0.38 });
   const top = others.map((id, i) => [id, { x: (i + 1) / 5, y: 0.08 }] as const);
   const positionAt = (i: number) => ({ x: (1 + (i % 20)) / 21, y: (2 + Math.floor(i / 20)) / 6.5 });
   return Object.fromEntries([...top, ...shards.map((id, i) => [id, positionAt(i)] as const)]);
@@ -64,7 +64,7 @@ export const scenario = lesson({
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],
   keys,
-  faults: { ...USUAL_FAULTS, stall: true },
+  faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,
   presets,

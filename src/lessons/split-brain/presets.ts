@@ -1,5 +1,5 @@
 /** What goes wrong around the present primary, as lines of script. */
-import { after, ifFound, type NodeId, type World } from "#sdk";
+import { afterMs, ifFound, type NodeId, type World } from "#sdk";
 import { believers } from "../../protocols/fenced-failover/selectors.ts";
 
 export const SERVERS: readonly NodeId[] = ["n1", "n2", "n3"];
@@ -33,5 +33,5 @@ export function isolateAll(world: World): readonly string[] {
 export const pausePrimary = ifFound(primaryIn, (primary, world) => [
   `pause ${primary}`,
   ...writeBy(world, "c1", "x"),
-  after(world, 4_000, `resume ${primary}`),
+  afterMs(world, 4_000, `resume ${primary}`),
 ]);

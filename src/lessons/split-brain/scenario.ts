@@ -2,14 +2,14 @@
 import {
   availability,
   dataOperations,
-  group,
+  nodeGroup,
   ifFound,
   lesson,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   SECOND,
   uniformMs,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -51,9 +51,9 @@ const client: FailoverClientConfig = {
 };
 
 const nodes: NodeSpec[] = [
-  ...group(SERVERS, { kind: SERVER, behavior: server, config: serving }),
+  ...nodeGroup(SERVERS, { kind: SERVER, behavior: server, config: serving }),
   { id: "disk", kind: DISK, behavior: disk, config: holding },
-  ...group(["c1", "c2"], { kind: "client", behavior: failoverClient, config: client }),
+  ...nodeGroup(["c1", "c2"], { kind: "client", behavior: failoverClient, config: client }),
 ];
 
 const layout: Readonly<Record<NodeId, Position>> = {
@@ -65,7 +65,7 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c2: { x: 0.9, y: 0.16 },
 };
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "crash-primary": ifFound(primaryIn, (primary) => [`crash ${primary}`]),
   nap: pausePrimary,
   "cut-off": cutOff,
@@ -96,7 +96,7 @@ export const scenario = lesson({
   rules,
   monitors: failoverInvariants,
   metrics: [primaries, rejections, availability("client", layout)],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: ["x", "y"],
   renderers: failoverRenderers,

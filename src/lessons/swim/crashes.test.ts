@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { emptyScript, type TimedIntervention } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { believedStatus } from "../../protocols/swim/selectors.ts";
 import { scenario } from "./scenario.ts";
 
@@ -14,7 +14,7 @@ test("a crash is confirmed by everybody, whichever member crashes and whenever",
       what: { type: "crash", node },
     };
     const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps: [crash] });
-    expect(brokenInvariant(run, 26 * SECOND), `seed ${seed}`).toBe(null);
+    expect(violatedInvariant(run, 26 * SECOND), `seed ${seed}`).toBe(null);
     for (const { spec, status } of run.world.nodes)
       if (status === "up")
         expect(believedStatus(run.world, spec.id, node), `seed ${seed}`).toBe("confirm");

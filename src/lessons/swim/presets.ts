@@ -1,5 +1,5 @@
 /** What goes wrong with single members of the ring, as lines of script from now on. */
-import { later, presetsOf, SECOND, type World } from "#sdk";
+import { later, definePresets, SECOND, type World } from "#sdk";
 import { suspicionTimeout } from "../../protocols/swim/parameters.ts";
 import { presetTexts } from "./text.ts";
 
@@ -19,7 +19,7 @@ function names({ nodes }: World): readonly string[] {
   return nodes.map(({ spec }) => spec.id);
 }
 
-export const presets = presetsOf(presetTexts, {
+export const presets = definePresets(presetTexts, {
   "cut-one-link": () => ["cut n1-n2"],
   crash: (world) => [world.node("n6").status === "crashed" ? "restart n6" : "crash n6"],
   "short-pause": shortPause,

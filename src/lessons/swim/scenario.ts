@@ -1,5 +1,5 @@
 /** SWIM: a ring of members, none of which watches all others, and news that ride on pings. */
-import { inCircle, lesson, USUAL_FAULTS } from "#sdk";
+import { circleLayout, lesson, DEFAULT_FAULTS } from "#sdk";
 import { opinions } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
 import { failures, firstPings } from "../../protocols/swim/metrics.ts";
@@ -15,7 +15,7 @@ import { lab } from "./lab.ts";
 function variantFor(members: number) {
   const nodes = groupOf(members);
   const ids = nodes.map(({ id }) => id);
-  return { nodes, layout: inCircle(ids, { y: 0.45, rx: 0.4, ry: 0.34 }) };
+  return { nodes, layout: circleLayout(ids, { y: 0.45, rx: 0.4, ry: 0.34 }) };
 }
 
 export const scenario = lesson({
@@ -28,7 +28,7 @@ export const scenario = lesson({
   rules,
   monitors: [strongCompleteness, accuracy, noFalseSuspicion],
   metrics: [firstPings, failures, opinions],
-  faults: { ...USUAL_FAULTS, loss: 0.3, drift: 0, down: 3 },
+  faults: { ...DEFAULT_FAULTS, loss: 0.3, drift: 0, down: 3 },
   timers: swimTimers,
   renderers: { [MEMBER]: memberRenderer },
   legend: swimLegend,

@@ -4,14 +4,14 @@ import { SECOND, type LessonScenario } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { Attempt } from "../../sdk/teaching/attempt.ts";
-import { recordsOf } from "../../sdk/teaching/record.ts";
+import { searchRecords } from "../../sdk/teaching/record.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
 /** The invariant must be violated within this much simulated time. */
 const TIMEOUT = 60 * SECOND;
 
 export function testRecords(scenario: LessonScenario): void {
-  const records = recordsOf(scenario).map((record) => [record.rule, record] as const);
+  const records = searchRecords(scenario).map((record) => [record.rule, record] as const);
 
   test.each(records)(
     "without %s, replaying the best known counterexample solves the challenge",
@@ -19,14 +19,14 @@ export function testRecords(scenario: LessonScenario): void {
       const script = [`scenario ${scenario.id}`, ...opens, ...actions].join("\n");
       const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
       const attempt = new Attempt(run, { type: "record", rule });
-      while (attempt.look().met === null && run.time < TIMEOUT) run.seek(run.time + SECOND);
+      while (attempt.status().met === null && run.time < TIMEOUT) run.seek(run.time + SECOND);
       const met = { actions: actions.length };
-      expect(attempt.look()).toMatchObject({ unfit: null, forbidden: null, met });
+      expect(attempt.status()).toMatchObject({ unfit: null, forbidden: null, met });
       expect(scenario.monitors.map(({ id }) => id)).toContain(breaks);
       // A run restored from a shared link must get the same result.
       const linked = new Run(scenario, run.record());
       linked.seek(run.time);
-      expect(new Attempt(linked, { type: "record", rule }).look()).toEqual(attempt.look());
+      expect(new Attempt(linked, { type: "record", rule }).status()).toEqual(attempt.status());
     },
   );
 }

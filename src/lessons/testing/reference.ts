@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";
 import { readLesson, runsBeside } from "../../../tools/vite/lessons.ts";
-import { scriptOfMoment } from "../catalog/deep-link.ts";
+import { expandDeepLink } from "../catalog/deep-link.ts";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { recordsOf } from "../../sdk/teaching/record.ts";
+import { searchRecords } from "../../sdk/teaching/record.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
 /** Returns the position of every beat in a lesson, in the `scene.beat` form that links use: `2.3`. */
@@ -26,13 +26,13 @@ export function testReference(scenario: LessonScenario): void {
     const links = [...text.matchAll(/\]\((scene|open|without):([^)]*)\)/g)];
     expect(links).not.toEqual([]);
     const positions = beatPositions(scenario.id);
-    const records = recordsOf(scenario).map(({ rule }) => rule);
+    const records = searchRecords(scenario).map(({ rule }) => rule);
     for (const [, scheme, target] of links as unknown as [string, string, string][]) {
       if (scheme === "scene") expect(positions).toContain(target);
       else if (scheme === "without") expect(records).toContain(target);
       else {
         const script = parseScript(
-          scriptOfMoment(scenario.id, target, scenario.presets),
+          expandDeepLink(scenario.id, target, scenario.presets),
           scriptSchemaOf(scenario),
         );
         expect(script.until, target).toBeDefined();

@@ -7,7 +7,7 @@ import { Run } from "../../sim/run.ts";
 import { parseActions, parseScript } from "../../sim/script.ts";
 import { Attempt } from "../../sdk/teaching/attempt.ts";
 import { FIGURES, type SceneLesson, type Task } from "../../sdk/teaching/scenes.ts";
-import { stopsOf, stretchesOf, type StopEvent } from "../../sdk/teaching/stops.ts";
+import { findStopTimes, splitIntoSegments, type StopEvent } from "../../sdk/teaching/stops.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenarioNamedIn } from "./named.ts";
 
@@ -56,13 +56,13 @@ export function testScenes(scenario: LessonScenario): void {
   describe.each(lesson.scenes.map((scene) => [scene.title, scene] as const))("%s", (_, scene) => {
     const { stage, rings, turn, figures, shows } = scene;
 
-    const runs = stretchesOf(scene).map((stretch) => [stretch.first + 1, stretch] as const);
+    const runs = splitIntoSegments(scene).map((stretch) => [stretch.first + 1, stretch] as const);
     test.each(runs)(
       "from part %i on, every beat ends, highlights only existing nodes, and has a caption",
       async (_first, stretch) => {
         const { script, opens, parts } = stretch;
         const run = await play(script);
-        const stops = stopsOf(stretch, eventsOf(run)).flat();
+        const stops = findStopTimes(stretch, eventsOf(run)).flat();
         expect(stops).toEqual(stops.toSorted((a, b) => a - b));
         expect(stops.at(-1) ?? opens).toBeLessThanOrEqual(run.time);
         const nodes = run.scenario.nodes.map(({ id }) => id);
@@ -100,7 +100,7 @@ export function testScenes(scenario: LessonScenario): void {
         run.intervene(action);
       }
       run.seek(TIMEOUT);
-      return attempted.look();
+      return attempted.status();
     };
     test("the exercise offers the tools that its solution needs", async () => {
       const schema = scriptSchemaOf((await play(turn.script)).scenario);

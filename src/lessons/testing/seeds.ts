@@ -10,7 +10,7 @@ import { emptyScript, type Script, type TimedIntervention } from "../../sim/inte
 import { randomFaults } from "../../sim/random-faults.ts";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant, overTcp, FAULT_DURATION } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant, overTcp, FAULT_DURATION } from "../../sim/testing/faulty-run.ts";
 import { scenarioAt } from "../../sim/variant.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { causesOf } from "../../search/causes.ts";
@@ -26,7 +26,7 @@ export interface FaultOptions {
   /** Returns the parameters for a seed, so that the seeds cover every value. Defaults to the lesson's own settings. */
   settings?(seed: number): Settings["parameters"];
   /** Returns interventions to apply in addition to the random faults. */
-  hands?(seed: number): readonly TimedIntervention[];
+  interventions?(seed: number): readonly TimedIntervention[];
   /** When to turn off the workload, for systems that can't converge while clients send requests. */
   readonly quietFrom?: Micros;
   /** Makes assertions about the run after the recovery period. */
@@ -40,7 +40,7 @@ export function testSeeds(scenario: LessonScenario, faults: FaultOptions = {}): 
     const parameters = faults.settings?.(seed) ?? {};
     const steps = [
       ...randomFaults(scenarioAt(scenario, parameters, seed), seed, lasts),
-      ...(faults.hands?.(seed) ?? []),
+      ...(faults.interventions?.(seed) ?? []),
     ];
     if (quietFrom !== undefined)
       steps.push({ at: quietFrom, what: { type: "set", parameter: "workload", value: "off" } });
@@ -51,7 +51,7 @@ export function testSeeds(scenario: LessonScenario, faults: FaultOptions = {}): 
   test(`${SEEDS} seeds of random faults violate no invariant, and the system recovers`, () => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const run = new Run(scenario, scriptOf(seed));
-      expect(brokenInvariant(run, lasts + scenario.recovery), `seed ${seed}`).toBe(null);
+      expect(violatedInvariant(run, lasts + scenario.recovery), `seed ${seed}`).toBe(null);
       faults.recovered?.(run, seed);
     }
   });
@@ -62,10 +62,10 @@ export function testSeeds(scenario: LessonScenario, faults: FaultOptions = {}): 
     for (let seed = 1; seed <= STALLED_SEEDS; seed++) {
       const script = scriptOf(seed);
       const run = new Run(scenario, { ...script, steps: overTcp(script.steps) });
-      expect(brokenInvariant(run, lasts), `seed ${seed}`).toBe(null);
+      expect(violatedInvariant(run, lasts), `seed ${seed}`).toBe(null);
       // The recovery period starts at the last retransmission, not when the link heals.
       const ends = Math.max(lasts, ...[...run.world.connections.values()].map(({ time }) => time));
-      expect(brokenInvariant(run, ends + scenario.recovery), `seed ${seed}`).toBe(null);
+      expect(violatedInvariant(run, ends + scenario.recovery), `seed ${seed}`).toBe(null);
       faults.recovered?.(run, seed);
     }
   });
@@ -107,7 +107,7 @@ export function testRules(scenario: LessonScenario): void {
       test("with the rule on, the same run violates no invariant", () => {
         const lines = script.filter((line) => line !== `rule ${rule} off`);
         const safe = parseScript(lines.join("\n"), scriptSchemaOf(scenario));
-        expect(brokenInvariant(new Run(scenario, safe), safe.until!)).toBe(null);
+        expect(violatedInvariant(new Run(scenario, safe), safe.until!)).toBe(null);
       });
     },
   );

@@ -9,7 +9,7 @@ export const lab: LabGuide = {
   mainSetting: { parameter: "protocol" },
   traffic: workloadTraffic,
   requests: { "*": ["book mon", "read mon", "cancel mon"] },
-  validRefusals: ["nothing booked", "sold out"],
+  validRejections: ["nothing booked", "sold out"],
   window: 5 * SECOND,
   stuckAfter: 1.5 * SECOND,
   metrics: [

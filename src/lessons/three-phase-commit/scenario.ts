@@ -2,10 +2,10 @@
 import {
   lesson,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   SECOND,
   serviceLinks,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type Choices,
   type LessonVariant,
   type NodeSpec,
@@ -118,11 +118,11 @@ export const scenario = lesson({
   monitors: invariants,
   metrics: [outcome, messagesPerCommit, cost, locks],
   // All may be down at once.
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, down: 6 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },
   operations: bookingOperations,
   keys: [DAY],
   legend,
-  presets: presetsOf(presetTexts, {
+  presets: definePresets(presetTexts, {
     "coordinator-crashes": [...BOOKING, "at 1.25s crash tm"],
     split: [...BOOKING, "at 1.32s partition tm p1 c1 | p2 p3"],
     "total-failure": [

@@ -1,5 +1,5 @@
 /** Two generals, a valley full of enemies between them, and messengers of whom some do not arrive. */
-import { lesson, MILLISECOND, USUAL_FAULTS } from "#sdk";
+import { lesson, MILLISECOND, DEFAULT_FAULTS } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/two-generals/text.ts";
 import { lastNights, tally } from "../../protocols/two-generals/metrics.ts";
@@ -22,7 +22,7 @@ export const scenario = lesson({
   rules,
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
   metrics: [lastNights, tally],
-  faults: { ...USUAL_FAULTS, drift: 0 },
+  faults: { ...DEFAULT_FAULTS, drift: 0 },
   presets: [
     {
       id: "valley",

@@ -9,7 +9,7 @@ export const lab: LabGuide = {
   mainSetting: { rule: "wait-when-prepared" },
   traffic: workloadTraffic,
   requests: { "*": ["book mon", "read mon", "cancel mon"] },
-  validRefusals: ["sold out"],
+  validRejections: ["sold out"],
   window: 5 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [

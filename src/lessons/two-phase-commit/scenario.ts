@@ -4,13 +4,13 @@
  */
 import {
   availability,
-  group,
+  nodeGroup,
   lesson,
   MILLISECOND,
-  presetsOf,
+  definePresets,
   SECOND,
   serviceLinks,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -68,7 +68,7 @@ const nodes: NodeSpec[] = [
   { id: "p1", kind: "participant", behavior: participant, config: participantConfig("rooms") },
   { id: "p2", kind: "participant", behavior: participant, config: participantConfig("cakes") },
   { id: "p3", kind: "participant", behavior: participant, config: participantConfig("bands") },
-  ...group(["c1", "c2"], { kind: "client", behavior: bookingClient, config: client }),
+  ...nodeGroup(["c1", "c2"], { kind: "client", behavior: bookingClient, config: client }),
 ];
 
 const layout: Readonly<Record<NodeId, Position>> = {
@@ -101,7 +101,7 @@ function notifyOnlyOne(at: Booking["at"]): readonly string[] {
   ];
 }
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "block-everyone": duringBooking((at) => [`${at(PREPARED)} crash tm`]),
   "one-is-told": duringBooking(notifyOnlyOne),
   "nap-after-voting": duringBooking((at) => [
@@ -120,7 +120,7 @@ export const scenario = lesson({
   rules,
   monitors: atomicCommitment,
   metrics: [blocking, availability("client", layout), messagesPerCommit, locks],
-  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: bookingOperations,
   keys: DAYS,
   renderers: commitRenderers,

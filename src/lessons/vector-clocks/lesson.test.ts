@@ -1,11 +1,11 @@
 import { expect } from "vitest";
-import { nodesOf } from "#sdk";
+import { nodeSelectors } from "#sdk";
 import { FAULT_DURATION } from "../../sim/testing/faulty-run.ts";
 import { testLesson } from "../testing/lesson.ts";
 import type { Process } from "../../protocols/vector-clocks/machine.ts";
 import { scenario } from "./scenario.ts";
 
-const { all, memoryOf } = nodesOf<Process>("process");
+const { all, memoryOf } = nodeSelectors<Process>("process");
 
 testLesson(scenario, {
   settings: (seed) => ({ workload: seed % 2 === 0 ? "busy" : "on" }),

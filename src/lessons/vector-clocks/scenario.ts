@@ -1,5 +1,5 @@
 /** Three processes that do things and write letters, and clocks that tell which event knew of which. */
-import { group, lesson, SECOND, USUAL_FAULTS } from "#sdk";
+import { nodeGroup, lesson, SECOND, DEFAULT_FAULTS } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { strongClockCondition } from "../../protocols/vector-clocks/invariants.ts";
@@ -22,12 +22,12 @@ const PROCESSES = ["p", "q", "r"];
 
 export const scenario = lesson({
   id: "vector-clocks",
-  nodes: group(PROCESSES, { kind: "process", behavior: processNode, config }),
+  nodes: nodeGroup(PROCESSES, { kind: "process", behavior: processNode, config }),
   links: () => ({ latency: { type: "uniform", low: 0.3 * SECOND, high: 0.6 * SECOND } }),
   parameters,
   rules,
   monitors: [strongClockCondition],
-  faults: { ...USUAL_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
+  faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
   receivers: { nextLetter: PROCESSES },
   renderers: { process: renderer },
   layout: { p: { x: 0.18, y: 0.26 }, q: { x: 0.82, y: 0.5 }, r: { x: 0.36, y: 0.8 } },

@@ -1,16 +1,16 @@
 /** Three or five servers keep a counter by Zab, and two clients increment and read it. */
 import {
-  after,
-  drillMetric,
-  group,
+  afterMs,
+  crashExperimentMetric,
+  nodeGroup,
   ifFound,
-  inCircle,
+  circleLayout,
   isolate,
   lesson,
-  presetsOf,
+  definePresets,
   SECOND,
   serviceLinks,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type World,
 } from "#sdk";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
@@ -28,11 +28,11 @@ function ensemble(size: number) {
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   return {
     nodes: [
-      ...group(ids, { kind: "server", behavior: serverNode }),
-      ...group(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
+      ...nodeGroup(ids, { kind: "server", behavior: serverNode }),
+      ...nodeGroup(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
     ],
-    layout: { ...inCircle(ids, { rx: 0.3 }), c1: { x: 0.08, y: 0.16 }, c2: { x: 0.92, y: 0.88 } },
-    faults: { ...USUAL_FAULTS, stall: true, down: (size - 1) / 2 },
+    layout: { ...circleLayout(ids, { rx: 0.3 }), c1: { x: 0.08, y: 0.16 }, c2: { x: 0.92, y: 0.88 } },
+    faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) / 2 },
   };
 }
 
@@ -40,14 +40,14 @@ const leaderOf = (world: World) =>
   servers.all(world).find(({ status, stateName }) => status === "up" && stateName === "broadcast")
     ?.spec.id ?? null;
 
-const presets = presetsOf(presetTexts, {
+const presets = definePresets(presetTexts, {
   "crash-leader": ifFound(leaderOf, (leader, world) => [
     `crash ${leader}`,
-    after(world, 6_000, `restart ${leader}`),
+    afterMs(world, 6_000, `restart ${leader}`),
   ]),
   "isolate-leader": ifFound(leaderOf, (leader, world) => [
     isolate(world, leader, "c1"),
-    after(world, 6_000, "heal"),
+    afterMs(world, 6_000, "heal"),
   ]),
   drill: ["set drill on", "set workload off", "loss all 30%"],
 });
@@ -65,7 +65,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors,
-  metrics: [drillMetric("Zab", () => 0), epochs],
+  metrics: [crashExperimentMetric("Zab", () => 0), epochs],
   dashboard: ["epochs", "drill"],
   operations: ["increment", "read"].map((f) => ({ f, label: f, arguments: [] })),
   renderers,

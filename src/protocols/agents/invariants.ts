@@ -1,5 +1,5 @@
 /** What delegation promises: no job is done twice, and no task ends in two ways. It does not promise a right result. */
-import { defineChecks, disksSurvive, remember, violated, type Happened } from "#sdk";
+import { defineChecks, disksSurvive, withBoundedEntry, violated, type ObservedEvent } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { isTerminal, type AgentMessage, type TaskState } from "./messages.ts";
 
@@ -8,7 +8,7 @@ const { defineInvariant } = defineChecks<typeof logEvents, AgentMessage>();
 /** How many jobs or tasks a judge looks back. */
 const REMEMBERED = 64;
 
-export const doneOnce = defineInvariant<ReadonlyMap<number, Happened<"log">>>({
+export const doneOnce = defineInvariant<ReadonlyMap<number, ObservedEvent<"log">>>({
   id: "done-once",
   title: "Each job is done at most once",
   eli5: "One order never becomes two cakes.",
@@ -19,7 +19,7 @@ export const doneOnce = defineInvariant<ReadonlyMap<number, Happened<"log">>>({
     log: {
       worked(done, { job }, event) {
         const first = done.get(job);
-        if (!first) return remember(done, job, event, REMEMBERED);
+        if (!first) return withBoundedEntry(done, job, event, REMEMBERED);
         const nodes = [...new Set([first.node, event.node])];
         return violated({
           eli5: "You have ordered one cake, and two were baked.",
@@ -46,7 +46,7 @@ export const oneFinalState = defineInvariant<ReadonlyMap<string, { state: TaskSt
           const key = `${node} ${taskId}`;
           const first = ends.get(key);
           if (!first)
-            return isTerminal(state) ? remember(ends, key, { state, id }, REMEMBERED) : ends;
+            return isTerminal(state) ? withBoundedEntry(ends, key, { state, id }, REMEMBERED) : ends;
           if (first.state === state) return ends;
           return violated({
             eli5: `${node} tells you two different endings of one order.`,

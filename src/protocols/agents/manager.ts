@@ -3,7 +3,7 @@
  * the right skill, and awards it to the lowest bidder at the deadline. Then it follows the task to a terminal state, one job at a time.
  */
 import {
-  atWorkload,
+  scaleByWorkload,
   MILLISECOND,
   protocol,
   ruleOn,
@@ -102,7 +102,7 @@ const { machine, action, restartTimer } = protocol<AgentMessage, typeof logEvent
     "awards only once": (manager) => ruleOn(manager, ONE_AWARD),
   },
   delays: {
-    nextJob: ({ parameters }) => atWorkload(500 * MILLISECOND, parameters["workload"]),
+    nextJob: ({ parameters }) => scaleByWorkload(500 * MILLISECOND, parameters["workload"]),
     deadline: () => 500 * MILLISECOND,
     timeout: () => 2 * SECOND,
   },

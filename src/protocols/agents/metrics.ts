@@ -2,12 +2,12 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
-  nodesOf,
-  picture,
+  nodeSelectors,
+  figureMetric,
   plural,
-  published,
+  publishedSeries,
   type TableCell,
   type TableRow,
 } from "#sdk";
@@ -18,10 +18,10 @@ import { isTerminal, type AgentCard } from "./messages.ts";
 import { qualityProbabilities, type Quality, type StepResult, type Work } from "./steps.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
-const agents = nodesOf<Agent>(AGENT);
-const managers = nodesOf<Manager>(MANAGER);
+const agents = nodeSelectors<Agent>(AGENT);
+const managers = nodeSelectors<Manager>(MANAGER);
 
-export const organizations = picture("organisations", (world) => ({
+export const organizations = figureMetric("organisations", (world) => ({
   type: "outlines",
   outlines: ["company A", "company B"].map((label, i) => ({
     label,
@@ -33,7 +33,7 @@ export const organizations = picture("organisations", (world) => ({
   })),
 }));
 
-export const bids = picture("bids", (world) => {
+export const bids = figureMetric("bids", (world) => {
   const manager = managers.memoryOf(managers.one(world));
   if (!manager) return null;
   const rows = Object.entries(manager.skills).map(([label, skill]) => ({
@@ -52,7 +52,7 @@ const MARKS: Record<StepResult, TableCell> = {
 };
 const ROW = 5;
 
-export const steps = picture("steps", (world) => {
+export const steps = figureMetric("steps", (world) => {
   const tasks = agents.all(world).flatMap((node) => agents.knownTo(node).tasks ?? []);
   const task = tasks.toSorted((a, b) => a.job - b.job).at(-1);
   if (!task) return null;
@@ -118,8 +118,8 @@ export const tally = defineMetric<Tally | null>({
       (_, n) => [n, percent(qualityProbabilities({ ...count, steps: n }).right)] as const,
     );
     const series = [
-      measured("run", "counted", "points", [[count.steps, percent(count.right / count.jobs)]]),
-      published("formula", "computed", "line", curve),
+      measuredSeries("run", "counted", "points", [[count.steps, percent(count.right / count.jobs)]]),
+      publishedSeries("formula", "computed", "line", curve),
     ];
     const y = axis("right", { unit: "%", from: 0, to: 100 });
     return [{ id: "right", title: "Jobs without a mistake", x: axis("steps"), y, series }];

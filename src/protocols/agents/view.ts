@@ -1,10 +1,10 @@
 /** How the manager, the agents and their messages show. */
 import {
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Cell,
   type MessageStyles,
   type StateStyle,
@@ -47,9 +47,9 @@ const messages: MessageStyles<AgentMessage> = {
   TaskNotCancelable: { ...error, label: "not cancelable" },
   TaskNotFound: { ...error, label: "not found" },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
-export const legend = legendOf([managerStyles, agentStyles], messages);
+export const legend = createLegend([managerStyles, agentStyles], messages);
 
 const cellOf = (task: Task): Cell => ({
   text: task.taskId,
@@ -63,7 +63,7 @@ function captionOf({ state, results: { length }, work }: Task): string {
 }
 
 export const renderers = {
-  [MANAGER]: rendererOf<Manager>({
+  [MANAGER]: createRenderer<Manager>({
     stateStyles: managerStyles,
     logEvents,
     message,
@@ -73,7 +73,7 @@ export const renderers = {
       fields: [...onDisk({ job, contractor, task: taskId }), ...inMemory({ backlog })],
     }),
   }),
-  [AGENT]: rendererOf<Agent, Agent>({
+  [AGENT]: createRenderer<Agent, Agent>({
     stateStyles: agentStyles,
     logEvents,
     message,

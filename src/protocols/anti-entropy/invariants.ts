@@ -1,20 +1,20 @@
 /** Repair must make the copies equal, without bringing back a deleted row or spreading a damaged one. */
 import {
   assuming,
-  causeOf,
+  firstEventId,
   clocksAgree,
   convergence,
   defineChecks,
   disksSurvive,
   formatSeconds,
   HOLDS,
-  nodesOf,
+  nodeSelectors,
   outOfModel,
   SECOND,
   violated,
   type CheckResult,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type Micros,
   type World,
 } from "#sdk";
@@ -24,7 +24,7 @@ import { GRACE, isIntact, type Rows } from "./rows.ts";
 import { isNumbered } from "./table.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents, ReplicaMessage>();
-export const replicas = nodesOf<Replica>(REPLICA);
+export const replicas = nodeSelectors<Replica>(REPLICA);
 
 const NONE: Rows = {};
 export const rowsAt = (world: World, id: string) => replicas.knownTo(world.node(id)).rows ?? NONE;
@@ -35,7 +35,7 @@ interface Deletes {
   readonly result: CheckResult;
 }
 
-function afterStoring(state: Deletes, row: Keyed, { node, id, time }: Happened<"log">): Deletes {
+function afterStoring(state: Deletes, row: Keyed, { node, id, time }: ObservedEvent<"log">): Deletes {
   const name = `${node} ${row.key}`;
   const tombstone = state.had[name];
   if (row.value === null && row.at > (tombstone?.at ?? -Infinity))
@@ -68,7 +68,7 @@ const damageContained = defineInvariant<null>({
     },
   },
   step(_, step) {
-    const [before, after] = [replicas.memoryBefore(step), replicas.memoryOf(step.node)];
+    const [before, after] = [replicas.contextBefore(step), replicas.memoryOf(step.node)];
     if (!before || !after || before.rows === after.rows) return null;
     if (!step.events.some(({ type }) => type === "deliver")) return null;
     const spoiled = Object.entries(after.rows).find(([key, row]) => {
@@ -77,7 +77,7 @@ const damageContained = defineInvariant<null>({
     });
     if (!spoiled) return null;
     const text = results.spread(after.id, ...spoiled);
-    return violated({ ...text, nodes: [after.id], events: [causeOf(step)] });
+    return violated({ ...text, nodes: [after.id], events: [firstEventId(step)] });
   },
 });
 

@@ -2,9 +2,9 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
-  published,
+  publishedSeries,
   type EventId,
   type World,
 } from "#sdk";
@@ -72,8 +72,8 @@ export const traffic = defineMetric<Traffic>({
     if (!large) return [];
     const point = most === 0 ? [] : [[perLeaf, (100 * most) / LARGE] as const];
     const series = [
-      published("formula", "computed", "line", CURVE),
-      measured("shipped", "measured", "points", point),
+      publishedSeries("formula", "computed", "line", CURVE),
+      measuredSeries("shipped", "measured", "points", point),
     ];
     const [x, y] = [axis("rows a leaf"), axis("table shipped", { unit: "%", from: 0, to: 100 })];
     return [{ id: "shipped", title: "If one row in 1,000 differs, at random", x, y, series }];

@@ -3,11 +3,11 @@ import {
   clientRenderer,
   clientStyle,
   formatSeconds,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Cell,
   type MessageStyles,
   type StateStyle,
@@ -52,7 +52,7 @@ const messages: MessageStyles<ReplicaMessage> = {
     varies: ({ leaves }) => singleField("leaves", String(leaves.length)),
   },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 const stateStyles = {
   idle: { role: "replica", tone: "follower", shape: "circle", legend: "replica" },
@@ -85,7 +85,7 @@ function shown({ rows = {} }: Partial<Stored>) {
 export const renderers = {
   client: clientRenderer(message),
   [REPLICA]: {
-    ...rendererOf<Replica, Stored>({
+    ...createRenderer<Replica, Stored>({
       stateStyles,
       logEvents,
       help,
@@ -93,8 +93,8 @@ export const renderers = {
       view: shown,
       down: shown,
     }),
-    chance: { bitRot: "flip a bit on its disk" },
+    randomTimers: { bitRot: "flip a bit on its disk" },
   },
 };
 
-export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);
+export const legend = createLegend([stateStyles, { clientLook: clientStyle }], messages);

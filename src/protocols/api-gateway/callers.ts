@@ -23,9 +23,9 @@ export const appConfig = (apiKey: string): AppConfig => ({
 });
 
 export const appNode = defineClient<AppConfig, object>({
-  remembers: () => ({}),
-  thinks: (_, random) => ({ f: "request", key: pick(random, Object.keys(ROUTES)) }),
-  adds: ({ config: { apiKey } }) => ({ apiKey }),
+  initialState: () => ({}),
+  nextOperation: (_, random) => ({ f: "request", key: pick(random, Object.keys(ROUTES)) }),
+  requestFields: ({ config: { apiKey } }) => ({ apiKey }),
 });
 
 export interface Bot extends Pick<Settings, "parameters"> {
@@ -62,7 +62,7 @@ export const botNode = builder.machine({
     gateways: input.members["gateway"]!,
     sent: 0,
   }),
-  on: { settings: { actions: builder.learnSettings({ bot: ["nextRequest"] }) } },
+  on: { settings: { actions: builder.applySettings({ bot: ["nextRequest"] }) } },
   initial: "idle",
   states: {
     idle: { always: { guard: "on", target: "sending" } },

@@ -6,7 +6,7 @@
 import {
   happens,
   listProtocol,
-  nodesOf,
+  nodeSelectors,
   ruleOn,
   SECOND,
   type ClientReply,
@@ -56,7 +56,7 @@ export interface Gateway extends Settings {
   readonly weight: number;
 }
 
-export const gateways = nodesOf<Gateway>("gateway");
+export const gateways = nodeSelectors<Gateway>("gateway");
 export const resultsOf = ({ results }: Gateway, service: NodeId) =>
   results[service] ?? { ok: 0, failed: 0 };
 
@@ -85,7 +85,7 @@ const changed =
 const limitChanged = changed("limit", "limiter");
 const releaseChanged = changed("canary", "release");
 
-const { machine, assign, log, reply, send, setTimer, cancelTimer, learnSettings } = listProtocol<
+const { machine, assign, log, reply, send, setTimer, cancelTimer, applySettings } = listProtocol<
   Gateway,
   typeof logEvents,
   Request | ClientReply
@@ -186,7 +186,7 @@ export const gatewayNode = machine({
           ...(limitChanged(gateway, event) && { counters: {} }),
           ...(releaseChanged(gateway, event) && newRelease(event.settings)),
         })),
-        ...learnSettings({ canary: ["analysis"], release: ["analysis"] }),
+        ...applySettings({ canary: ["analysis"], release: ["analysis"] }),
       ],
     },
   },

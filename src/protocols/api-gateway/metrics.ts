@@ -2,11 +2,11 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
   MINUTE,
-  picture,
-  published,
+  figureMetric,
+  publishedSeries,
   SECOND,
   type Micros,
   type Table,
@@ -91,8 +91,8 @@ export const worst = defineMetric<Passed>({
           to: 1.2 * Math.max(minute, Number(settings.parameters["limit"])),
         }),
         series: [
-          measured("bot", "bot", "steps", curve),
-          published("limit", "limit", "line", limit),
+          measuredSeries("bot", "bot", "steps", curve),
+          publishedSeries("limit", "limit", "line", limit),
         ],
       },
     ];
@@ -100,7 +100,7 @@ export const worst = defineMetric<Passed>({
 });
 
 const table = (id: string, draw: (gateway: Gateway, world: World) => Omit<Table, "type">) =>
-  picture(id, (world) => {
+  figureMetric(id, (world) => {
     const gateway = gateways.memoryOf(gateways.one(world));
     return gateway && { type: "table", ...draw(gateway, world) };
   });

@@ -2,10 +2,10 @@
 import {
   clientStyle,
   inMemory,
-  legendOf,
-  messageView,
-  queueDress,
-  rendererOf,
+  createLegend,
+  createMessageRenderer,
+  queueDecorations,
+  createRenderer,
   requestStyles,
   type ClientContext,
   type ClientReply,
@@ -33,14 +33,14 @@ const styles = {
     varies: ({ ok }: ClientReply) => (ok ? {} : { glyph: error.glyph, tone: error.tone }),
   },
 };
-const message = messageView<Request | Response>(styles);
+const message = createMessageRenderer<Request | Response>(styles);
 
 const bot = { role: "client", tone: "candidate", shape: "rounded", legend: "bot" } as const;
 const gateway = { role: "gateway", tone: "leader", shape: "hexagon", legend: "gateway" } as const;
 const service = { role: "service", tone: "follower", shape: "square", legend: "service" } as const;
 
 export const renderers = {
-  client: rendererOf<ClientContext>({
+  client: createRenderer<ClientContext>({
     stateStyles: { idle: clientStyle, busy: clientStyle },
     logEvents,
     message,
@@ -50,13 +50,13 @@ export const renderers = {
       fields: inMemory(["gateway", target, "Where it sends its requests."]),
     }),
   }),
-  bot: rendererOf<Bot>({
+  bot: createRenderer<Bot>({
     stateStyles: { idle: bot, sending: bot },
     logEvents,
     message,
     view: ({ sent }) => ({ caption: `${sent} sent`, fields: inMemory({ sent }) }),
   }),
-  gateway: rendererOf<Gateway>({
+  gateway: createRenderer<Gateway>({
     stateStyles: { stable: gateway, canary: { ...gateway, ring: "analysis" } },
     logEvents,
     message,
@@ -68,15 +68,15 @@ export const renderers = {
       fields: inMemory(["pending", pending.length, "Forwarded requests without an answer."]),
     }),
   }),
-  service: rendererOf<QueueContext>({
+  service: createRenderer<QueueContext>({
     stateStyles: { idle: service, busy: service },
     logEvents,
     message,
-    view: (node) => ({ ...queueDress(node, 1), fields: inMemory({ waiting: node.queue.length }) }),
+    view: (node) => ({ ...queueDecorations(node, 1), fields: inMemory({ waiting: node.queue.length }) }),
   }),
 };
 
-export const legend = legendOf([{ clientLook: clientStyle, bot, gateway, service }], {
+export const legend = createLegend([{ clientLook: clientStyle, bot, gateway, service }], {
   ...styles,
   error,
 });

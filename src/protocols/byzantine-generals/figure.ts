@@ -1,5 +1,5 @@
 /** What each loyal lieutenant was told, side by side: where the rows are alike, all do the same. */
-import { picture, type NodeId, type Table, type TableCell, type World } from "#sdk";
+import { figureMetric, type NodeId, type Table, type TableCell, type World } from "#sdk";
 import type { LieutenantContext } from "./lieutenant-state.ts";
 import type { Plan } from "./messages.ts";
 import { valueOf } from "./relay-tree.ts";
@@ -59,7 +59,7 @@ export const relayedReports = figure("retold", (all) => {
 });
 
 function figure(id: string, draw: (loyal: readonly LieutenantContext[]) => Table | null) {
-  return picture(id, (world) => {
+  return figureMetric(id, (world) => {
     const all = loyalIn(world);
     return all.length === 0 ? null : draw(all);
   });

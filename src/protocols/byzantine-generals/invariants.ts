@@ -5,7 +5,7 @@ import {
   type CheckResult,
   type InvariantInfo,
   type Monitor,
-  type Proof,
+  type ViolationEvidence,
   type World,
 } from "#sdk";
 import { invariantInfo, verdicts } from "./text.ts";
@@ -26,7 +26,7 @@ function invariant({
   accuse,
   ...info
 }: InvariantInfo & {
-  readonly accuse: (outcome: OrderOutcome, world: World) => Proof | null;
+  readonly accuse: (outcome: OrderOutcome, world: World) => ViolationEvidence | null;
 }): Monitor {
   return defineMonitor<{ readonly outcome: OrderOutcome; readonly result: CheckResult }>({
     ...info,

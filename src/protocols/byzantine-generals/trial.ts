@@ -15,7 +15,7 @@ import {
   type Micros,
   type NodeId,
   type NodeState,
-  type Proof,
+  type ViolationEvidence,
   type StepView,
   type TraceEvent,
   type World,
@@ -233,7 +233,7 @@ export function isCommanderLoyal({ disloyal }: OrderOutcome, world: World): bool
 /** The charge as a finding: a broken promise when no more were disloyal than OM(m) bears, else nothing that was promised. */
 export function resultOf(
   { disloyal, depth, number }: OrderOutcome,
-  evidence: Proof | null,
+  evidence: ViolationEvidence | null,
 ): CheckResult {
   if (evidence === null) return HOLDS;
   const { nodes, events, eli5, expert } = evidence;

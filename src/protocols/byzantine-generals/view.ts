@@ -1,8 +1,8 @@
 /** How generals and their words show: what a lieutenant has collected as cells, one for each voice, and as the whole tree in its fields. */
 import {
   inMemory,
-  legendOf,
-  rendererOf,
+  createLegend,
+  createRenderer,
   type Cell,
   type Field,
   type Message,
@@ -64,7 +64,7 @@ const commanderStyles = {
   retreating: { ...commanding, role: "retreats", tone: "follower" },
 } satisfies Record<string, StateStyle>;
 
-const commanderRenderer = rendererOf<CommanderContext>({
+const commanderRenderer = createRenderer<CommanderContext>({
   stateStyles: commanderStyles,
   logEvents,
   help,
@@ -107,7 +107,7 @@ const lieutenantStyles = {
   },
 } satisfies Record<string, StateStyle>;
 
-const lieutenantRenderer = rendererOf<LieutenantContext>({
+const lieutenantRenderer = createRenderer<LieutenantContext>({
   stateStyles: lieutenantStyles,
   logEvents,
   help,
@@ -209,4 +209,4 @@ export const generalsRenderers: Readonly<Record<string, NodeRenderer>> = {
 
 const traitor: StateStyle = { role: "", tone: "traitor", shape: "circle", legend: "traitor" };
 
-export const generalsLegend = legendOf([commanderStyles, lieutenantStyles, { traitor }], plans);
+export const generalsLegend = createLegend([commanderStyles, lieutenantStyles, { traitor }], plans);

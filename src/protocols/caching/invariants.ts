@@ -4,7 +4,7 @@ import {
   defineChecks,
   disksSurvive,
   SECOND,
-  timersRing,
+  timersFire,
   violated,
   type InvariantInfo,
   type Micros,
@@ -65,7 +65,7 @@ export const noStaleReads = readsFind(
 const SLACK = 1.1;
 
 export const boundedStaleness = readsFind(
-  { ...invariantInfo.boundedStaleness, assumes: [disksSurvive, clocksAgree, timersRing(SECOND)] },
+  { ...invariantInfo.boundedStaleness, assumes: [disksSurvive, clocksAgree, timersFire(SECOND)] },
   ({ committed }, settings) => committed + SLACK * ttlIn(settings),
 );
 

@@ -1,12 +1,12 @@
 /** How many reads reach the database, beside what the formulas say. */
 import {
-  atWorkload,
+  scaleByWorkload,
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
   MILLISECOND,
-  nodesOf,
+  nodeSelectors,
   numeral,
   SECOND,
   type TableRow,
@@ -33,9 +33,9 @@ export const hitShare = (readsInOneLife: number): number => readsInOneLife / (1 
 
 /** Reads a second by all web servers while they work by themselves and find a copy. */
 export function readsPerSecond(world: World): number {
-  const servers = nodesOf("client").all(world);
+  const servers = nodeSelectors("client").all(world);
   const { thinkLow, thinkHigh } = servers[0]!.spec.config as ThinkTime;
-  const pause = atWorkload((thinkLow + thinkHigh) / 2, world.settings.parameters["workload"]);
+  const pause = scaleByWorkload((thinkLow + thinkHigh) / 2, world.settings.parameters["workload"]);
   return (servers.length * SECOND) / (pause + 2 * HOP);
 }
 
@@ -78,7 +78,7 @@ export const herd = defineMetric<Herd>({
       x: axis("time", { unit: "s" }),
       // A web server has one at a time; the others are cache and database.
       y: axis("queries at once", { from: 0, to: nodes.length - 2 }),
-      series: [measured("now", "this run", "steps", [...past, [time / SECOND, running]])],
+      series: [measuredSeries("now", "this run", "steps", [...past, [time / SECOND, running]])],
     },
   ],
   figure({ queries }, world) {

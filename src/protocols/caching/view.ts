@@ -3,12 +3,12 @@ import {
   describeOperation,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  outcomeOf,
+  describeLastOutcome,
   plural,
-  rendererOf,
+  createRenderer,
   ruleOn,
   type Cell,
   type MessageStyles,
@@ -54,7 +54,7 @@ const styles: MessageStyles<CachingMessage> = {
   Updated: { glyph: "circle", tone: "leader", label: "written" },
 };
 
-export const legend = legendOf([{ web, loading, cache, db }], styles);
+export const legend = createLegend([{ web, loading, cache, db }], styles);
 
 /** Each version has its own colour. */
 function cells(copy?: Copy | null): Cell[] {
@@ -64,20 +64,20 @@ function cells(copy?: Copy | null): Cell[] {
   return [{ ...cell, settled: true, epoch: copy.version, title: `version ${copy.version}` }];
 }
 
-const shared = { logEvents, help, message: messageView(styles) };
+const shared = { logEvents, help, message: createMessageRenderer(styles) };
 
 export const renderers = {
-  client: rendererOf<WebServer>({
+  client: createRenderer<WebServer>({
     ...shared,
     stateStyles: { idle: web, busy: web, "busy.loading": loading },
     view({ op, operation, queue, last }, stateName) {
       const caption =
-        stateName === "idle" ? outcomeOf({ last }) : `${describeOperation(operation!)} …`;
+        stateName === "idle" ? describeLastOutcome({ last }) : `${describeOperation(operation!)} …`;
       const waiting = inMemory({ waiting: queue.map(describeOperation).join(", ") || null });
       return { ...(caption && { caption }), fields: [...onDisk({ operations: op }), ...waiting] };
     },
   }),
-  cache: rendererOf<Cache>({
+  cache: createRenderer<Cache>({
     ...shared,
     stateStyles: { empty: cache, clean, dirty: { ...cache, role: "dirty" } },
     view({ copy, loader, last, voided, ...settings }) {
@@ -87,7 +87,7 @@ export const renderers = {
       return { caption: `${loader.id}’s lease: ${state}`, fields };
     },
   }),
-  database: rendererOf<Database, Database>({
+  database: createRenderer<Database, Database>({
     ...shared,
     stateStyles: { idle: db, busy: db },
     view: ({ row, running }) => ({

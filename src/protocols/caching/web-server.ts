@@ -47,7 +47,7 @@ const builder = listProtocol<WebServer, typeof logEvents, FromWeb>()({
   delays: {
     // The first pause may be short, so that they do not all ask in step.
     thinkTime: ({ config, operation, parameters }, random) =>
-      clientParts.atWorkload(
+      clientParts.scaleByWorkload(
         between(random, operation ? config.thinkLow : 0, config.thinkHigh),
         parameters["workload"],
       ),
@@ -105,7 +105,7 @@ export const webServer = builder.machine({
   id: "web",
   context({ input }) {
     const config = input.config as clientParts.ThinkTime;
-    return { ...NEW, ...input.settings, id: input.id, config, op: clientParts.lastOp(input) };
+    return { ...NEW, ...input.settings, id: input.id, config, op: clientParts.lastOpNumber(input) };
   },
   initial: "idle",
   states: {

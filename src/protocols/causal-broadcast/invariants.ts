@@ -4,7 +4,7 @@ import {
   disksSurvive,
   violated,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type NodeId,
   type VersionVector,
 } from "#sdk";
@@ -27,7 +27,7 @@ interface Deliveries {
 function delivered(
   { has: before, open }: Deliveries,
   post: PostData,
-  { node, id }: Happened<"log">,
+  { node, id }: ObservedEvent<"log">,
 ) {
   const own = before[node]!;
   if (counts(own, post))

@@ -7,7 +7,7 @@
  * the member is missing, whoever wrote them. A member keeps each message until it knows that everyone has it.
  */
 import {
-  atWorkload,
+  scaleByWorkload,
   between,
   MILLISECOND,
   MINUTE,
@@ -169,7 +169,7 @@ const { machine, action, applySettings } = protocol<ChatMessage, typeof logEvent
     nextQuestion: ({ parameters, peers }, random) =>
       parameters["workload"] === "off"
         ? 60 * MINUTE
-        : atWorkload(
+        : scaleByWorkload(
             between(random, 0.5 * SECOND, 2 * peers.length * SECOND),
             parameters["workload"],
           ),

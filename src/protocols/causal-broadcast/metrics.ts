@@ -3,11 +3,11 @@ import {
   commonLatency,
   defineChecks,
   metricValue,
-  nodesOf,
-  picture,
+  nodeSelectors,
+  figureMetric,
   plural,
   ruleOn,
-  share,
+  percentValue,
   type NodeId,
   type TableCell,
   type World,
@@ -18,9 +18,9 @@ import { MEMBER, thinkTime, type ChatMessage, type Member } from "./machine.ts";
 import { HOLD_BACK_QUEUE } from "./rules.ts";
 import { colorOf } from "./view.ts";
 
-const members = nodesOf<Member>(MEMBER);
+const members = nodeSelectors<Member>(MEMBER);
 
-export const chats = picture("chats", (world) => ({
+export const chats = figureMetric("chats", (world) => ({
   type: "table",
   title: "Each one’s chat, in the order shown",
   rows: members.all(world).map((node) => {
@@ -116,11 +116,11 @@ export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMe
   read({ received, delivered }, world) {
     const probability = overtakeProbability(world);
     return [
-      share("received", "answer received first", received.overtaken, received.races),
+      percentValue("received", "answer received first", received.overtaken, received.races),
       metricValue("computed", "computed", probability && Math.round(100 * probability), {
         unit: "%",
       }),
-      share("delivered", "answer delivered first", delivered.overtaken, delivered.races),
+      percentValue("delivered", "answer delivered first", delivered.overtaken, delivered.races),
     ];
   },
   figure(state, world) {

@@ -1,5 +1,5 @@
 /** How members and their messages show. */
-import { inMemory, legendOf, messageView, onDisk, rendererOf, type MessageStyles } from "#sdk";
+import { inMemory, createLegend, createMessageRenderer, onDisk, createRenderer, type MessageStyles } from "#sdk";
 import { help, logEvents } from "./text.ts";
 import { formatStamp, type Post } from "./post.ts";
 import type { ChatMessage, Member, MemberDisk } from "./machine.ts";
@@ -57,11 +57,11 @@ function stored({ vector, chat = [], unstable = [] }: Partial<MemberDisk>) {
   };
 }
 
-export const renderer = rendererOf<Member, MemberDisk>({
+export const renderer = createRenderer<Member, MemberDisk>({
   stateStyles,
   logEvents,
   help,
-  message: messageView(messages),
+  message: createMessageRenderer(messages),
   view(member) {
     const { cells, fields, ...shown } = stored(member);
     const { queue } = member;
@@ -74,4 +74,4 @@ export const renderer = rendererOf<Member, MemberDisk>({
   down: stored,
 });
 
-export const legend = legendOf([stateStyles], messages);
+export const legend = createLegend([stateStyles], messages);

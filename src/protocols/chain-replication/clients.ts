@@ -29,14 +29,14 @@ export const clientNode = defineClient<
   ClientConfig,
   Pick<Chain, "chain"> & Pick<Settings, "rules">
 >({
-  remembers: ({ settings }, _, chain) => ({ chain, rules: settings.rules }),
-  thinks: ({ op, id }, random) =>
+  initialState: ({ settings }, _, chain) => ({ chain, rules: settings.rules }),
+  nextOperation: ({ op, id }, random) =>
     nextDataOperation({ type: "data", keys, reads: id === "c1" ? 0.2 : 0.95 }, random, op + 1, id),
-  asks(client, { f }, random) {
+  firstTarget(client, { f }, random) {
     if (f === "write") return client.chain[0]!;
     return readsAnywhere(client) ? pick(drawAgain(random, 3), client.chain) : client.chain.at(-1)!;
   },
-  learns: (_, __, { chain }: ReceivedMessage<"ClientReply">) => ({ chain }),
+  onReply: (_, __, { chain }: ReceivedMessage<"ClientReply">) => ({ chain }),
 });
 
 /** Reads a second. They are for a key that nobody writes. */

@@ -5,8 +5,8 @@ import {
   disksSurvive,
   driftWithin,
   linearizable,
-  nodesOf,
-  USUAL_FAULTS,
+  nodeSelectors,
+  DEFAULT_FAULTS,
   violated,
   type NodeId,
   type World,
@@ -17,8 +17,8 @@ import { MASTER, SERVER } from "./messages.ts";
 import { commit, EMPTY, lastSeq } from "./replica.ts";
 import type { Server } from "./server.ts";
 
-export const servers = nodesOf<Server>(SERVER);
-const masters = nodesOf<Master>(MASTER);
+export const servers = nodeSelectors<Server>(SERVER);
+const masters = nodeSelectors<Master>(MASTER);
 
 /** The chain as the master has decided it. */
 export const chainIn = (world: World) =>
@@ -57,7 +57,7 @@ export const monitors = [
     // Promised from the start, so it never has to ask what is present.
     linearizable({ invariant: () => "chain", present: () => new Map() }),
     disksSurvive,
-    driftWithin(USUAL_FAULTS.drift),
+    driftWithin(DEFAULT_FAULTS.drift),
   ),
   updatePropagation,
 ];

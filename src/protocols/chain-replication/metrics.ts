@@ -2,12 +2,12 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
   MILLISECOND,
-  picture,
+  figureMetric,
   SECOND,
-  span,
+  durationValue,
   type Micros,
   type NodeId,
 } from "#sdk";
@@ -34,7 +34,7 @@ const latency = defineMetric<Waits>({
       took: outcome === "ok" ? { ...took, [operation.f]: time - called[node]! } : took,
     }),
   },
-  read: ({ took }) => ["write", "read"].map((f) => span(f, `last ${f}`, took[f] ?? null)),
+  read: ({ took }) => ["write", "read"].map((f) => durationValue(f, `last ${f}`, took[f] ?? null)),
   figure({ took }, world) {
     const n = chainIn(world).length;
     const rows = Object.entries(took).map(([f, time]) => ({
@@ -90,12 +90,12 @@ export const throughput = defineMetric<Rates>({
     const names = servers.names(world);
     const bars = names.map((id, i) => [i, Math.round(rates[id]?.rate ?? 0)] as const);
     const [x, y] = [axis("server", { names }), axis("reads a second", { from: 0, to: 1200 })];
-    const series = [measured("served", "served", "bars", bars)];
+    const series = [measuredSeries("served", "served", "bars", bars)];
     return [{ id: "served", title: "Reads that each server answers", x, y, series }];
   },
 });
 
-const chain = picture("chain", (world) => ({
+const chain = figureMetric("chain", (world) => ({
   type: "arrows",
   arrows: chainIn(world)
     .slice(1)

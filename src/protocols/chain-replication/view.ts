@@ -4,10 +4,10 @@ import {
   clientStyle,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Cell,
   type Message,
   type MessageStyles,
@@ -51,7 +51,7 @@ const messages: MessageStyles<ChainMessage> = {
   Reads: { ...batch, label: ({ count }) => `${count} reads` },
   Values: { ...batch, label: ({ count }) => `${count} values` },
 };
-const viewOf = messageView(messages);
+const viewOf = createMessageRenderer(messages);
 /** A chain has no leader, so a refusal that names nobody does not speak of one. */
 function message(sent: Message): MessageView {
   const view = viewOf(sent);
@@ -95,7 +95,7 @@ function serverDisk({ replica = EMPTY, ...rest }: Partial<Stored>) {
 
 export const renderers = {
   client: clientRenderer(shared.message),
-  [SERVER]: rendererOf<Server, Stored>({
+  [SERVER]: createRenderer<Server, Stored>({
     ...shared,
     stateStyles: serverStyles,
     view(server, stateName) {
@@ -110,7 +110,7 @@ export const renderers = {
     },
     down: serverDisk,
   }),
-  [MASTER]: rendererOf<Master, Decided>({
+  [MASTER]: createRenderer<Master, Decided>({
     ...shared,
     stateStyles: { watching: master, extending: master },
     view: (known) => ({
@@ -119,11 +119,11 @@ export const renderers = {
     }),
     down: (disk) => ({ fields: chainFields(disk) }),
   }),
-  web: rendererOf<Web>({
+  web: createRenderer<Web>({
     ...shared,
     stateStyles: { starting: web, reading: web },
     view: ({ epoch }) => ({ fields: inMemory({ epoch }) }),
   }),
 };
 
-export const legend = legendOf([serverStyles, { master, clientLook: clientStyle }], messages);
+export const legend = createLegend([serverStyles, { master, clientLook: clientStyle }], messages);

@@ -6,11 +6,11 @@ import {
   axis,
   badAbove,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
-  published,
+  publishedSeries,
   SECOND,
-  share,
+  percentValue,
   type LogEvents,
   type Plot,
   type QueueConfig,
@@ -111,7 +111,7 @@ export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<re
     const { asked, attempts, answered, failed, wasted, needless } = sumOf(recent);
     const ended = answered + failed;
     return [
-      share("goodput", "answered in time", answered, ended, {
+      percentValue("goodput", "answered in time", answered, ended, {
         tone: (percent) => (percent >= 90 ? "good" : percent < 50 ? "bad" : "plain"),
       }),
       metricValue(
@@ -120,8 +120,8 @@ export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<re
         asked === 0 ? null : attempts / asked,
         badAbove(1.3),
       ),
-      share("wasted", "of the server’s work wasted", wasted, answered + wasted, badAbove(49)),
-      share("needless", "refused beside a free server", needless, ended, {
+      percentValue("wasted", "of the server’s work wasted", wasted, answered + wasted, badAbove(49)),
+      percentValue("needless", "refused beside a free server", needless, ended, {
         tone: needless > 0.1 * ended ? "bad" : "plain",
       }),
       metricValue("queue", "at the server", queueIn(world), badAbove(40)),
@@ -139,10 +139,10 @@ export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<re
         x: time,
         y: axis("a second", { from: 0 }),
         series: [
-          measured("attempts", "attempts", "steps", of("attempts")),
-          measured("asked", "requests", "steps", of("asked")),
-          measured("answered", "goodput", "steps", of("answered")),
-          published("capacity", "capacity", "steps", of("capacity")),
+          measuredSeries("attempts", "attempts", "steps", of("attempts")),
+          measuredSeries("asked", "requests", "steps", of("asked")),
+          measuredSeries("answered", "goodput", "steps", of("answered")),
+          publishedSeries("capacity", "capacity", "steps", of("capacity")),
         ],
       },
       {
@@ -150,7 +150,7 @@ export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<re
         title: "Requests at the server",
         x: time,
         y: axis("requests", { from: 0 }),
-        series: [measured("queue", "at the server", "steps", of("queue"))],
+        series: [measuredSeries("queue", "at the server", "steps", of("queue"))],
       },
       amplification(over, world),
     ];
@@ -188,9 +188,9 @@ function amplification(over: readonly Tally[], world: World): Plot {
     x: axis("attempts that failed", { unit: "%", from: 0, to: 100 }),
     y: axis("attempts a request", { from: 0, to: Math.max(2, most) }),
     series: [
-      measured("measured", "this run, ten seconds each", "points", ratios),
-      published("geometric", "without breaker and budget: 1 + p + p² + …", "line", expected),
-      published("budget", "a budget of a tenth", "line", [
+      measuredSeries("measured", "this run, ten seconds each", "points", ratios),
+      publishedSeries("geometric", "without breaker and budget: 1 + p + p² + …", "line", expected),
+      publishedSeries("budget", "a budget of a tenth", "line", [
         [0, 1.1],
         [100, 1.1],
       ]),

@@ -1,5 +1,5 @@
 /** Callers and their server, as the lesson and tests put them together. */
-import { group, MILLISECOND, SECOND, type NodeSpec, type QueueConfig } from "#sdk";
+import { nodeGroup, MILLISECOND, SECOND, type NodeSpec, type QueueConfig } from "#sdk";
 import { callerNode } from "./caller.ts";
 import { serverNode } from "./server.ts";
 import { CALLER, SERVER, type CallerConfig } from "./state.ts";
@@ -25,7 +25,7 @@ const callerConfig: CallerConfig = {
 
 /** The callers `c1`, `c2`, `c3` and the server `s1`. */
 export const callingNodes: readonly NodeSpec[] = [
-  ...group(["c1", "c2", "c3"], { kind: CALLER, behavior: callerNode, config: callerConfig }),
+  ...nodeGroup(["c1", "c2", "c3"], { kind: CALLER, behavior: callerNode, config: callerConfig }),
   { id: "s1", kind: SERVER, behavior: serverNode, config: serverConfig },
 ];
 

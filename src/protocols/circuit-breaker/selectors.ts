@@ -1,25 +1,25 @@
 /** What onlookers (judges, meters, set-ups) may see of the callers and their server. */
 import {
   contextOf,
-  faultlessWhen,
-  lengthOf,
+  healthyWhen,
+  outstandingRequests,
   MILLISECOND,
-  nodesOf,
+  nodeSelectors,
   type QueueContext,
   type World,
 } from "#sdk";
 import { CALLER, loadIn, SERVER } from "./state.ts";
 
 /** The callers, in order. */
-export const callersIn = nodesOf(CALLER).all;
+export const callersIn = nodeSelectors(CALLER).all;
 
 /** The node that everybody calls. */
-export const serverIn = nodesOf(SERVER).one;
+export const serverIn = nodeSelectors(SERVER).one;
 
 /** How many requests are at the server, waiting or in service; none while it is down. */
 export function queueIn(world: World): number {
   const context = contextOf<QueueContext>(serverIn(world));
-  return context === null ? 0 : lengthOf(context);
+  return context === null ? 0 : outstandingRequests(context);
 }
 
 /** Whether the server is up and has a worker that has nothing to do. */
@@ -34,7 +34,7 @@ const DESIGN_LOAD = 0.7;
 const MAX_HEALTHY_LATENCY = 300 * MILLISECOND;
 
 /** A doubled request is work for the server, as a retry is. */
-const isFaultless = faultlessWhen(
+const isFaultless = healthyWhen(
   (slowest, _, { duplication }) => slowest <= MAX_HEALTHY_LATENCY && duplication === 0,
 );
 

@@ -1,5 +1,5 @@
 /** The server that everybody calls: its workers slow down when the lesson's knob says so. */
-import { queueNode, type QueueContext } from "#sdk";
+import { defineQueueServer, type QueueContext } from "#sdk";
 
 /** The share of its full speed at which it works now. */
 export function speedOf({ parameters }: Pick<QueueContext, "parameters">): number {
@@ -7,4 +7,4 @@ export function speedOf({ parameters }: Pick<QueueContext, "parameters">): numbe
 }
 
 /** The server. `config` of its node is `QueueConfig`. */
-export const serverNode = queueNode(speedOf);
+export const serverNode = defineQueueServer(speedOf);

@@ -1,12 +1,12 @@
 /** How callers, their breakers, the server and what goes between them show. */
 import {
   inMemory,
-  legendOf,
-  lengthOf,
-  messageView,
+  createLegend,
+  outstandingRequests,
+  createMessageRenderer,
   plural,
   queueView,
-  rendererOf,
+  createRenderer,
   type Badge,
   type Cell,
   type Job,
@@ -36,7 +36,7 @@ const messages: MessageStyles<Request | Response | Reset> = {
   Reset: { glyph: "cross", tone: "crashed", label: "Reset", legend: "Reset" },
 };
 
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 // ── Callers ───────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -57,7 +57,7 @@ const breaker = {
   },
 } satisfies Record<string, StateStyle>;
 
-const callerRenderer = rendererOf<CallerContext, { readonly op: number }>({
+const callerRenderer = createRenderer<CallerContext, { readonly op: number }>({
   stateStyles: breaker,
   logEvents,
   help,
@@ -78,7 +78,7 @@ const callerRenderer = rendererOf<CallerContext, { readonly op: number }>({
           ? outcomeCells(last.of - last.failures, last.failures)
           : [],
       fields: [
-        ...queueView.requestsField(op),
+        ...queueView.requestCountField(op),
         ...inMemory({
           "under way": sent,
           "to try again": waiting,
@@ -92,7 +92,7 @@ const callerRenderer = rendererOf<CallerContext, { readonly op: number }>({
       ],
     };
   },
-  down: ({ op = 0 }) => ({ fields: queueView.requestsField(op) }),
+  down: ({ op = 0 }) => ({ fields: queueView.requestCountField(op) }),
 });
 
 function budgetBadge(retries: number): Badge {
@@ -150,7 +150,7 @@ const overloaded: StateStyle = {
   legend: "server, answers come too late",
 };
 
-const serverRenderer = rendererOf<QueueContext, { readonly start: number }>({
+const serverRenderer = createRenderer<QueueContext, { readonly start: number }>({
   stateStyles: server,
   logEvents,
   help,
@@ -158,8 +158,8 @@ const serverRenderer = rendererOf<QueueContext, { readonly start: number }>({
   view(context) {
     const speed = speedOf(context);
     return {
-      ...(lengthOf(context) > LONG ? { tone: overloaded.tone } : {}),
-      ...queueView.queueDress(context, speed),
+      ...(outstandingRequests(context) > LONG ? { tone: overloaded.tone } : {}),
+      ...queueView.queueDecorations(context, speed),
       cells: context.served.filter((job) => job !== null).map(jobCell),
       fields: queueView.queueFields(context, speed, [
         "waiting",
@@ -168,7 +168,7 @@ const serverRenderer = rendererOf<QueueContext, { readonly start: number }>({
       ]),
     };
   },
-  down: ({ start = 0 }) => ({ fields: queueView.startsField(start) }),
+  down: ({ start = 0 }) => ({ fields: queueView.bootCountField(start) }),
 });
 
 function jobCell({ id, attempt }: Job): Cell {
@@ -185,9 +185,9 @@ export const callingRenderers: Readonly<Record<string, NodeRenderer>> = {
   [SERVER]: serverRenderer,
 };
 
-export const callingLegend = legendOf([breaker, server, { overloaded }], {
+export const callingLegend = createLegend([breaker, server, { overloaded }], {
   Request: messages.Request,
-  Retry: queueView.furtherAttempt("Request, tried again"),
+  Retry: queueView.retryStyle("Request, tried again"),
   Response: messages.Response,
   Reset: messages.Reset,
 });

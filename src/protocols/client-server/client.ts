@@ -133,7 +133,7 @@ export const client = builder.machine({
     last: null,
   }),
   on: {
-    settings: { actions: builder.learnSettings({ load: ["nextCall"] }) },
+    settings: { actions: builder.applySettings({ load: ["nextCall"] }) },
     command: { actions: begin },
     Response: [
       {

@@ -1,8 +1,8 @@
 /** What a client may rely on, judged by what happens to the messages of its calls. */
 import {
   defineChecks,
-  forget,
-  nodesOf,
+  withoutEntry,
+  nodeSelectors,
   violated,
   type EventId,
   type NodeId,
@@ -16,8 +16,8 @@ import { CLIENT, idOf, SERVER, timerOf, type Client } from "./client.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, Request | Response>();
-const clients = nodesOf<Client>(CLIENT);
-const servers = nodesOf<QueueContext>(SERVER);
+const clients = nodeSelectors<Client>(CLIENT);
+const servers = nodeSelectors<QueueContext>(SERVER);
 
 // ── No call hangs ─────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -72,7 +72,7 @@ function after(calls: Calls, id: string, change: Partial<Sent>, event: EventId):
   if (!before) return calls;
   const call = { ...before, ...change };
   const { client, sent, lost, givenUp } = call;
-  if (lost > 1) return forget(calls, id);
+  if (lost > 1) return withoutEntry(calls, id);
   if (!givenUp || lost < sent) return new Map(calls).set(id, call);
   return violated({
     eli5: `One slip was lost, and ${client} never wrote a second one. The cook knows nothing of it.`,
@@ -102,11 +102,11 @@ export const survivesOneLoss = defineInvariant<Calls>({
       Request: (calls, { id }, event) =>
         after(calls, id, { sent: (calls.get(id)?.sent ?? 0) + 1 }, event.id),
     },
-    deliver: { Request: (calls, { id }) => forget(calls, id) },
+    deliver: { Request: (calls, { id }) => withoutEntry(calls, id) },
     drop: {
       Request(calls, { id }, { id: event }, world) {
         // Nobody was there to get it.
-        if (servers.one(world).status === "crashed") return forget(calls, id);
+        if (servers.one(world).status === "crashed") return withoutEntry(calls, id);
         return after(calls, id, { lost: (calls.get(id)?.lost ?? 0) + 1 }, event);
       },
     },

@@ -2,14 +2,14 @@
 import {
   axis,
   defineChecks,
-  forget,
-  measured,
+  withoutEntry,
+  measuredSeries,
   metricValue,
   MILLISECOND,
   MINUTE,
   parseDuration,
   ruleOn,
-  share,
+  percentValue,
   type Figure,
   type Request,
   type Response,
@@ -54,7 +54,7 @@ function end(calls: Calls, id: string, answered: boolean, time: number): Calls {
   const before = calls.spans[span] ?? { answered: 0, all: 0 };
   const ended: Calls = {
     ...calls,
-    open: forget(calls.open, id),
+    open: withoutEntry(calls.open, id),
     last: [...calls.last, { answered, requests }].slice(-LAST),
     spans: {
       ...calls.spans,
@@ -138,7 +138,7 @@ const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
 export const clients = counting({
   id: "clients",
   read: (calls) => [
-    share(
+    percentValue(
       "answered",
       "answered in time",
       calls.last.filter(({ answered }) => answered).length,
@@ -164,7 +164,7 @@ export const clients = counting({
       x: axis("minutes", { from: 0 }),
       y: axis("of the calls", { unit: "%", from: 0, to: 100 }),
       series: [
-        measured(
+        measuredSeries(
           "answered",
           "this run",
           "steps",

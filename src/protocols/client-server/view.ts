@@ -1,16 +1,16 @@
 /** How the clients, their server, and requests and responses show. */
 import {
-  furtherAttempt,
+  retryStyle,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   plural,
-  queueDress,
+  queueDecorations,
   queueFields,
-  rendererOf,
-  requestsField,
+  createRenderer,
+  requestCountField,
   requestStyles,
-  startsField,
+  bootCountField,
   type Cell,
   type Job,
   type MessageStyles,
@@ -29,7 +29,7 @@ const messages: MessageStyles<Request | Response> = {
   },
   Response: { ...requestStyles.Response, label: "response" },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 const clientStyles = {
   idle: { role: "client", tone: "client", shape: "rounded", legend: "client" },
@@ -47,7 +47,7 @@ const serverStyles = {
   },
 } satisfies Record<string, StateStyle>;
 
-const clientRenderer = rendererOf<Client, Pick<Client, "op">>({
+const clientRenderer = createRenderer<Client, Pick<Client, "op">>({
   stateStyles: clientStyles,
   logEvents,
   help: { waiting: "Calls that have not ended.", "last call": "How it ended." },
@@ -59,22 +59,22 @@ const clientRenderer = rendererOf<Client, Pick<Client, "op">>({
         ? { caption: "waits" }
         : last !== null && { caption: last }),
     fields: [
-      ...requestsField(op),
+      ...requestCountField(op),
       ...inMemory({ waiting: calls.length, "last call": last ?? "none" }),
     ],
   }),
-  down: ({ op = 0 }) => ({ fields: requestsField(op) }),
+  down: ({ op = 0 }) => ({ fields: requestCountField(op) }),
 });
 
 /** So many requests are shown at the server; the others are counted. */
 const SHOWN = 5;
 
-const serverRenderer = rendererOf<QueueContext, Pick<QueueContext, "start">>({
+const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>({
   stateStyles: serverStyles,
   logEvents,
   message,
   view: (server) => ({
-    ...queueDress(server, 1),
+    ...queueDecorations(server, 1),
     cells: [...server.served, ...server.queue]
       .slice(0, SHOWN)
       .flatMap((job, index) => (job ? [cellOf(job, index === 0)] : [])),
@@ -84,7 +84,7 @@ const serverRenderer = rendererOf<QueueContext, Pick<QueueContext, "start">>({
       "The queue, first come, first served. A crash forgets it.",
     ]),
   }),
-  down: ({ start = 0 }) => ({ fields: startsField(start) }),
+  down: ({ start = 0 }) => ({ fields: bootCountField(start) }),
 });
 
 function cellOf({ from, attempt }: Job, inService: boolean): Cell {
@@ -100,8 +100,8 @@ function cellOf({ from, attempt }: Job, inService: boolean): Cell {
 
 export const renderers = { [CLIENT]: clientRenderer, [SERVER]: serverRenderer };
 
-export const legend = legendOf([clientStyles, serverStyles], {
+export const legend = createLegend([clientStyles, serverStyles], {
   Request: messages.Request,
-  again: furtherAttempt("request, sent again"),
+  again: retryStyle("request, sent again"),
   Response: messages.Response,
 });

@@ -2,10 +2,10 @@
 import {
   defineChecks,
   disksSurvive,
-  remember,
+  withBoundedEntry,
   violated,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type NodeId,
 } from "#sdk";
 import { invariantInfo, verdicts, type logEvents, type RoundData } from "./text.ts";
@@ -21,9 +21,9 @@ type Decisions = ReadonlyMap<
   { readonly node: NodeId; readonly value: Bit; readonly id: EventId }
 >;
 
-function agrees(first: Decisions, { instance, value }: RoundData, { node, id }: Happened<"log">) {
+function agrees(first: Decisions, { instance, value }: RoundData, { node, id }: ObservedEvent<"log">) {
   const earlier = first.get(instance);
-  if (!earlier) return remember(first, instance, { node, value, id }, KEPT);
+  if (!earlier) return withBoundedEntry(first, instance, { node, value, id }, KEPT);
   if (earlier.value === value) return first;
   return violated({
     ...verdicts.split(earlier, { node, value }),
@@ -51,7 +51,7 @@ export const validity = defineInvariant<ReadonlyMap<number, readonly Bit[]>>({
         const known = inputs.get(instance) ?? [];
         return round > 1 || known.includes(value)
           ? inputs
-          : remember(inputs, instance, [...known, value], KEPT);
+          : withBoundedEntry(inputs, instance, [...known, value], KEPT);
       },
       decided: (inputs, { instance, value }, { node, id }) =>
         inputs.get(instance)?.includes(value) === false

@@ -2,11 +2,11 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
   plural,
-  published,
-  type Happened,
+  publishedSeries,
+  type ObservedEvent,
   type NodeId,
   type TableCell,
   type World,
@@ -102,7 +102,7 @@ export const lengths = defineMetric<Lengths>({
   id: "average",
   start: () => ({ counted: 0, begun: 0, byRound: {} }),
   on: {
-    intervention: (state, { data }: Happened<"intervention">) =>
+    intervention: (state, { data }: ObservedEvent<"intervention">) =>
       data.what.type === "set" ? { ...state, counted: state.begun, byRound: {} } : state,
     log: {
       voted: (state, { instance }) =>
@@ -168,10 +168,10 @@ export const lengths = defineMetric<Lengths>({
         x: axis("round"),
         y: axis("of all decisions", { unit: "%", from: 0 }),
         series: [
-          measured("run", "measured", "bars", counted),
+          measuredSeries("run", "measured", "bars", counted),
           ...(probability === null
             ? []
-            : [published("formula", "computed", "line", formula(probability))]),
+            : [publishedSeries("formula", "computed", "line", formula(probability))]),
         ],
       },
     ];

@@ -3,14 +3,14 @@ import {
   between,
   drawAt,
   MILLISECOND,
-  nodesOf,
+  nodeSelectors,
   type InFlightMessage,
   type Micros,
   type World,
 } from "#sdk";
 import { PEER, waitOf, type BenOrMessage, type Peer, type RoundMessage } from "./machine.ts";
 
-export const peers = nodesOf<Peer>(PEER);
+export const peers = nodeSelectors<Peer>(PEER);
 
 /** So long after its receiver has gone on, a message that was held back arrives. */
 const LATE = 40 * MILLISECOND;

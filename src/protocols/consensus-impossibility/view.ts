@@ -1,9 +1,9 @@
 /** How nodes and their messages show. */
 import {
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Cell,
   type MessageStyles,
   type NodeView,
@@ -44,7 +44,7 @@ const messages: MessageStyles<BenOrMessage> = {
   },
 };
 
-export const legend = legendOf([stateStyles], messages);
+export const legend = createLegend([stateStyles], messages);
 
 /** A cell for each node: what has been heard of it in this step. */
 function cellsOf(peer: Peer): Cell[] {
@@ -83,11 +83,11 @@ function viewOf(peer: Peer): Partial<NodeView> {
   };
 }
 
-export const renderer = rendererOf<Peer, Durable>({
+export const renderer = createRenderer<Peer, Durable>({
   stateStyles,
   logEvents,
   help,
-  message: messageView(messages),
+  message: createMessageRenderer(messages),
   view: (peer) => ({
     ...viewOf(peer),
     fields: fieldsOf(peer),

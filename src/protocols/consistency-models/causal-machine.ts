@@ -10,7 +10,7 @@ import {
   type ClientReply,
   type ClientRequest,
   type Received,
-  type Started,
+  type BootEvent,
 } from "#sdk";
 import * as causality from "./causality.ts";
 import { readiness, unacknowledged, type CausalContext } from "./causality.ts";
@@ -76,7 +76,7 @@ const sendAgain = [
 export const causalReplica = builder.machine({
   id: "replica",
   context: ({ input }) => causality.initialCausalContext(input),
-  entry: log("woke", (_, { input }: Started) => ("seen" in input.disk ? {} : null)),
+  entry: log("woke", (_, { input }: BootEvent) => ("seen" in input.disk ? {} : null)),
   initial: "settled",
   on: {
     ClientRequest: [

@@ -26,8 +26,8 @@ interface ClientState {
 
 /** A client of one replica. `config` of its node is {@link StoreClientConfig}. */
 export const storeClient = defineClient<StoreClientConfig, ClientState>({
-  remembers: ({ random }) => ({ start: random }),
+  initialState: ({ random }) => ({ start: random }),
   servers: ({ home }) => [home],
-  thinks: ({ id, op, start, config: { keys, reads } }) =>
+  nextOperation: ({ id, op, start, config: { keys, reads } }) =>
     nextDataOperation({ type: "data", keys, reads }, drawAgain(start, op + 1), op + 1, id),
 });

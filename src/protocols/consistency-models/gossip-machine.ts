@@ -15,7 +15,7 @@ import {
   type ClientReply,
   type ClientRequest,
   type Received,
-  type Started,
+  type BootEvent,
 } from "#sdk";
 import * as gossip from "./gossip.ts";
 import type { GossipContext } from "./gossip.ts";
@@ -67,7 +67,7 @@ const takeAll = [
 export const gossipReplica = builder.machine({
   id: "replica",
   context: ({ input }) => gossip.initialGossipContext(input),
-  entry: log("woke", (_, { input }: Started) => ("copies" in input.disk ? {} : null)),
+  entry: log("woke", (_, { input }: BootEvent) => ("copies" in input.disk ? {} : null)),
   initial: "telling",
   on: {
     ClientRequest: [

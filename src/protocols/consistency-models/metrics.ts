@@ -7,11 +7,11 @@
 import {
   axis,
   defineChecks,
-  faultlessWhen,
-  measured,
+  healthyWhen,
+  measuredSeries,
   MILLISECOND,
-  published,
-  span,
+  publishedSeries,
+  durationValue,
   type ClientReply,
   type ClientRequest,
   type Latency,
@@ -97,7 +97,7 @@ function rangeOf(latency: Latency): readonly [Micros, Micros] {
   }
 }
 
-const faultless = faultlessWhen(() => true);
+const faultless = healthyWhen(() => true);
 
 const inMs = (micros: Micros): number => micros / MILLISECOND;
 
@@ -145,9 +145,9 @@ export function costOf(store: Store): VisualMetric<Cost> {
       return { ...cost, network, delays, ...(same ? {} : { read: null, write: null }) };
     },
     read: ({ read, write, delays }) => [
-      span("slowest-read", "slowest read", read),
-      span("slowest-write", "slowest write", write),
-      span("bound", "together, at least", boundsOf(store, delays).together ?? 0),
+      durationValue("slowest-read", "slowest read", read),
+      durationValue("slowest-write", "slowest write", write),
+      durationValue("bound", "together, at least", boundsOf(store, delays).together ?? 0),
     ],
     plots: (cost) => [operations(store, cost), stores(store, cost)],
   });
@@ -171,14 +171,14 @@ function operations(store: Store, cost: Cost): Plot {
     x: axis("", { names: ["read", "write", "read and write"] }),
     y: axis("at the replica", { unit: "ms", from: 0, to: inMs(4 * cost.delays.d) }),
     series: [
-      measured("measured", "this run", "bars", points([cost.read, cost.write, sumOf(cost)])),
-      published(
+      measuredSeries("measured", "this run", "bars", points([cost.read, cost.write, sumOf(cost)])),
+      publishedSeries(
         "least",
         "no algorithm does with less",
         "steps",
         points([least.read ?? 0, least.write ?? 0, least.together ?? 0]),
       ),
-      published(
+      publishedSeries(
         "most",
         "this one needs no more",
         "points",
@@ -196,19 +196,19 @@ function stores(store: Store, cost: Cost): Plot {
     x: axis("", { names: STORES }),
     y: axis("at worst", { unit: "ms", from: 0, to: inMs(4 * delays.d) }),
     series: [
-      measured(
+      measuredSeries(
         "measured",
         "this run",
         "bars",
         points(STORES.map((other) => (other === store ? sumOf(cost) : null))),
       ),
-      published(
+      publishedSeries(
         "least",
         "no algorithm does with less",
         "steps",
         points(STORES.map((other) => boundsOf(other, delays).together ?? 0)),
       ),
-      published(
+      publishedSeries(
         "most",
         "these need no more",
         "points",

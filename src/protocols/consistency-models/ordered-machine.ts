@@ -14,7 +14,7 @@ import {
   ruleOn,
   type ClientReply,
   type ClientRequest,
-  type Started,
+  type BootEvent,
 } from "#sdk";
 import type { Entry, Ordered, Submit, ReplicaMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
@@ -104,7 +104,7 @@ const sendAgain = [
 export const orderedReplica = builder.machine({
   id: "replica",
   context: ({ input }) => order.initialOrderContext(input),
-  entry: log("woke-in-order", ({ delivered }, { input }: Started) =>
+  entry: log("woke-in-order", ({ delivered }, { input }: BootEvent) =>
     "delivered" in input.disk ? { delivered } : null,
   ),
   initial: "settled",

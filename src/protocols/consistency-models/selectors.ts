@@ -1,12 +1,12 @@
 /** What onlookers (judges, meters, troubles) may see of the stores: read off disks and off messages under way. */
-import { formatValue, nodesOf, valuesByKey, type NodeState, type World } from "#sdk";
+import { formatValue, nodeSelectors, valuesByKey, type NodeState, type World } from "#sdk";
 import type { Copies, ReplicaMessage } from "./messages.ts";
 import type { StoreContext, StoreDisk } from "./store.ts";
 
 /** The kind of the nodes that keep copies. */
 export const REPLICA = "replica";
 
-const replicas = nodesOf<StoreContext>(REPLICA);
+const replicas = nodeSelectors<StoreContext>(REPLICA);
 
 function copiesOf(node: NodeState): Copies {
   return (node.disk as Partial<StoreDisk>).copies ?? {};

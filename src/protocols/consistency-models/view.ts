@@ -4,11 +4,11 @@ import {
   describeOperation,
   fingerprint,
   formatValue,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Cell,
   type LegendEntry,
   type Message,
@@ -58,7 +58,7 @@ function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
   view,
   keeps,
 }: StoreStyle<C, D, M>): Readonly<Record<string, NodeRenderer>> {
-  const message = messageView(messages);
+  const message = createMessageRenderer(messages);
   const holdings = (disk: Partial<D>) => {
     const copies = Object.entries(disk.copies ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1));
     return {
@@ -80,7 +80,7 @@ function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
     };
   };
   return {
-    [REPLICA]: rendererOf<C, D>({
+    [REPLICA]: createRenderer<C, D>({
       stateStyles,
       logEvents,
       help,
@@ -236,7 +236,7 @@ interface Shown {
 
 const ordered: Shown = {
   renderers: renderersOf(orderStyle),
-  legend: legendOf(
+  legend: createLegend(
     [
       { sequencer: { ...sequencer, legend: "sequencer: gives numbers" } },
       orderStyle.stateStyles,
@@ -253,11 +253,11 @@ export const styles: Readonly<Record<Store, Shown>> = {
   sequential: ordered,
   causal: {
     renderers: renderersOf(causalStyle),
-    legend: legendOf([causalStyle.stateStyles, { client }], causalStyle.messages),
+    legend: createLegend([causalStyle.stateStyles, { client }], causalStyle.messages),
   },
   eventual: {
     renderers: gossip,
-    legend: legendOf([gossipStyle.stateStyles, { client }], gossipStyle.messages),
+    legend: createLegend([gossipStyle.stateStyles, { client }], gossipStyle.messages),
   },
-  weak: { renderers: gossip, legend: legendOf([gossipStyle.stateStyles, { client }], { Update }) },
+  weak: { renderers: gossip, legend: createLegend([gossipStyle.stateStyles, { client }], { Update }) },
 };

@@ -9,13 +9,13 @@ import {
   enqueue,
   happens,
   idleState,
-  lastOp,
+  lastOpNumber,
   listProtocol,
   pick,
   thinkTime,
   type Boot,
   type ClosedLoop,
-  type Completed,
+  type CompletedOperation,
   type EffectParams,
   type NextOperation,
   type NodeEvent,
@@ -42,7 +42,7 @@ export interface ClientConfig extends ServiceConfig, ThinkTime {
   readonly timeout: number;
 }
 
-export interface ClientContext extends ClosedLoop<Completed<string | null>> {
+export interface ClientContext extends ClosedLoop<CompletedOperation<string | null>> {
   readonly id: NodeId;
   readonly config: ClientConfig;
   readonly parameters: Settings["parameters"];
@@ -61,7 +61,7 @@ function initialContext(boot: Boot): Client {
     config: boot.config as ClientConfig,
     parameters: boot.settings.parameters,
     change: changeAtStart(boot),
-    op: lastOp(boot),
+    op: lastOpNumber(boot),
     operation: null,
     attempts: 0,
     refusal: null,

@@ -5,12 +5,12 @@ import {
   numeral,
   ownerAt,
   plural,
-  ringOf,
+  createRing,
   virtualNodes,
   type Figure,
   type HashRing,
   type NodeId,
-  type Owned,
+  type RingOwnership,
   type Ring,
   type RingKey,
   type RingPoint,
@@ -124,7 +124,7 @@ function drawn(world: World, requestedKey: string | null, copies: number): Ring 
  * Who answers for what belongs to one node by the view before and to another by the newest: the old one until it hears of that
  * view, the new one once it has received the keys, and nobody in between.
  */
-function currentOwner(world: World, epoch: number, before: NodeId, now: NodeId): Owned {
+function currentOwner(world: World, epoch: number, before: NodeId, now: NodeId): RingOwnership {
   const viewOf = (id: NodeId) => world.node(id).disk as Partial<NodeContext>;
   const epochAt = (id: NodeId): number => viewOf(id).change?.now.epoch ?? 0;
   const node = epochAt(before) < epoch ? before : now;
@@ -151,7 +151,7 @@ function pointsOf(world: World, { before, now }: Change): readonly RingPoint[] {
   const after = ringIn(now);
   if (!after) return [];
   const first = (before && samePlacement(before, now) ? ringIn(before) : null) ?? after;
-  return ringOf([...first, ...after]).map(({ at, node }) => ({
+  return createRing([...first, ...after]).map(({ at, node }) => ({
     at: ringPosition(at),
     node,
     arc: currentOwner(world, now.epoch, ownerAt(first, at), ownerAt(after, at)),
@@ -207,7 +207,7 @@ function describePlacement(
 }
 
 /** What the last change means for it. */
-function describeChange({ node, open }: Owned, was: NodeId, is: NodeId): string {
+function describeChange({ node, open }: RingOwnership, was: NodeId, is: NodeId): string {
   if (was !== is && node === was) return `${was} still has the key.`;
   if (was !== is) return open ? `The key is on its way there from ${was}.` : `It was at ${was}.`;
   return open ? `${node} is down, so nobody can read it.` : "";

@@ -1,6 +1,6 @@
 /** What a service of consistent hashing promises while nodes come and go. */
 import {
-  capacityOf,
+  boundedCapacity,
   defineChecks,
   formatSeconds,
   HOLDS,
@@ -8,7 +8,7 @@ import {
   violated,
   type CheckResult,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type NodeId,
   type Settings,
   type TraceEvent,
@@ -97,7 +97,7 @@ export const lookupsFind = defineInvariant<Lookups>({
   },
 });
 
-function returned(state: Lookups, event: Happened<"return">, world: World): Lookups | Violation {
+function returned(state: Lookups, event: ObservedEvent<"return">, world: World): Lookups | Violation {
   const { id, node: who, time, data } = event;
   const { key, f } = data.operation;
   const number = Number(key?.slice(1));
@@ -191,7 +191,7 @@ export const monotone = defineMonitor<Moves>({
   check: ({ result }) => result,
 });
 
-function transferred(state: Moves, { change, keys }: Transfer, event: Happened<"send">): Moves {
+function transferred(state: Moves, { change, keys }: Transfer, event: ObservedEvent<"send">): Moves {
   const { epoch, placement } = change.now;
   // What the placement before has begun goes on after another one was chosen.
   if (keys.length === 0 || placement !== state.placement || epoch < state.epoch) return state;
@@ -210,7 +210,7 @@ function transferred(state: Moves, { change, keys }: Transfer, event: Happened<"
 }
 
 function misdirectedTransfer(
-  { node: from, peer: to, cause, id }: Happened<"send">,
+  { node: from, peer: to, cause, id }: ObservedEvent<"send">,
   epoch: number,
   keys: number,
   came: NodeId | null,
@@ -246,7 +246,7 @@ export const loadBound = defineMonitor<Pick<Moves, "placement" | "result">>({
 
 function overloaded(world: World): CheckResult {
   const { placement, bound, members } = changeIn(world).now;
-  const most = capacityOf(bound, keysIn(world), members.length);
+  const most = boundedCapacity(bound, keysIn(world), members.length);
   const over = nodesIn(world).find((node) => Object.keys(storeOf(node)).length > most);
   if (!over) return HOLDS;
   const { id } = over.spec;

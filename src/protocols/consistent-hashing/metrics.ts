@@ -1,14 +1,14 @@
 /** What comes and goes costs, and how evenly keys lie, beside what is published of both. */
 import {
   axis,
-  capacityOf,
+  boundedCapacity,
   defineChecks,
   expectedSpread,
   fingerprint,
-  measured,
+  measuredSeries,
   metricValue,
-  published,
-  spreadOf,
+  publishedSeries,
+  measuredSpread,
   virtualNodes,
   type NodeId,
   type Plot,
@@ -104,17 +104,17 @@ export const keysMoved = defineMetric<Moves>({
         x: axis("placement", { from: -0.5, to: names.length - 0.5, names }),
         y: axis("keys moved", { unit: "%", from: 0, to: 100 }),
         series: [
-          measured("run", "in this run", "bars", inThisRun),
+          measuredSeries("run", "in this run", "bars", inThisRun),
           ...(change === null
             ? []
             : [
-                measured(
+                measuredSeries(
                   "computed",
                   "the last change, for each placement",
                   "points",
                   computed(change),
                 ),
-                published(
+                publishedSeries(
                   "expected",
                   "expected",
                   "points",
@@ -190,7 +190,7 @@ function loadsNow({ now: { members, placement, bound } }: Change, world: World):
   const keys = keysIn(world);
   const nodes = nodesIn(world);
   const level = (id: string, label: string, value: number): Series =>
-    published(id, label, "line", [
+    publishedSeries(id, label, "line", [
       [-0.5, rounded(value)],
       [nodes.length - 0.5, rounded(value)],
     ]);
@@ -204,7 +204,7 @@ function loadsNow({ now: { members, placement, bound } }: Change, world: World):
     }),
     y: axis("keys", { from: 0 }),
     series: [
-      measured(
+      measuredSeries(
         "now",
         "now",
         "bars",
@@ -212,7 +212,7 @@ function loadsNow({ now: { members, placement, bound } }: Change, world: World):
       ),
       level("mean", "K/N", keys / members.length),
       ...(placement === "bounded"
-        ? [level("bound", "⌈c·K/N⌉", capacityOf(bound, keys, members.length))]
+        ? [level("bound", "⌈c·K/N⌉", boundedCapacity(bound, keys, members.length))]
         : []),
     ],
   };
@@ -227,13 +227,13 @@ function unevenness(members: readonly NodeId[]): Plot {
     x: axis("virtual nodes of each node", { from: 1, to: VIRTUAL.at(-1)! }),
     y: axis("standard deviation of shares, of the mean", { unit: "%", from: 0 }),
     series: [
-      measured(
+      measuredSeries(
         "measured",
         "the ring of these nodes",
         "points",
-        byVirtual((virtual) => spreadOf(virtualNodes(members, virtual, fingerprint))),
+        byVirtual((virtual) => measuredSpread(virtualNodes(members, virtual, fingerprint))),
       ),
-      published(
+      publishedSeries(
         "expected",
         "expected, about 1/√V",
         "line",

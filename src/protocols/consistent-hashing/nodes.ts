@@ -1,5 +1,5 @@
 /** A service of consistent hashing as lessons and tests put it together. */
-import { dataOperations, group, type Micros, type NodeSpec, type OperationSpec } from "#sdk";
+import { dataOperations, nodeGroup, type Micros, type NodeSpec, type OperationSpec } from "#sdk";
 import { hashClient, type ClientConfig } from "./client.ts";
 import { MEMBERSHIP, membershipNode, type MembershipConfig } from "./membership.ts";
 import { hashNode } from "./node.ts";
@@ -37,8 +37,8 @@ export function hashingNodes({
   const config: ClientConfig = { ...service, ...client, membership: MEMBERSHIP_ID };
   return [
     { id: MEMBERSHIP_ID, kind: MEMBERSHIP, behavior: membershipNode, config: membership },
-    ...group(ids, { kind: NODE, behavior: hashNode, config: node, disk: UNLOADED }),
-    ...group(["c1", "c2"], { kind: "client", behavior: hashClient, config }),
+    ...nodeGroup(ids, { kind: NODE, behavior: hashNode, config: node, disk: UNLOADED }),
+    ...nodeGroup(["c1", "c2"], { kind: "client", behavior: hashClient, config }),
   ];
 }
 

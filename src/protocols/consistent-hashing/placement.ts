@@ -1,7 +1,7 @@
 /** Which node keeps a key: five ways to say so, each a pure function of the members, so that a client that knows them asks nobody. */
 import {
   boundedOwners,
-  capacityOf,
+  boundedCapacity,
   fingerprint,
   jumpHash,
   ownerAt,
@@ -80,7 +80,7 @@ function ownersUnder(layout: Layout, keys: readonly string[]): readonly NodeId[]
       return boundedOwners(
         virtualNodes(members, virtual, fingerprint),
         keys.map(fingerprint),
-        capacityOf(bound, keys.length, members.length),
+        boundedCapacity(bound, keys.length, members.length),
       );
   }
 }

@@ -1,13 +1,13 @@
 /** What onlookers (judges, meters, set-ups) may see of the service. */
-import { nodesOf, type NodeId, type NodeState, type World } from "#sdk";
+import { nodeSelectors, type NodeId, type NodeState, type World } from "#sdk";
 import { MEMBERSHIP, type MembershipContext } from "./membership.ts";
 import type { Change, Stored, Transfer } from "./messages.ts";
 import { NODE, type NodeConfig } from "./node-state.ts";
 
 /** The nodes that could keep keys. */
-export const nodesIn = nodesOf(NODE).all;
+export const nodesIn = nodeSelectors(NODE).all;
 
-export const membershipIn = nodesOf(MEMBERSHIP).one;
+export const membershipIn = nodeSelectors(MEMBERSHIP).one;
 
 const written = (world: World) => membershipIn(world).disk as Partial<MembershipContext>;
 

@@ -3,11 +3,11 @@ import {
   clientStyle,
   describeOperation,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Cell,
   type MessageStyles,
   type NodeRenderer,
@@ -59,7 +59,7 @@ const messages: MessageStyles<HashingMessage> = {
   },
 };
 
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 // ── Keys ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -133,7 +133,7 @@ const nodeStyles = {
   spare: { role: "spare", tone: "plain", shape: "dashed", legend: "spare node" },
 } satisfies Record<string, StateStyle>;
 
-const nodeRenderer = rendererOf<NodeContext, NodeContext>({
+const nodeRenderer = createRenderer<NodeContext, NodeContext>({
   stateStyles: nodeStyles,
   logEvents,
   help,
@@ -198,7 +198,7 @@ const serviceStyles = {
   changing: { ...unnamed, tone: "candidate", ring: "announceInterval" },
 } satisfies Record<string, StateStyle>;
 
-const membershipRenderer = rendererOf<MembershipContext, MembershipContext>({
+const membershipRenderer = createRenderer<MembershipContext, MembershipContext>({
   stateStyles: serviceStyles,
   logEvents,
   help,
@@ -223,7 +223,7 @@ const membershipRenderer = rendererOf<MembershipContext, MembershipContext>({
 
 // ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-const clientRenderer = rendererOf<ClientContext, ClientContext>({
+const clientRenderer = createRenderer<ClientContext, ClientContext>({
   stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
   logEvents,
   help,
@@ -259,7 +259,7 @@ export const hashingRenderers: Readonly<Record<string, NodeRenderer>> = {
   client: clientRenderer,
 };
 
-export const hashingLegend = legendOf(
+export const hashingLegend = createLegend(
   [nodeStyles, serviceStyles, { clientLook: clientStyle }],
   messages,
 );

@@ -30,9 +30,9 @@ export function clientConfig({
 
 /** A client of replicas. `config` of its node is {@link CrdtClientConfig}. */
 export const crdtClient = defineClient<CrdtClientConfig, object>({
-  remembers: () => ({}),
+  initialState: () => ({}),
   servers: ({ home }) => [home],
-  thinks({ config: { schema, keys, reads }, parameters }, random) {
+  nextOperation({ config: { schema, keys, reads }, parameters }, random) {
     const chosen = parameters[OBJECT];
     return randomOperation(schema, chosen === undefined ? keys : [chosen], reads, random);
   },

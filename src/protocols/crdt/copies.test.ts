@@ -3,7 +3,7 @@ import { SECOND } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
 import { randomFaults } from "../../sim/random-faults.ts";
 import { Run } from "../../sim/run.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { DEDUPE_OPS, OP_BASED, SPREAD, STATE_BASED } from "./state.ts";
 import { replicasOn } from "./testing/replicas.ts";
 
@@ -19,6 +19,6 @@ test.each([
       rules: { [DEDUPE_OPS]: false },
       steps: randomFaults(scenario, seed, 8 * SECOND),
     });
-    expect(brokenInvariant(run, 18 * SECOND), `seed ${seed}`).toBeNull();
+    expect(violatedInvariant(run, 18 * SECOND), `seed ${seed}`).toBeNull();
   }
 });

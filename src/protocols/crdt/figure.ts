@@ -1,6 +1,6 @@
 /** What the copies of an object hold, in columns that belong together: entries of a counter, tags of a set, letters of a text. */
 import {
-  picture,
+  figureMetric,
   type LWWRegister,
   type ORSet,
   type PNCounter,
@@ -17,7 +17,7 @@ import { knownTo, replicasOf, schemaOf } from "./selectors.ts";
 type Held = ReadonlyMap<string, TableCell>;
 
 /** The object that is chosen, as each replica has it: a row for each, and what is removed struck through. */
-export const copies = picture("copies", (world) => {
+export const copies = figureMetric("copies", (world) => {
   const key = world.settings.parameters[OBJECT];
   const nodes = replicasOf(world);
   if (key === undefined || nodes.length === 0) return null;

@@ -6,10 +6,10 @@
 import {
   covers,
   defineChecks,
-  elementsOf,
+  orSetElements,
   formatVector,
   violated,
-  type Count,
+  type PNCounterOperation,
   type EventId,
   type NodeId,
   type NodeState,
@@ -174,7 +174,7 @@ function checkSetMembership(node: NodeState, made: readonly Made[]): Violation |
   for (const { update, add } of checked.values()) {
     const { key } = update;
     const { element } = operationOf(update);
-    const isShown = elementsOf((payloads[key] ?? []) as ORSet).includes(element);
+    const isShown = orSetElements((payloads[key] ?? []) as ORSet).includes(element);
     if (isShown === (add !== undefined)) continue;
     return violated({
       ...(add
@@ -199,7 +199,7 @@ interface Counted {
 }
 
 function amountOf({ operation }: Update): number {
-  const { amount, way } = operation as Partial<Count> & { readonly amount: number };
+  const { amount, way } = operation as Partial<PNCounterOperation> & { readonly amount: number };
   return way === "down" ? -amount : amount;
 }
 

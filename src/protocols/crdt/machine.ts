@@ -19,7 +19,7 @@ import {
   type ClientReply,
   type ClientRequest,
   type Received,
-  type Started,
+  type BootEvent,
   type StepInput,
   type VersionVector,
 } from "#sdk";
@@ -132,7 +132,7 @@ const logDuplicate = (as: "copy" | "again") =>
 export const replicaNode = builder.machine({
   id: "replica",
   context: ({ input }) => state.initialContext(input),
-  entry: log("woke", (_, { input }: Started) => {
+  entry: log("woke", (_, { input }: BootEvent) => {
     const { seen } = input.disk as Partial<state.ReplicaDisk>;
     return seen === undefined ? null : { seen };
   }),

@@ -4,8 +4,8 @@ import {
   defineChecks,
   jsonLength,
   metricValue,
-  span,
-  type Assignment,
+  durationValue,
+  type LWWWrite,
   type Micros,
   type World,
 } from "#sdk";
@@ -71,7 +71,7 @@ export const agreement = defineMetric<Agreement>({
       metricValue("alike", `of ${length} replicas alike`, alike, {
         tone: alike === length ? "good" : "plain",
       }),
-      span("everywhere", "until all have it", median ?? null),
+      durationValue("everywhere", "until all have it", median ?? null),
     ];
   },
 });
@@ -93,7 +93,7 @@ function saw(later: Update, earlier: Update): boolean {
 /** Of two assignments that did not know of each other, the one that is dropped. */
 function loserOf(a: Update, b: Update): Update | null {
   if (a === b || a.key !== b.key || saw(a, b) || saw(b, a)) return null;
-  const stamp = (update: Update) => (update.operation as Assignment).stamp;
+  const stamp = (update: Update) => (update.operation as LWWWrite).stamp;
   return compareTags(stamp(a), stamp(b)) < 0 ? a : b;
 }
 

@@ -1,9 +1,9 @@
 /** The objects that replicas share: of which type each is, what clients may ask of it, and how it reads. */
 import {
-  balance,
+  pnCounterValue,
   between,
   drawAgain,
-  elementsOf,
+  orSetElements,
   gCounter,
   happens,
   lwwRegister,
@@ -11,8 +11,8 @@ import {
   pick,
   pnCounter,
   rga,
-  textOf,
-  total,
+  rgaText,
+  gCounterValue,
   type GCounter,
   type LWWRegister,
   type Operation,
@@ -68,12 +68,12 @@ const KINDS: Readonly<Record<ObjectType, Kind>> = {
   "g-counter": kind(gCounter, {
     updates: ["increment"],
     read: ({ f }) => (f === "increment" ? 1 : null),
-    query: (counter) => total(counter as GCounter),
+    query: (counter) => gCounterValue(counter as GCounter),
   }),
   "pn-counter": kind(pnCounter, {
     updates: ["increment", "decrement"],
     read: ({ f }) => (f === "increment" ? 1 : f === "decrement" ? -1 : null),
-    query: (counter) => balance(counter as PNCounter),
+    query: (counter) => pnCounterValue(counter as PNCounter),
   }),
   "lww-register": kind(lwwRegister, {
     updates: ["assign"],
@@ -88,7 +88,7 @@ const KINDS: Readonly<Record<ObjectType, Kind>> = {
       const element = word(value);
       return (f === "add" || f === "remove") && element !== null ? { f, element } : null;
     },
-    query: (set) => elementsOf(set as ORSet),
+    query: (set) => orSetElements(set as ORSet),
     think: (random) => pick(random, ELEMENTS),
   }),
   rga: kind(rga, {
@@ -104,7 +104,7 @@ const KINDS: Readonly<Record<ObjectType, Kind>> = {
       const at = Number(value);
       return f === "delete" && Number.isInteger(at) && at > 0 ? { f, place: at } : null;
     },
-    query: (text) => textOf(text as RGA),
+    query: (text) => rgaText(text as RGA),
     think: (random) =>
       `${pick(random, LETTERS)}@${between(drawAgain(random, 1), 0, MAX_TEXT_POSITION)}`,
   }),

@@ -1,12 +1,12 @@
 /** What onlookers (judges, meters, set-ups) may see of a replica. */
-import { nodesOf, type NodeState, type StepView } from "#sdk";
+import { nodeSelectors, type NodeState, type StepView } from "#sdk";
 import { valuesOf, type Schema } from "./objects.ts";
 import type { ReplicaConfig, ReplicaContext, ReplicaDisk } from "./state.ts";
 
 /** The kind of a replica's node. */
 export const REPLICA = "replica";
 
-const replicas = nodesOf<ReplicaContext, Partial<ReplicaDisk>>(REPLICA);
+const replicas = nodeSelectors<ReplicaContext, Partial<ReplicaDisk>>(REPLICA);
 export const { all: replicasOf, knownTo } = replicas;
 
 export function schemaOf(node: NodeState): Schema {
@@ -20,7 +20,7 @@ export function valuesHeld(node: NodeState): Readonly<Record<string, string>> {
 
 /** The replica that this step has changed what it holds of; null when none. */
 export function changedReplica(step: StepView): NodeState | null {
-  const [now, then] = [replicas.memoryOf(step.node), replicas.memoryBefore(step)];
+  const [now, then] = [replicas.memoryOf(step.node), replicas.contextBefore(step)];
   return now !== null && (now.seen !== then?.seen || now.payloads !== then.payloads)
     ? step.node
     : null;

@@ -4,12 +4,12 @@ import {
   clientStyle,
   formatVector,
   inMemory,
-  legendOf,
-  lettersOf,
-  messageView,
+  createLegend,
+  visibleCharacters,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Badge,
   type Cell,
   type GCounter,
@@ -95,13 +95,13 @@ const messagesOf = (schema: Schema): MessageStyles<ReplicaMessage> => ({
   },
 });
 
-export const crdtLegend = legendOf([stateStyles, { clientLook: clientStyle }], messagesOf({}));
+export const crdtLegend = createLegend([stateStyles, { clientLook: clientStyle }], messagesOf({}));
 
 /** The presenters of all that takes part. */
 export function crdtRenderers(cast: ViewConfig): Readonly<Record<string, NodeRenderer>> {
   const { schema } = cast;
-  const message = messageView(messagesOf(schema));
-  const replica = rendererOf<ReplicaContext, ReplicaDisk>({
+  const message = createMessageRenderer(messagesOf(schema));
+  const replica = createRenderer<ReplicaContext, ReplicaDisk>({
     stateStyles,
     logEvents,
     help,
@@ -208,7 +208,7 @@ function cellsOf({ schema, replicas }: ViewConfig, payloads: Payloads, key: stri
           return cell(element, element, tags[0]!.by, `${element}, tags ${named}`);
         });
     case "rga":
-      return lettersOf(payload as RGA).map(({ text, id }, i) =>
+      return visibleCharacters(payload as RGA).map(({ text, id }, i) =>
         cell(text, String(i + 1), id.by, `${text}, letter ${formatTag(id)}`),
       );
   }

@@ -1,5 +1,5 @@
 /** What a coordinator answers its client, and what it sends to those whose copies a read has shown to be old. */
-import { ruleOn, type ClientReply, type Message, type NodeId, type Params } from "#sdk";
+import { ruleOn, type ClientReply, type Message, type NodeId, type TypedEffectParams } from "#sdk";
 import type { ReadRepair, ReadResponse, Version, DynamoMessage } from "./messages.ts";
 import {
   isNewer,
@@ -26,7 +26,7 @@ function replyDetails(context: DynamoContext): Readonly<Record<string, unknown>>
   };
 }
 
-export function answer(context: DynamoContext): Params<DynamoMessage>["send"] {
+export function answer(context: DynamoContext): TypedEffectParams<DynamoMessage>["send"] {
   const { client, op, f, key, version } = context.current!;
   const message: ClientReply = {
     type: "ClientReply",
@@ -41,7 +41,7 @@ export function answer(context: DynamoContext): Params<DynamoMessage>["send"] {
 }
 
 /** Too few have answered. A read has had no effect; a write may be on some disk, and a hint will spread it. */
-export function rejection(context: DynamoContext, reason: string): Params<DynamoMessage>["send"] {
+export function rejection(context: DynamoContext, reason: string): TypedEffectParams<DynamoMessage>["send"] {
   const { client, op, f } = context.current!;
   const message: ClientReply = {
     type: "ClientReply",
@@ -60,13 +60,13 @@ export function staleOf({ home, answers, version }: Operation): readonly NodeId[
   return home.filter((node) => node in answers && isNewer(tagOf(version), answers[node]!));
 }
 
-function repair(to: NodeId, key: string, version: Version): Params<DynamoMessage>["send"] {
+function repair(to: NodeId, key: string, version: Version): TypedEffectParams<DynamoMessage>["send"] {
   const message: ReadRepair = { type: "ReadRepair", key, version };
   return { to, message: message satisfies Message };
 }
 
 /** A node that has shown an old copy to the present read gets the new one. */
-export function repairs(context: DynamoContext): Params<DynamoMessage>["sendEach"] {
+export function repairs(context: DynamoContext): TypedEffectParams<DynamoMessage>["sendEach"] {
   const current = context.current!;
   if (!ruleOn(context, READ_REPAIR)) return [];
   return staleOf(current)
@@ -93,7 +93,7 @@ export function finishRead(context: DynamoContext): Change {
 export function lateRepair(
   context: DynamoContext,
   { from, client, op, key, version, standIn }: ReadResponse & { from: NodeId },
-): Params<DynamoMessage>["send"] | null {
+): TypedEffectParams<DynamoMessage>["send"] | null {
   const read = context.finished.find((read) => read.client === client && read.op === op);
   if (!read?.version || standIn || !ruleOn(context, READ_REPAIR)) return null;
   if (!read.home.includes(from) || !isNewer(read.version.tag, tagOf(version))) return null;

@@ -45,9 +45,9 @@ function choose(
 
 /** A client of the store. `config` of its node is {@link DynamoClientConfig}. */
 export const dynamoClient = defineClient<DynamoClientConfig, ClientState>({
-  remembers: () => ({ silent: {} }),
-  thinks: ({ id, op, config: { keys, reads } }, random) =>
+  initialState: () => ({ silent: {} }),
+  nextOperation: ({ id, op, config: { keys, reads } }, random) =>
     nextDataOperation({ type: "data", keys, reads }, random, op + 1, id),
-  asks: choose,
-  misses: ({ silent, target, op }) => ({ silent: { ...silent, [target]: op } }),
+  firstTarget: choose,
+  onTimeout: ({ silent, target, op }) => ({ silent: { ...silent, [target]: op } }),
 });

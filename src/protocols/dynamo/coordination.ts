@@ -7,7 +7,7 @@ import {
   type Micros,
   type NodeEvent,
   type NodeId,
-  type Params,
+  type TypedEffectParams,
   type RandomValue,
 } from "#sdk";
 import type {
@@ -153,7 +153,7 @@ export function readRequest({ client, op, key }: Operation, standIn: boolean): R
 }
 
 /** The requests of the present batch. */
-export function requests({ current }: DynamoContext): Params<DynamoMessage>["sendEach"] {
+export function requests({ current }: DynamoContext): TypedEffectParams<DynamoMessage>["sendEach"] {
   return current!.batch.map(({ to, hint }) => ({
     to,
     message:

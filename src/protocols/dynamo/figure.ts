@@ -1,5 +1,5 @@
 /** The two quorums of the last write and the last read, as they grow. */
-import { logEventIn, type NodeId, type Outline, type Snapshot, type VisualMetric } from "#sdk";
+import { logEventMatcher, type NodeId, type Outline, type Snapshot, type VisualMetric } from "#sdk";
 import type { logEvents } from "./text.ts";
 import type { DynamoContext, Operation, Request } from "./state.ts";
 import { REPLICA } from "./selectors.ts";
@@ -11,7 +11,7 @@ interface Group {
 
 type Quorums = Readonly<Record<Request["f"], Group | null>>;
 
-const isLogEvent = logEventIn<typeof logEvents>();
+const isLogEvent = logEventMatcher<typeof logEvents>();
 const ENDS = {
   read: ["read-done", "read-failed"],
   write: ["write-done", "write-failed"],

@@ -1,5 +1,5 @@
 /** Hinted handoff (§4.6): what a node keeps for others that have not acknowledged it. */
-import type { Micros, NodeId, Params, Tag } from "#sdk";
+import type { Micros, NodeId, TypedEffectParams, Tag } from "#sdk";
 import type { Handoff, HandoffAck, WriteRequest, DynamoMessage } from "./messages.ts";
 import {
   isNewer,
@@ -66,7 +66,7 @@ export function markOverdueHints(context: DynamoContext, monotonic: Micros): Cha
 }
 
 /** Everything overdue goes to those for whom it is kept. */
-export function handoffs({ hints }: DynamoContext): Params<DynamoMessage>["sendEach"] {
+export function handoffs({ hints }: DynamoContext): TypedEffectParams<DynamoMessage>["sendEach"] {
   return Object.entries(hints).flatMap(([to, kept]) =>
     Object.entries(kept)
       .filter(([, hint]) => hint.overdue)

@@ -5,14 +5,14 @@ import {
   compareTags,
   defineChecks,
   disksSurvive,
-  faultlessWhen,
+  healthyWhen,
   formatSpan,
   formatValue,
   MILLISECOND,
   violated,
   type CheckResult,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type InvariantInfo,
   type LogEvents,
   type Micros,
@@ -66,7 +66,7 @@ interface Returned {
 /** So many acknowledged writes of a key are remembered. */
 const REMEMBERED = 40;
 
-function logWrite(state: Reads, event: Happened<"return">): Reads {
+function logWrite(state: Reads, event: ObservedEvent<"return">): Reads {
   const { tag, need: w } = event.data.data as unknown as Answered;
   const { key = "", value } = event.data.operation;
   const { began } = event.data;
@@ -85,7 +85,7 @@ function missesNone(
   /** Why that should not be. */
   reason: Required<Pick<CheckResult, "eli5" | "expert">>,
 ) {
-  const checkRead = (state: Reads, event: Happened<"return">): Reads | Violation => {
+  const checkRead = (state: Reads, event: ObservedEvent<"return">): Reads | Violation => {
     const { [event.node]: known = {}, ...reads } = state.reads;
     const { tag, need: r, n } = event.data.data as unknown as Answered;
     const { key = "" } = event.data.operation;
@@ -164,13 +164,13 @@ interface Repairs {
   readonly due: readonly Due[];
 }
 
-const faultless = faultlessWhen((slowest) => slowest <= IN_TIME);
+const faultless = healthyWhen((slowest) => slowest <= IN_TIME);
 
 function undisturbed(world: World): boolean {
   return faultless(world) && world.nodes.every((node) => node.busyUntil <= world.time);
 }
 
-function found(state: Repairs, event: Happened<"return">): Repairs {
+function found(state: Repairs, event: ObservedEvent<"return">): Repairs {
   const name = `${event.node} ${event.data.op}`;
   const { [name]: copies = {}, ...shown } = state.shown;
   if (event.data.outcome !== "ok") return { ...state, shown };

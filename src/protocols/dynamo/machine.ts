@@ -19,7 +19,7 @@ import {
   type CommonEvent,
   type NodeEvent,
   type Received,
-  type Started,
+  type BootEvent,
 } from "#sdk";
 import * as answering from "./answers.ts";
 import * as coordination from "./coordination.ts";
@@ -40,7 +40,7 @@ import type { DynamoContext } from "./state.ts";
 type SettingsEvent = Extract<CommonEvent, { type: "settings" }>;
 type Copy = Received<WriteRequest | ReadRepair | Handoff>;
 
-const { machine, assign, log, persist, reply, restart, send, sendEach, learnSettings } =
+const { machine, assign, log, persist, reply, restart, send, sendEach, applySettings } =
   listProtocol<DynamoContext, typeof logEvents, DynamoMessage>()({
     guards: {
       "asked before": (node, message: Received<ClientRequest>) =>
@@ -139,7 +139,7 @@ export const dynamoNode = machine({
   id: "dynamo",
   context: ({ input }) => state.initialContext(input),
   // What it has written before tells a restart from the first start.
-  entry: log("woke", ({ copies, hints }, { input }: Started) =>
+  entry: log("woke", ({ copies, hints }, { input }: BootEvent) =>
     Object.keys(input.disk).length === 0
       ? null
       : { copies: Object.keys(copies).length, hints: Object.keys(hints).length },
@@ -148,7 +148,7 @@ export const dynamoNode = machine({
   on: {
     settings: {
       actions: [
-        ...learnSettings(),
+        ...applySettings(),
         assign((_, { settings }: SettingsEvent) => ({ quorums: state.quorumsOf(settings) })),
       ],
     },

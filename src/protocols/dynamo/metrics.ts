@@ -6,13 +6,13 @@
 import {
   axis,
   defineChecks,
-  faultlessWhen,
+  healthyWhen,
   formatLatency,
   kStaleness,
-  measured,
+  measuredSeries,
   metricValue,
   MILLISECOND,
-  published,
+  publishedSeries,
   sampleLatency,
   type Micros,
   type Network,
@@ -61,7 +61,7 @@ export interface Staleness {
   readonly versions: readonly Share[];
 }
 
-const faultless = faultlessWhen(() => true);
+const faultless = healthyWhen(() => true);
 
 /** N, R, W and the latencies between replicas, as text. */
 function predictionKey({ settings, network, nodes }: World): string {
@@ -163,8 +163,8 @@ function visibility(state: Staleness, world: World): Plot {
     }),
     y: axis("reads that return it, or a newer one", { unit: "%", from: 0, to: 100 }),
     series: [
-      measured("measured", "this run", "points", shares),
-      published("wars", "WARS, for these latencies", "line", prediction(state, world)),
+      measuredSeries("measured", "this run", "points", shares),
+      publishedSeries("wars", "WARS, for these latencies", "line", prediction(state, world)),
     ],
   };
 }
@@ -184,8 +184,8 @@ function versions(state: Staleness, world: World): Plot {
     x: axis("k", { from: 1, to: VERSIONS }),
     y: axis("reads that missed the k newest", { unit: "%", from: 0, to: 100 }),
     series: [
-      measured("measured", "this run", "bars", shares),
-      published("closed-form", "drawn at random, at most", "points", bound),
+      measuredSeries("measured", "this run", "bars", shares),
+      publishedSeries("closed-form", "drawn at random, at most", "points", bound),
     ],
   };
 }

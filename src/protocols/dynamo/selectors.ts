@@ -1,7 +1,7 @@
 /** What onlookers (judges, meters, troubles) may see of the store: read off disks and off messages under way. */
 import {
   formatValue,
-  nodesOf,
+  nodeSelectors,
   valuesByKey,
   type NodeId,
   type NodeState,
@@ -15,7 +15,7 @@ import type { Copies, DynamoConfig, DynamoDisk } from "./state.ts";
 /** The kind of the nodes that keep copies. */
 export const REPLICA = "replica";
 
-export const replicasOf = nodesOf(REPLICA).all;
+export const replicasOf = nodeSelectors(REPLICA).all;
 
 function copiesOf(node: NodeState): Copies {
   return (node.disk as DynamoDisk).copies ?? {};

@@ -5,9 +5,9 @@ import {
   formatSeconds,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
-  narrator,
+  createLegend,
+  createMessageRenderer,
+  createNarrator,
   onDisk,
   type Badge,
   type Cell,
@@ -81,9 +81,9 @@ const messages: MessageStyles<DynamoMessage> = {
   },
 };
 
-export const dynamoLegend = legendOf([legend], messages);
+export const dynamoLegend = createLegend([legend], messages);
 
-const style = messageView(messages);
+const style = createMessageRenderer(messages);
 
 /** How a message of the store shows. */
 export function viewMessage(message: Message): MessageView {
@@ -106,7 +106,7 @@ export const replicaRenderer: NodeRenderer = {
     };
   },
   message: viewMessage,
-  narrate: narrator(logEvents),
+  narrate: createNarrator(logEvents),
 };
 
 // ── A node ────────────────────────────────────────────────────────────────────────────────────────────────────

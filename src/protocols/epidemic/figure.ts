@@ -1,8 +1,8 @@
 /** Pictures of how an update spreads: from whom each member has it, and how many lack it, tell it or are silent. */
 import {
   axis,
-  measured,
-  published,
+  measuredSeries,
+  publishedSeries,
   SECOND,
   type Micros,
   type NodeId,
@@ -114,13 +114,13 @@ export const groups: VisualMetric<Groups> = {
         x: axis("time", { unit: "s" }),
         y: axis("nodes", { from: 0, to: world.nodes.length }),
         series: [
-          { ...measured("lacking", "lack it", "steps", over("lacking")), tone: "plain" },
-          { ...measured("telling", "tell it", "steps", over("telling")), tone: "candidate" },
+          { ...measuredSeries("lacking", "lack it", "steps", over("lacking")), tone: "plain" },
+          { ...measuredSeries("telling", "tell it", "steps", over("telling")), tone: "candidate" },
           ...(limitIn(world.settings) === null
-            ? [published("expected", "expected", "line", expected(made, world))]
+            ? [publishedSeries("expected", "expected", "line", expected(made, world))]
             : [
                 {
-                  ...measured("silent", "silent", "steps", over("silent")),
+                  ...measuredSeries("silent", "silent", "steps", over("silent")),
                   tone: "follower",
                 } as const,
               ]),

@@ -1,7 +1,7 @@
 /** What rumour mongering with anti-entropy behind it promises, as monitors. */
 import {
   HOLDS,
-  longestOf,
+  maxLatency,
   TRUE_RATE,
   type CheckResult,
   type EventId,
@@ -41,7 +41,7 @@ function isReliable(network: Network, round: Micros): boolean {
   const isFine = (link: Link | null): boolean => {
     if (link === null) return true;
     const { cut, held, conditions } = link;
-    return !cut && !held && conditions.loss === 0 && longestOf(conditions.latency) <= round;
+    return !cut && !held && conditions.loss === 0 && maxLatency(conditions.latency) <= round;
   };
   let result = network.partition === null && isFine(network.link(0, 1));
   for (const [from, to] of network.touched()) result &&= isFine(network.link(from, to));

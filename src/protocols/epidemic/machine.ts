@@ -94,7 +94,7 @@ export const epidemicNode = builder.machine({
   on: {
     settings: {
       actions: [
-        ...builder.learnSettings(),
+        ...builder.applySettings(),
         restart("round"),
         // A member that has slept through rounds may have to ask in them now.
         restartTimer((member, heard: StepInput) => ({

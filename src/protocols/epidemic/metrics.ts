@@ -1,9 +1,9 @@
 /** How far the newest update has come, round by round, and what was left when nobody told it any more; beside what is published. */
 import {
   axis,
-  measured,
+  measuredSeries,
   metricValue,
-  published,
+  publishedSeries,
   type Micros,
   type Plot,
   type VisualMetric,
@@ -188,20 +188,20 @@ function spreadOf(curve: Spread["curve"], world: World): Plot {
     x: axis("rounds", { from: 0, to: rounds }),
     y: axis("have heard", { unit: "%", from: 0, to: 100 }),
     series: [
-      measured("measured", "this run", "points", byRound(curve.map((known) => known / setting.n))),
-      published(
+      measuredSeries("measured", "this run", "points", byRound(curve.map((known) => known / setting.n))),
+      publishedSeries(
         "model",
         "expected, if nobody loses interest",
         "line",
         byRound(modelCurve(setting, rounds)),
       ),
       ...(setting.mode === "push"
-        ? [published("serf", "Serf’s logistic curve", "line", byRound(logistic))]
+        ? [publishedSeries("serf", "Serf’s logistic curve", "line", byRound(logistic))]
         : []),
       ...(end === null
         ? []
         : [
-            published("rounds", formulaOf(setting), "line", [
+            publishedSeries("rounds", formulaOf(setting), "line", [
               [end, 0],
               [end, 100],
             ]),
@@ -222,13 +222,13 @@ function residuesBy(residues: Spread["residues"], world: World): Plot {
     x: axis("k", { from: 0, to: LIMITS.length - 1, names: LIMITS.map(String) }),
     y: axis("left out", { unit: "%", from: 0 }),
     series: [
-      measured(
+      measuredSeries(
         "measured",
         "rumours of this run, on average",
         "bars",
         byLimit((k) => residues[k] && residues[k].shares / residues[k].rumors),
       ),
-      published(
+      publishedSeries(
         "published",
         "pushed to one contact a round",
         "points",

@@ -6,7 +6,7 @@ import {
   type Boot,
   type Micros,
   type NodeId,
-  type Params,
+  type TypedEffectParams,
   type RandomValue,
   type Settings,
   type StepInput,
@@ -152,13 +152,13 @@ export function turnOf(
   context: EpidemicContext,
   infective: boolean,
   { monotonic, random }: Clock & Pick<StepInput, "random">,
-): Params<EpidemicMessage>["sendEach"] {
+): TypedEffectParams<EpidemicMessage>["sendEach"] {
   const { config, rules, peers, news } = context;
   const mode = modeIn(context);
   const pushes = infective && mode !== "pull";
   const called = pushes || mode !== "push" ? peers.drawSome(random, fanOutIn(context)) : [];
   const message: EpidemicMessage = pushes ? { type: "Rumour", news: news! } : { type: "Ask", news };
-  const sends = called.map((to): Params<EpidemicMessage>["send"] => ({ to, message }));
+  const sends = called.map((to): TypedEffectParams<EpidemicMessage>["send"] => ({ to, message }));
   if (rules[ANTI_ENTROPY] !== false && roundAt(config, monotonic) % config.night === 0) {
     const compare: Compare = { type: "Compare", news };
     sends.push({ to: peers.draw(drawAgain(random, 101)), message: compare });

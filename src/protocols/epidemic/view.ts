@@ -1,10 +1,10 @@
 /** How a member and what it says show. */
 import {
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   SECOND,
   type Badge,
   type MessageStyles,
@@ -64,13 +64,13 @@ const later: StateStyle = {
   legend: "removed: knows a later one",
 };
 
-export const epidemicLegend = legendOf([stateStyles, { later }], messages);
+export const epidemicLegend = createLegend([stateStyles, { later }], messages);
 
-const renderer = rendererOf<EpidemicContext, EpidemicDisk>({
+const renderer = createRenderer<EpidemicContext, EpidemicDisk>({
   stateStyles,
   logEvents,
   help,
-  message: messageView(messages),
+  message: createMessageRenderer(messages),
   view(member, stateName) {
     const { news, config } = member;
     return {
@@ -89,7 +89,7 @@ const renderer = rendererOf<EpidemicContext, EpidemicDisk>({
 /** Nobody knows when somebody will change something. */
 export const memberRenderer: NodeRenderer = {
   ...renderer,
-  chance: { news: "make an update" },
+  randomTimers: { news: "make an update" },
 };
 
 /** The first update needs no number: a member that knows any knows this one. */

@@ -1,9 +1,9 @@
 /** The log is the truth: each event was decided on all before it, reaches the queue, and shows in the projection as it stands there. */
 import {
-  causeOf,
+  firstEventId,
   defineChecks,
   disksSurvive,
-  nodesOf,
+  nodeSelectors,
   violated,
   type EventId,
   type World,
@@ -16,7 +16,7 @@ import type { Stored } from "./store.ts";
 import { logOf, queuedIn } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
-const handlers = nodesOf<Handler>(HANDLER);
+const handlers = nodeSelectors<Handler>(HANDLER);
 
 const projectionIsFold = defineInvariant<null>({
   ...invariantInfo.projectionIsFold,
@@ -88,7 +88,7 @@ const savedIsPublished = defineInvariant<readonly (AccountEvent & { readonly sav
       (event) => !queuedIn(world).findLast((entry) => isSameCommand(entry, event)),
     );
     if (!lost) return gone.length === 0 ? open : open.filter((event) => !gone.includes(event));
-    const events = [lost.saved, causeOf(step)];
+    const events = [lost.saved, firstEventId(step)];
     return violated({ ...verdicts.unpublished(lost.version), nodes: [STORE, QUEUE], events });
   },
 });

@@ -2,10 +2,10 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
-  picture,
-  published,
+  figureMetric,
+  publishedSeries,
   SECOND,
   type Micros,
   type World,
@@ -19,7 +19,7 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 
 const SHOWN = 6;
 
-export const fold = picture("fold", (world) => {
+export const fold = figureMetric("fold", (world) => {
   const log = logOf(world);
   const last = log.slice(-SHOWN);
   return {
@@ -110,7 +110,7 @@ export const lag = defineMetric<Lag>({
     const { outage = 0, computed = null } = outageOf(state, world) ?? {};
     const back = (state.restarted ?? 0) / SECOND;
     const formula = (took: number) =>
-      published("formula", "computed", "line", [
+      publishedSeries("formula", "computed", "line", [
         [back - outage, 0],
         [back, outage],
         [back + took, 0],
@@ -122,7 +122,7 @@ export const lag = defineMetric<Lag>({
         x: axis("seconds", { from: 0 }),
         y: axis("events", { from: 0 }),
         series: [
-          measured("run", "measured", "line", state.points),
+          measuredSeries("run", "measured", "line", state.points),
           ...(computed === null ? [] : [formula(computed)]),
         ],
       },

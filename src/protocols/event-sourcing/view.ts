@@ -3,11 +3,11 @@ import {
   clientRenderer,
   clientStyle,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Cell,
   type MessageStyles,
   type NodeRenderer,
@@ -63,7 +63,7 @@ const messages: MessageStyles<Message> = {
   Fetch: { glyph: "ring", tone: "follower", label: "fetch" },
   Batch: { glyph: "triangle", tone: "candidate", label: carried },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 const shared = { logEvents, message, help };
 
 const app: StateStyle = {
@@ -96,7 +96,7 @@ const cellsOf = (events: readonly AccountEvent[], open: readonly AccountEvent[] 
     title: formatEvent(event) + (open.includes(event) ? ", still in the outbox" : ""),
   }));
 
-const handler = rendererOf<Handler>({
+const handler = createRenderer<Handler>({
   ...shared,
   stateStyles: {
     idle: app,
@@ -119,7 +119,7 @@ const stored = ({ log = [], outbox = [], snapshot }: Partial<Stored>) => ({
   }),
 });
 
-const store = rendererOf<Store, Stored>({
+const store = createRenderer<Store, Stored>({
   ...shared,
   stateStyles: { idle: log, relaying: { ...log, ring: "resend" } },
   view: (here) => ({
@@ -134,7 +134,7 @@ const queued = ({ events = [] }: Partial<Queue>) => ({
   fields: onDisk({ entries: events.length }),
 });
 
-const queue = rendererOf<Queue, Queue>({
+const queue = createRenderer<Queue, Queue>({
   ...shared,
   stateStyles: { idle: broker, awaited: broker },
   view: queued,
@@ -144,7 +144,7 @@ const queue = rendererOf<Queue, Queue>({
 const projected = ({ balance = 0, version = 0, offset = 0 }: Partial<Projected>) =>
   onDisk({ balance, version, offset });
 
-const projection = rendererOf<Projection, Projected>({
+const projection = createRenderer<Projection, Projected>({
   ...shared,
   stateStyles: { idle: reader, applying: { ...reader, ring: "work" } },
   view: (here) => ({
@@ -165,4 +165,4 @@ export const renderers: Readonly<Record<string, NodeRenderer>> = {
   client: clientRenderer(message),
 };
 
-export const legend = legendOf([{ app, log, broker, reader, clientLook: clientStyle }], messages);
+export const legend = createLegend([{ app, log, broker, reader, clientLook: clientStyle }], messages);

@@ -7,7 +7,7 @@
  * This variant writes debit, credit and record in one transaction, so that a crash leaves all of it or nothing, and keeps the table
  * on disk beside the accounts, so that a crash does not make copies new again. Requests without an id are done as often as they come.
  */
-import { listProtocol, type Started } from "#sdk";
+import { listProtocol, type BootEvent } from "#sdk";
 import type { Answer, BankMessage } from "./messages.ts";
 import type { bankLogEvents, Part } from "./text.ts";
 import * as state from "./state.ts";
@@ -70,7 +70,7 @@ export const bankNode = builder.machine({
     ...state.initialContext(input.disk, input.config as BankConfig, input.settings.rules),
   }),
   // What it has written before tells a restart from the first start.
-  entry: log("woke", ({ answered }, { input }: Started) =>
+  entry: log("woke", ({ answered }, { input }: BootEvent) =>
     "answered" in input.disk ? { rows: Object.keys(answered).length } : null,
   ),
   initial: "serving",

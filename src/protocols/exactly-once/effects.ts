@@ -39,7 +39,7 @@ export function timesDone({ debits, credits }: TransferEffects): number {
 /** The effects after a step; the very same when it has changed none. */
 export const afterStep = defineChecks<
   typeof bankLogEvents & typeof payerLogEvents
->().follow<Effects>({
+>().defineReducer<Effects>({
   call: (effects, { node, id, data: { op, operation } }, { settings }) =>
     withTransfer(effects, {
       client: node,

@@ -4,7 +4,7 @@
  */
 import {
   assuming,
-  causeOf,
+  firstEventId,
   defineChecks,
   disksSurvive,
   HOLDS,
@@ -49,7 +49,7 @@ export const moneyConserved = defineChecks<typeof bankLogEvents>().defineInvaria
     return violated({
       ...verdicts.wrongTotal(total, opening, world.time),
       nodes: [bankIn(world)],
-      events: [moved, causeOf(step)],
+      events: [moved, firstEventId(step)],
     });
   },
 });

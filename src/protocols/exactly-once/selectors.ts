@@ -1,11 +1,11 @@
 /** What onlookers (judges, meters, set-ups) may see of the bank. */
-import { nodesOf, type NodeId, type World } from "#sdk";
+import { nodeSelectors, type NodeId, type World } from "#sdk";
 import type { Accounts, BankContext, BankDisk } from "./state.ts";
 
 /** The kind of the node that keeps the accounts. */
 export const BANK = "bank";
 
-const banks = nodesOf<BankContext, BankDisk>(BANK);
+const banks = nodeSelectors<BankContext, BankDisk>(BANK);
 
 /** What the bank has in memory; null while it is down. */
 export function bankOf(world: World): BankContext | null {

@@ -2,10 +2,10 @@
 import {
   inMemory,
   messageFields,
-  messageView,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Badge,
   type Cell,
   type Field,
@@ -47,11 +47,11 @@ const styles: MessageStyles<BankMessage> = {
   Done: { glyph: "circle", tone: "leader", label: ({ op }) => `Done ${op}` },
   Refused: { glyph: "cross", tone: "candidate", label: ({ op }) => `Refused ${op}` },
 };
-const message = messageView(styles);
+const message = createMessageRenderer(styles);
 
 // ── The bank ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-export const bankRenderer = rendererOf<BankContext, BankDisk>({
+export const bankRenderer = createRenderer<BankContext, BankDisk>({
   stateStyles: {
     serving: { role: "server", tone: "leader", shape: "hexagon" },
     writing: { role: "server", tone: "candidate", shape: "hexagon", ring: "diskWrite" },
@@ -145,7 +145,7 @@ const BADGES: Readonly<Record<Guarantee, Badge>> = {
 
 const client = { role: "client", tone: "plain", shape: "rounded" } satisfies StateStyle;
 
-export const payerRenderer = rendererOf<PayerContext, { op: number }>({
+export const payerRenderer = createRenderer<PayerContext, { op: number }>({
   stateStyles: { starting: client, idle: client, asking: { ...client, tone: "client" } },
   logEvents: payerLogEvents,
   help,

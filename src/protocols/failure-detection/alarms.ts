@@ -5,7 +5,7 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
   SECOND,
   type Micros,
@@ -53,8 +53,8 @@ function intervals({ since, scores }: Tally, { time, nodes, network }: World, mi
 function plots({ gaps, scores }: Tally): Plot[] {
   if (gaps === 0) return [];
   const points = scores.map(({ count, waited }) => [waited / gaps / SECOND, count] as const);
-  const fixed = measured("fixed", "fixed", "line", points.slice(0, FIXED.length));
-  const phi = measured("phi", "phi", "line", points.slice(FIXED.length));
+  const fixed = measuredSeries("fixed", "fixed", "line", points.slice(0, FIXED.length));
+  const phi = measuredSeries("phi", "phi", "line", points.slice(FIXED.length));
   const axes = {
     x: axis("detection time in seconds", { from: 1 }),
     y: axis("false alarms", { from: 0 }),
@@ -77,7 +77,7 @@ export const alarms = defineChecks().defineMetric<Tally>({
   },
   step(tally, step, { time }) {
     const peer = step.events.find(({ type }) => type === "deliver")?.peer;
-    const [before, after] = [members.memoryBefore(step), members.memoryOf(step.node)];
+    const [before, after] = [members.contextBefore(step), members.memoryOf(step.node)];
     if (!peer || !before || !after) return tally;
     const { heard, last, sample } = watchOf(before, peer);
     const gap = watchOf(after, peer).last - last;

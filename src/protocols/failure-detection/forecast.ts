@@ -5,9 +5,9 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   MINUTE,
-  published,
+  publishedSeries,
   SECOND,
   willLose,
   type Micros,
@@ -64,8 +64,8 @@ function plotsOf(world: World): Plot[] {
       x: axis("minutes", { from: 0, to: MINUTES }),
       y: axis("cases so far", { from: 0 }),
       series: [
-        measured("counted", "counted", "steps", points),
-        published("computed", "computed", "line", [
+        measuredSeries("counted", "counted", "steps", points),
+        publishedSeries("computed", "computed", "line", [
           [0, 0],
           [MINUTES, computed],
         ]),

@@ -3,7 +3,7 @@
  * a peer that stays silent for longer than its timeout, and trusts it again when a heartbeat arrives. Nothing is stored on disk.
  */
 import {
-  nodesOf,
+  nodeSelectors,
   protocol,
   ruleOn,
   type Boot,
@@ -42,7 +42,7 @@ export interface Member extends Settings {
 }
 
 export const MEMBER = "member";
-export const members = nodesOf<Member>(MEMBER);
+export const members = nodeSelectors<Member>(MEMBER);
 
 /** Off: a peer's timeout starts only with its first heartbeat. */
 export const WATCH_FROM_START = "watch-from-start";

@@ -1,5 +1,5 @@
 /** The textbook's figure: what n2 really does, when its heartbeats reach n1, and what n1 makes of them. */
-import { defineChecks, SECOND, type Micros, type TimeLine } from "#sdk";
+import { defineChecks, SECOND, type Micros, type Timeline } from "#sdk";
 import { members } from "./machine.ts";
 
 const SHOWN = 10 * SECOND;
@@ -12,7 +12,7 @@ const TONES = {
   suspects: "candidate",
 } as const;
 
-type Spans = TimeLine["spans"];
+type Spans = Timeline["spans"];
 interface Lines {
   readonly truth: Spans;
   readonly opinion: Spans;

@@ -1,9 +1,9 @@
 /** How nodes and their heartbeats show. */
 import {
   inMemory,
-  legendOf,
-  messageView,
-  rendererOf,
+  createLegend,
+  createMessageRenderer,
+  createRenderer,
   SECOND,
   type MessageStyles,
   type StateStyle,
@@ -34,13 +34,13 @@ const messages: MessageStyles<Heartbeat> = {
 /** So many peers can be named under a node. */
 const FEW = 2;
 
-export const legend = legendOf([stateStyles], messages);
+export const legend = createLegend([stateStyles], messages);
 
-export const renderer = rendererOf<Member>({
+export const renderer = createRenderer<Member>({
   stateStyles,
   logEvents,
   help: { suspects: "The peers that have been silent for longer than their timeout." },
-  message: messageView(messages),
+  message: createMessageRenderer(messages),
   view(node) {
     const suspects = node.watches.filter(({ suspected }) => suspected).map(({ peer }) => peer);
     const named = suspects.length > FEW ? `${suspects.length} nodes` : suspects.join(", ");

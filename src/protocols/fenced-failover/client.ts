@@ -7,7 +7,7 @@ export interface FailoverClientConfig extends ClientConfig {
 
 /** A client. `config` of its node is {@link FailoverClientConfig}. */
 export const failoverClient = defineClient<FailoverClientConfig, Record<never, never>>({
-  remembers: () => ({}),
-  thinks: ({ config: { workload }, op, id }, random) =>
+  initialState: () => ({}),
+  nextOperation: ({ config: { workload }, op, id }, random) =>
     nextDataOperation(workload, random, op + 1, id),
 });

@@ -1,5 +1,5 @@
 /** How many believe to be primary, how long there was none, what fencing has kept out, and what was lost. */
-import { defineChecks, errorCount, metricValue, span, type Micros, type NodeId } from "#sdk";
+import { defineChecks, errorCount, metricValue, durationValue, type Micros, type NodeId } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { believers, SERVER } from "./selectors.ts";
 
@@ -34,7 +34,7 @@ export const primaries = defineMetric<Primaries>({
       tone: now.length === 1 ? "good" : "bad",
       ...(now.length > 1 ? { nodes: now } : {}),
     }),
-    span("vacancy", "without a primary", nobody === null ? longest : time - nobody, {
+    durationValue("vacancy", "without a primary", nobody === null ? longest : time - nobody, {
       tone: nobody === null ? "plain" : "bad",
     }),
   ],

@@ -1,5 +1,5 @@
 /** Servers and their disk as an onlooker sees them: for what is checked and measured, and for set-ups that begin at a present state. */
-import { nodesOf, type NodeId, type World } from "#sdk";
+import { nodeSelectors, type NodeId, type World } from "#sdk";
 import type { DiskContext } from "./disk.ts";
 import type { Blocks, Epoch } from "./messages.ts";
 import type { ServerContext } from "./state.ts";
@@ -8,11 +8,11 @@ export const SERVER = "server";
 export const DISK = "disk";
 
 /** A running server's state; null for others and while it is down. */
-export const serverIn = nodesOf<ServerContext>(SERVER).memoryOf;
+export const serverIn = nodeSelectors<ServerContext>(SERVER).memoryOf;
 
 /** What the disk holds, also while it is down. */
 export function blocksOf(world: World): Blocks {
-  return (nodesOf(DISK).one(world).disk as Partial<DiskContext>).blocks ?? [];
+  return (nodeSelectors(DISK).one(world).disk as Partial<DiskContext>).blocks ?? [];
 }
 
 /** A node that believes to be primary, with the epoch of each; the newest first. */

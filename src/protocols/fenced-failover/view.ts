@@ -4,11 +4,11 @@ import {
   formatSeconds,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Badge,
   type Cell,
   type Field,
@@ -74,7 +74,7 @@ const messages: MessageStyles<FailoverMessage> = {
   },
 };
 
-const viewMessage = messageView(messages);
+const viewMessage = createMessageRenderer(messages);
 
 // ── Epochs and blocks ─────────────────────────────────────────────────────────────────────────────────────────
 
@@ -178,7 +178,7 @@ function stateDetails(server: ServerContext, stateName: string): Partial<NodeVie
   }
 }
 
-const serverRenderer = rendererOf<ServerContext, ServerContext>({
+const serverRenderer = createRenderer<ServerContext, ServerContext>({
   stateStyles: serverStyles,
   logEvents,
   help,
@@ -222,7 +222,7 @@ function holdingsOf({ highest = 0, blocks = [], overwritten = [] }: Partial<Disk
   };
 }
 
-const diskRenderer = rendererOf<DiskContext, DiskContext>({
+const diskRenderer = createRenderer<DiskContext, DiskContext>({
   stateStyles: diskStyles,
   logEvents,
   help: diskHelp,
@@ -255,7 +255,7 @@ export const failoverRenderers: Readonly<Record<string, NodeRenderer>> = {
   client: clientRenderer(viewMessage),
 };
 
-export const failoverLegend = legendOf([serverStyles, diskStyles], {
+export const failoverLegend = createLegend([serverStyles, diskStyles], {
   ...messages,
   ClientRequest: { glyph: "diamond", tone: "client", label: "", legend: "client" },
 });

@@ -1,5 +1,5 @@
 /** Puts the banks' parts together, as an onlooker who sees them all. */
-import type { EventId, Happened, NodeId, World } from "#sdk";
+import type { EventId, ObservedEvent, NodeId, World } from "#sdk";
 import { CAPITAL, inChannels, type Part } from "./state.ts";
 
 /** A snapshot that all banks have finished. */
@@ -20,7 +20,7 @@ export interface Collecting {
 
 /** What to do with the note `finished`. `done`: what becomes of a memory once a snapshot is whole. */
 export function whenWhole<M extends Collecting, R>(done: (state: M, whole: Whole) => M | R) {
-  return (state: M, part: Part, { node, id }: Happened<"log">, { nodes }: World): M | R => {
+  return (state: M, part: Part, { node, id }: ObservedEvent<"log">, { nodes }: World): M | R => {
     const { snapshot } = part;
     const all = [...state.parts, { ...part, node, event: id }];
     const matching = all.filter((entry) => entry.snapshot === snapshot);

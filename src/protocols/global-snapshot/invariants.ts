@@ -2,8 +2,8 @@
 import {
   defineChecks,
   disksSurvive,
-  forget,
-  remember,
+  withoutEntry,
+  withBoundedEntry,
   violated,
   type EventId,
   type NodeId,
@@ -42,12 +42,12 @@ export const consistentCut = defineInvariant<Cuts>({
     log: {
       paid(cuts, { to, number }, { node, id }) {
         const sending = { after: cuts.recorded[node] ?? 0, event: id };
-        return { ...cuts, sent: remember(cuts.sent, `${node}>${to} ${number}`, sending, WATCHED) };
+        return { ...cuts, sent: withBoundedEntry(cuts.sent, `${node}>${to} ${number}`, sending, WATCHED) };
       },
       credited(cuts, { from, number, amount }, { node, id }) {
         const key = `${from}>${node} ${number}`;
         const sending = cuts.sent.get(key);
-        const next = { ...cuts, sent: forget(cuts.sent, key) };
+        const next = { ...cuts, sent: withoutEntry(cuts.sent, key) };
         if (!sending || sending.after <= (cuts.recorded[node] ?? 0)) return next;
         const orphan = { from, amount, events: [sending.event, id] };
         return { ...next, orphans: { ...cuts.orphans, [node]: orphan } };

@@ -4,13 +4,13 @@ import {
   defineChecks,
   errorCount,
   metricValue,
-  nodesOf,
-  picture,
+  nodeSelectors,
+  figureMetric,
   plural,
   ruleOn,
   SECOND,
-  share,
-  type Happened,
+  percentValue,
+  type ObservedEvent,
   type NodeId,
   type TableCell,
   type World,
@@ -28,9 +28,9 @@ import {
   type Bank,
 } from "./state.ts";
 
-const banks = nodesOf<Bank>(BANK);
+const banks = nodeSelectors<Bank>(BANK);
 
-export const latestSnapshot = picture("snapshot", (world) => {
+export const latestSnapshot = figureMetric("snapshot", (world) => {
   const names = banks.names(world);
   const all = banks.all(world).map((node) => banks.knownTo(node).parts ?? []);
   const number = Math.max(0, ...all.flat().map(({ snapshot }) => snapshot));
@@ -72,7 +72,7 @@ interface Tally extends Collecting {
 const NONE: Tally["counted"] = { all: 0, never: 0, wrong: 0 };
 
 /** The system has been in a snapshot's state exactly if all that is before the cut has happened before all that is beyond it. */
-function moneyMoves(tally: Tally, _: unknown, { node }: Happened<"log">): Tally {
+function moneyMoves(tally: Tally, _: unknown, { node }: ObservedEvent<"log">): Tally {
   const after = tally.recorded[node] ?? 0;
   if (after > tally.passed) return { ...tally, passed: after };
   if (after === tally.passed) return tally;
@@ -127,8 +127,8 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
     const probability = inconsistencyProbability(world);
     return [
       metricValue("snapshots", "snapshots", all),
-      share("never", "state never was", never, all),
-      ...(probability === null ? [] : [share("computed", "computed", probability, 1)]),
+      percentValue("never", "state never was", never, all),
+      ...(probability === null ? [] : [percentValue("computed", "computed", probability, 1)]),
       errorCount("wrong", "wrong sums", wrong),
     ];
   },

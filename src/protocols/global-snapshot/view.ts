@@ -1,5 +1,5 @@
 /** How banks and their messages show. */
-import { legendOf, messageView, onDisk, rendererOf, type MessageStyles } from "#sdk";
+import { createLegend, createMessageRenderer, onDisk, createRenderer, type MessageStyles } from "#sdk";
 import { help, logEvents } from "./text.ts";
 import { payeeOf, rateOf } from "./machine.ts";
 import { CAPITAL, inChannels, type Bank, type BankDisk, type BankMessage } from "./state.ts";
@@ -50,11 +50,11 @@ function stored({ balance = CAPITAL, parts = [], channels = {} }: Partial<BankDi
   };
 }
 
-export const renderer = rendererOf<Bank, BankDisk>({
+export const renderer = createRenderer<Bank, BankDisk>({
   stateStyles,
   logEvents,
   help,
-  message: messageView(messages),
+  message: createMessageRenderer(messages),
   view: (bank) => ({
     ...stored(bank),
     ...(rateOf(bank) === 0 && bank.peers.length > 1 && { caption: `pays ${payeeOf(bank)} next` }),
@@ -62,4 +62,4 @@ export const renderer = rendererOf<Bank, BankDisk>({
   down: stored,
 });
 
-export const legend = legendOf([stateStyles], messages);
+export const legend = createLegend([stateStyles], messages);

@@ -15,12 +15,12 @@ import {
   type Behavior,
   type ClosedLoop,
   type Command,
-  type Completed,
+  type CompletedOperation,
   type Micros,
   type NextOperation,
   type NodeEvent,
   type NodeId,
-  type Params,
+  type TypedEffectParams,
   type Settings,
   type ThinkTime,
 } from "#sdk";
@@ -41,7 +41,7 @@ export interface ClientConfig extends ThinkTime {
   readonly timeout: Micros;
 }
 
-export interface ClientContext extends Settings, ClosedLoop<Completed<string | null>> {
+export interface ClientContext extends Settings, ClosedLoop<CompletedOperation<string | null>> {
   readonly id: NodeId;
   readonly config: ClientConfig;
   readonly target: NodeId;
@@ -71,7 +71,7 @@ function request({
   target,
   seen,
   rules,
-}: ClientContext): Params<StoreMessage>["send"] {
+}: ClientContext): TypedEffectParams<StoreMessage>["send"] {
   const { f, key = "", value } = operation!;
   const at = rules[CLIENT_STAMP] === false ? null : seen;
   const message: Read | Write =

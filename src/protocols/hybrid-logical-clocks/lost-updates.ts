@@ -5,16 +5,16 @@
 import {
   defineChecks,
   MILLISECOND,
-  remember,
+  withBoundedEntry,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type Micros,
   type NodeId,
 } from "#sdk";
 import { writeOf } from "./messages.ts";
 import type { Compared, logEvents, Receipt } from "./text.ts";
 
-type LogTraceEvent = Happened<"log">;
+type LogTraceEvent = ObservedEvent<"log">;
 
 /** A write’s name, from {@link writeOf}. */
 type Name = string;
@@ -75,7 +75,7 @@ export const NOTHING_KNOWN: Knowledge = {
 const REMEMBERED = 60;
 
 /** What a step has added; the very same when nothing. */
-export const afterStep = defineChecks<typeof logEvents>().follow<Knowledge>({
+export const afterStep = defineChecks<typeof logEvents>().defineReducer<Knowledge>({
   call(all, { node, time, data: { op, operation } }) {
     if (operation.f !== "write") return all;
     const name = writeOf({ client: node, op });
@@ -165,4 +165,4 @@ function checked(all: Knowledge, loss: Loss | undefined): Knowledge {
 }
 
 const recent = <V>(all: ReadonlyMap<Name, V>, name: Name, value: V) =>
-  remember(all, name, value, REMEMBERED);
+  withBoundedEntry(all, name, value, REMEMBERED);

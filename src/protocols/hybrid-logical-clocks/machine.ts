@@ -9,7 +9,7 @@
  * Everything is on disk before anybody is told of it. What is not confirmed goes again; a client’s request is done once however often it
  * comes, so that a late copy of an old write is no new write with a new timestamp.
  */
-import { listProtocol, type CommonEvent, type Received, type Started } from "#sdk";
+import { listProtocol, type CommonEvent, type Received, type BootEvent } from "#sdk";
 import type { Read, Replicate, StoreMessage, Write } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
@@ -66,7 +66,7 @@ const answerDuplicate = [
 export const replicaNode = builder.machine({
   id: "replica",
   context: ({ input }) => state.initialContext(input),
-  entry: log("woke", ({ clock }, { input }: Started) =>
+  entry: log("woke", ({ clock }, { input }: BootEvent) =>
     input.disk["clock"] === undefined ? null : clock,
   ),
   initial: "settled",
@@ -79,7 +79,7 @@ export const replicaNode = builder.machine({
         assign((replica, event: Extract<CommonEvent, { type: "settings" }>) =>
           enablesHybrid(replica, event) ? { clock: state.adoptHybrid(replica) } : {},
         ),
-        ...builder.learnSettings(),
+        ...builder.applySettings(),
         persist,
       ],
     },

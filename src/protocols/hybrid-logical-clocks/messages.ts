@@ -1,9 +1,9 @@
 /** What clients and replicas of the register say to each other. Every message bears the timestamp of its sending. */
-import type { Assignment } from "#sdk";
+import type { LWWWrite } from "#sdk";
 import type { HLC } from "./clock.ts";
 
 /** A value with the timestamp of its write, and whose write it is. */
-export interface Version extends Assignment {
+export interface Version extends LWWWrite {
   readonly client: string;
   /** The client’s number for it. */
   readonly op: number;

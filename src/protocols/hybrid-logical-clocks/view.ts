@@ -3,10 +3,10 @@ import {
   describeOperation,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   workloadLabel,
   type Badge,
   type Cell,
@@ -54,7 +54,7 @@ const messages: MessageStyles<StoreMessage> = {
   },
 };
 
-const style = messageView(messages);
+const style = createMessageRenderer(messages);
 
 function viewMessage(message: Message): MessageView {
   const store = message as StoreMessage;
@@ -146,7 +146,7 @@ function durableFields(
   ];
 }
 
-export const replicaRenderer = rendererOf<ReplicaContext, ReplicaDisk>({
+export const replicaRenderer = createRenderer<ReplicaContext, ReplicaDisk>({
   stateStyles: replicaStyles,
   logEvents,
   help,
@@ -175,7 +175,7 @@ export const replicaRenderer = rendererOf<ReplicaContext, ReplicaDisk>({
 
 const clientStyle = { role: "client", tone: "client", shape: "rounded", legend: "client" } as const;
 
-const client = rendererOf<ClientContext>({
+const client = createRenderer<ClientContext>({
   stateStyles: { idle: clientStyle, asking: clientStyle },
   logEvents,
   help,
@@ -213,7 +213,7 @@ function outcomeOf({ last }: ClientContext): string | undefined {
     : `${description}: done`;
 }
 
-export const storeLegend = legendOf(
+export const storeLegend = createLegend(
   [{ hybridLook: hybridStyle, physicalLook: physicalStyle, clientLook: clientStyle }],
   messages,
 );

@@ -44,8 +44,8 @@ const { machine, action } = protocol<Statement | Rollback, typeof logEvents, Doc
   initialContext: (boot) => ({
     ...boot.settings,
     by: boot.id,
-    op: clientParts.lastOp(boot),
-    number: clientParts.lastOp(boot),
+    op: clientParts.lastOpNumber(boot),
+    number: clientParts.lastOpNumber(boot),
     callId: 0,
     operation: null,
     queue: [],
@@ -62,7 +62,7 @@ const { machine, action } = protocol<Statement | Rollback, typeof logEvents, Doc
   },
   delays: {
     thinkTime: ({ parameters }, random) =>
-      clientParts.atWorkload(
+      clientParts.scaleByWorkload(
         between(random, 200 * MILLISECOND, 600 * MILLISECOND),
         parameters["workload"],
       ),

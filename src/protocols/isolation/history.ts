@@ -6,11 +6,11 @@ import {
   defineChecks,
   isolation,
   transactionsOf,
-  type Happened,
+  type ObservedEvent,
   type HistoryOperation,
   type Level,
   type MicroOperation,
-  type Proof,
+  type ViolationEvidence,
   type StepView,
   type World,
 } from "#sdk";
@@ -30,7 +30,7 @@ export interface History {
   readonly entries: readonly Entry[];
   readonly anomalies: number;
   /** The latest anomaly, with the weakest level that forbids it. */
-  readonly found: (Proof & { readonly name: string; readonly level: Level }) | null;
+  readonly found: (ViolationEvidence & { readonly name: string; readonly level: Level }) | null;
 }
 
 export const NO_HISTORY: History = { entries: [], anomalies: 0, found: null };
@@ -61,7 +61,7 @@ function earlier(entries: readonly Entry[]): readonly Entry[] {
 function succeed(
   history: History,
   own: Entry,
-  event: Happened<"send" | "deliver" | "return">,
+  event: ObservedEvent<"send" | "deliver" | "return">,
 ): History {
   const ended: Entry = { ...own, outcome: "ok", returned: event.id };
   const entries = history.entries.map((entry) => (entry === own ? ended : entry));
@@ -81,7 +81,7 @@ function succeed(
 function add(
   history: History,
   message: Statement | Answer,
-  event: Happened<"send" | "deliver">,
+  event: ObservedEvent<"send" | "deliver">,
 ): History {
   const { txn, step, type } = message;
   const name = nameOf(txn);
@@ -102,7 +102,7 @@ function add(
   return { ...history, entries: [...kept.filter((entry) => entry !== own), next] };
 }
 
-const follow = defineChecks<typeof logEvents, TransactionMessage>().follow<History>({
+const follow = defineChecks<typeof logEvents, TransactionMessage>().defineReducer<History>({
   send: { Read: add, Write: add, Replace: add, Commit: add },
   deliver: { Rows: add, Written: add, Committed: add, Aborted: add },
   // At a document store, an operation that only reads ends with its last answer, without a commit.

@@ -1,5 +1,5 @@
 /** What each isolation level promises, judged by what clients were told; and the hospital's rule, judged by what the store holds. */
-import { defineChecks, disksSurvive, nodesOf, violated, type Level } from "#sdk";
+import { defineChecks, disksSurvive, nodeSelectors, violated, type Level } from "#sdk";
 import type { Database } from "./database.ts";
 import { invariantInfo, nobodyOnCall, type logEvents } from "./text.ts";
 import { followHistory, NO_HISTORY } from "./history.ts";
@@ -7,7 +7,7 @@ import { DOCTORS, isAtLeast } from "./settings.ts";
 import { versionAt } from "./store.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
-const { one, memoryOf } = nodesOf<Database>("database");
+const { one, memoryOf } = nodeSelectors<Database>("database");
 
 /** No anomaly occurs that one of these levels is the first to forbid. */
 const keeps = (level: Level & keyof typeof invariantInfo, weaker?: Level) =>

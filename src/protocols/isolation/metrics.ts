@@ -3,8 +3,8 @@ import {
   defineChecks,
   errorCount,
   metricValue,
-  nodesOf,
-  picture,
+  nodeSelectors,
+  figureMetric,
   type TableCell,
   type TableRow,
 } from "#sdk";
@@ -16,8 +16,8 @@ import { misses } from "./store.ts";
 import { ORDERS, type Tester } from "./tester.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
-const testers = nodesOf<Tester>("tester");
-const stores = nodesOf<Database>("database");
+const testers = nodeSelectors<Tester>("tester");
+const stores = nodeSelectors<Database>("database");
 
 /** The tester's results; null without a tester. */
 export const orders = defineMetric<Tester["results"] | null>({
@@ -92,7 +92,7 @@ export const schedule = defineMetric<Schedule>({
 });
 
 /** An arrow from each reader to each writer that it has missed. */
-export const antidependencies = picture("antidependencies", (world) => {
+export const antidependencies = figureMetric("antidependencies", (world) => {
   const { transactions = [] } = stores.memoryOf(stores.one(world)) ?? {};
   const arrows = transactions.flatMap((reader) =>
     transactions

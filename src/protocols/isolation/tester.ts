@@ -2,7 +2,7 @@
  * Runs two transactions in every possible interleaving, like PostgreSQL's own isolation tests. It is one program with two connections,
  * and it sends the next statement only after the previous one is answered.
  */
-import { lastOp, MILLISECOND, protocol } from "#sdk";
+import { lastOpNumber, MILLISECOND, protocol } from "#sdk";
 import type { logEvents } from "./text.ts";
 import type { Answer, Statement } from "./messages.ts";
 import { after, isAnswerTo, rowsOf, statementOf, type Session } from "./session.ts";
@@ -59,8 +59,8 @@ const current = ({ sessions, turns }: Tester): Session => sessions[turns[0]!];
 
 const { machine, action } = protocol<Statement, typeof logEvents, Tester, Answer>()({
   initialContext: (boot) => ({
-    ...round(boot.config as string, lastOp(boot) + 1),
-    op: lastOp(boot),
+    ...round(boot.config as string, lastOpNumber(boot) + 1),
+    op: lastOpNumber(boot),
     results: [],
   }),
   durable: ["op"],

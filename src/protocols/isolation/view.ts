@@ -2,10 +2,10 @@
 import {
   clientStyle,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Cell,
   type MessageStyles,
   type StateStyle,
@@ -53,7 +53,7 @@ const styles: MessageStyles<TransactionMessage> = {
   Aborted: { glyph: "cross", tone: "leader", label: "aborted", legend: "aborted" },
 };
 
-export const legend = legendOf([{ storing, doctor }], styles);
+export const legend = createLegend([{ storing, doctor }], styles);
 
 /**
  * A cell for each version of a row or document; an old version is grey. An uncommitted write follows, behind an arrow, the version that
@@ -81,10 +81,10 @@ function cellsOf(db: Store & Pick<Database, "parameters">): readonly Cell[] {
   });
 }
 
-const shared = { logEvents, help, message: messageView(styles) };
+const shared = { logEvents, help, message: createMessageRenderer(styles) };
 
 export const renderers = {
-  database: rendererOf<Database, Store>({
+  database: createRenderer<Database, Store>({
     ...shared,
     stateStyles: { idle: storing, busy: storing },
     view(db) {
@@ -107,7 +107,7 @@ export const renderers = {
       fields: onDisk({ commits }),
     }),
   }),
-  client: rendererOf<Doctor>({
+  client: createRenderer<Doctor>({
     ...shared,
     stateStyles: { idle: doctor, busy: doctor, waiting: doctor },
     view({ task, last, number }, stateName) {
@@ -117,7 +117,7 @@ export const renderers = {
       return { ...(task && { caption }), fields: onDisk({ transactions: number }) };
     },
   }),
-  tester: rendererOf<Tester>({
+  tester: createRenderer<Tester>({
     ...shared,
     stateStyles: { asking: testing, done: testing },
     view: ({ results }) => ({

@@ -1,10 +1,10 @@
 /** The clock and the order that it makes: Lamport's own claims, on random runs of abstract processes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { acts, stamp, type Act } from "../../sdk/structures/testing/random-events.ts";
+import { processEvents, stamp, type ProcessEvent } from "../../sdk/structures/testing/random-events.ts";
 import { compare, merge, nameOf, tick } from "./clock.ts";
 
-const play = (all: readonly Act[]) =>
+const play = (all: readonly ProcessEvent[]) =>
   stamp<number>(all, (_, own = 0, received) =>
     received === undefined ? tick(own) : merge(own, received),
   );
@@ -12,7 +12,7 @@ const play = (all: readonly Act[]) =>
 describe("the logical clock", () => {
   test("what happened before has the lower clock", () => {
     fc.assert(
-      fc.property(acts, (all) => {
+      fc.property(processEvents, (all) => {
         const events = play(all);
         for (const event of events)
           for (const earlier of event.past)
@@ -23,7 +23,7 @@ describe("the logical clock", () => {
 
   test("equal clocks belong to concurrent events of different processes", () => {
     fc.assert(
-      fc.property(acts, (all) => {
+      fc.property(processEvents, (all) => {
         const events = play(all);
         events.forEach((a, i) =>
           events.forEach((b, j) => {
@@ -38,7 +38,7 @@ describe("the logical clock", () => {
 
   test("an event’s clock is the length of the longest chain of events that ends with it", () => {
     fc.assert(
-      fc.property(acts, (all) => {
+      fc.property(processEvents, (all) => {
         const events = play(all);
         const longest: number[] = [];
         for (const { past } of events)

@@ -4,8 +4,8 @@
  */
 import {
   defineChecks,
-  forget,
-  logEventIn,
+  withoutEntry,
+  logEventMatcher,
   violated,
   type EventId,
   type NodeId,
@@ -17,7 +17,7 @@ import { nameOf } from "./clock.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { keyOf, type ProcessMessage, type Update } from "./messages.ts";
 
-const isLogEvent = logEventIn<typeof logEvents>();
+const isLogEvent = logEventMatcher<typeof logEvents>();
 const { defineInvariant } = defineChecks<typeof logEvents, ProcessMessage>();
 
 // ── The clock condition ───────────────────────────────────────────────────────────────────────────────────────
@@ -201,7 +201,7 @@ export const causesFirst = defineInvariant<Causes>({
         const everywhere = nodes.every(
           ({ spec }) => (applied.get(spec.id)?.get(origin) ?? 0) >= number,
         );
-        const knew = everywhere ? forget(state.knew, keyOf(update)) : state.knew;
+        const knew = everywhere ? withoutEntry(state.knew, keyOf(update)) : state.knew;
         return { ...state, applied, knew };
       },
     },

@@ -14,7 +14,7 @@ import {
   between,
   listProtocol,
   type Received,
-  type Started,
+  type BootEvent,
   type StepInput,
   type TimerEvent,
 } from "#sdk";
@@ -87,13 +87,13 @@ const applyFirst = {
 export const processNode = builder.machine({
   id: "process",
   context: ({ input }) => state.initialContext(input),
-  entry: log("woke", ({ clock, applied }, { input }: Started) =>
+  entry: log("woke", ({ clock, applied }, { input }: BootEvent) =>
     "applied" in input.disk ? { clock, applied } : null,
   ),
   initial: "settled",
   on: {
     // A knob that was turned counts from now on.
-    settings: { actions: builder.learnSettings({ workload: ["nextUpdate"] }) },
+    settings: { actions: builder.applySettings({ workload: ["nextUpdate"] }) },
     Multicast: [
       {
         guard: "the next of its origin",

@@ -1,5 +1,5 @@
 /** What a total order costs, in messages and in time. */
-import { defineChecks, metricValue, span, type Micros } from "#sdk";
+import { defineChecks, metricValue, durationValue, type Micros } from "#sdk";
 import { keyOf } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { processesOf } from "./selectors.ts";
@@ -45,7 +45,7 @@ export const orderingCosts = defineChecks<typeof logEvents>().defineMetric<Costs
       "messages each",
       made === 0 ? null : Math.round((10 * messages) / made) / 10,
     ),
-    span("wait", "until then", everywhere === 0 ? null : waited / everywhere),
+    durationValue("wait", "until then", everywhere === 0 ? null : waited / everywhere),
   ],
 });
 

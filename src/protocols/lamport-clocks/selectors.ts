@@ -1,8 +1,8 @@
 /** What onlookers (judges, meters, set-ups) may see of a process. */
-import { nodesOf } from "#sdk";
+import { nodeSelectors } from "#sdk";
 import type { ProcessContext, ProcessDisk } from "./state.ts";
 
 /** The kind of a process's node. */
 export const PROCESS = "process";
 
-export const { all: processesOf, knownTo } = nodesOf<ProcessContext, Partial<ProcessDisk>>(PROCESS);
+export const { all: processesOf, knownTo } = nodeSelectors<ProcessContext, Partial<ProcessDisk>>(PROCESS);

@@ -1,11 +1,11 @@
 /** How processes and what goes between them show. The clock stands in the badge and in front of every message's label. */
 import {
   formatVector,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Badge,
   type Cell,
   type Field,
@@ -125,9 +125,9 @@ const letter: MessageStyle<Letter> = {
   legend: "Letter: sent by hand",
 };
 
-const shown = messageView(messages);
-const shownLetter = messageView<Letter>({ Letter: letter });
-const shownAgain = messageView<Multicast>({ Multicast: again });
+const shown = createMessageRenderer(messages);
+const shownLetter = createMessageRenderer<Letter>({ Letter: letter });
+const shownAgain = createMessageRenderer<Multicast>({ Multicast: again });
 
 function viewMessage(message: Message): MessageView {
   if (message.type === "Letter")
@@ -145,14 +145,14 @@ function viewMessage(message: Message): MessageView {
   };
 }
 
-export const processLegend = legendOf([stateStyles], {
+export const processLegend = createLegend([stateStyles], {
   Multicast: messages.Multicast,
   again,
   Acknowledge: messages.Acknowledge,
   Letter: letter,
 });
 
-export const processRenderer = rendererOf<ProcessContext, ProcessDisk>({
+export const processRenderer = createRenderer<ProcessContext, ProcessDisk>({
   stateStyles,
   logEvents,
   help,

@@ -1,11 +1,11 @@
 /** What an election promises, judged by what nodes announce. Both papers assume that messages arrive, and in time. */
 import {
-  causeOf,
+  firstEventId,
   defineChecks,
   formatSeconds,
-  longestOf,
+  maxLatency,
   MILLISECOND,
-  nodesOf,
+  nodeSelectors,
   SECOND,
   TRUE_RATE,
   violated,
@@ -18,7 +18,7 @@ import { ELECTOR, strengthOf, type Elector } from "./election.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
-const { memoryOf } = nodesOf<Elector>(ELECTOR);
+const { memoryOf } = nodeSelectors<Elector>(ELECTOR);
 
 // ── The strongest wins ────────────────────────────────────────────────────────────────────────────────────────
 
@@ -104,7 +104,7 @@ function linkWorks({ network }: World, from: NodeState, to: NodeState): boolean 
     !link.cut &&
     !link.held &&
     link.conditions.loss === 0 &&
-    longestOf(link.conditions.latency) <= LATE
+    maxLatency(link.conditions.latency) <= LATE
   );
 }
 
@@ -189,7 +189,7 @@ export const oneLeader = defineInvariant<Calm>({
       eli5: `${names.join(", ")} can all talk to each other, but they have not agreed on one captain.`,
       expert: `${names.join(", ")} are connected and undisturbed, but have not agreed on one leader since ${formatSeconds(since)}. Leaders: ${who}.`,
       nodes: names,
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });

@@ -3,10 +3,10 @@ import {
   axis,
   defineChecks,
   errorCount,
-  measured,
+  measuredSeries,
   metricValue,
   numeral,
-  published,
+  publishedSeries,
   type Figure,
   type VisualMetric,
   type World,
@@ -117,13 +117,13 @@ export const cost = counting({
       x: axis("nodes"),
       y: axis("messages"),
       series: [
-        measured("run", "this election", "points", [[world.nodes.length, messages]]),
+        measuredSeries("run", "this election", "points", [[world.nodes.length, messages]]),
         ...(isRing(world)
           ? [
-              published("mean", "on average", "line", curve(ringMean)),
-              published("worst", "worst order", "line", curve(ringWorst)),
+              publishedSeries("mean", "on average", "line", curve(ringMean)),
+              publishedSeries("worst", "worst order", "line", curve(ringWorst)),
             ]
-          : [published("bully", "n1 notices", "line", curve(bullyWorst))]),
+          : [publishedSeries("bully", "n1 notices", "line", curve(bullyWorst))]),
       ],
     },
   ],

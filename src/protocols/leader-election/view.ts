@@ -1,9 +1,9 @@
 /** How nodes and their messages show. */
 import {
   inMemory,
-  legendOf,
-  messageView,
-  rendererOf,
+  createLegend,
+  createMessageRenderer,
+  createRenderer,
   type MessageStyles,
   type StateStyle,
 } from "#sdk";
@@ -50,13 +50,13 @@ const messages: MessageStyles<ElectionMessage> = {
   Alive: { glyph: "bar", tone: "leader", label: "alive", legend: "heartbeat" },
 };
 
-export const legend = legendOf([stateStyles], messages);
+export const legend = createLegend([stateStyles], messages);
 
-export const renderer = rendererOf<Elector>({
+export const renderer = createRenderer<Elector>({
   stateStyles,
   logEvents,
   help: { leader: "Whom it takes for the leader. A crash takes that away." },
-  message: messageView(messages),
+  message: createMessageRenderer(messages),
   view: ({ id, leader }) => ({
     ...(leader !== null && leader !== id && { caption: `follows ${leader}` }),
     fields: inMemory({ leader: leader ?? "unknown" }),

@@ -1,11 +1,11 @@
 /** To whom the lock is lent, and who believes to hold it: trouble begins where two bars overlap. */
 import {
-  logEventIn,
+  logEventMatcher,
   SECOND,
   type Color,
   type Micros,
   type NodeId,
-  type TimeLine,
+  type Timeline,
   type VisualMetric,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
@@ -37,7 +37,7 @@ const SHORTEST = 4 * SECOND;
 /** And go on for so much of their length, so that what has just begun can be seen. */
 const AHEAD = 0.1;
 
-const isLogEvent = logEventIn<typeof logEvents>();
+const isLogEvent = logEventMatcher<typeof logEvents>();
 
 /** The turns with one that goes on or ends now. */
 function now(turns: readonly Turn[], client: NodeId | null, has: boolean, time: Micros) {
@@ -98,7 +98,7 @@ export const lockTurns: VisualMetric<Turns> = {
             epoch: clients.indexOf(client) + 1,
           })),
         },
-        ...clients.map((client): TimeLine => ({
+        ...clients.map((client): Timeline => ({
           label: client,
           spans: believed
             .filter((turn) => turn.client === client)

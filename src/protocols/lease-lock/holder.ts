@@ -7,9 +7,9 @@
  * A client that stands still in it does not know. No look at a clock closes that gap; the storage does, by the token.
  */
 import {
-  atWorkload,
+  scaleByWorkload,
   between,
-  lastOp,
+  lastOpNumber,
   listProtocol,
   type Outcome,
   type Received,
@@ -40,7 +40,7 @@ const builder = listProtocol<HolderContext, typeof logEvents, LeaseMessage>()({
       if (!state.hasWork(holder)) return state.NEVER;
       return holder.op === 0
         ? firstTurn
-        : atWorkload(between(random, pauseLow, pauseHigh), holder.parameters["workload"]);
+        : scaleByWorkload(between(random, pauseLow, pauseHigh), holder.parameters["workload"]);
     },
     askAgain: ({ config }) => config.askAgain,
     readAgain: ({ config }) => config.askAgain,
@@ -53,7 +53,7 @@ const builder = listProtocol<HolderContext, typeof logEvents, LeaseMessage>()({
       Math.max(holder.config.askAgain, state.leftAt(holder, monotonic)),
   },
 });
-const { call, assign, learnSettings, log, persist } = builder;
+const { call, assign, applySettings, log, persist } = builder;
 
 const send = (to: "lock" | "storage", message: (holder: HolderContext) => LeaseMessage) =>
   builder.send((holder) => ({ to: holder.config[to], message: message(holder) }));
@@ -106,7 +106,7 @@ export const holderNode = builder.machine({
     id: input.id,
     config: input.config as HolderConfig,
     parameters: input.settings.parameters,
-    op: lastOp(input),
+    op: lastOpNumber(input),
     asked: 0,
     ...state.NO_LEASE,
     last: null,
@@ -120,8 +120,8 @@ export const holderNode = builder.machine({
     idle: {
       on: {
         settings: [
-          { guard: "workload turned", target: "idle", reenter: true, actions: learnSettings() },
-          { actions: learnSettings() },
+          { guard: "workload turned", target: "idle", reenter: true, actions: applySettings() },
+          { actions: applySettings() },
         ],
       },
       after: {

@@ -4,7 +4,7 @@ import {
   defineChecks,
   errorCount,
   metricValue,
-  span,
+  durationValue,
   type Annotation,
   type EventId,
   type Micros,
@@ -95,7 +95,7 @@ export const lockTally = defineMetric<Tally>({
     errorCount("lost", "updates lost", taken - risen),
     metricValue("refused", "writes refused", refused),
     metricValue("believers", "believe to hold it", believers.size, badAbove(1)),
-    span("wait", "longest wait", longest),
+    durationValue("wait", "longest wait", longest),
   ],
   annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
 });

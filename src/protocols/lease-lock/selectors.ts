@@ -1,5 +1,5 @@
 /** What onlookers (judges, meters, set-ups) may see of the lock, its clients and the storage. */
-import { nodesOf, type World } from "#sdk";
+import { nodeSelectors, type World } from "#sdk";
 import type { ServiceContext } from "./service-state.ts";
 
 /** The kinds of node. */
@@ -7,7 +7,7 @@ export const LOCK = "lock";
 export const STORAGE = "storage";
 export const HOLDER = "holder";
 
-const locks = nodesOf<ServiceContext>(LOCK);
+const locks = nodeSelectors<ServiceContext>(LOCK);
 
 /** The node of the lock service. */
 export const lockNode = locks.one;
@@ -18,7 +18,7 @@ export function serviceOf(world: World): ServiceContext | null {
 }
 
 /** The names of all clients of the lock. */
-export const holdersIn = nodesOf(HOLDER).names;
+export const holdersIn = nodeSelectors(HOLDER).names;
 
 /** Whether a client is in a mode in which it believes that it holds the lock. */
 export function believesItHoldsLock(stateName: string): boolean {

@@ -47,7 +47,7 @@ const builder = listProtocol<ServiceContext, typeof logEvents, LeaseMessage>()({
     leaseTerm: ({ lease }, _, { monotonic }) => Math.max(1, (lease?.expires ?? 0) - monotonic),
   },
 });
-const { assign, learnSettings, log, reply, send } = builder;
+const { assign, applySettings, log, reply, send } = builder;
 
 const enqueue = assign((service, request: Received<Acquire>) =>
   state.enqueue(service, requestIn(request)),
@@ -111,9 +111,9 @@ export const serviceNode = builder.machine({
           {
             guard: "lease expiry on, and over",
             target: "free",
-            actions: [...learnSettings(), ...end("expired")],
+            actions: [...applySettings(), ...end("expired")],
           },
-          { actions: learnSettings() },
+          { actions: applySettings() },
         ],
       },
       after: {

@@ -2,11 +2,11 @@
 import {
   formatSpan,
   inMemory,
-  legendOf,
+  createLegend,
   messageFields,
-  messageView,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Badge,
   type Cell,
   type Field,
@@ -66,7 +66,7 @@ const messages: MessageStyles<LeaseMessage> = {
   },
 };
 
-const shown = messageView(messages);
+const shown = createMessageRenderer(messages);
 
 function message(sent: Message): MessageView {
   const fields = messageFields(sent).map(({ name, value }) => {
@@ -97,7 +97,7 @@ function bookFields(durable: boolean, lastToken: number, lease: Lease | null): F
   });
 }
 
-export const serviceRenderer = rendererOf<ServiceContext, ServiceDisk>({
+export const serviceRenderer = createRenderer<ServiceContext, ServiceDisk>({
   stateStyles: serviceStyles,
   logEvents,
   help,
@@ -157,7 +157,7 @@ function storageFields({ value, newest }: Pick<StorageContext, "value" | "newest
   return onDisk({ count: value, "greatest token": newest === 0 ? "none" : newest });
 }
 
-export const storageRenderer = rendererOf<StorageContext, StorageDisk>({
+export const storageRenderer = createRenderer<StorageContext, StorageDisk>({
   stateStyles: storageStyles,
   logEvents,
   help,
@@ -232,7 +232,7 @@ function describeActivity(stateName: string, { read, last }: HolderContext): str
 
 const turnField = (op: number): Field[] => onDisk({ turn: op });
 
-export const holderRenderer = rendererOf<HolderContext, Pick<HolderContext, "op">>({
+export const holderRenderer = createRenderer<HolderContext, Pick<HolderContext, "op">>({
   stateStyles: holderStyles,
   logEvents,
   help,
@@ -259,4 +259,4 @@ export const holderRenderer = rendererOf<HolderContext, Pick<HolderContext, "op"
   down: ({ op = 0 }) => ({ fields: turnField(op) }),
 });
 
-export const leaseLegend = legendOf([serviceStyles, storageStyles, holderStyles], messages);
+export const leaseLegend = createLegend([serviceStyles, storageStyles, holderStyles], messages);

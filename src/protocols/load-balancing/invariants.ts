@@ -8,7 +8,7 @@ import {
   TRUE_RATE,
   violated,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type Micros,
   type Network,
   type NodeId,
@@ -161,7 +161,7 @@ function requestsLostWith(world: World, server: NodeId): string[] {
     .map(({ id }) => id);
 }
 
-function afterCrash(answers: Answers, event: Happened<"crash" | "error">, world: World): Answers {
+function afterCrash(answers: Answers, event: ObservedEvent<"crash" | "error">, world: World): Answers {
   const { node } = event;
   // A node that forgets everything has promised nothing.
   if (node === balancerIn(world).spec.id) return { ...answers, lost: new Map() };
@@ -174,7 +174,7 @@ function afterCrash(answers: Answers, event: Happened<"crash" | "error">, world:
 function afterSending(
   answers: Answers,
   { id }: { readonly id: string },
-  { node }: Happened<"send">,
+  { node }: ObservedEvent<"send">,
   world: World,
 ): Answers {
   if (!answers.lost.has(id) || node !== balancerIn(world).spec.id) return answers;

@@ -6,11 +6,11 @@ import {
   axis,
   defineChecks,
   errorCount,
-  measured,
+  measuredSeries,
   metricValue,
   MILLISECOND,
   percentile,
-  published,
+  publishedSeries,
   type Micros,
   type NodeId,
   type QueueConfig,
@@ -111,7 +111,7 @@ export const latencyPercentiles = defineMetric<Latencies>({
   plots({ taken }) {
     const names = ALGORITHMS.map((algorithm) => ALGORITHM_NAMES[algorithm]);
     const bars = (id: string, portion: number): Series =>
-      measured(
+      measuredSeries(
         id,
         id,
         "bars",
@@ -274,7 +274,7 @@ export const queueLengths = defineMetric<Queues>({
     const load = loadIn(world.settings.parameters);
     const expected = (choices: number, label: string): Series => {
       const tail = Array.from({ length: TAIL + 1 }, (_, i) => 100 * tailOf(load, choices, i));
-      return published(`published-${choices}`, label, "line", points(tail));
+      return publishedSeries(`published-${choices}`, label, "line", points(tail));
     };
     const whole = load < 1 && state.whole && world.settings.parameters["speed"] === "100%";
     const passed = world.time - state.since;
@@ -289,7 +289,7 @@ export const queueLengths = defineMetric<Queues>({
         x: axis("requests at a server, at least", { from: 0, to: TAIL }),
         y: axis("share of servers, over time", { unit: "%", from: 0, to: 100 }),
         series: [
-          measured(
+          measuredSeries(
             "measured",
             `this run, ${ALGORITHM_NAMES[algorithmIn(world)]}`,
             "points",
@@ -309,8 +309,8 @@ export const queueLengths = defineMetric<Queues>({
         x: axis("load", { unit: "%", from: 0, to: 100 }),
         y: axis("× service", { from: 0, to: 20 }),
         series: [
-          published("published", "1 / (1 − load)", "line", TIME_BY_LOAD),
-          measured("measured", "this run", "points", time === null ? [] : [[100 * load, time]]),
+          publishedSeries("published", "1 / (1 − load)", "line", TIME_BY_LOAD),
+          measuredSeries("measured", "this run", "points", time === null ? [] : [[100 * load, time]]),
         ],
       },
       {
@@ -319,8 +319,8 @@ export const queueLengths = defineMetric<Queues>({
         x: axis("server", { from: 0, to: names.length - 1, names }),
         y: axis("requests", { from: 0 }),
         series: [
-          measured("now", "now", "bars", points(now)),
-          measured("mean", "mean", "points", passed <= 0 ? [] : points(means)),
+          measuredSeries("now", "now", "bars", points(now)),
+          measuredSeries("mean", "mean", "points", passed <= 0 ? [] : points(means)),
         ],
       },
     ];

@@ -1,7 +1,7 @@
 /** How long the queues were when: the longest, and the average of all servers. */
 import {
   axis,
-  measured,
+  measuredSeries,
   MILLISECOND,
   SECOND,
   type Micros,
@@ -43,8 +43,8 @@ export const queueHistory: VisualMetric<readonly Sample[]> = {
         x: axis("time", { unit: "s" }),
         y: axis("requests", { from: 0 }),
         series: [
-          measured("longest", "longest", "steps", over("longest")),
-          measured("average", "average", "steps", over("average")),
+          measuredSeries("longest", "longest", "steps", over("longest")),
+          measuredSeries("average", "average", "steps", over("average")),
         ],
       },
     ];

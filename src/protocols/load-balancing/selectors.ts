@@ -1,7 +1,7 @@
 /** What onlookers (judges, meters, set-ups) may see of the balancer and its servers. */
 import {
-  lengthOf,
-  nodesOf,
+  outstandingRequests,
+  nodeSelectors,
   type NodeId,
   type NodeState,
   type QueueContext,
@@ -9,8 +9,8 @@ import {
 } from "#sdk";
 import { BALANCER, SERVER, type BalancerContext } from "./state.ts";
 
-const balancers = nodesOf<BalancerContext>(BALANCER);
-const servers = nodesOf<QueueContext>(SERVER);
+const balancers = nodeSelectors<BalancerContext>(BALANCER);
+const servers = nodeSelectors<QueueContext>(SERVER);
 
 /** The node that balances. */
 export const balancerIn = balancers.one;
@@ -31,7 +31,7 @@ export const queueOf = servers.memoryOf;
 /** How many requests are at a server now, waiting or in service; none while it is down. */
 export function queueAt(node: NodeState): number {
   const context = queueOf(node);
-  return context === null ? 0 : lengthOf(context);
+  return context === null ? 0 : outstandingRequests(context);
 }
 
 /** Whether nothing of this kind is between two nodes. */

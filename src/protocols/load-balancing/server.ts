@@ -1,5 +1,5 @@
 /** A server behind the balancer: one worker, and a speed that the lesson's knob takes from one of them. */
-import { queueNode, type NodeId, type QueueConfig, type QueueContext } from "#sdk";
+import { defineQueueServer, type NodeId, type QueueConfig, type QueueContext } from "#sdk";
 
 export interface ServerConfig extends QueueConfig {
   /** The server that the knob slows down. */
@@ -14,4 +14,4 @@ export function speedOf({ id, config, parameters }: QueueContext): number {
 }
 
 /** A server. `config` of its node is {@link ServerConfig}. */
-export const serverNode = queueNode(speedOf);
+export const serverNode = defineQueueServer(speedOf);

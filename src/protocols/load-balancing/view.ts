@@ -1,12 +1,12 @@
 /** How the clients, the balancer, its servers and what goes between them show. */
 import {
   inMemory,
-  legendOf,
-  lengthOf,
-  messageView,
+  createLegend,
+  outstandingRequests,
+  createMessageRenderer,
   plural,
   queueView,
-  rendererOf,
+  createRenderer,
   type Cell,
   type Job,
   type MessageStyles,
@@ -44,7 +44,7 @@ const messages: MessageStyles<BalancerMessage> = {
   Probe: { glyph: "ring", tone: "plain", label: "Probe", legend: "Probe" },
   Alive: { glyph: "ring", tone: "follower", label: "Alive", legend: "Alive" },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 // ── The balancer ──────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -53,7 +53,7 @@ const balancer = {
   refusing: { role: "balancer", tone: "candidate", shape: "hexagon" },
 } satisfies Record<string, StateStyle>;
 
-const balancerRenderer = rendererOf<BalancerContext>({
+const balancerRenderer = createRenderer<BalancerContext>({
   stateStyles: balancer,
   logEvents,
   help,
@@ -125,7 +125,7 @@ const idle: StateStyle = {
   legend: "server, idle",
 };
 
-const serverRenderer = rendererOf<QueueContext, Pick<QueueContext, "start">>({
+const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>({
   stateStyles: { busy, idle },
   logEvents,
   help,
@@ -134,8 +134,8 @@ const serverRenderer = rendererOf<QueueContext, Pick<QueueContext, "start">>({
     const { queue, served } = server;
     const speed = speedOf(server);
     return {
-      ...(lengthOf(server) < LONG ? {} : { tone: overloaded.tone }),
-      ...queueView.queueDress(server, speed),
+      ...(outstandingRequests(server) < LONG ? {} : { tone: overloaded.tone }),
+      ...queueView.queueDecorations(server, speed),
       cells: [
         ...served.flatMap((job) => (job ? [jobCell(job, true)] : [])),
         ...waitingCells(queue.map((job) => jobCell(job, false))),
@@ -147,7 +147,7 @@ const serverRenderer = rendererOf<QueueContext, Pick<QueueContext, "start">>({
       ]),
     };
   },
-  down: ({ start = 0 }) => ({ fields: queueView.startsField(start) }),
+  down: ({ start = 0 }) => ({ fields: queueView.bootCountField(start) }),
 });
 
 function jobCell({ id, attempt }: Job, inService: boolean): Cell {
@@ -166,7 +166,7 @@ const clientPool = {
   quiet: { role: "clients", tone: "plain", shape: "rounded" },
 } satisfies Record<string, StateStyle>;
 
-const clientPoolRenderer = rendererOf<ClientPoolContext, Pick<ClientPoolContext, "op">>({
+const clientPoolRenderer = createRenderer<ClientPoolContext, Pick<ClientPoolContext, "op">>({
   stateStyles: clientPool,
   logEvents,
   help,
@@ -175,11 +175,11 @@ const clientPoolRenderer = rendererOf<ClientPoolContext, Pick<ClientPoolContext,
     tone: "client",
     caption: plural(waiting.length, "{n} waits", "{n} wait"),
     fields: [
-      ...queueView.requestsField(op),
+      ...queueView.requestCountField(op),
       ...inMemory({ waiting: waiting.length, answered, refused, gone }),
     ],
   }),
-  down: ({ op = 0 }) => ({ fields: queueView.requestsField(op) }),
+  down: ({ op = 0 }) => ({ fields: queueView.requestCountField(op) }),
 });
 
 export const balancingRenderers: Readonly<Record<string, NodeRenderer>> = {
@@ -190,9 +190,9 @@ export const balancingRenderers: Readonly<Record<string, NodeRenderer>> = {
 
 const { Request: request, ...others } = messages;
 
-export const balancingLegend = legendOf([balancer, { busy, overloaded, idle }, clientPool], {
+export const balancingLegend = createLegend([balancer, { busy, overloaded, idle }, clientPool], {
   request,
-  again: queueView.furtherAttempt("Request, dispatched again"),
+  again: queueView.retryStyle("Request, dispatched again"),
   ...others,
 });
 

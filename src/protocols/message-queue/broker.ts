@@ -7,7 +7,7 @@
  * This variant receives as Amazon SQS does (long polling, a receipt handle for each receive, `maxReceiveCount`) and is bounded as RabbitMQ
  * is (`max-length` with `reject-publish`). Everything is on disk before it is answered; only the requests that wait are in memory.
  */
-import { listProtocol, type Received, type Started } from "#sdk";
+import { listProtocol, type Received, type BootEvent } from "#sdk";
 import type {
   ConsumerAck,
   PublisherAck,
@@ -109,7 +109,7 @@ export const brokerNode = builder.machine({
   id: "broker",
   context: ({ input }) => state.initialContext(input),
   // What it has written before tells a restart from the first start.
-  entry: log("woke", (broker, { input }: Started) =>
+  entry: log("woke", (broker, { input }: BootEvent) =>
     Object.keys(input.disk).length === 0 ? null : sizes(broker),
   ),
   initial: "serving",

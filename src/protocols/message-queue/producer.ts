@@ -7,9 +7,9 @@ import {
   between,
   drawAgain,
   happens,
-  lastOp,
+  lastOpNumber,
   listProtocol,
-  MAX_WAITING,
+  MAX_QUEUED_OPERATIONS,
   type ManualRequest,
   type Micros,
   type NodeEvent,
@@ -106,7 +106,7 @@ const logData = ({ job, attempts, refusals }: ProducerContext) => ({
 const busy = {
   command: {
     actions: assign(({ waiting }, { operation }: ManualRequest) => ({
-      waiting: [...waiting, operation].slice(0, MAX_WAITING),
+      waiting: [...waiting, operation].slice(0, MAX_QUEUED_OPERATIONS),
     })),
   },
   // Also while it is held back: a copy may have been taken before the queue was full.
@@ -124,7 +124,7 @@ export const producerNode = builder.machine({
     id: input.id,
     config: input.config as ProducerConfig,
     settings: input.settings,
-    op: lastOp(input),
+    op: lastOpNumber(input),
     job: null,
     attempts: 0,
     refusals: 0,

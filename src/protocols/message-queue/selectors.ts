@@ -1,5 +1,5 @@
 /** What onlookers (judges, meters, set-ups) may see of broker, workers and producers. */
-import { nodesOf, type NodeId, type World } from "#sdk";
+import { nodeSelectors, type NodeId, type World } from "#sdk";
 import type { QueueMessage } from "./messages.ts";
 import type { ProducerContext } from "./producer.ts";
 import type { BrokerConfig, BrokerContext, BrokerDisk, Poll, StoredMessage } from "./state.ts";
@@ -10,9 +10,9 @@ export const BROKER = "broker";
 export const WORKER = "worker";
 export const PRODUCER = "client";
 
-const brokers = nodesOf<BrokerContext>(BROKER);
-const workers = nodesOf<WorkerContext>(WORKER);
-const producers = nodesOf<ProducerContext>(PRODUCER);
+const brokers = nodeSelectors<BrokerContext>(BROKER);
+const workers = nodeSelectors<WorkerContext>(WORKER);
+const producers = nodeSelectors<ProducerContext>(PRODUCER);
 
 const NOTHING: readonly StoredMessage[] = [];
 

@@ -1,11 +1,11 @@
 /** How the broker, its workers and producers and what goes between them show. */
 import {
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Cell,
   type Field,
   type MessageStyles,
@@ -70,7 +70,7 @@ const messages: MessageStyles<QueueMessage> = {
     }),
   },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 // ── Jobs ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -152,7 +152,7 @@ const full: StateStyle = {
   legend: "broker with a full queue",
 };
 
-const brokerRenderer = rendererOf<BrokerContext, BrokerDisk>({
+const brokerRenderer = createRenderer<BrokerContext, BrokerDisk>({
   stateStyles: broker,
   logEvents,
   help,
@@ -202,7 +202,7 @@ const worker = {
   },
 } satisfies Record<string, StateStyle>;
 
-const workerRenderer = rendererOf<WorkerContext>({
+const workerRenderer = createRenderer<WorkerContext>({
   stateStyles: worker,
   logEvents,
   help,
@@ -245,7 +245,7 @@ const producer = {
   "held back": { ...thinking, tone: "candidate", ring: "backoff" },
 } satisfies Record<string, StateStyle>;
 
-const producerRenderer = rendererOf<ProducerContext, Pick<ProducerContext, "op">>({
+const producerRenderer = createRenderer<ProducerContext, Pick<ProducerContext, "op">>({
   stateStyles: producer,
   logEvents,
   help,
@@ -289,4 +289,4 @@ export const queueRenderers: Readonly<Record<string, NodeRenderer>> = {
   [WORKER]: workerRenderer,
 };
 
-export const queueLegend = legendOf([broker, { full }, producer, worker], messages);
+export const queueLegend = createLegend([broker, { full }, producer, worker], messages);

@@ -1,10 +1,10 @@
 /** What each defence guarantees. Each promise is about one node and its own clock, so none assumes anything of the network. */
 import {
-  causeOf,
+  firstEventId,
   defineChecks,
   formatSpan,
   HOLDS,
-  nodesOf,
+  nodeSelectors,
   outOfModel,
   violated,
   type QueueContext,
@@ -14,8 +14,8 @@ import { limitOf, PAGE_THREADS, timeoutOf } from "./settings.ts";
 import { pagesIn, type Shop } from "./shop.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
-const shops = nodesOf<Shop>("client");
-const services = nodesOf<QueueContext>("service");
+const shops = nodeSelectors<Shop>("client");
+const services = nodeSelectors<QueueContext>("service");
 
 export const checkoutSurvives = defineInvariant<null>({
   id: "checkout-survives",
@@ -82,7 +82,7 @@ export const boundedBacklog = defineInvariant<null>({
   start: () => null,
   step(_, step) {
     const now = services.memoryOf(step.node);
-    const before = services.memoryBefore(step);
+    const before = services.contextBefore(step);
     // A limit that has just been lowered only stops the growth.
     if (!now || !before || now.queue.length <= Math.max(before.queue.length, limitOf(now)))
       return null;
@@ -90,7 +90,7 @@ export const boundedBacklog = defineInvariant<null>({
       eli5: `${now.queue.length} slips lie at ${now.id}, and nobody says “no”.`,
       expert: `${now.queue.length} requests wait at ${now.id}, more than ${limitOf(now)}, and it rejects none.`,
       nodes: [now.id],
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });
@@ -104,7 +104,7 @@ export const freshBeforeExpired = defineInvariant<null>({
   step(_, step) {
     const now = services.memoryOf(step.node);
     const begun = now?.served[0];
-    if (!now || begun?.queued === undefined || begun === services.memoryBefore(step)?.served[0])
+    if (!now || begun?.queued === undefined || begun === services.contextBefore(step)?.served[0])
       return null;
     const older = (now.queue.at(-1)?.queued ?? 0) - begun.queued;
     if (older <= timeoutOf(now)) return null;
@@ -112,7 +112,7 @@ export const freshBeforeExpired = defineInvariant<null>({
       eli5: `${now.id} picks up the slip of a guest who has left. A newer one must wait.`,
       expert: `${now.id} begins a request that has waited for longer than the timeout. One that came ${formatSpan(older)} later must wait.`,
       nodes: [now.id],
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });

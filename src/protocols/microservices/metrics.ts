@@ -2,10 +2,10 @@
 import {
   axis,
   defineChecks,
-  measured,
-  published,
+  measuredSeries,
+  publishedSeries,
   SECOND,
-  share,
+  percentValue,
   type Micros,
   type TableRow,
   type World,
@@ -34,8 +34,8 @@ export const outcomes = defineMetric<typeof NONE>({
     },
   },
   read: ({ paid, order, recommendations, bestsellers, page }) => [
-    share("paid", "orders completed", paid, paid + order),
-    share("fallback", "pages with fallback", bestsellers, recommendations + bestsellers + page),
+    percentValue("paid", "orders completed", paid, paid + order),
+    percentValue("fallback", "pages with fallback", bestsellers, recommendations + bestsellers + page),
   ],
   figure: ({ paid, order, recommendations, bestsellers, page }) => ({
     type: "table",
@@ -91,9 +91,9 @@ export const goodput = defineMetric<Spans>({
       ([end, { paid, all }]) => [Number(end), Math.round((100 * paid) / all)] as const,
     );
     const computed = expected(world);
-    const series = [measured("run", "this run", "line", points)];
+    const series = [measuredSeries("run", "this run", "line", points)];
     const level = points.flatMap(([end]) => (computed === null ? [] : [[end, computed] as const]));
-    if (computed !== null) series.push(published("theory", "computed", "line", level));
+    if (computed !== null) series.push(publishedSeries("theory", "computed", "line", level));
     const x = axis("seconds", { from: 0 });
     const y = axis("of the orders", { unit: "%", from: 0, to: 100 });
     return [{ id: "in-time", title: "Orders completed in time", x, y, series }];

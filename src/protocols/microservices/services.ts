@@ -1,9 +1,9 @@
 /** Stock, payment and recommendations: each is one worker behind a queue (`request-queue.ts`), which rules and knobs manage. */
 import {
   MILLISECOND,
-  queueNode,
+  defineQueueServer,
   ruleOn,
-  type Discipline,
+  type QueueDiscipline,
   type QueueContext,
   type Rejected,
   type Request,
@@ -31,12 +31,12 @@ export const speedOf = ({ id, parameters }: QueueContext): number =>
   id === "recs" && parameters["recs"] === "slow" ? 0.01 : 1;
 
 /** How every service manages its queue under these settings. */
-export const disciplineOf = (settings: Settings): Discipline => ({
+export const disciplineOf = (settings: Settings): QueueDiscipline => ({
   newestFirst: ruleOn(settings, NEWEST_FIRST),
   limit: ruleOn(settings, SHED_LOAD) ? limitOf(settings) : Infinity,
   maxWait: settings.parameters["expired"] === "drop" ? timeoutOf(settings) : Infinity,
 });
 
-export const service = queueNode(speedOf, ({ parameters, rules = {} }) =>
+export const service = defineQueueServer(speedOf, ({ parameters, rules = {} }) =>
   disciplineOf({ parameters, rules }),
 );

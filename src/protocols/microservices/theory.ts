@@ -1,5 +1,5 @@
 /** What queueing theory expects of one overloaded worker (M/M/1) in the long run. */
-import type { Discipline } from "#sdk";
+import type { QueueDiscipline } from "#sdk";
 
 /**
  * Newest first: a request waits for the one in service and for all that come before its turn. Their number is a random walk from 1. The number
@@ -34,7 +34,7 @@ function newestFirstInTime(load: number, timeout: number): number {
 export function inTime(
   load: number,
   timeout: number,
-  { newestFirst, limit, maxWait }: Discipline,
+  { newestFirst, limit, maxWait }: QueueDiscipline,
 ): number | null {
   if (load <= 1 || maxWait < Infinity) return null;
   if (newestFirst) return limit === Infinity ? newestFirstInTime(load, timeout) : null;

@@ -1,14 +1,14 @@
 /** How the shop, its services, the bus and their messages show. */
 import {
   inMemory,
-  legendOf,
-  messageView,
-  queueDress,
+  createLegend,
+  createMessageRenderer,
+  queueDecorations,
   queueFields,
-  rendererOf,
-  requestsField,
+  createRenderer,
+  requestCountField,
   shortId,
-  startsField,
+  bootCountField,
   type Cell,
   type MessageStyles,
   type QueueContext,
@@ -33,7 +33,7 @@ const messages: MessageStyles<ShopMessage> = {
   Response: { glyph: "circle", tone: "leader", label: "ok", legend: "answer" },
   Rejected: { glyph: "cross", tone: "traitor", label: "rejected", legend: "rejected: queue full" },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 const shopStyles = {
   accepting: { role: "shop", tone: "client", shape: "rounded", legend: "shop" },
@@ -65,7 +65,7 @@ function cellsOf({ served: [job], queue }: QueueContext): Cell[] {
 }
 
 export const renderers = {
-  client: rendererOf<Shop, Pick<Shop, "op">>({
+  client: createRenderer<Shop, Pick<Shop, "op">>({
     stateStyles: shopStyles,
     logEvents,
     message,
@@ -74,17 +74,17 @@ export const renderers = {
       const [busy, threads, pages] = [shop.tasks.length, threadsOf(shop), pagesIn(shop)];
       return {
         caption: threads === Infinity ? `${busy} under way` : `${busy} of ${threads} threads`,
-        fields: [...requestsField(shop.op), ...inMemory({ orders: busy - pages, pages })],
+        fields: [...requestCountField(shop.op), ...inMemory({ orders: busy - pages, pages })],
       };
     },
-    down: ({ op = 0 }) => ({ fields: requestsField(op) }),
+    down: ({ op = 0 }) => ({ fields: requestCountField(op) }),
   }),
-  service: rendererOf<QueueContext, Pick<QueueContext, "start">>({
+  service: createRenderer<QueueContext, Pick<QueueContext, "start">>({
     stateStyles: serviceStyles,
     logEvents,
     message,
     view: (server) => ({
-      ...queueDress(server, speedOf(server)),
+      ...queueDecorations(server, speedOf(server)),
       cells: cellsOf(server),
       fields: queueFields(server, speedOf(server), [
         "waiting",
@@ -92,9 +92,9 @@ export const renderers = {
         "Its queue. A crash empties it.",
       ]),
     }),
-    down: ({ start = 0 }) => ({ fields: startsField(start) }),
+    down: ({ start = 0 }) => ({ fields: bootCountField(start) }),
   }),
-  bus: rendererOf<Bus>({
+  bus: createRenderer<Bus>({
     stateStyles: busStyles,
     logEvents,
     message,
@@ -104,7 +104,7 @@ export const renderers = {
   }),
 };
 
-export const legend = legendOf([shopStyles, serviceStyles, busStyles], {
+export const legend = createLegend([shopStyles, serviceStyles, busStyles], {
   page: { ...messages.Request, tone: "candidate", legend: "call for a page" },
   ...messages,
 });

@@ -1,13 +1,13 @@
 /** The copies become equal, and no write disappears unseen. */
 import {
   assuming,
-  causeOf,
+  firstEventId,
   convergence,
   defineChecks,
   disksSurvive,
   formatValue,
   hasSeen,
-  nodesOf,
+  nodeSelectors,
   SECOND,
   violated,
 } from "#sdk";
@@ -15,7 +15,7 @@ import { invariantInfo, lost, type logEvents } from "./text.ts";
 import { LEADER, rowsIn, type Leader } from "./leader.ts";
 import { byTimestamp, dropped, EMPTY, rowAt, type Row } from "./rows.ts";
 
-export const leaders = nodesOf<Leader>(LEADER);
+export const leaders = nodeSelectors<Leader>(LEADER);
 
 /** A write that is gone although no write that is kept had seen it. */
 const unseen = (all: Row, kept: Row) =>
@@ -35,7 +35,7 @@ const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
     },
   },
   step(_, step) {
-    const [before, after] = [leaders.memoryBefore(step), leaders.memoryOf(step.node)];
+    const [before, after] = [leaders.contextBefore(step), leaders.memoryOf(step.node)];
     const delivery = step.events.find((event) => event.type === "deliver");
     if (!before || !after || !delivery || before.received === after.received) return null;
     for (const [key, arriving] of Object.entries(rowsIn(delivery.data.message))) {
@@ -43,7 +43,7 @@ const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
       const gone = unseen([...rowAt(before.table, key), ...arriving], kept);
       if (!gone) continue;
       const nodes = [...new Set([after.id, gone.tag.by, kept[0]!.tag.by])];
-      return violated({ ...lost(after.id, key, gone, kept[0]!), nodes, events: [causeOf(step)] });
+      return violated({ ...lost(after.id, key, gone, kept[0]!), nodes, events: [firstEventId(step)] });
     }
     return null;
   },

@@ -6,7 +6,7 @@ import {
   between,
   protocol,
   SECOND,
-  seenBy,
+  causalContext,
   type ClientReply,
   type ClientRequest,
   type Message,
@@ -107,7 +107,7 @@ function accept(node: LeaderNode, key: string, value: unknown): void {
   const own = rowAt(leader.table, key);
   const count = leader.count + 1;
   const tag = { counter: count, by: leader.id };
-  const write = { value, tag, vector: seenBy(own), at: node.now };
+  const write = { value, tag, vector: causalContext(own), at: node.now };
   const row = byTimestamp(leader) ? reconcile(leader, own, [write]) : [write];
   node.assign({ table: withRow(leader.table, key, row), count });
   node.log("written", { key, write, kept: row[0]! });
@@ -166,7 +166,7 @@ const pull = action((node, changes: ReceivedMessage<"Changes">) => {
 const sendMissed = action((node, { after }: ReceivedMessage<"Pull">) => {
   const { id, table, count } = node.context;
   const all = table.flatMap((page) => Object.entries(page));
-  const rows = Object.fromEntries(all.filter(([, row]) => (seenBy(row)[id] ?? 0) > after));
+  const rows = Object.fromEntries(all.filter(([, row]) => (causalContext(row)[id] ?? 0) > after));
   node.reply({ type: "Changes", after, upTo: count, rows });
 });
 

@@ -4,13 +4,13 @@ import {
   defineChecks,
   formatValue,
   hasSeen,
-  longestOf,
-  measured,
+  maxLatency,
+  measuredSeries,
   metricValue,
-  picture,
-  published,
+  figureMetric,
+  publishedSeries,
   SECOND,
-  seenBy,
+  causalContext,
   type Micros,
   type TableRow,
   type World,
@@ -38,7 +38,7 @@ const delays = (world: World) =>
   leaders
     .all(world)
     .slice(1)
-    .map((_, i) => longestOf(world.network.link(0, i + 1)!.conditions.latency));
+    .map((_, i) => maxLatency(world.network.link(0, i + 1)!.conditions.latency));
 
 const resetWindow = (world: World, pairs: number) => ({
   from: world.time + Math.max(...delays(world)),
@@ -102,8 +102,8 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
     if (world.settings.parameters["load"] !== "on") return [];
     const curve = Array.from({ length: 100 }, (_, i) => [i + 1, computed(world, i + 1)] as const);
     const series = [
-      published("formula", "computed", "line", curve),
-      measured("rate", "measured", "points", rate === null ? [] : [[n, rate]]),
+      publishedSeries("formula", "computed", "line", curve),
+      measuredSeries("rate", "measured", "points", rate === null ? [] : [[n, rate]]),
     ];
     const [x, y] = [axis("leaders", { from: 0, to: 100 }), axis("conflicts a second", { from: 0 })];
     return [{ id: "growth", title: "Conflicts as leaders are added", x, y, series }];
@@ -111,7 +111,7 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
 });
 
 /** Each leader's versions of x and those on their way, by what decides between them. */
-const versions = picture("versions", (world) => {
+const versions = figureMetric("versions", (world) => {
   const names = leaders.names(world);
   if (names.length > 3) return null;
   const stamps = byTimestamp(world.settings);
@@ -121,7 +121,7 @@ const versions = picture("versions", (world) => {
       { text: formatValue(write.value), epoch: leaderIndex(write.tag.by) + 1 },
       ...(stamps
         ? [{ text: `${(write.at / SECOND).toFixed(2)} s` }]
-        : names.map((id) => ({ text: String(seenBy([write])[id] ?? 0) }))),
+        : names.map((id) => ({ text: String(causalContext([write])[id] ?? 0) }))),
     ],
   });
   const stored = leaders

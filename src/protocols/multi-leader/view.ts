@@ -4,11 +4,11 @@ import {
   clientStyle,
   formatValue,
   formatVector,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
-  seenBy,
+  createRenderer,
+  causalContext,
   type Cell,
   type MessageStyles,
   type StateStyle,
@@ -38,7 +38,7 @@ const messages: MessageStyles<LeaderMessage> = {
   },
   Pull: { glyph: "square", tone: "follower", legend: "asks for missed rows", label: "missed some" },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 const stateStyles = {
   clear: { role: "leader", tone: "leader", shape: "hexagon", legend: "leader" },
@@ -55,14 +55,14 @@ function shown({ table = EMPTY, count = 0 }: Partial<Stored>) {
     title: `written at ${write.tag.by}`,
   }));
   const vectors = writes.map(
-    ({ text, write }) => [text, formatVector(seenBy([write])), help.vector] as const,
+    ({ text, write }) => [text, formatVector(causalContext([write])), help.vector] as const,
   );
   return { cells, fields: onDisk({ writes: count }, ...vectors) };
 }
 
 export const renderers = {
   client: clientRenderer(message),
-  [LEADER]: rendererOf<Leader, Stored>({
+  [LEADER]: createRenderer<Leader, Stored>({
     stateStyles,
     logEvents,
     help,
@@ -77,4 +77,4 @@ export const renderers = {
   }),
 };
 
-export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);
+export const legend = createLegend([stateStyles, { clientLook: clientStyle }], messages);

@@ -1,5 +1,5 @@
 /** A server's log of slots, and the state machine that applies the chosen ones in order (Lamport 2001, §3). */
-import type { DrillCommand, NodeId, Operation } from "#sdk";
+import type { CrashExperimentCommand, NodeId, Operation } from "#sdk";
 
 /** The value of a slot. Only a client's request changes the store. */
 export interface Command {
@@ -11,7 +11,7 @@ export interface Command {
     readonly op: number;
     readonly operation: Operation;
   };
-  readonly drill?: DrillCommand;
+  readonly drill?: CrashExperimentCommand;
 }
 
 export const NO_OP: Command = { id: "no-op", label: "no-op" };

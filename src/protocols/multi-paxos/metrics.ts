@@ -2,10 +2,10 @@
 import {
   axis,
   defineChecks,
-  drillMetric,
-  measured,
+  crashExperimentMetric,
+  measuredSeries,
   metricValue,
-  picture,
+  figureMetric,
   SECOND,
   type TableCell,
 } from "#sdk";
@@ -25,7 +25,7 @@ function cellAt(log: Log, slot: number): TableCell | null {
   return entry.chosen ? { text, epoch } : { text: `${text} (${epoch})`, epoch, state: "open" };
 }
 
-const logs = picture("logs", (world) => {
+const logs = figureMetric("logs", (world) => {
   const all = servers.all(world).map((node) => ({
     node,
     log: servers.knownTo(node).log ?? EMPTY_LOG,
@@ -97,8 +97,8 @@ export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
   plots({ points, now }) {
     const curve = (i: 1 | 2) => [...points, now].map((point) => [point[0], point[i]] as const);
     const series = [
-      { ...measured("chosen", "highest chosen", "steps", curve(1)), tone: "leader" },
-      { ...measured("applied", "applied", "steps", curve(2)), tone: "follower" },
+      { ...measuredSeries("chosen", "highest chosen", "steps", curve(1)), tone: "leader" },
+      { ...measuredSeries("applied", "applied", "steps", curve(2)), tone: "follower" },
     ] as const;
     const [x, y] = [axis("time", { unit: "s" }), axis("slot", { from: 0 })];
     return [{ id: "progress", title: "Chosen and applied", x, y, series }];
@@ -106,7 +106,7 @@ export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
 });
 
 /** The first accept must miss all servers of the next phase 1 quorum, and the second must not. */
-export const crashExperiment = drillMetric("Multi-Paxos", (loss, { settings }) => {
+export const crashExperiment = crashExperimentMetric("Multi-Paxos", (loss, { settings }) => {
   const missed = loss ** phase1Quorum(settings);
   return missed * (1 - missed);
 });

@@ -2,7 +2,7 @@
  * Multi-Paxos as in Lamport 2001, §3: one instance of Paxos for each slot of a log. Every server is acceptor and learner. One that hears
  * no leader runs phase 1 for all open slots at once. From then on a command costs phase 2 only, and many slots are under way together.
  */
-import { between, inDrill, MILLISECOND, protocol, RESTART_DELAY, SECOND } from "#sdk";
+import { between, isCrashExperimentOn, MILLISECOND, protocol, RESTART_DELAY, SECOND } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { lastSlot } from "./log.ts";
 import type { ReceivedMessage, MultiPaxosMessage } from "./messages.ts";
@@ -43,7 +43,7 @@ const { machine, action, restartTimer } = protocol<MultiPaxosMessage, typeof log
     "has load": (server) => jobRate(server) > 0,
     "has no load": (server) => jobRate(server) === 0,
     "drill is due": (server) =>
-      inDrill(server) &&
+      isCrashExperimentOn(server) &&
       server.proposals.length === 0 &&
       server.heard.length === server.peers.length,
   },

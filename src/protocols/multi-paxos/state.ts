@@ -2,7 +2,7 @@
 import {
   majority,
   MILLISECOND,
-  nodesOf,
+  nodeSelectors,
   ruleOn,
   type Micros,
   type NodeId,
@@ -48,7 +48,7 @@ export interface Server extends Stored, Settings {
 /** A server's memory when it neither leads nor wants to. */
 export const FOLLOWING = { heard: [], reported: [], proposals: [] };
 
-export const servers = nodesOf<Server, Partial<Stored>>("server");
+export const servers = nodeSelectors<Server, Partial<Stored>>("server");
 
 /** How many acceptors choose a value. */
 export function phase2Quorum({ parameters }: Settings): number {

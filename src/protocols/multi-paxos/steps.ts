@@ -1,5 +1,5 @@
 /** What a server does as acceptor, as learner and as leader. */
-import { describeOperation, inDrill, nextBallot, ruleOn, type ProtocolNode } from "#sdk";
+import { describeOperation, isCrashExperimentOn, nextBallot, ruleOn, type ProtocolNode } from "#sdk";
 import type { logEvents } from "./text.ts";
 import {
   applyChosen,
@@ -54,7 +54,7 @@ function store(node: PaxosNode, slot: number, command: Command): void {
 export function answerHeartbeat(node: PaxosNode, heartbeat: ReceivedMessage<"Heartbeat">): void {
   follow(node, heartbeat);
   const { applied } = node.context.log.machine;
-  if (applied < heartbeat.applied || inDrill(node.context))
+  if (applied < heartbeat.applied || isCrashExperimentOn(node.context))
     node.reply({ type: "Progress", ballot: heartbeat.ballot, applied });
 }
 

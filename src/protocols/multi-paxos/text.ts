@@ -1,7 +1,7 @@
 /** The text that this protocol shows to learners. */
 import {
-  drillLogEvents,
-  drillParameter,
+  crashExperimentLogEvents,
+  crashExperimentParameter,
   workloadParameter,
   type LogEvents,
   type Parameter,
@@ -25,7 +25,7 @@ type OfCommand = OfSlot & { readonly command: string };
 export type Acceptance = OfCommand & OfBallot & { readonly id: string };
 
 export const logEvents = {
-  ...drillLogEvents,
+  ...crashExperimentLogEvents,
   preparing: (node, { ballot, first }: OfBallot & { first: number }) => ({
     eli5: `${node} wants to be head cook, and asks what the others have written.`,
     expert: `${node} starts phase 1 with ballot ${ballot}, for all slots from ${first} on.`,
@@ -167,6 +167,6 @@ export const parameters: readonly Parameter[] = [
       { value: "1000", label: "1,000", costly: true },
     ],
   },
-  drillParameter,
+  crashExperimentParameter,
   workloadParameter,
 ];

@@ -4,12 +4,12 @@ import {
   clientStyle,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
-  stoppedLook,
+  createRenderer,
+  stoppedStyle,
   type Cell,
   type MessageStyles,
   type StateStyle,
@@ -77,7 +77,7 @@ const stateStyles = {
   leader: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
   follower: { role: "follower", tone: "follower", shape: "circle", ring, legend: "follower" },
   candidate: { role: "candidate", tone: "candidate", shape: "dashed", ring, legend: "in phase 1" },
-  stopped: stoppedLook,
+  stopped: stoppedStyle,
 } satisfies Record<string, StateStyle>;
 
 function cellOf(entry: Entry | null, slot: number): Cell {
@@ -106,11 +106,11 @@ function captionOf(server: Server, stateName: string): string | null {
   return blocked > 0 ? plural(blocked, "{n} chosen slot waits", "{n} chosen slots wait") : null;
 }
 
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 export const renderers = {
   client: clientRenderer(message),
-  server: rendererOf<Server, Stored>({
+  server: createRenderer<Server, Stored>({
     stateStyles,
     logEvents,
     help,
@@ -129,4 +129,4 @@ export const renderers = {
   }),
 };
 
-export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);
+export const legend = createLegend([stateStyles, { clientLook: clientStyle }], messages);

@@ -52,7 +52,7 @@ function startOver({ coin }: AttackerContext) {
   return { coin: coin + 1, secret: [], delivered: null };
 }
 
-const { machine, assign, learnSettings, log, persist, restart, sendEach } = listProtocol<
+const { machine, assign, applySettings, log, persist, restart, sendEach } = listProtocol<
   AttackerContext,
   typeof logEvents,
   NakamotoMessage
@@ -134,8 +134,8 @@ export const attackerNode = machine({
       always: { guard: "no hash power", target: "watching", actions: assign(startOver) },
       on: {
         settings: [
-          { guard: "another rate", actions: [...learnSettings(), restart("mining")] },
-          { actions: learnSettings() },
+          { guard: "another rate", actions: [...applySettings(), restart("mining")] },
+          { actions: applySettings() },
         ],
       },
       after: {

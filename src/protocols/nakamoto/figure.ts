@@ -2,7 +2,7 @@
 import {
   contextOf,
   defineChecks,
-  nodesOf,
+  nodeSelectors,
   plural,
   type NodeId,
   type TreeBlock,
@@ -17,7 +17,7 @@ import type { PeerContext } from "./peer.ts";
 import { colorOf, markOf } from "./view.ts";
 import { ATTACKER, chainIn, shops } from "./selectors.ts";
 
-const attackers = nodesOf<AttackerContext>(ATTACKER);
+const attackers = nodeSelectors<AttackerContext>(ATTACKER);
 
 /** More than any screen has room for. */
 const KEPT = 64;

@@ -4,7 +4,7 @@
  * by the exact odds and with every fork of the honest counted as a loss; elsewhere a violation is told and stops nobody.
  */
 import {
-  causeOf,
+  firstEventId,
   defineChecks,
   HOLDS,
   outOfModel,
@@ -121,7 +121,7 @@ export const commonPrefix = defineInvariant<Synchrony>({
       return violated({
         ...verdicts.deepFork(id, other.id, depth, heightOf(chain), heightOf(other.chain), k),
         nodes: [id, other.id],
-        events: [causeOf(step)],
+        events: [firstEventId(step)],
       });
     }
     return synchrony;
@@ -174,14 +174,14 @@ export const paymentsStay = defineMonitor<Sold>({
     const synchrony = watched(state.synchrony, step, world);
     const next = synchrony === state.synchrony ? state : { ...state, synchrony };
     const shop = shops.memoryOf(step.node);
-    if (!shop || shop.chain.tip === shops.memoryBefore(step)?.chain.tip) return next;
+    if (!shop || shop.chain.tip === shops.contextBefore(step)?.chain.tip) return next;
     const lost = reversalIn(next, shop);
     if (!lost) return next;
     const result: CheckResult = {
       verdict: "violated",
       ...verdicts.reversed(lost),
       nodes: [shop.id],
-      events: [lost.event, causeOf(step)],
+      events: [lost.event, firstEventId(step)],
     };
     // Each payment is told once.
     const accepted = next.accepted.filter((sale) => sale !== lost);

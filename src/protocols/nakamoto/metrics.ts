@@ -2,11 +2,11 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
-  published,
+  publishedSeries,
   SECOND,
-  share as shareOf,
+  percentValue as shareOf,
   type MetricValue,
   type Micros,
   type Plot,
@@ -118,8 +118,8 @@ export const chainMetric = defineMetric<Growing>({
         x: axis("seconds", { from: 0, to: end }),
         y: axis("share of blocks", { unit: "%", from: 0, to: 100 }),
         series: [
-          measured("measured", "this run", "steps", within),
-          published("exponential", "Poisson process", "line", poisson),
+          measuredSeries("measured", "this run", "steps", within),
+          publishedSeries("exponential", "Poisson process", "line", poisson),
         ],
       },
     ];
@@ -210,13 +210,13 @@ const MEASURED_PROBABILITIES: Plot = {
   x: axis("confirmations", { from: 0, to: COUNTED.length }),
   y: axis("succeed", { unit: "%", from: 0, to: 100 }),
   series: [
-    published(
+    publishedSeries(
       "whitepaper",
       "white paper",
       "line",
       COUNTED.map(([z]) => [z, 100 * whitepaperProbability(COUNTED_SHARE, z)]),
     ),
-    measured(
+    measuredSeries(
       "counted",
       "measured",
       "points",
@@ -297,9 +297,9 @@ export const attackMetric = defineMetric<Attacks>({
         x: axis("confirmations z", { from: 0, to: MAX_CONFIRMATIONS }),
         y: axis("attacks that succeed", { unit: "%", from: 0, to: 100 }),
         series: [
-          measured("measured", "this run", "points", succeeded),
-          published("whitepaper", "Nakamoto 2008", "line", probabilityBy(whitepaperProbability)),
-          published("rosenfeld", "Rosenfeld 2014", "points", probabilityBy(rosenfeldProbability)),
+          measuredSeries("measured", "this run", "points", succeeded),
+          publishedSeries("whitepaper", "Nakamoto 2008", "line", probabilityBy(whitepaperProbability)),
+          publishedSeries("rosenfeld", "Rosenfeld 2014", "points", probabilityBy(rosenfeldProbability)),
         ],
       },
       ...(share === COUNTED_SHARE ? [MEASURED_PROBABILITIES] : []),

@@ -14,7 +14,7 @@ import * as peer from "./peer.ts";
 import { resultTime, honestShare, type PeerConfig, type PeerContext } from "./peer.ts";
 import type { NakamotoMessage } from "./messages.ts";
 
-const { assign, learnSettings, machine, log, restart } = listProtocol<
+const { assign, applySettings, machine, log, restart } = listProtocol<
   PeerContext,
   typeof logEvents,
   NakamotoMessage
@@ -33,7 +33,7 @@ export const minerNode = machine({
   initial: "joining",
   on: {
     // Time to the next block has no memory: it may be drawn anew at any moment.
-    settings: { actions: learnSettings({ share: ["mining"], interval: ["mining"] }) },
+    settings: { actions: applySettings({ share: ["mining"], interval: ["mining"] }) },
     ...peer.peerEvents({ blocks: [], payment: [] }),
   },
   states: {

@@ -1,5 +1,5 @@
 /** What onlookers (judges, meters, set-ups) may see of peers. Nobody among them sees all chains at once. */
-import { nodesOf, type NodeId, type NodeState, type World } from "#sdk";
+import { nodeSelectors, type NodeId, type NodeState, type World } from "#sdk";
 import type { Chain } from "./chain.ts";
 import type { PeerContext } from "./peer.ts";
 import type { ShopContext } from "./shop.ts";
@@ -8,7 +8,7 @@ export const MINER = "miner";
 export const SHOP = "shop";
 export const ATTACKER = "attacker";
 
-export const shops = nodesOf<ShopContext>(SHOP);
+export const shops = nodeSelectors<ShopContext>(SHOP);
 
 /** What a peer follows, from a state of it; null when it has none. */
 export function chainIn(state: unknown): Chain | null {

@@ -72,7 +72,7 @@ function isWaiting({ sales }: ShopContext): boolean {
   return sales.some(({ state }) => state === "unpaid");
 }
 
-const { machine, assign, persist, sendEach, log, learnSettings } = listProtocol<
+const { machine, assign, persist, sendEach, log, applySettings } = listProtocol<
   ShopContext,
   typeof logEvents,
   NakamotoMessage
@@ -115,7 +115,7 @@ export const shopNode = machine({
   }),
   initial: "joining",
   on: {
-    settings: { actions: [...learnSettings(), ...review] },
+    settings: { actions: [...applySettings(), ...review] },
     ...peer.peerEvents({ blocks: review, payment: review }),
   },
   states: {

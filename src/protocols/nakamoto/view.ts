@@ -1,11 +1,11 @@
 /** How peers and what goes between them show: the newest blocks of the chain that a peer follows, coloured by who found them. */
 import {
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Cell,
   type MessageStyles,
   type MessageView,
@@ -87,7 +87,7 @@ const messages: MessageStyles<NakamotoMessage> = {
   },
 };
 
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 // ── Chains ────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -174,7 +174,7 @@ const minerStyles = {
   joining: { role: "miner", tone: "candidate", shape: "circle", ring: "joining" },
 } satisfies Record<string, StateStyle>;
 
-const minerRenderer = rendererOf<PeerContext, PeerDisk>({
+const minerRenderer = createRenderer<PeerContext, PeerDisk>({
   stateStyles: minerStyles,
   logEvents,
   help,
@@ -199,7 +199,7 @@ const shopStyles = {
   joining: { role: "shop", tone: "plain", shape: "rounded" },
 } satisfies Record<string, StateStyle>;
 
-const shopRenderer = rendererOf<ShopContext, PeerDisk>({
+const shopRenderer = createRenderer<ShopContext, PeerDisk>({
   stateStyles: shopStyles,
   logEvents,
   help,
@@ -262,7 +262,7 @@ const attackerStyles = {
   joining: { role: "attacker", tone: "plain", shape: "diamond" },
 } satisfies Record<string, StateStyle>;
 
-const attackerRenderer = rendererOf<AttackerContext, PeerDisk>({
+const attackerRenderer = createRenderer<AttackerContext, PeerDisk>({
   stateStyles: attackerStyles,
   logEvents,
   help,
@@ -307,9 +307,9 @@ function attackCaption(context: AttackerContext): string {
 const chance = { mining: "find a block" };
 
 export const nakamotoRenderers: Readonly<Record<string, NodeRenderer>> = {
-  [MINER]: { ...minerRenderer, chance },
+  [MINER]: { ...minerRenderer, randomTimers: chance },
   [SHOP]: shopRenderer,
-  [ATTACKER]: { ...attackerRenderer, chance },
+  [ATTACKER]: { ...attackerRenderer, randomTimers: chance },
 };
 
-export const nakamotoLegend = legendOf([minerStyles, attackerStyles, shopStyles], messages);
+export const nakamotoLegend = createLegend([minerStyles, attackerStyles, shopStyles], messages);

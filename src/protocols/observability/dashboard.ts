@@ -1,8 +1,8 @@
 /** The evidence. Each figure is drawn from the collector's memory alone. */
 import {
   MILLISECOND,
-  nodesOf,
-  picture,
+  nodeSelectors,
+  figureMetric,
   SECOND,
   type Figure,
   type TableRow,
@@ -12,11 +12,11 @@ import { total, type Collector, type Trace } from "./collector.ts";
 import { FRONT, SERVICES } from "./shop.ts";
 import { isBad, formatId, type Span } from "./telemetry.ts";
 
-const collectors = nodesOf<Collector>("collector");
+const collectors = nodeSelectors<Collector>("collector");
 
 /** `down`: what stands in its place while the collector is down. */
 const panel = (id: string, draw: (ops: Collector) => Figure, down: Figure | null = null) =>
-  picture(id, (world) => {
+  figureMetric(id, (world) => {
     const ops = collectors.memoryOf(collectors.one(world));
     return ops ? draw(ops) : down;
   });

@@ -1,13 +1,13 @@
 /** What tracing promises about the spans of one order. It does not promise that they reach the collector. */
 import {
   defineChecks,
-  remember,
+  withBoundedEntry,
   violated,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type InvariantInfo,
   type NodeId,
-  type Proof,
+  type ViolationEvidence,
 } from "#sdk";
 import type { logEvents, Opened } from "./text.ts";
 import { formatId } from "./telemetry.ts";
@@ -21,11 +21,11 @@ const ORDERS = 16;
 /** A promise that compares each span with the first one of its order. */
 function comparing(
   info: InvariantInfo,
-  differs: (first: Seen, span: Seen) => Pick<Proof, "eli5" | "expert"> | false,
+  differs: (first: Seen, span: Seen) => Pick<ViolationEvidence, "eli5" | "expert"> | false,
 ) {
-  const opened = (firsts: Firsts, data: Opened, { node, id }: Happened<"log">) => {
+  const opened = (firsts: Firsts, data: Opened, { node, id }: ObservedEvent<"log">) => {
     const [first, span] = [firsts.get(data.order), { node, id, ...data }];
-    if (!first) return remember(firsts, data.order, span, ORDERS);
+    if (!first) return withBoundedEntry(firsts, data.order, span, ORDERS);
     const why = differs(first, span);
     return why ? violated({ ...why, nodes: [first.node, node], events: [first.id, id] }) : firsts;
   };

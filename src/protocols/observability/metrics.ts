@@ -2,10 +2,10 @@
 import {
   defineChecks,
   plural,
-  remember,
+  withBoundedEntry,
   ruleOn,
   type Annotation,
-  type Happened,
+  type ObservedEvent,
   type NodeId,
 } from "#sdk";
 import { verdictOn, type logEvents, type Opened } from "./text.ts";
@@ -21,10 +21,10 @@ interface Sampled extends Readonly<Record<"orders" | "some" | "whole", number>> 
 }
 const NONE: Sampled = { open: new Map(), orders: 0, some: 0, whole: 0 };
 
-function opened(counts: Sampled, span: Opened, { node }: Happened<"log">): Sampled {
+function opened(counts: Sampled, span: Opened, { node }: ObservedEvent<"log">): Sampled {
   const before = counts.open.get(span.order) ?? {};
   if (node in before) return counts;
-  const open = remember(counts.open, span.order, { ...before, [node]: span }, 6);
+  const open = withBoundedEntry(counts.open, span.order, { ...before, [node]: span }, 6);
   const spans = [...Object.values(before), span];
   if (spans.length < SERVICES.length) return { ...counts, open };
   return {

@@ -3,9 +3,9 @@ import {
   clientRenderer,
   clientStyle,
   inMemory,
-  legendOf,
-  messageView,
-  rendererOf,
+  createLegend,
+  createMessageRenderer,
+  createRenderer,
   type MessageStyles,
   type StateStyle,
 } from "#sdk";
@@ -46,7 +46,7 @@ const messages: MessageStyles<ShopMessage> = {
     varies: ({ spans }) => ({ fields: inMemory({ spans: spans.length }) }),
   },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 const service: StateStyle = {
   role: "service",
@@ -62,7 +62,7 @@ const collectorStyles = {
 export const renderers = {
   client: clientRenderer(message),
   service: {
-    ...rendererOf<Service>({
+    ...createRenderer<Service>({
       stateStyles: { idle: service, serving: service },
       logEvents,
       message,
@@ -75,9 +75,9 @@ export const renderers = {
       }),
     }),
     // The length of this timer would give a slow service away.
-    chance: { work: "finish its work" },
+    randomTimers: { work: "finish its work" },
   },
-  collector: rendererOf<Collector>({
+  collector: createRenderer<Collector>({
     stateStyles: collectorStyles,
     logEvents,
     message,
@@ -98,4 +98,4 @@ export const renderers = {
   }),
 };
 
-export const legend = legendOf([{ clientLook: clientStyle, service }, collectorStyles], messages);
+export const legend = createLegend([{ clientLook: clientStyle, service }, collectorStyles], messages);

@@ -1,5 +1,5 @@
 /** What an acceptor knows, what of it is on its disk, and the pure functions that move it. */
-import { ruleOn, type Boot, type Micros, type NodeId, type Params } from "#sdk";
+import { ruleOn, type Boot, type Micros, type NodeId, type TypedEffectParams } from "#sdk";
 import type { Ballot, Proposal, PaxosMessage } from "./messages.ts";
 
 /** An acceptor's parameters. Times are local µs. */
@@ -12,7 +12,7 @@ export interface AcceptorConfig {
 export interface Withheld {
   /** When it will be, by the monotonic clock. */
   readonly due: Micros;
-  readonly sends: Params<PaxosMessage>["sendEach"];
+  readonly sends: TypedEffectParams<PaxosMessage>["sendEach"];
 }
 
 /** What survives a crash. */

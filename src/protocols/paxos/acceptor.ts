@@ -10,7 +10,7 @@ import {
   ruleOn,
   type NodeEvent,
   type NodeId,
-  type Params,
+  type TypedEffectParams,
   type Received,
 } from "#sdk";
 import * as state from "./acceptor-state.ts";
@@ -51,7 +51,7 @@ const persist = builder.persist(state.acceptorDisk);
 
 // ── Answers ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-type Answers = Params<PaxosMessage>["sendEach"];
+type Answers = TypedEffectParams<PaxosMessage>["sendEach"];
 
 /** That it has accepted a proposal, to whom it matters. */
 const acceptedTo = (to: readonly NodeId[], { number, value }: Proposal): Answers => {

@@ -8,7 +8,7 @@ import { SECOND, type Behavior, type EffectParams, type LessonScenario } from "#
 import type { Effect } from "../../sim/behavior.ts";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { isSafe } from "./invariants.ts";
 import type { Proposal } from "./messages.ts";
 import { paxosCluster } from "./testing/cluster.ts";
@@ -51,7 +51,7 @@ function liars(value: string): LessonScenario {
 
 /** The promises that are broken at the first break of any. */
 function brokenFirst(run: Run): readonly string[] {
-  brokenInvariant(run, 5 * SECOND);
+  violatedInvariant(run, 5 * SECOND);
   return run.world.results.flatMap(({ verdict }, i) =>
     verdict === "violated" ? run.scenario.monitors[i]!.id : [],
   );
@@ -73,14 +73,14 @@ describe("what is promised is watched", () => {
     const down = ["a1", "a2", "a3"].map((acceptor) => `at 1ms crash ${acceptor}`);
     const up = ["a1", "a2", "a3"].map((acceptor) => `at 30s restart ${acceptor}`);
     const run = play(paxosCluster(), [...down, ...up]);
-    expect(brokenInvariant(run, 45 * SECOND)).toBe(null);
+    expect(violatedInvariant(run, 45 * SECOND)).toBe(null);
     expect(run.world.node("l1").stateName).toBe("learned");
   });
 
   test("progress asks for somebody who proposes", () => {
     const manual = paxosCluster({ proposing: { beginLow: 1e9, beginHigh: 1e9, again: 1e9 } });
     const gone = ["at 1s fire p1 begin", "at 1.1s crash p1", "at 1.2s restart p1"];
-    expect(brokenInvariant(play(manual, gone), 20 * SECOND)).toBe(null);
+    expect(violatedInvariant(play(manual, gone), 20 * SECOND)).toBe(null);
   });
 
   test("progress: proposers that overtake each other at once never come to an end, those that wait do", () => {
@@ -94,10 +94,10 @@ describe("what is promised is watched", () => {
           : node,
       ),
     };
-    expect(brokenInvariant(play(idle, ["rule backoff off", ...together]), 20 * SECOND)).toBe(
+    expect(violatedInvariant(play(idle, ["rule backoff off", ...together]), 20 * SECOND)).toBe(
       "progress",
     );
-    expect(brokenInvariant(play(idle, together), 20 * SECOND)).toBe(null);
+    expect(violatedInvariant(play(idle, together), 20 * SECOND)).toBe(null);
   });
 });
 

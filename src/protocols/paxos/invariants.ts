@@ -5,7 +5,7 @@
  */
 import {
   assuming,
-  causeOf,
+  firstEventId,
   defineChecks,
   disksSurvive,
   majority,
@@ -68,7 +68,7 @@ function votesAfter(votes: Votes, step: StepView, world: World): Votes {
   const acceptor = step.node!.spec.id;
   if (before.includes(acceptor)) return votes;
   const { number, value } = proposal;
-  const ballots: Ballots = { number, value, by: [...before, acceptor], event: causeOf(step) };
+  const ballots: Ballots = { number, value, by: [...before, acceptor], event: firstEventId(step) };
   const accepted = new Map(votes.accepted).set(keyOf(proposal), ballots);
   if (accepted.size > REMEMBERED) {
     const lowest = [...accepted.values()].reduce((a, b) => (b.number < a.number ? b : a));
@@ -110,7 +110,7 @@ const validity = defineInvariant<Votes>({
     return violated({
       ...verdicts.neverProposed(chosen),
       nodes: [step.node!.spec.id],
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });
@@ -131,7 +131,7 @@ const learnedOnlyIfChosen = defineInvariant<Votes>({
     const learned = learnedIn(step);
     if (!learned || isChosen(votes, learned.value)) return votes;
     const { id } = step.node!.spec;
-    return violated({ ...verdicts.notChosen(id, learned), nodes: [id], events: [causeOf(step)] });
+    return violated({ ...verdicts.notChosen(id, learned), nodes: [id], events: [firstEventId(step)] });
   },
 });
 
@@ -170,7 +170,7 @@ const progress = defineInvariant<Progress>({
     return violated({
       ...verdicts.nothingLearned(learner.id, next.since),
       nodes: [learner.id, ...atWork.map(({ spec }) => spec.id)],
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });
@@ -224,7 +224,7 @@ export const p2c = defineInvariant<Proposals>({
     const proposal = proposalIn(step);
     if (!accepts && !proposal) return state;
     const { id } = step.node!.spec;
-    const event = causeOf(step);
+    const event = firstEventId(step);
     if (accepts) accepted = new Map(accepted).set(id, withNew(accepted.get(id), accepts));
     if (proposal) issued = withNew(issued, { ...proposal, proposer: id, event });
     const acceptedLists = acceptors.names(world).map((acceptor) => accepted.get(acceptor) ?? []);

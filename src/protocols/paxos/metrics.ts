@@ -1,5 +1,5 @@
 /** What an onlooker sees who has every notebook open: who has accepted what, when it was chosen, and what that took. */
-import { defineChecks, majority, metricValue, span, type Micros, type NodeId } from "#sdk";
+import { defineChecks, majority, metricValue, durationValue, type Micros, type NodeId } from "#sdk";
 import type { PaxosMessage, Proposal } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { acceptanceIn, acceptors, learnedIn } from "./selectors.ts";
@@ -76,6 +76,6 @@ export const cost = defineMetric<Cost>({
   read: ({ rounds, messages, took }) => [
     metricValue("rounds", "rounds begun", rounds),
     metricValue("messages-to-learn", "messages until known", took === null ? null : messages),
-    span("time-to-learn", "until known", took),
+    durationValue("time-to-learn", "until known", took),
   ],
 });

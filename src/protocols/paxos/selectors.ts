@@ -1,7 +1,7 @@
 /** Paxos as an onlooker sees it: for what is checked of it, and for set-ups that begin at a present state. */
 import {
-  faultlessWhen,
-  nodesOf,
+  healthyWhen,
+  nodeSelectors,
   type Micros,
   type NodeState,
   type StepView,
@@ -16,26 +16,26 @@ export const PROPOSER = "proposer";
 export const ACCEPTOR = "acceptor";
 export const LEARNER = "learner";
 
-export const proposers = nodesOf<ProposerContext>(PROPOSER);
-export const acceptors = nodesOf<AcceptorContext>(ACCEPTOR);
-export const learners = nodesOf<LearnerContext>(LEARNER);
+export const proposers = nodeSelectors<ProposerContext>(PROPOSER);
+export const acceptors = nodeSelectors<AcceptorContext>(ACCEPTOR);
+export const learners = nodeSelectors<LearnerContext>(LEARNER);
 
 /** What an acceptor has accepted in this step; null when nothing. After a start, what its disk holds. */
 export function acceptanceIn(step: StepView): Proposal | null {
   const accepted = acceptors.memoryOf(step.node)?.accepted ?? null;
-  return accepted === acceptors.memoryBefore(step)?.accepted ? null : accepted;
+  return accepted === acceptors.contextBefore(step)?.accepted ? null : accepted;
 }
 
 /** What a proposer has begun to propose in this step; null when nothing. */
 export function proposalIn(step: StepView): Proposal | null {
   const proposal = proposers.memoryOf(step.node)?.proposal ?? null;
-  return proposal === proposers.memoryBefore(step)?.proposal ? null : proposal;
+  return proposal === proposers.contextBefore(step)?.proposal ? null : proposal;
 }
 
 /** What a learner takes to be chosen since this step; null when it has learned nothing. */
 export function learnedIn(step: StepView): Proposal | null {
   const { learned = null, contradicted = null } = learners.memoryOf(step.node) ?? {};
-  const before = learners.memoryBefore(step);
+  const before = learners.contextBefore(step);
   if (contradicted !== (before?.contradicted ?? null)) return contradicted;
   return learned === (before?.learned ?? null) ? null : learned;
 }
@@ -64,7 +64,7 @@ export function isFault({ events }: StepView): boolean {
 }
 
 /** Nothing is wrong, and a request, its writing and its answer take less than a proposer's patience. */
-export const faultless = faultlessWhen((slowest, { nodes }) => {
+export const faultless = healthyWhen((slowest, { nodes }) => {
   const timeout = nodes.map((node) => proposers.memoryOf(node)?.config.phaseTimeout ?? Infinity);
   const writing = nodes.map((node) => acceptors.memoryOf(node)?.config.write ?? 0);
   return 1.2 * (2 * slowest + Math.max(...writing)) <= Math.min(...timeout);

@@ -1,10 +1,10 @@
 /** How proposers, acceptors and learners show: a number is an epoch, so a round has one colour wherever it is seen. */
 import {
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   ruleOn,
   type Badge,
   type Cell,
@@ -59,7 +59,7 @@ const messages: MessageStyles<PaxosMessage> = {
   },
 };
 
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 /** `5: fig`. */
 function formatProposal(proposal: Proposal | null): string {
@@ -112,7 +112,7 @@ function proposerCaption(stateName: string, proposer: ProposerContext): string {
   }
 }
 
-const proposerRenderer = rendererOf<ProposerContext, Pick<ProposerContext, "number">>({
+const proposerRenderer = createRenderer<ProposerContext, Pick<ProposerContext, "number">>({
   stateStyles: proposerStyles,
   logEvents,
   help,
@@ -178,7 +178,7 @@ function acceptorHoldings(
   };
 }
 
-const acceptorRenderer = rendererOf<AcceptorContext, AcceptorDisk>({
+const acceptorRenderer = createRenderer<AcceptorContext, AcceptorDisk>({
   stateStyles: acceptorStyles,
   logEvents,
   help,
@@ -231,7 +231,7 @@ function learnerCaption({ learned, contradicted, tallies, acceptors }: LearnerCo
     : "has heard nothing";
 }
 
-const learnerRenderer = rendererOf<LearnerContext, LearnerDisk>({
+const learnerRenderer = createRenderer<LearnerContext, LearnerDisk>({
   stateStyles: learnerStyles,
   logEvents,
   help,
@@ -257,4 +257,4 @@ export const paxosRenderers: Readonly<Record<string, NodeRenderer>> = {
   [LEARNER]: learnerRenderer,
 };
 
-export const paxosLegend = legendOf([proposerStyles, acceptorStyles, learnerStyles], messages);
+export const paxosLegend = createLegend([proposerStyles, acceptorStyles, learnerStyles], messages);

@@ -5,7 +5,7 @@
 import {
   enqueue,
   idleState,
-  lastOp,
+  lastOpNumber,
   listProtocol,
   MILLISECOND,
   nextDataOperation,
@@ -82,14 +82,14 @@ export const client = builder.machine({
     ...input.settings,
     id: input.id,
     replicas: input.members[REPLICA]!,
-    op: lastOp(input),
+    op: lastOpNumber(input),
     operation: null,
     queue: [],
     last: null,
     results: {},
   }),
   initial: "idle",
-  on: { settings: { actions: builder.learnSettings({ workload: ["thinkTime"] }) } },
+  on: { settings: { actions: builder.applySettings({ workload: ["thinkTime"] }) } },
   states: {
     idle: idleState(builder, "busy", begin, ({ op, id }, { random }) =>
       nextDataOperation({ type: "data", keys: [KEY], reads: 0.4 }, random, op + 1, id),

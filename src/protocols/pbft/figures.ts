@@ -1,5 +1,5 @@
 /** Who has counted which votes, and which replies a client has. */
-import { formatValue, nodesOf, picture, type TableCell, type TableRow } from "#sdk";
+import { formatValue, nodeSelectors, figureMetric, type TableCell, type TableRow } from "#sdk";
 import type { Client } from "./client.ts";
 import { nameOf, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
@@ -34,7 +34,7 @@ function rowOf(replica: Replica, seq: number): Omit<TableRow, "label"> {
 }
 
 /** The three phases of the first request after the latest stable checkpoint. */
-export const phases = picture("phases", (world) => {
+export const phases = figureMetric("phases", (world) => {
   const all = replicas.all(world);
   const seq = 1 + Math.max(...all.map((node) => replicas.knownTo(node).stable?.seq ?? 0));
   return {
@@ -50,9 +50,9 @@ export const phases = picture("phases", (world) => {
   };
 });
 
-const clients = nodesOf<Client>("client");
+const clients = nodeSelectors<Client>("client");
 
-export const replies = picture("replies", (world) => {
+export const replies = figureMetric("replies", (world) => {
   const client = clients.memoryOf(clients.one(world));
   return (
     client && {

@@ -2,16 +2,16 @@
 import {
   defineChecks,
   disksSurvive,
-  remember,
+  withBoundedEntry,
   TRUTH,
   violated,
   type Assumption,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type Intervention,
   type Monitor,
   type NodeId,
-  type Proof,
+  type ViolationEvidence,
   type Violation,
 } from "#sdk";
 import { invariantInfo, tooManyByzantine, verdicts, type logEvents } from "./text.ts";
@@ -49,7 +49,7 @@ interface Faulty {
   readonly faulty: readonly NodeId[];
 }
 
-function logFaulty<M extends Faulty>(state: M, { data }: Happened<"intervention">): M {
+function logFaulty<M extends Faulty>(state: M, { data }: ObservedEvent<"intervention">): M {
   const node = byzantineTarget(data.what);
   return node === null || state.faulty.includes(node)
     ? state
@@ -75,11 +75,11 @@ function compare(
   state: Firsts,
   key: string,
   own: Witness,
-  accuse: (earlier: Witness, own: Witness) => Pick<Proof, "eli5" | "expert">,
+  accuse: (earlier: Witness, own: Witness) => Pick<ViolationEvidence, "eli5" | "expert">,
 ): Firsts | Violation {
   if (state.faulty.includes(own.node)) return state;
   const earlier = state.first.get(key);
-  if (!earlier) return { ...state, first: remember(state.first, key, own, REMEMBERED) };
+  if (!earlier) return { ...state, first: withBoundedEntry(state.first, key, own, REMEMBERED) };
   if (earlier.digest === own.digest) return state;
   return violated({
     ...accuse(earlier, own),

@@ -1,9 +1,9 @@
 /** The replicas as onlookers see them. */
-import { nodesOf, type World } from "#sdk";
+import { nodeSelectors, type World } from "#sdk";
 import { KEY } from "./client.ts";
 import { REPLICA, type Durable, type Replica } from "./state.ts";
 
-export const replicas = nodesOf<Replica, Partial<Durable>>(REPLICA);
+export const replicas = nodeSelectors<Replica, Partial<Durable>>(REPLICA);
 
 /** Every value that is anywhere: in a state, a request or a certificate, at a replica or under way. */
 export function valuesPresent(world: World): ReadonlyMap<string, readonly unknown[]> {

@@ -4,12 +4,12 @@ import {
   describeOperation,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  outcomeOf,
+  describeLastOutcome,
   plural,
-  rendererOf,
+  createRenderer,
   type Cell,
   type Field,
   type Message,
@@ -109,7 +109,7 @@ const messages: MessageStyles<PbftMessage> = {
   },
 };
 
-export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);
+export const legend = createLegend([stateStyles, { clientLook: clientStyle }], messages);
 
 /** The checkpoint, what it has executed since, and what it has only accepted. */
 function cellsOf({ stable, done, log }: Durable): Cell[] {
@@ -156,11 +156,11 @@ function captionOf(replica: Replica, stateName: string): string | null {
 /** A space–time diagram names the phase once where it is sent, as Figure 1 of the paper does, not on each of its arrows. */
 function message(sent: Message): MessageView {
   const mark = sent.type.replace(/\B[A-Z]/, "-$&").toLowerCase();
-  return { ...messageView(messages)(sent), mark };
+  return { ...createMessageRenderer(messages)(sent), mark };
 }
 
 export const renderers = {
-  [REPLICA]: rendererOf<Replica, Durable>({
+  [REPLICA]: createRenderer<Replica, Durable>({
     stateStyles,
     logEvents,
     help,
@@ -178,14 +178,14 @@ export const renderers = {
       return { ...durableView(disk), fields: durableFields(disk) };
     },
   }),
-  client: rendererOf<Client>({
+  client: createRenderer<Client>({
     stateStyles: { idle: clientStyle, busy: clientStyle },
     logEvents: {},
     help,
     message,
     view(client, stateName) {
       const caption =
-        stateName === "busy" ? `${describeOperation(client.operation!)} …` : outcomeOf(client);
+        stateName === "busy" ? `${describeOperation(client.operation!)} …` : describeLastOutcome(client);
       const replies = Object.entries(client.results).map(
         ([id, result]) => `${id}: ${formatValue(result)}`,
       );

@@ -2,8 +2,8 @@
 import {
   defineChecks,
   disksSurvive,
-  forget,
-  nodesOf,
+  withoutEntry,
+  nodeSelectors,
   violated,
   type EventId,
   type NodeId,
@@ -13,7 +13,7 @@ import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { PEER, SERVER, type SwarmMessage, type SwarmNode } from "./state.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, SwarmMessage>();
-const peers = nodesOf<SwarmNode>(PEER);
+const peers = nodeSelectors<SwarmNode>(PEER);
 
 /** Remembers the server's first upload of each chunk. */
 export const eachChunkOnce = defineInvariant<ReadonlyMap<number, EventId>>({
@@ -50,7 +50,7 @@ export const reciprocation = defineInvariant<ReadonlyMap<NodeId, EventId>>({
           !declined.includes(giver) && hasMore(have, peers.knownTo(world.node(giver)).have);
         const passed = givers.includes(peer) ? undefined : givers.find(waits);
         const before = passing.get(node);
-        if (passed === undefined) return before === undefined ? passing : forget(passing, node);
+        if (passed === undefined) return before === undefined ? passing : withoutEntry(passing, node);
         if (before === undefined) return new Map(passing).set(node, id);
         return violated({
           ...verdicts.passedOver(node, passed, peer),

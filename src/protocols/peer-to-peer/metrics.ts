@@ -2,13 +2,13 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
-  nodesOf,
-  picture,
-  published,
+  nodeSelectors,
+  figureMetric,
+  publishedSeries,
   SECOND,
-  share,
+  percentValue,
   type Micros,
   type NodeState,
   type TableCell,
@@ -19,11 +19,11 @@ import type { logEvents } from "./text.ts";
 import { PEER, SERVER, type NodeConfig, type SwarmNode } from "./state.ts";
 import { copyTimeOf, FEW_CHUNKS } from "./swarm.ts";
 
-const peers = nodesOf<SwarmNode>(PEER);
+const peers = nodeSelectors<SwarmNode>(PEER);
 const configOf = ({ spec }: NodeState): NodeConfig => spec.config as NodeConfig;
 const chunksOf = ({ settings }: World): number => Number(settings.parameters["chunks"]);
 
-export const chunkTable = picture("chunks", (world) => {
+export const chunkTable = figureMetric("chunks", (world) => {
   if (chunksOf(world) > FEW_CHUNKS || world.nodes.length > 11) return null;
   const chunks = Array.from({ length: chunksOf(world) }, (_, i) => i + 1);
   return {
@@ -107,7 +107,7 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     const { done, took, bound } = summarize(state, world);
     return [
       metricValue("done", "peers with the file", done),
-      share("server", "chunks from the server", state.fromServer, state.sharers + state.riders),
+      percentValue("server", "chunks from the server", state.fromServer, state.sharers + state.riders),
       metricValue("took", `${unitOf(world)} for all`, took),
       metricValue("bound", "computed: at least", bound),
     ];
@@ -140,15 +140,15 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
         x: axis("peers", { from: 0 }),
         y: axis(unitOf(world), { from: 0 }),
         series: [
-          published(
+          publishedSeries(
             "alone",
             "server alone",
             "line",
             bounds(0).filter(([, time]) => time <= top),
           ),
-          { ...published("swarm", "swarm, at least", "line", bounds(1)), tone: "follower" },
+          { ...publishedSeries("swarm", "swarm, at least", "line", bounds(1)), tone: "follower" },
           {
-            ...measured("run", "this run", "points", took === null ? [] : [[count, took]]),
+            ...measuredSeries("run", "this run", "points", took === null ? [] : [[count, took]]),
             tone: "leader",
           },
         ],
@@ -160,14 +160,14 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
         y: axis("of the file", { unit: "%", from: 0, to: 100 }),
         series: [
           {
-            ...measured("sharers", "peers", "line", curve("sharers", count - riders)),
+            ...measuredSeries("sharers", "peers", "line", curve("sharers", count - riders)),
             tone: "follower",
           },
           ...(riders === 0
             ? []
             : [
                 {
-                  ...measured("riders", "free riders", "line", curve("riders", riders)),
+                  ...measuredSeries("riders", "free riders", "line", curve("riders", riders)),
                   tone: "traitor" as const,
                 },
               ]),

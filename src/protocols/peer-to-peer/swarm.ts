@@ -1,6 +1,6 @@
 /** A server and its peers under the choices at the start: who knows whom, how fast each uploads, where each stands. */
 import {
-  inCircle,
+  circleLayout,
   LARGE_CLUSTER,
   MILLISECOND,
   SECOND,
@@ -35,13 +35,13 @@ function neighborsOf(index: number, peers: readonly NodeId[]): NodeId[] {
 
 /** Few stand in a circle with the server; many around it, in rings of 30 to 60. */
 function layoutOf(peers: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
-  if (peers.length <= 10) return inCircle([SERVER, ...peers], { rx: 0.36, ry: 0.34 });
+  if (peers.length <= 10) return circleLayout([SERVER, ...peers], { rx: 0.36, ry: 0.34 });
   const rings = Math.ceil(peers.length / 60);
   const layout: Record<NodeId, Position> = { [SERVER]: { x: 0.5, y: 0.5 } };
   for (let ring = 0; ring < rings; ring++) {
     const own = peers.filter((_, i) => i % rings === ring);
     const radius = 0.44 - (0.24 * ring) / rings;
-    Object.assign(layout, inCircle(own, { y: 0.5, rx: radius, offset: ring / rings }));
+    Object.assign(layout, circleLayout(own, { y: 0.5, rx: radius, offset: ring / rings }));
   }
   return layout;
 }

@@ -1,10 +1,10 @@
 /** How the server, the peers and their messages show. */
 import {
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type MessageStyles,
   type StateStyle,
 } from "#sdk";
@@ -84,11 +84,11 @@ function stored({ have }: Partial<NodeDisk>) {
 }
 
 function rendererAs({ legend: _, ...style }: StateStyle) {
-  return rendererOf<SwarmNode, NodeDisk>({
+  return createRenderer<SwarmNode, NodeDisk>({
     stateStyles: { idle: style, unchoking: style, uploading: { ...style, ring: "upload" } },
     logEvents,
     help,
-    message: messageView(messages),
+    message: createMessageRenderer(messages),
     view(node, stateName) {
       const { role, have, chunk, to, givers, fetching, chunks } = node;
       const { legend: __, ...own } = styles[role === "peer" && isWhole(have) ? "seed" : role];
@@ -113,4 +113,4 @@ function rendererAs({ legend: _, ...style }: StateStyle) {
 
 export const renderers = { server: rendererAs(styles.server), peer: rendererAs(styles.peer) };
 
-export const legend = legendOf([styles], messages);
+export const legend = createLegend([styles], messages);

@@ -19,13 +19,13 @@ interface ClientState {
 
 /** A client. `config` of its node is {@link CallerConfig}. */
 export const caller = defineClient<CallerConfig, ClientState>({
-  remembers: ({ members }) => ({ operator: members["operator"]?.[0] ?? "" }),
-  thinks: ({ config: { workload }, op, id }, random) =>
+  initialState: ({ members }) => ({ operator: members["operator"]?.[0] ?? "" }),
+  nextOperation: ({ config: { workload }, op, id }, random) =>
     nextDataOperation(workload, random, op + 1, id),
   // A client that has called the operator last asks a server again, which knows who is primary.
-  asks: ({ operator, servers, target }, { f }) =>
+  firstTarget: ({ operator, servers, target }, { f }) =>
     f === "failover" ? operator : target === operator ? (servers[0] ?? target) : target,
-  mayAsk: (f, members) => members[f === "failover" ? "operator" : "server"] ?? [],
+  selectableServers: (f, members) => members[f === "failover" ? "operator" : "server"] ?? [],
 });
 
 /** What clients may be asked to do by hand. */

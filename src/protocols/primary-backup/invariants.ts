@@ -4,7 +4,7 @@
  */
 import {
   assuming,
-  causeOf,
+  firstEventId,
   defineChecks,
   disksSurvive,
   HOLDS,
@@ -166,12 +166,12 @@ const onePrimary = defineChecks().defineInvariant<Primaries>({
     if (!primary) return primaries;
     const { id, epoch } = primary;
     const other = primaries.get(epoch);
-    if (!other) return new Map(primaries).set(epoch, { id, event: causeOf(step) });
+    if (!other) return new Map(primaries).set(epoch, { id, event: firstEventId(step) });
     if (other.id === id) return primaries;
     return violated({
       ...verdicts.twoPrimaries(other.id, id, epoch),
       nodes: [other.id, id],
-      events: [other.event, causeOf(step)],
+      events: [other.event, firstEventId(step)],
     });
   },
 });

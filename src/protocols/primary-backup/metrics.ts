@@ -2,7 +2,7 @@
  * What a failover costs, as operators count it: acknowledged writes that are lost (the recovery point, RPO) and the time until
  * the new primary has answered a client (the recovery time, RTO); and what waiting for backups costs when nothing is broken.
  */
-import { defineChecks, errorCount, span, type Micros } from "#sdk";
+import { defineChecks, errorCount, durationValue, type Micros } from "#sdk";
 import { afterStep, NOTHING_YET, type Acknowledgements } from "./invariants.ts";
 
 const { defineMetric } = defineChecks();
@@ -73,10 +73,10 @@ export const recovery = defineMetric<Recovery>({
     const waiting = since === null ? null : now - since;
     return [
       errorCount("lost-writes", "acknowledged and lost", lost),
-      span("rpo", "RPO, last failover", rpo, {
+      durationValue("rpo", "RPO, last failover", rpo, {
         tone: rpo === null ? "plain" : rpo > 0 ? "bad" : "good",
       }),
-      span("rto", "RTO, last failover", waiting ?? rto, {
+      durationValue("rto", "RTO, last failover", waiting ?? rto, {
         tone: waiting === null ? "plain" : "bad",
       }),
     ];
@@ -104,9 +104,9 @@ export const writeLatency = defineMetric<Durations>({
     },
   },
   read: (durations) => [
-    span("write-asynchronous", "async write", median(durations["asynchronous"])),
-    span("write-semi-synchronous", "semi-sync write", median(durations["semi-synchronous"])),
-    span("write-synchronous", "sync write", median(durations["synchronous"])),
+    durationValue("write-asynchronous", "async write", median(durations["asynchronous"])),
+    durationValue("write-semi-synchronous", "semi-sync write", median(durations["semi-synchronous"])),
+    durationValue("write-synchronous", "sync write", median(durations["synchronous"])),
   ],
 });
 

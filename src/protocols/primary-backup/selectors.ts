@@ -1,6 +1,6 @@
 /** Servers and their operator as an onlooker sees them: for what is checked and measured, and for set-ups that begin at a present state. */
 import {
-  nodesOf,
+  nodeSelectors,
   type NodeId,
   type NodeState,
   type Settings,
@@ -13,7 +13,7 @@ import { backupsRequested, isPrimary, type ServerContext, type ServerDisk } from
 export const SERVER = "server";
 export const OPERATOR = "operator";
 
-const servers = nodesOf<ServerContext, ServerDisk>(SERVER);
+const servers = nodeSelectors<ServerContext, ServerDisk>(SERVER);
 
 /** A running server's state; null for others and while it is down. */
 export const serverIn = servers.memoryOf;
@@ -33,7 +33,7 @@ export interface Present {
 export function newPrimary(step: StepView): Present | null {
   const server = serverIn(step.node);
   if (!server || !isPrimary(server)) return null;
-  const was = servers.memoryBefore(step);
+  const was = servers.contextBefore(step);
   return was && isPrimary(was) && was.epoch === server.epoch
     ? null
     : { id: server.id, epoch: server.epoch };

@@ -132,7 +132,7 @@ export const server = builder.machine({
   context: ({ input }) => state.startServer(input),
   initial: "starting",
   on: {
-    settings: { actions: [...builder.learnSettings(), ...answer] },
+    settings: { actions: [...builder.applySettings(), ...answer] },
     ClientRequest: { actions: redirectToPrimary },
     Update: [
       {

@@ -3,11 +3,11 @@ import {
   clientRenderer,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Badge,
   type Cell,
   type ClientRequest,
@@ -74,7 +74,7 @@ const messages: MessageStyles<ReplicationMessage> = {
   Pong: { glyph: "bar", tone: "plain", label: "Pong" },
 };
 
-const style = messageView(messages);
+const style = createMessageRenderer(messages);
 
 function viewMessage(message: Message): MessageView {
   const { type, operation } = message as ClientRequest;
@@ -166,7 +166,7 @@ function progressFields({ peers, progress }: ServerContext): Field[] {
   });
 }
 
-const serverRenderer = rendererOf<ServerContext, ServerDisk>({
+const serverRenderer = createRenderer<ServerContext, ServerDisk>({
   stateStyles: serverStyles,
   logEvents,
   help,
@@ -225,7 +225,7 @@ function operatorHoldings({ epoch = 1, primary: chosen = null }: Partial<Operato
   };
 }
 
-const operatorRenderer = rendererOf<OperatorContext, OperatorContext>({
+const operatorRenderer = createRenderer<OperatorContext, OperatorContext>({
   stateStyles: operatorStyles,
   logEvents,
   help: operatorHelp,
@@ -257,7 +257,7 @@ export const replicationRenderers: Readonly<Record<string, NodeRenderer>> = {
   client: clientRenderer(viewMessage),
 };
 
-export const replicationLegend = legendOf([serverStyles, operatorStyles], {
+export const replicationLegend = createLegend([serverStyles, operatorStyles], {
   ...messages,
   ClientRequest: { glyph: "diamond", tone: "client", label: "", legend: "read, write" },
   Failover: { glyph: "triangle", tone: "client", label: "", legend: "call for a failover" },

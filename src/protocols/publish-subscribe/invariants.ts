@@ -1,5 +1,5 @@
 /** What a consumer group can rely on. Plain subscribers are promised nothing, and an event may be processed twice. */
-import { defineChecks, violated, type Happened } from "#sdk";
+import { defineChecks, violated, type ObservedEvent } from "#sdk";
 import { invariantInfo, proofs, type InGroup, type logEvents } from "./text.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
@@ -14,7 +14,7 @@ const offsetIn = (offsets: Offsets, at: InGroup) => offsets[keyOf(at)] ?? 0;
 const advance = (next: Offsets, at: InGroup): Offsets =>
   at.offset === offsetIn(next, at) ? { ...next, [keyOf(at)]: at.offset + 1 } : next;
 
-const broken = (how: keyof typeof proofs, known: Offsets, at: InGroup, event: Happened<"log">) =>
+const broken = (how: keyof typeof proofs, known: Offsets, at: InGroup, event: ObservedEvent<"log">) =>
   violated({
     ...proofs[how](event.node, at, offsetIn(known, at)),
     nodes: [event.node],

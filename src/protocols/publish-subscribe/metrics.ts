@@ -3,11 +3,11 @@ import {
   axis,
   defineChecks,
   formatSpan,
-  measured,
+  measuredSeries,
   metricValue,
-  nodesOf,
+  nodeSelectors,
   SECOND,
-  span,
+  durationValue,
   type Micros,
   type World,
 } from "#sdk";
@@ -18,7 +18,7 @@ import { BROKER, type Entry } from "./messages.ts";
 export const MAIL = "mail";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
-const brokers = nodesOf(BROKER);
+const brokers = nodeSelectors(BROKER);
 
 /** What the broker has on disk, also while it is down. */
 export function topicIn(world: World): Stored {
@@ -45,7 +45,7 @@ export const log = defineMetric<Lags>({
   read: (_, world) => [metricValue("lag", "lag, in events", lagIn(world))],
   plots(lags) {
     const [x, y] = [axis("time", { unit: "s" }), axis("events", { from: 0 })];
-    const series = [measured("lag", "this run", "steps", lags)];
+    const series = [measuredSeries("lag", "this run", "steps", lags)];
     return [{ id: "lag", title: "Lag: events not yet committed", x, y, series }];
   },
   figure(_, world) {
@@ -92,7 +92,7 @@ export const processed = defineMetric<Deliveries>({
       },
     },
   },
-  read: ({ delay }) => [span("delay", "delay of the last event", delay)],
+  read: ({ delay }) => [durationValue("delay", "delay of the last event", delay)],
   figure({ events, delay }, { nodes, settings }) {
     const readers = nodes.filter(({ spec }) => ["consumer", "subscriber"].includes(spec.kind));
     const rows = readers.map(({ spec: { id } }) => ({

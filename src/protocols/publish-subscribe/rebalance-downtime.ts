@@ -1,11 +1,11 @@
 /** How long the partitions of the group `mail` stand still, beside the time that is computed for one crash. */
 import {
   defineChecks,
-  nodesOf,
+  nodeSelectors,
   parseDuration,
   SECOND,
-  share,
-  span,
+  percentValue,
+  durationValue,
   type Micros,
   type NodeState,
   type World,
@@ -14,7 +14,7 @@ import type { Consumer } from "./consumer.ts";
 import { BROKER } from "./messages.ts";
 import { MAIL, topicIn } from "./metrics.ts";
 
-const consumers = nodesOf<Consumer>("consumer");
+const consumers = nodeSelectors<Consumer>("consumer");
 
 /** By partition, its stops in the latest outage. An outage lasts until no partition stands still. */
 type Stops = readonly (readonly Readonly<{ from: Micros; to: Micros | null }>[])[];
@@ -63,8 +63,8 @@ export const rebalanceDowntime = defineChecks().defineMetric<Stops>({
     );
   },
   read: (all, world) => [
-    share("standing", "partitions standing still", all.filter(isStalled).length, all.length),
-    span("standstill", "last standstill, average", mean(all, world.time)),
+    percentValue("standing", "partitions standing still", all.filter(isStalled).length, all.length),
+    durationValue("standstill", "last standstill, average", mean(all, world.time)),
   ],
   figure(all, world) {
     const from = Math.min(world.time, ...all.flat().map((stop) => stop.from));

@@ -3,10 +3,10 @@ import {
   clientRenderer,
   clientStyle,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type MessageStyles,
   type StateStyle,
 } from "#sdk";
@@ -49,7 +49,7 @@ const messages: MessageStyles<TopicMessage> = {
   JoinGroup: { ...rebalance, label: "join" },
   Assignment: { ...rebalance, label: ({ claims }) => `take ${brief(claims) || "nothing"}` },
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 const member = { role: "consumer", tone: "follower", shape: "circle", legend: "consumer" } as const;
 const plain = { role: "listener", tone: "follower", shape: "square" } as const;
@@ -77,7 +77,7 @@ const stored = ({ logs = [], groups = {} }: Partial<Stored>) => ({
   ),
 });
 
-const broker = rendererOf<Broker, Stored>({
+const broker = createRenderer<Broker, Stored>({
   ...shared,
   view: (topic, stateName) => ({
     ...stored(topic),
@@ -86,7 +86,7 @@ const broker = rendererOf<Broker, Stored>({
   down: stored,
 });
 
-const consumer = rendererOf<Consumer>({
+const consumer = createRenderer<Consumer>({
   ...shared,
   view({ group, generation, claims, batch, join }, stateName) {
     const offsets = claims.map((it) => `P${it.partition}: ${it.offset}`).join(", ") || "none";
@@ -108,7 +108,7 @@ const consumer = rendererOf<Consumer>({
   },
 });
 
-const subscriber = rendererOf({ ...shared, view: () => ({}) });
+const subscriber = createRenderer({ ...shared, view: () => ({}) });
 
 export const renderers = { client: clientRenderer(message), broker, consumer, subscriber };
-export const legend = legendOf([stateStyles], messages);
+export const legend = createLegend([stateStyles], messages);

@@ -26,17 +26,17 @@ interface ClientState {
 }
 
 export const raftClientStrategy: ClientStrategy<RaftClientConfig, ClientState> = {
-  remembers: (_, config, servers) => ({ voters: config.voters ?? servers }),
-  thinks: ({ config: { workload }, id, op, voters, servers, parameters }, random) =>
+  initialState: (_, config, servers) => ({ voters: config.voters ?? servers }),
+  nextOperation: ({ config: { workload }, id, op, voters, servers, parameters }, random) =>
     workload.type === "data"
       ? nextDataOperation(workload, random, op + 1, id)
       : nextChange(workload, random, voters, servers, parameters["method"] === "joint"),
   // Where reads are served by any server, each is asked of another.
-  asks: ({ servers, target, parameters }, { f }, random) =>
+  firstTarget: ({ servers, target, parameters }, { f }, random) =>
     f === "read" && parameters["reads"] === "follower"
       ? pick(drawAgain(random, 7), servers)
       : target,
-  learns: ({ config }, value) =>
+  onReply: ({ config }, value) =>
     config.workload.type === "membership" && typeof value === "string"
       ? { voters: value.split(" ") }
       : {},

@@ -5,7 +5,7 @@ import {
   type Clock,
   type Micros,
   type NodeState,
-  type TimeLine,
+  type Timeline,
   type VisualMetric,
   type World,
 } from "#sdk";
@@ -32,11 +32,11 @@ export const leases: VisualMetric<Elected> = {
   },
 };
 
-function lineOf(node: NodeState, { time }: World, elected: Elected): TimeLine {
+function lineOf(node: NodeState, { time }: World, elected: Elected): Timeline {
   const { id } = node.spec;
   const raft = raftOf(node);
   const at = (local: Micros) => trueTime(node.clock, local, time);
-  const line = (...spans: TimeLine["spans"]): TimeLine => ({ label: id, spans });
+  const line = (...spans: Timeline["spans"]): Timeline => ({ label: id, spans });
   if (!raft) return line();
   if (node.stateName !== "leader") {
     const { lastHeard, config } = raft;

@@ -2,7 +2,7 @@
 import {
   clientRenderer,
   clientTimers,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type NodeRenderer,
   type OperationSpec,
 } from "#sdk";
@@ -17,7 +17,7 @@ export const raftTimers: readonly string[] = [
 ];
 
 /** What five servers of a Raft cluster must bear: two of them down, anything lost or doubled, clocks that are nearly right. */
-export const raftFaults = { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 };
+export const raftFaults = { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 };
 
 export const raftRenderers: Readonly<Record<string, NodeRenderer>> = {
   server: serverRenderer,

@@ -3,7 +3,7 @@ import {
   isVoter,
   lastIndex,
   majority,
-  picture,
+  figureMetric,
   termAt,
   type Configuration,
   type NodeState,
@@ -16,7 +16,7 @@ import type { RaftContext } from "./state.ts";
 import { logIn, raftOf, serversOf } from "./selectors.ts";
 
 /** A row of seats for each list of members that is in use: who votes by it, and who has stored it. */
-export const members = picture("members", (world) => ({
+export const members = figureMetric("members", (world) => ({
   type: "table",
   title: "Who goes by which list of members",
   rows: usersOf(world).flatMap((users) => {
@@ -70,7 +70,7 @@ function listsIn({ voters, outgoing }: Configuration): readonly List[] {
 }
 
 /** Around each leader those who have elected it, or have stored all that it has; counted by its own list. */
-export const majorities = picture("majorities", (world) => ({
+export const majorities = figureMetric("majorities", (world) => ({
   type: "outlines",
   outlines: serversOf(world)
     .flatMap((server) => (server.stateName === "leader" ? (raftOf(server) ?? []) : []))

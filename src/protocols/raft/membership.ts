@@ -4,13 +4,13 @@
  * before it has committed an entry of its own term (Ongaro, raft-dev, July 2015) and the change before.
  */
 import {
-  enterJointTo,
+  jointConfiguration,
   entriesAfter,
   formatValue,
   isJoint,
   isVoter,
   lastIndex,
-  leaveJointOf,
+  finalConfiguration,
   membersOf,
   ruleOn,
   votersOnly,
@@ -70,7 +70,7 @@ export function plannedChange(
     if (isJoint(configuration)) return refused("change-under-way");
     return {
       next: ruleOn(context, "joint-consensus")
-        ? enterJointTo(configuration, voters)
+        ? jointConfiguration(configuration, voters)
         : votersOnly(voters),
     };
   }
@@ -182,7 +182,7 @@ export function jointCommitted(context: RaftContext): boolean {
 export function appendLeaveJoint(context: RaftContext): Patch {
   const joint = context.log.entries[context.members.index - context.log.baseIndex - 1]?.command;
   const request = joint?.is === "configuration" ? joint.request : null;
-  const configuration = leaveJointOf(context.members.configuration);
+  const configuration = finalConfiguration(context.members.configuration);
   return appendCommand(context, { is: "configuration", configuration, request });
 }
 

@@ -1,7 +1,7 @@
 /** Raft servers as an onlooker sees them: for what is checked of them, and for set-ups that begin at a present state. */
 import {
   EMPTY_LOG,
-  nodesOf,
+  nodeSelectors,
   type EventId,
   type Log,
   type NodeId,
@@ -14,10 +14,10 @@ import type { RaftContext } from "./state.ts";
 
 export const SERVER = "server";
 
-const servers = nodesOf<RaftContext>(SERVER);
+const servers = nodeSelectors<RaftContext>(SERVER);
 
 /** What a server has in memory; null of clients, and while it is down. Of a step: what it had before. */
-export const { memoryOf: raftOf, memoryBefore: raftBefore, all: serversOf } = servers;
+export const { memoryOf: raftOf, contextBefore: raftBefore, all: serversOf } = servers;
 
 /** A server's log: in memory while it runs, on disk while it is down. */
 export function logIn(node: NodeState): Log<Command> {

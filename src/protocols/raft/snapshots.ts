@@ -1,5 +1,5 @@
 /** Log compaction (Ongaro & Ousterhout 2014, §7; Ongaro 2014, §5.1). */
-import { compactTo, logOf, termAt, type Received } from "#sdk";
+import { compactTo, createLog, termAt, type Received } from "#sdk";
 import { configurationAt, configurationIn } from "./configurations.ts";
 import type { InstallSnapshotReply, InstallSnapshot } from "./messages.ts";
 import { adoptTerm, baseConfiguration, type Patch, type RaftContext } from "./state.ts";
@@ -47,7 +47,7 @@ function installSnapshot(context: RaftContext, { snapshot }: InstallSnapshot): P
   const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
   if (index <= context.commitIndex) return { applied: [], snapshotMoved: false };
   const agrees = termAt(context.log, index) === term;
-  const log = agrees ? compactTo(context.log, index) : logOf<never>([], index, term);
+  const log = agrees ? compactTo(context.log, index) : createLog<never>([], index, term);
   const members = configurationIn(log, { index, configuration: snapshot.configuration });
   return {
     snapshot,

@@ -9,12 +9,12 @@ import {
   isVoter,
   lastIndex,
   lastTerm,
-  legendOf,
+  createLegend,
   majority,
-  messageView,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Badge,
   type Cell,
   type Configuration,
@@ -94,10 +94,10 @@ const messages: MessageStyles<RaftMessage> = {
   InstallSnapshotReply: { ...reply, label: ({ index }) => `has ${index}` },
 };
 
-export const viewMessage = messageView(messages);
+export const viewMessage = createMessageRenderer(messages);
 
 export const raftLegend: readonly LegendEntry[] = [
-  ...legendOf([stateStyles], messages),
+  ...createLegend([stateStyles], messages),
   { label: "client", tone: "client", glyph: "diamond" },
 ];
 
@@ -126,10 +126,10 @@ const style: NodeStyle<RaftContext, RaftDisk> = {
   },
 };
 
-export const serverRenderer = rendererOf(style);
+export const serverRenderer = createRenderer(style);
 
 /** Also says what a server has carried out: what it would answer by itself. */
-export const storeRenderer = rendererOf<RaftContext, RaftDisk>({
+export const storeRenderer = createRenderer<RaftContext, RaftDisk>({
   ...style,
   view(server, stateName) {
     const view = style.view(server, stateName);

@@ -4,20 +4,20 @@
  * would do it a second time. When its patience ends, a write may or may not have happened: the outcome is unknown.
  */
 import {
-  atWorkload,
+  scaleByWorkload,
   compareTags,
   drawAgain,
   enqueue,
   happens,
   idleState,
-  lastOp,
+  lastOpNumber,
   listProtocol,
   pick,
   thinkTime,
   timeoutOutcome,
   type Behavior,
   type ClosedLoop,
-  type Completed,
+  type CompletedOperation,
   type Micros,
   type NextOperation,
   type NodeEvent,
@@ -50,7 +50,7 @@ export interface StoreClientConfig extends ThinkTime {
   readonly avoid: Micros;
 }
 
-interface LastAnswer extends Completed {
+interface LastAnswer extends CompletedOperation {
   readonly siblings?: readonly unknown[];
   readonly backwards: boolean;
   /** Whether a replica said so; else nobody has answered. */
@@ -96,7 +96,7 @@ const builder = listProtocol<StoreClientContext, typeof logEvents, ClientMessage
   },
   delays: {
     firstThought: ({ config }) => config.firstThought,
-    thinkTime: (client, random) => atWorkload(thinkTime(client, random), client.workload),
+    thinkTime: (client, random) => scaleByWorkload(thinkTime(client, random), client.workload),
     patience: ({ config }) => config.timeout,
     resendInterval: ({ config }) => config.resend,
   },
@@ -163,7 +163,7 @@ const clientNode = builder.machine({
     return {
       config,
       workload: workloadIn(input.settings),
-      op: lastOp(input),
+      op: lastOpNumber(input),
       operation: null,
       target: config.near[0]!,
       avoided: {},

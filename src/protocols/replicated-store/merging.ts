@@ -119,7 +119,7 @@ function has(versions: Siblings, version: Version): boolean {
 
 /** Versions that the writer of the others had not seen. */
 function unseen(versions: Siblings, others: Siblings): Siblings {
-  const seen = siblings.seenBy(others);
+  const seen = siblings.causalContext(others);
   return versions.filter((version) => !siblings.hasSeen(seen, version));
 }
 

@@ -1,5 +1,5 @@
 /** Operations as they are taken, coordinated one at a time, and answered. */
-import { newest, seenBy, type NodeId, type Outcome, type Received, type Siblings } from "#sdk";
+import { newest, causalContext, type NodeId, type Outcome, type Received, type Siblings } from "#sdk";
 import type { ClientMessage, Forward, Result, StoreMessage } from "./messages.ts";
 import type { Request, Coordination, ReplicaContext, Change } from "./state.ts";
 
@@ -76,7 +76,7 @@ export function done(context: ReplicaContext, versions: Siblings): Result {
     value: version?.value ?? null,
     tag: version?.tag ?? null,
     ...(versions.length > 1 ? { siblings: versions.map((version) => version.value) } : {}),
-    context: seenBy(versions),
+    context: causalContext(versions),
     coordinator: context.id,
     mode: context.mode,
   };

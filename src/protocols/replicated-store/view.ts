@@ -3,10 +3,10 @@ import {
   describeOperation,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   workloadLabel,
   type Cell,
   type Field,
@@ -83,7 +83,7 @@ const styles: MessageStyles<StoreMessage> = {
   SyncReply: { glyph: "star", tone: "follower", label: "SyncReply" },
 };
 
-const view = messageView(styles);
+const view = createMessageRenderer(styles);
 
 function message(sent: Message): MessageView {
   const fields = Object.entries(sent)
@@ -172,7 +172,7 @@ function phaseStyle(
   }
 }
 
-export const replicaRenderer = rendererOf<ReplicaContext, ReplicaContext>({
+export const replicaRenderer = createRenderer<ReplicaContext, ReplicaContext>({
   stateStyles: {
     starting: idle,
     CP: idle,
@@ -316,7 +316,7 @@ function lastAnswer({ last }: StoreClientContext): string | undefined {
 
 const client: StateStyle = { role: "client", tone: "plain", shape: "rounded" };
 
-export const storeClientRenderer = rendererOf<StoreClientContext>({
+export const storeClientRenderer = createRenderer<StoreClientContext>({
   stateStyles: { starting: client, idle: client, asking: { ...client, tone: "client" } },
   logEvents,
   help,
@@ -344,7 +344,7 @@ export const storeClientRenderer = rendererOf<StoreClientContext>({
 });
 
 export const storeLegend: readonly LegendEntry[] = [
-  ...legendOf([{ idle, leading, refusing }], {}),
+  ...createLegend([{ idle, leading, refusing }], {}),
   { label: "Read, Write", tone: "client", glyph: "diamond" },
   { label: "Query", tone: "candidate", glyph: "ring" },
   { label: "Store, Replicate", tone: "leader", glyph: "square" },

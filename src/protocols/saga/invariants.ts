@@ -1,14 +1,14 @@
 /** What a saga promises, and what it does not: isolation. Bookings are counted from what the services do. */
 import {
-  causeOf,
+  firstEventId,
   defineChecks,
   disksSurvive,
-  forget,
-  nodesOf,
-  remember,
+  withoutEntry,
+  nodeSelectors,
+  withBoundedEntry,
   violated,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type NodeId,
   type World,
 } from "#sdk";
@@ -17,8 +17,8 @@ import { nameOf, ORCHESTRATOR, SERVICE } from "./messages.ts";
 import type { Orchestrator } from "./orchestrator.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
-const orchestrators = nodesOf<Orchestrator>(ORCHESTRATOR);
-const services = nodesOf(SERVICE);
+const orchestrators = nodeSelectors<Orchestrator>(ORCHESTRATOR);
+const services = nodeSelectors(SERVICE);
 
 interface Booking {
   readonly trip: string;
@@ -28,7 +28,7 @@ interface Booking {
 type Bookings = readonly Booking[];
 type TripData = Pick<Booking, "trip">;
 
-const plus = (all: Bookings, { trip }: TripData, { node, id }: Happened<"log">): Bookings => [
+const plus = (all: Bookings, { trip }: TripData, { node, id }: ObservedEvent<"log">): Bookings => [
   ...all,
   { trip, node, event: id },
 ];
@@ -68,7 +68,7 @@ const allOrCompensated = defineInvariant<Bookings>({
     if (!first) return open;
     const left = open.filter(({ trip }) => trip === first.trip);
     const nodes = [...new Set(left.map(({ node }) => node))];
-    const events = [...left.map(({ event }) => event), causeOf(step)];
+    const events = [...left.map(({ event }) => event), firstEventId(step)];
     return violated({ ...verdicts.leftBooked(first.trip, nodes), nodes, events });
   },
 });
@@ -104,8 +104,8 @@ const isolation = defineInvariant<ReadonlyMap<string, Booking>>({
   on: {
     log: {
       refused: (away, { trip, holder }, { node, id }) =>
-        holder === null ? away : remember(away, holder, { trip, node, event: id }, REMEMBERED),
-      completed: (away, { trip }) => (away.has(trip) ? forget(away, trip) : away),
+        holder === null ? away : withBoundedEntry(away, holder, { trip, node, event: id }, REMEMBERED),
+      completed: (away, { trip }) => (away.has(trip) ? withoutEntry(away, trip) : away),
       cancelled(away, { trip }, { node, id }) {
         const other = away.get(trip);
         if (other?.node !== node) return away;

@@ -2,9 +2,9 @@
 import {
   defineChecks,
   metricValue,
-  nodesOf,
+  nodeSelectors,
   plural,
-  type Happened,
+  type ObservedEvent,
   type TableCell,
   type World,
 } from "#sdk";
@@ -13,7 +13,7 @@ import { SERVICE } from "./messages.ts";
 import type { ServiceConfig } from "./service.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
-const services = nodesOf(SERVICE);
+const services = nodeSelectors(SERVICE);
 
 interface TripData {
   readonly trip: string;
@@ -33,18 +33,18 @@ const SHOWN = 4;
 const amend = (rows: Rows, { trip }: TripData, change: (row: Row) => Partial<Row>): Rows =>
   rows.map((row) => (row.label === trip ? { ...row, ...change(row) } : row));
 
-const stepOf = ({ node }: Happened<"log">, world: World): number =>
+const stepOf = ({ node }: ObservedEvent<"log">, world: World): number =>
   (world.node(node).spec.config as ServiceConfig).step;
 
 const adds =
   (letter: "T" | "C", style: Omit<TableCell, "text">) =>
-  (rows: Rows, data: TripData, event: Happened<"log">, world: World): Rows =>
+  (rows: Rows, data: TripData, event: ObservedEvent<"log">, world: World): Rows =>
     amend(rows, data, ({ cells }) => ({
       cells: [...cells, { text: `${letter}${stepOf(event, world)}`, ...style }],
     }));
 
 /** A compensation that finds nothing booked is shown dashed, unless it only repeats one that is shown already. */
-function addsEmpty(rows: Rows, data: TripData, event: Happened<"log">, world: World): Rows {
+function addsEmpty(rows: Rows, data: TripData, event: ObservedEvent<"log">, world: World): Rows {
   const text = `C${stepOf(event, world)}`;
   const row = rows.find(({ label }) => label === data.trip);
   if (row?.cells.some((cell) => cell.text === text)) return rows;

@@ -3,10 +3,10 @@ import {
   clientRenderer,
   clientStyle,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Cell,
   type Glyph,
   type MessageStyle,
@@ -38,7 +38,7 @@ const messages: MessageStyles<SagaMessage> = {
   Cancel: style("triangle", "candidate", "cancel"),
   Cancelled: style("ring", "candidate", "cancelled"),
 };
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
 const idle: StateStyle = { role: "idle", tone: "leader", shape: "square", legend: "orchestrator" };
 const orchestratorStyles = {
@@ -60,7 +60,7 @@ const isOpen = ({ phase }: Saga): boolean => phase === "booking" || phase === "c
 const describeSaga = (saga: Saga): string =>
   isOpen(saga) ? `${saga.phase} step ${saga.step + 1}` : saga.phase;
 
-const orchestrator = rendererOf<Orchestrator, Pick<Orchestrator, "saga">>({
+const orchestrator = createRenderer<Orchestrator, Pick<Orchestrator, "saga">>({
   stateStyles: orchestratorStyles,
   logEvents,
   message,
@@ -110,7 +110,7 @@ function stored({ booked = 0, trips = {} }: Partial<Stored>) {
   };
 }
 
-const service = rendererOf<Service, Stored>({
+const service = createRenderer<Service, Stored>({
   stateStyles: serviceStyles,
   logEvents,
   message,
@@ -135,7 +135,7 @@ export const renderers: Readonly<Record<string, NodeRenderer>> = {
   client: clientRenderer(message),
 };
 
-export const legend = legendOf(
+export const legend = createLegend(
   [orchestratorStyles, serviceStyles, { clientLook: clientStyle }],
   messages,
 );

@@ -1,5 +1,5 @@
 /** What the root promises. None of it depends on how long messages take, on clocks or on disks. */
-import { causeOf, defineChecks, nodesOf, violated } from "#sdk";
+import { firstEventId, defineChecks, nodeSelectors, violated } from "#sdk";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import type { SearchMessage } from "./messages.ts";
 import { ROOT, type Root } from "./root.ts";
@@ -7,7 +7,7 @@ import { tuning } from "./settings.ts";
 import { best, scored, scoresOf, secondReplica, shardsUpTo } from "./shards.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, SearchMessage>();
-const roots = nodesOf<Root>(ROOT);
+const roots = nodeSelectors<Root>(ROOT);
 
 /** Compares each reply with a search through all pages of the shards that have answered. */
 export const honestResult = defineInvariant<null>({
@@ -68,7 +68,7 @@ export const everySearchEnds = defineInvariant<null>({
     return violated({
       ...verdicts.hangs(search.missing[0]!),
       nodes: [ROOT],
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });

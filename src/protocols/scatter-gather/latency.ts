@@ -2,13 +2,13 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
   MILLISECOND,
   percentile,
   plural,
-  published,
-  span,
+  publishedSeries,
+  durationValue,
   type Micros,
   type Plot,
   type Settings,
@@ -93,8 +93,8 @@ function plotsOf(ended: Searches, settings: Settings): Plot[] {
       x,
       y: axis("searches", { unit: "%", from: 0, to: 100 }),
       series: [
-        measured("slow", "measured", "points", points(slow)),
-        published("formula", "computed", "line", formula),
+        measuredSeries("slow", "measured", "points", points(slow)),
+        publishedSeries("formula", "computed", "line", formula),
       ],
     },
     {
@@ -102,7 +102,7 @@ function plotsOf(ended: Searches, settings: Settings): Plot[] {
       title: "How long a search takes",
       x,
       y: axis("time", { unit: "ms", from: 0 }),
-      series: [50, 99].map((p) => measured(`p${p}`, `p${p}`, "points", ms(p))),
+      series: [50, 99].map((p) => measuredSeries(`p${p}`, `p${p}`, "points", ms(p))),
     },
   ];
 }
@@ -131,8 +131,8 @@ export const latency = defineChecks<typeof logEvents>().defineMetric<{
   read({ ended }, { settings }) {
     const all = under(settings, ended);
     return [
-      span("p50", "p50", timeAt(all, 0.5)),
-      span("p99", "p99", timeAt(all, 0.99)),
+      durationValue("p50", "p50", timeAt(all, 0.5)),
+      durationValue("p99", "p99", timeAt(all, 0.99)),
       metricValue("slow", "over 1 s", slow(all), { unit: "%" }),
       metricValue("extra", "extra queries", extra(all), { unit: "%" }),
     ];

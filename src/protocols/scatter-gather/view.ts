@@ -3,9 +3,9 @@ import {
   clientRenderer,
   clientStyle,
   inMemory,
-  legendOf,
-  messageView,
-  rendererOf,
+  createLegend,
+  createMessageRenderer,
+  createRenderer,
   type Cell,
   type ClientReply,
   type MessageStyles,
@@ -40,7 +40,7 @@ function coverageOf({ about }: ClientReply): string {
 }
 const result = { glyph: "circle", tone: "client", label: coverageOf, legend: "result" } as const;
 const styles = { ...messages, ClientReply: result };
-const message = messageView<SearchMessage>(styles);
+const message = createMessageRenderer<SearchMessage>(styles);
 
 const rootStyle = { role: "idle", tone: "leader", shape: "hexagon", legend: "root" } as const;
 const rootStyles = { idle: rootStyle, gathering: { ...rootStyle, role: "waits" } };
@@ -59,7 +59,7 @@ const cellsOf = (settings: Settings, hits: readonly Hit[] = []): Cell[] =>
 
 export const renderers = {
   client: clientRenderer(message),
-  [ROOT]: rendererOf<Root>({
+  [ROOT]: createRenderer<Root>({
     stateStyles: rootStyles,
     logEvents,
     help,
@@ -73,7 +73,7 @@ export const renderers = {
             fields: inMemory({ word, missing: missing.join(", ") || "none" }),
           },
   }),
-  [LEAF]: rendererOf<Leaf>({
+  [LEAF]: createRenderer<Leaf>({
     stateStyles: leafStyles,
     logEvents,
     help,
@@ -86,7 +86,7 @@ export const renderers = {
   }),
 };
 
-export const legend = legendOf([{ clientLook: clientStyle }, rootStyles, leafStyles], {
+export const legend = createLegend([{ clientLook: clientStyle }, rootStyles, leafStyles], {
   ...styles,
   hedge,
 });

@@ -6,11 +6,11 @@ import {
   compareTags,
   defineChecks,
   disksSurvive,
-  nodesOf,
-  remember,
+  nodeSelectors,
+  withBoundedEntry,
   violated,
   type EventId,
-  type Happened,
+  type ObservedEvent,
   type Monitor,
   type NodeId,
   type Tag,
@@ -22,7 +22,7 @@ import type { Guarantee } from "./guarantees.ts";
 import type { Server, ReplyDetails } from "./state.ts";
 
 export const SERVER = "server";
-const servers = nodesOf<Server>(SERVER);
+const servers = nodeSelectors<Server>(SERVER);
 
 /** The newest write of a key that a session has made, or read, and the event by which it did. */
 interface SeenWrite {
@@ -50,7 +50,7 @@ const isOlder = (stamp: Tag | null | undefined, than: SeenWrite | undefined): bo
 export function invariantOf({ id, past, now }: Guarantee): Monitor {
   const { title, eli5, broken } = guaranteeTexts[id]!;
 
-  function returned(state: MonitorState, event: Happened<"return">): MonitorState | Violation {
+  function returned(state: MonitorState, event: ObservedEvent<"return">): MonitorState | Violation {
     const { node, id: here, data } = event;
     const { operation, outcome, data: details } = data;
     if (outcome !== "ok") return state;
@@ -102,7 +102,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
       crash: (state, { node }) => ({ ...state, past: { ...state.past, [node]: {} } }),
       return: returned,
       ...(now === "write" && {
-        call: (state: MonitorState, { node, data: { op } }: Happened<"call">) => ({
+        call: (state: MonitorState, { node, data: { op } }: ObservedEvent<"call">) => ({
           ...state,
           asked: { ...state.asked, [node]: { op, past: state.past[node] ?? {} } },
         }),
@@ -112,7 +112,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
             // A write that its client has given up may still be done. Nobody promises when.
             if (pending?.op !== op) return state;
             const writer = { client, past: pending.past };
-            const before = remember(state.before, nameOf(stamp), writer, MAX_WRITES);
+            const before = withBoundedEntry(state.before, nameOf(stamp), writer, MAX_WRITES);
             return checkOperation({ ...state, before }, node, event, world);
           },
           learnt: (state, _, { node, id: event }, world) =>

@@ -4,8 +4,8 @@ import {
   defineChecks,
   errorCount,
   metricValue,
-  nodesOf,
-  share,
+  nodeSelectors,
+  percentValue,
   type ClientContext,
   type Figure,
   type NodeId,
@@ -70,7 +70,7 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
     },
   },
   read: ({ reads, missed, backwards: back }, world) => [
-    share("missed", "reads miss one’s own write", missed, reads),
+    percentValue("missed", "reads miss one’s own write", missed, reads),
     metricValue("expected", "without sessions", Math.round(100 * missing(serversIn(world))), {
       unit: "%",
     }),
@@ -90,8 +90,8 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
         },
 });
 
-const servers = nodesOf<Server>(SERVER);
-const clients = nodesOf<ClientContext & Session>("client");
+const servers = nodeSelectors<Server>(SERVER);
+const clients = nodeSelectors<ClientContext & Session>("client");
 
 /** The version vectors of all servers, and of the sessions that have read or written. */
 export const vectors: VisualMetric<null> = {

@@ -12,7 +12,7 @@ import {
   SECOND,
   type ClientReply,
   type Received,
-  type Started,
+  type BootEvent,
 } from "#sdk";
 import { answering, EMPTY, replyTo, requestGuards } from "../consistency-models/store.ts";
 import type { logEvents } from "./text.ts";
@@ -62,7 +62,7 @@ const { machine, action, restartTimer, applySettings } = protocol<
   },
 });
 
-const logRecovery = action((node, { input }: Started) => {
+const logRecovery = action((node, { input }: BootEvent) => {
   if ("copies" in input.disk) node.log("woke", { seen: node.context.seen });
 });
 

@@ -31,16 +31,16 @@ export interface SessionRequest extends ClientRequest {
 
 /** `config` of its node is {@link SessionClientConfig}. After each write of its workload it looks whether it is there. */
 export const sessionClient = defineClient<SessionClientConfig, Session>({
-  remembers: ({ settings: { rules } }) => ({ rules, read: {}, write: {} }),
-  thinks({ id, op, operation, config: { keys, own } }, random) {
+  initialState: ({ settings: { rules } }) => ({ rules, read: {}, write: {} }),
+  nextOperation({ id, op, operation, config: { keys, own } }, random) {
     if (operation?.f === "write") return { f: "read", key: operation.key! };
     const next = nextDataOperation({ type: "data", keys, reads: 0.5 }, random, op + 1, id);
     return next.f === "write" ? { ...next, key: own } : next;
   },
-  asks: ({ servers }, _, random): NodeId => pick(drawAgain(random, 5), servers),
-  insists: ({ operation, target }) => (operation!.f === "write" ? target : null),
-  adds: (client) => ({ needs: needs(client, client.operation!.f) }),
-  learns({ operation, read, write }, _, { about }) {
+  firstTarget: ({ servers }, _, random): NodeId => pick(drawAgain(random, 5), servers),
+  retryTarget: ({ operation, target }) => (operation!.f === "write" ? target : null),
+  requestFields: (client) => ({ needs: needs(client, client.operation!.f) }),
+  onReply({ operation, read, write }, _, { about }) {
     const { coordinator, stamp, seen } = about as unknown as ReplyDetails;
     return operation!.f === "write"
       ? { write: advance(write, coordinator, stamp!.counter) }

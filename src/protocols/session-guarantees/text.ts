@@ -4,7 +4,7 @@ import {
   formatVector,
   type LogEvents,
   type NodeId,
-  type Proof,
+  type ViolationEvidence,
   type Rule,
   type Tag,
   type VersionVector,
@@ -70,7 +70,7 @@ interface Texts {
   readonly title: string;
   readonly eli5: string;
   /** What `client` had met of `key` before, `server` lacks. */
-  readonly broken: (client: NodeId, key: string, server: NodeId) => Pick<Proof, "eli5" | "expert">;
+  readonly broken: (client: NodeId, key: string, server: NodeId) => Pick<ViolationEvidence, "eli5" | "expert">;
 }
 
 export const guaranteeTexts: Readonly<Record<string, Texts>> = {

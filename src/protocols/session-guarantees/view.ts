@@ -5,10 +5,10 @@ import {
   formatValue,
   formatVector,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Cell,
   type ClientReply,
   type MessageStyles,
@@ -66,12 +66,12 @@ function holdings({ copies = {}, seen = {} }: Partial<ServerDisk>) {
   };
 }
 
-const message = messageView(messages);
+const message = createMessageRenderer(messages);
 
-export const legend = legendOf([stateStyles, { client: clientStyle }], messages);
+export const legend = createLegend([stateStyles, { client: clientStyle }], messages);
 
 export const renderers = {
-  [SERVER]: rendererOf<Server, ServerDisk>({
+  [SERVER]: createRenderer<Server, ServerDisk>({
     stateStyles,
     logEvents,
     help: {

@@ -33,13 +33,13 @@ function targetFor(client: ClientContext & Cache, { f, key }: Operation) {
 }
 
 export const clientNode = defineClient<ClientConfig, Cache>({
-  remembers: () => ({ cache: [] }),
-  thinks: ({ op, id }, random) =>
+  initialState: () => ({ cache: [] }),
+  nextOperation: ({ op, id }, random) =>
     nextDataOperation({ type: "data", keys: ON_SALE, reads: 0.4 }, random, op + 1, id),
-  asks: targetFor,
-  mayAsk: () => [],
-  insists: (client) =>
+  firstTarget: targetFor,
+  selectableServers: () => [],
+  retryTarget: (client) =>
     client.target === DIRECTORY ? targetFor(client, client.operation!) : DIRECTORY,
-  learns: ({ cache }, _, { range }: ReceivedMessage<"ClientReply">) =>
+  onReply: ({ cache }, _, { range }: ReceivedMessage<"ClientReply">) =>
     range ? { cache: assign(cache, range) } : {},
 });

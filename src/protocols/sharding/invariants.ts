@@ -3,10 +3,10 @@ import {
   defineChecks,
   disksSurvive,
   formatValue,
-  nodesOf,
+  nodeSelectors,
   violated,
   type EventId,
-  type Happened,
+  type ObservedEvent,
 } from "#sdk";
 import { HOT } from "./balancer.ts";
 import { invariantInfo, results, type logEvents } from "./text.ts";
@@ -15,7 +15,7 @@ import { contains, slotOf } from "./ranges.ts";
 import type { Shard, Stored } from "./shard.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, ShardingMessage>();
-const shards = nodesOf<Shard, Partial<Stored>>(SHARD);
+const shards = nodeSelectors<Shard, Partial<Stored>>(SHARD);
 
 /** A shard gains keys only by taking over. A shard that is down counts too: it would serve them after its restart. */
 const oneOwner = defineInvariant<null>({
@@ -44,7 +44,7 @@ function lost(
   writes: Writes,
   key: string,
   found: unknown,
-  { id, node }: Pick<Happened<"log">, "id" | "node">,
+  { id, node }: Pick<ObservedEvent<"log">, "id" | "node">,
 ) {
   const last = writes[key];
   if (!last || last.value === found) return null;

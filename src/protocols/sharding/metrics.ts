@@ -2,11 +2,11 @@
 import {
   axis,
   defineChecks,
-  measured,
-  nodesOf,
-  picture,
-  published,
-  share,
+  measuredSeries,
+  nodeSelectors,
+  figureMetric,
+  publishedSeries,
+  percentValue,
   type NodeId,
   type Table,
   type World,
@@ -20,8 +20,8 @@ import { colorOf } from "./view.ts";
 import { HOT_SHARE, SCANNED } from "./web.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ShardingMessage>();
-const shards = nodesOf(SHARD);
-const directories = nodesOf<Directory>("directory");
+const shards = nodeSelectors(SHARD);
+const directories = nodeSelectors<Directory>("directory");
 const directoryIn = (world: World) => directories.knownTo(directories.one(world));
 const mapIn = (world: World) => directoryIn(world).map ?? evenMap(shards.names(world));
 
@@ -55,8 +55,8 @@ export const capacity = defineMetric<Loads>({
     },
   },
   read: (loads, world) => [
-    share("busiest", "busiest shard", most(loads), total(loads)),
-    share("fair", "fair share", 1, shards.all(world).length),
+    percentValue("busiest", "busiest shard", most(loads), total(loads)),
+    percentValue("fair", "fair share", 1, shards.all(world).length),
   ],
   figure(loads, world) {
     if (total(loads) === 0) return null;
@@ -86,15 +86,15 @@ export const capacity = defineMetric<Loads>({
     const to = names.length > 4 && most(loads) <= all / 4 ? 25 : 100;
     const [x, y] = [axis("shard", { names }), axis("share", { unit: "%", from: 0, to })];
     const series = [
-      measured("reads", "reads", "bars", bars),
-      published("fair", "fair share", "line", fair),
+      measuredSeries("reads", "reads", "bars", bars),
+      publishedSeries("fair", "fair share", "line", fair),
     ];
     return [{ id: "load", title: "Reads at each shard", x, y, series }];
   },
 });
 
 const table = (id: string, draw: (world: World) => Omit<Table, "type">) =>
-  picture(id, (world) => ({ type: "table", ...draw(world) }));
+  figureMetric(id, (world) => ({ type: "table", ...draw(world) }));
 
 const shardCell = (shard: NodeId) => ({ text: shard, epoch: colorOf(shard) });
 

@@ -4,11 +4,11 @@ import {
   clientStyle,
   formatValue,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
   plural,
-  rendererOf,
+  createRenderer,
   type Cell,
   type MessageStyles,
   type NodeId,
@@ -51,7 +51,7 @@ const messages: MessageStyles<ShardingMessage> = {
   Copied: { glyph: "circle", tone: "candidate", label: "copied" },
   Accepted: { glyph: "circle", tone: "candidate", label: "accepted" },
 };
-const shared = { logEvents, message: messageView(messages) };
+const shared = { logEvents, message: createMessageRenderer(messages) };
 
 const shardStyles = {
   serving: { role: "shard", tone: "follower", shape: "square", legend: "shard" },
@@ -89,7 +89,7 @@ const directoryDisk = ({ version = 0, map = [] }: Partial<Directory>) => ({
 
 export const renderers = {
   client: clientRenderer(shared.message),
-  [SHARD]: rendererOf<Shard, Stored>({
+  [SHARD]: createRenderer<Shard, Stored>({
     ...shared,
     stateStyles: shardStyles,
     view(shard) {
@@ -100,7 +100,7 @@ export const renderers = {
     },
     down: (disk) => shardDisk({ ...EMPTY, ...disk }),
   }),
-  directory: rendererOf<Directory, Directory>({
+  directory: createRenderer<Directory, Directory>({
     ...shared,
     stateStyles: { idle: dir, polling: dir, moving: dir },
     view: ({ move, ...rest }) => ({
@@ -109,11 +109,11 @@ export const renderers = {
     }),
     down: directoryDisk,
   }),
-  web: rendererOf<Web>({
+  web: createRenderer<Web>({
     ...shared,
     stateStyles: { routing: web, outdated: web },
     view: ({ version, batch }) => ({ fields: inMemory({ "map version": version, batch }) }),
   }),
 };
 
-export const legend = legendOf([shardStyles, { dir, clientLook: clientStyle }], messages);
+export const legend = createLegend([shardStyles, { dir, clientLook: clientStyle }], messages);

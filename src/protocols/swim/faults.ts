@@ -4,7 +4,7 @@
  * do to single messages, timers and clocks counts, too. A disturbance lasts until everything that it can have delayed is over.
  */
 import {
-  longestOf,
+  maxLatency,
   TRUE_RATE,
   type Intervention,
   type Micros,
@@ -135,7 +135,7 @@ function brokenLinks({ network, nodes }: World): readonly Where[] {
     for (const [from, to] of network.directions()) {
       const { cut, held, conditions } = network.link(from, to)!;
       // A message there and an answer back may take longer than members wait.
-      const late = 2 * longestOf(conditions.latency) > ackTimeout;
+      const late = 2 * maxLatency(conditions.latency) > ackTimeout;
       if (cut || held || conditions.loss > 0 || late)
         found.add(linkOf(nodes[from]!.spec.id, nodes[to]!.spec.id));
     }

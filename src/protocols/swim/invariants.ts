@@ -5,7 +5,7 @@
  */
 import {
   HOLDS,
-  logEventIn,
+  logEventMatcher,
   ruleOn,
   type CheckResult,
   type EventId,
@@ -56,7 +56,7 @@ function defineChecks(
 type Accusations = Pick<typeof logEvents, "suspects" | "confirms">;
 type Accusation = LogDataOf<Accusations[keyof Accusations]>;
 
-const accusationIn = logEventIn<Accusations>();
+const accusationIn = logEventMatcher<Accusations>();
 
 /** Judges what members note of others that have not crashed. */
 function checkAccusations(

@@ -3,11 +3,11 @@ import {
   axis,
   defineChecks,
   errorCount,
-  measured,
+  measuredSeries,
   MILLISECOND,
-  published,
-  span,
-  type Happened,
+  publishedSeries,
+  durationValue,
+  type ObservedEvent,
   type Micros,
   type NodeId,
   type Plot,
@@ -79,8 +79,8 @@ export const firstPings = defineMetric<FirstPings>({
     const wait = (periods: number) =>
       count === 0 ? null : periods * protocolPeriod(world.settings);
     return [
-      span("first-ping", "to the next ping", wait(sum / count)),
-      span("first-ping-published", "published", wait(expected)),
+      durationValue("first-ping", "to the next ping", wait(sum / count)),
+      durationValue("first-ping-published", "published", wait(expected)),
     ];
   },
   plots: ({ waits }, world) => [distribution(waits, world)],
@@ -134,19 +134,19 @@ function distribution(waits: readonly number[], world: World): Plot {
     x: axis("periods"),
     y: axis("share of moments", { unit: "%", from: 0 }),
     series: [
-      measured(
+      measuredSeries(
         "measured",
         "measured",
         "bars",
         count === 0 ? [] : shares((period) => (waits[period - 1] ?? 0) / count),
       ),
-      published(
+      publishedSeries(
         "random",
         "at random: geometric (§3.1)",
         "points",
         shares((period) => formulas.geometricShare(n, period)),
       ),
-      published(
+      publishedSeries(
         "round-robin",
         "round robin (§4.3)",
         "line",
@@ -186,7 +186,7 @@ const knows =
   (
     state: Failures,
     { member }: { readonly member: NodeId },
-    { node, time }: Happened<"log">,
+    { node, time }: ObservedEvent<"log">,
     world: World,
   ): Failures => {
     const { last } = state;
@@ -216,8 +216,8 @@ export const failures = defineMetric<Failures>({
   read({ last, falseSuspicions, falseConfirmations }, world) {
     const others = world.nodes.length - 1;
     return [
-      span("noticed", "crash suspected", timesOf(last?.suspected)[0] ?? null),
-      span("confirmed", "confirmed by all", timesOf(last?.confirmed)[others - 1] ?? null),
+      durationValue("noticed", "crash suspected", timesOf(last?.suspected)[0] ?? null),
+      durationValue("confirmed", "confirmed by all", timesOf(last?.confirmed)[others - 1] ?? null),
       errorCount("false-suspicions", "falsely suspected", falseSuspicions),
       errorCount("false-confirmations", "falsely confirmed", falseConfirmations),
     ];
@@ -253,8 +253,8 @@ function spread(last: Failure | null, world: World): Plot {
     x: axis("since the crash", { unit: "ms", from: 0 }),
     y: axis("members that have heard", { from: 0, to: n - 1 }),
     series: [
-      measured("suspected", "measured", "steps", stepsOf(last?.suspected)),
-      published(
+      measuredSeries("suspected", "measured", "steps", stepsOf(last?.suspected)),
+      publishedSeries(
         "model",
         "infection, by the paper’s model (§4.1)",
         "line",
@@ -274,7 +274,7 @@ function timeoutPlot(last: Failure | null, world: World): Plot {
       [at, 0],
       [at, n - 1],
     ] as const;
-    return published(id, label, "line", last === null ? [] : line);
+    return publishedSeries(id, label, "line", last === null ? [] : line);
   };
   return {
     id: "patience",
@@ -282,7 +282,7 @@ function timeoutPlot(last: Failure | null, world: World): Plot {
     x: axis("since the crash", { unit: "ms", from: 0 }),
     y: axis("members that have confirmed it", { from: 0, to: n - 1 }),
     series: [
-      measured("confirmed", "measured", "steps", stepsOf(last?.confirmed)),
+      measuredSeries("confirmed", "measured", "steps", stepsOf(last?.confirmed)),
       mark("timeout", "time-out of the first suspicion", suspicionPeriods(settings, n)),
       mark("memberlist", "memberlist’s, multiplier 4", formulas.memberlistSuspicion(4, n)),
     ],

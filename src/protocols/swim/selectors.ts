@@ -1,5 +1,5 @@
 /** What onlookers (judges, meters, set-ups) may see of the members. */
-import { nodesOf, type NodeId, type World } from "#sdk";
+import { nodeSelectors, type NodeId, type World } from "#sdk";
 import type { Status } from "./messages.ts";
 import type { MemberContext } from "./state.ts";
 
@@ -7,7 +7,7 @@ import type { MemberContext } from "./state.ts";
 export const MEMBER = "member";
 
 /** What a member has in memory; null while it is down. */
-export const { memoryOf } = nodesOf<MemberContext>(MEMBER);
+export const { memoryOf } = nodeSelectors<MemberContext>(MEMBER);
 
 /** What one member holds of another; null while it is down. */
 export function believedStatus(world: World, who: NodeId, whom: NodeId): Status | null {

@@ -5,7 +5,7 @@ import {
   pick,
   ruleOn,
   type Boot,
-  type Logged,
+  type LoggedEvent,
   type Micros,
   type NodeId,
   type ProtocolNode,
@@ -73,7 +73,7 @@ export interface MemberContext {
 type MemberNode = ProtocolNode<SwimMessage, typeof logEvents, MemberContext>;
 
 /** A change of opinion about a member, if there was one. It is logged after the messages that spread it. */
-type News = Logged<typeof logEvents> | null;
+type News = LoggedEvent<typeof logEvents> | null;
 
 /** On one message, beside what concerns sender, receiver and target. */
 const MAX_PIGGYBACKED = 4;

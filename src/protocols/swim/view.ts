@@ -1,10 +1,10 @@
 /** How a member and what goes between members show. */
 import {
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Cell,
   type Message,
   type MessageStyles,
@@ -39,7 +39,7 @@ const messages: MessageStyles<SwimMessage> = {
   },
 };
 
-const viewBare = messageView(messages);
+const viewBare = createMessageRenderer(messages);
 
 /** A message with what rides on it. */
 function viewMessage(message: Message): MessageView {
@@ -94,13 +94,13 @@ const stateStyles = {
   "period.unanswered": suspicious,
 };
 
-export const swimLegend = legendOf([stateStyles], {
+export const swimLegend = createLegend([stateStyles], {
   ...messages,
   suspicion: { ...messages.Ping, tone: "candidate", legend: "carries a suspicion" },
   failure: { ...messages.Ping, tone: "traitor", legend: "carries a confirmed failure" },
 });
 
-export const memberRenderer = rendererOf<MemberContext, MemberDisk>({
+export const memberRenderer = createRenderer<MemberContext, MemberDisk>({
   stateStyles,
   logEvents,
   help,

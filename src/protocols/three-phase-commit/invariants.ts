@@ -4,7 +4,7 @@ import {
   clocksAgree,
   disksSurvive,
   formatSeconds,
-  longestOf,
+  maxLatency,
   MILLISECOND,
   type Assumption,
   type Intervention,
@@ -19,7 +19,7 @@ export const SLOWEST = 120 * MILLISECOND;
 
 /** How an intervention lets a running node seem silent; undefined when it does not. */
 function violationBy(what: Intervention): string | undefined {
-  if (what.type === "latency" && longestOf(what.latency) <= SLOWEST) return undefined;
+  if (what.type === "latency" && maxLatency(what.latency) <= SLOWEST) return undefined;
   if ((what.type === "loss" && what.share === 0) || (what.type === "slow" && what.by === 0))
     return undefined;
   return assumptionViolations[what.type];

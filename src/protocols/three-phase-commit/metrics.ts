@@ -1,5 +1,5 @@
 /** What has become of the latest transaction, and what it has cost in messages. */
-import { defineChecks, metricValue, nodesOf, type VisualMetric, type World } from "#sdk";
+import { defineChecks, metricValue, nodeSelectors, type VisualMetric, type World } from "#sdk";
 import type { Tx } from "../two-phase-commit/messages.ts";
 import type { ParticipantRecord } from "../two-phase-commit/participant-state.ts";
 import { PARTICIPANT } from "../two-phase-commit/selectors.ts";
@@ -7,7 +7,7 @@ import type { Message } from "./messages.ts";
 import { PROTOCOLS } from "./termination.ts";
 
 const { defineMetric } = defineChecks();
-const participants = nodesOf<never>(PARTICIPANT);
+const participants = nodeSelectors<never>(PARTICIPANT);
 
 /** Where each participant that has heard of the latest transaction stands in it, by its disk. */
 function participantStatuses(world: World): readonly ParticipantRecord["standing"][] {

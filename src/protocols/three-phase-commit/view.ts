@@ -1,10 +1,10 @@
 /** The nodes of two-phase commit, with the states and messages that the third phase adds. */
 import {
   clientRenderer,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Cell,
   type MessageStyles,
   type NodeRenderer,
@@ -37,7 +37,7 @@ const MARKS: Partial<Record<string, string>> = {
   Commit: "3",
   Ack: "noted",
 };
-const labeled = messageView(messages);
+const labeled = createMessageRenderer(messages);
 
 /** A space–time diagram numbers a phase once, where it is sent: labels on all its arrows would overlap. */
 const message: typeof labeled = (sent) => {
@@ -64,7 +64,7 @@ const coordinatorStyles = {
   "busy.asking": { ...busy, ring: "askInterval" },
 };
 
-const coordinator = rendererOf<Coordinator, Pick<Coordinator, "preCommitted">>({
+const coordinator = createRenderer<Coordinator, Pick<Coordinator, "preCommitted">>({
   stateStyles: coordinatorStyles,
   logEvents,
   message,
@@ -114,7 +114,7 @@ const participantStyles: Readonly<Record<string, StateStyle>> = {
   },
 };
 
-const participant = rendererOf<Participant, Pick<Participant, "progress">>({
+const participant = createRenderer<Participant, Pick<Participant, "progress">>({
   stateStyles: participantStyles,
   logEvents,
   message,
@@ -142,7 +142,7 @@ export const renderers: Readonly<Record<string, NodeRenderer>> = {
   client: clientRenderer(message),
 };
 
-export const legend = legendOf([coordinatorStyles, participantStyles], {
+export const legend = createLegend([coordinatorStyles, participantStyles], {
   ...messages,
   ClientRequest: { glyph: "diamond", tone: "client", label: "", legend: "client" },
 });

@@ -2,10 +2,10 @@
 import {
   axis,
   defineChecks,
-  measured,
+  measuredSeries,
   metricValue,
   plural,
-  published,
+  publishedSeries,
   type TableRow,
   type World,
 } from "#sdk";
@@ -163,13 +163,13 @@ export const tally = defineMetric<Tally>({
         x: axis("confirmations", { from: 0, to: 10 }),
         y: axis("of all nights", { unit: "%", from: 0 }),
         series: [
-          measured(
+          measuredSeries(
             "run",
             "counted",
             "points",
             alike.map((entry) => [entry.confirmations, shareOf(entry, "alone")]),
           ),
-          published(
+          publishedSeries(
             "formula",
             "computed",
             "line",

@@ -1,5 +1,5 @@
 /** What becomes of a night: known at dawn, when both generals have decided. */
-import type { EventId, Happened, NodeId, World } from "#sdk";
+import type { EventId, ObservedEvent, NodeId, World } from "#sdk";
 import type { Known } from "./text.ts";
 
 interface Decision extends Known {
@@ -35,7 +35,7 @@ export function atDawn<M extends Dawn, R>(
 ) {
   const decides =
     (attacks: boolean) =>
-    (state: M, known: Known, { node, id }: Happened<"log">, world: World): M | R => {
+    (state: M, known: Known, { node, id }: ObservedEvent<"log">, world: World): M | R => {
       const decision: Decision = { ...known, node, attacks, event: id };
       const { first } = state;
       if (first?.night !== known.night || first.node === node) return { ...state, first: decision };

@@ -1,9 +1,9 @@
 /** How generals and their messages show. */
 import {
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type MessageStyles,
   type StateStyle,
 } from "#sdk";
@@ -47,11 +47,11 @@ const messages: MessageStyles<Letter> = {
   },
 };
 
-export const legend = legendOf([stateStyles], messages);
+export const legend = createLegend([stateStyles], messages);
 
 const nameOf = (number: number): string => (number === 0 ? "the plan" : `confirmation ${number}`);
 
-export const renderer = rendererOf<General>({
+export const renderer = createRenderer<General>({
   stateStyles,
   logEvents,
   help: {
@@ -59,7 +59,7 @@ export const renderer = rendererOf<General>({
     "has received": "The latest message of this night.",
     "waits for": "The last message that it expects. If that comes, it attacks at dawn.",
   },
-  message: messageView(messages),
+  message: createMessageRenderer(messages),
   view: (general, stateName) => {
     const { night, last, received } = general;
     const missing = last === null ? 0 : received + 2;

@@ -17,13 +17,13 @@ interface ClientState {
 
 /** A client. `config` of its node is {@link BookingClientConfig}. */
 export const bookingClient = defineClient<BookingClientConfig, ClientState>({
-  remembers: ({ members }) => ({ participants: members["participant"] ?? [] }),
-  thinks({ config: { days, reads, bookings } }, random) {
+  initialState: ({ members }) => ({ participants: members["participant"] ?? [] }),
+  nextOperation({ config: { days, reads, bookings } }, random) {
     const key = pick(drawAgain(random, 1), days);
     if (happens(drawAgain(random, 2), reads)) return { f: "read", key };
     return { f: happens(drawAgain(random, 3), bookings) ? "book" : "cancel", key };
   },
-  asks: ({ servers, participants, target }, { f }, random) =>
+  firstTarget: ({ servers, participants, target }, { f }, random) =>
     f === "read" ? pick(drawAgain(random, 4), participants) : (servers[0] ?? target),
-  mayAsk: (f, members) => members[f === "read" ? "participant" : "coordinator"] ?? [],
+  selectableServers: (f, members) => members[f === "read" ? "participant" : "coordinator"] ?? [],
 });

@@ -1,5 +1,5 @@
 /** How long a day is locked: what it costs to wait for the coordinator. */
-import { SECOND, type Micros, type NodeId, type TimeLine, type VisualMetric } from "#sdk";
+import { SECOND, type Micros, type NodeId, type Timeline, type VisualMetric } from "#sdk";
 import type { Tx } from "./messages.ts";
 import { isPrepared } from "./participant-state.ts";
 import { participantIn, participantsOf } from "./selectors.ts";
@@ -49,7 +49,7 @@ export const locks: VisualMetric<readonly Lock[]> = {
       title: "How long the day is locked",
       from,
       to: Math.max(world.time, from + SHORTEST),
-      lines: participantsOf(world).map((id): TimeLine => ({
+      lines: participantsOf(world).map((id): Timeline => ({
         label: id,
         spans: state
           .filter(({ node }) => node === id)

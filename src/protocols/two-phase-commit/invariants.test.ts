@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { SECOND, type Behavior, type LessonScenario } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { commitCluster } from "./testing/cluster.ts";
 
@@ -42,18 +42,18 @@ function withDeaf(id: string, type: string, from: string): LessonScenario {
 
 test("AC4: a transaction to which all said yes is aborted, and nothing had failed", () => {
   const deaf = withDeaf("tm", "Yes", "p3");
-  expect(brokenInvariant(play(deaf, [BOOK]), 6 * SECOND)).toBe("ac4");
+  expect(violatedInvariant(play(deaf, [BOOK]), 6 * SECOND)).toBe("ac4");
   // With a failure there is no such promise.
   const cut = ["at 0.5s cut tm-c2", BOOK];
-  expect(brokenInvariant(play(deaf, cut), 6 * SECOND)).toBe(null);
+  expect(violatedInvariant(play(deaf, cut), 6 * SECOND)).toBe(null);
 });
 
 test("AC5: a participant that hears no decision though nothing is wrong", () => {
-  expect(brokenInvariant(play(commitCluster(), [BOOK]), 20 * SECOND)).toBe(null);
-  expect(brokenInvariant(play(withDeaf("p3", "Commit", "tm"), [BOOK]), 20 * SECOND)).toBe("ac5");
+  expect(violatedInvariant(play(commitCluster(), [BOOK]), 20 * SECOND)).toBe(null);
+  expect(violatedInvariant(play(withDeaf("p3", "Commit", "tm"), [BOOK]), 20 * SECOND)).toBe("ac5");
 });
 
 test("AC5 asks for repair first: a participant that is blocked while the coordinator is down breaks nothing", () => {
   const run = play(commitCluster(), [BOOK, "at 1.025s crash tm", "at 30s restart tm"]);
-  expect(brokenInvariant(run, 40 * SECOND)).toBe(null);
+  expect(violatedInvariant(run, 40 * SECOND)).toBe(null);
 });

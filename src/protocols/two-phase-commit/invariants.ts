@@ -5,10 +5,10 @@
  */
 import {
   assuming,
-  causeOf,
+  firstEventId,
   defineChecks,
   disksSurvive,
-  remember,
+  withBoundedEntry,
   SECOND,
   violated,
   type EventId,
@@ -46,7 +46,7 @@ interface Reached {
 function reached(step: StepView): readonly (Reached & { readonly tx: Tx })[] {
   const process = step.node?.spec.id ?? "";
   return positionsOf(step).flatMap(({ tx, decision }) =>
-    decision === null ? [] : [{ tx, process, decision, event: causeOf(step) }],
+    decision === null ? [] : [{ tx, process, decision, event: firstEventId(step) }],
   );
 }
 
@@ -64,7 +64,7 @@ export const sameDecision = defineInvariant<ReadonlyMap<Tx, readonly Reached[]>>
       const { tx, process, decision } = entry;
       const before = next.get(tx) ?? [];
       if (before.some((one) => one.process === process && one.decision === decision)) continue;
-      next = remember(next, tx, [...before, entry], REMEMBERED);
+      next = withBoundedEntry(next, tx, [...before, entry], REMEMBERED);
       // A process that contradicts itself breaks AC2.
       const other = before.find((one) => one.process !== process && one.decision !== decision);
       if (!other) continue;
@@ -88,7 +88,7 @@ const decisionStands = defineInvariant<ReadonlyMap<string, Reached>>({
     for (const entry of reached(step)) {
       const { tx, process, decision } = entry;
       const before = next.get(`${process} ${tx}`);
-      if (!before) next = remember(next, `${process} ${tx}`, entry, REMEMBERED);
+      if (!before) next = withBoundedEntry(next, `${process} ${tx}`, entry, REMEMBERED);
       else if (before.decision !== decision)
         return violated({
           ...verdicts.reversed(
@@ -110,7 +110,7 @@ type Votes = ReadonlyMap<Tx, readonly NodeId[]>;
 
 function withVote(votes: Votes, { tx }: Yes, { node }: { readonly node: NodeId }): Votes {
   const voters = votes.get(tx) ?? [];
-  return voters.includes(node) ? votes : remember(votes, tx, [...voters, node], REMEMBERED);
+  return voters.includes(node) ? votes : withBoundedEntry(votes, tx, [...voters, node], REMEMBERED);
 }
 
 /** The Commit decision can only be reached if all processes voted Yes. */
@@ -170,7 +170,7 @@ const noNeedlessAbort = defineInvariant<Reasons>({
         return violated({
           ...verdicts.needlessAbort(tx),
           nodes: [step.node!.spec.id],
-          events: [causeOf(step)],
+          events: [firstEventId(step)],
         });
     }
     return calm === state.calm ? state : { votes, calm };
@@ -196,14 +196,14 @@ const decidesInTheEnd = defineInvariant<Progress>({
     let { since, began } = state;
     if (isFault(step) || !faultless(world)) since = time;
     for (const { tx } of positionsOf(step))
-      if (!began.has(tx)) began = remember(began, tx, time, REMEMBERED);
+      if (!began.has(tx)) began = withBoundedEntry(began, tx, time, REMEMBERED);
     const tx = time - since < WITHIN ? null : undecided(step);
     if (tx !== null && time - Math.max(since, began.get(tx) ?? time) >= WITHIN) {
       const process = step.node!.spec.id;
       return violated({
         ...verdicts.undecided(process, tx, since),
         nodes: [process],
-        events: [causeOf(step)],
+        events: [firstEventId(step)],
       });
     }
     return since === state.since && began === state.began ? state : { since, began };

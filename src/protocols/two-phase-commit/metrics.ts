@@ -1,5 +1,5 @@
 /** What blocking costs: how many locks are held and for how long; and what a transaction costs in messages. */
-import { defineChecks, metricValue, SECOND, span, type Micros, type NodeId } from "#sdk";
+import { defineChecks, metricValue, SECOND, durationValue, type Micros, type NodeId } from "#sdk";
 import type { Tx } from "./messages.ts";
 import { coordinatorIn, participantIn, preparedOf } from "./selectors.ts";
 
@@ -46,7 +46,7 @@ export const blocking = defineMetric<Locks>({
         tone,
         ...(holders.length === 0 ? {} : { nodes: holders }),
       }),
-      span("oldest-lock", "oldest lock", age, { tone }),
+      durationValue("oldest-lock", "oldest lock", age, { tone }),
     ];
   },
 });

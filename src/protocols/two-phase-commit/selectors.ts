@@ -1,5 +1,5 @@
 /** Two-phase commit as an onlooker sees it: for what is checked and measured of it, and for set-ups that begin at a present state. */
-import { faultlessWhen, nodesOf, type StepView } from "#sdk";
+import { healthyWhen, nodeSelectors, type StepView } from "#sdk";
 import type { CoordinatorContext } from "./coordinator-state.ts";
 import type { Decision, Tx } from "./messages.ts";
 import { isPrepared, type ParticipantContext } from "./participant-state.ts";
@@ -7,8 +7,8 @@ import { isPrepared, type ParticipantContext } from "./participant-state.ts";
 export const COORDINATOR = "coordinator";
 export const PARTICIPANT = "participant";
 
-const coordinators = nodesOf<CoordinatorContext>(COORDINATOR);
-const participants = nodesOf<ParticipantContext>(PARTICIPANT);
+const coordinators = nodeSelectors<CoordinatorContext>(COORDINATOR);
+const participants = nodeSelectors<ParticipantContext>(PARTICIPANT);
 
 export const coordinatorIn = coordinators.memoryOf;
 export const { memoryOf: participantIn, names: participantsOf } = participants;
@@ -22,7 +22,7 @@ export interface Position {
 /** Where a process stands after a step, in each transaction that it knows; nothing when the step has left it there. */
 export function positionsOf(step: StepView): readonly Position[] {
   const now = positions(coordinatorIn(step.node), participantIn(step.node));
-  const was = positions(coordinators.memoryBefore(step), participants.memoryBefore(step));
+  const was = positions(coordinators.contextBefore(step), participants.contextBefore(step));
   return now === was ? [] : now;
 }
 
@@ -70,7 +70,7 @@ export function isFault(step: StepView): boolean {
 }
 
 /** Nothing is wrong, and a question and its answer take less than the coordinator's patience. */
-export const faultless = faultlessWhen((slowest, { nodes }) => {
+export const faultless = healthyWhen((slowest, { nodes }) => {
   const timeout = nodes
     .map((node) => coordinatorIn(node)?.config.voteTimeout ?? Number.POSITIVE_INFINITY)
     .reduce((a, b) => Math.min(a, b));

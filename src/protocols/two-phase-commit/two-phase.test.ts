@@ -7,7 +7,7 @@
 import { expect, test } from "vitest";
 import { HOLDS, SECOND, type CheckResult, type Monitor } from "#sdk";
 import { seedCount, testSize } from "../../../tools/vite/test-tiers.ts";
-import { brokenInvariant, FAULT_DURATION, runWithFaults } from "../../sim/testing/faulty-run.ts";
+import { violatedInvariant, FAULT_DURATION, runWithFaults } from "../../sim/testing/faulty-run.ts";
 import type { Tx } from "./messages.ts";
 import { commitCluster } from "./testing/cluster.ts";
 import { coordinatorIn, participantIn } from "./selectors.ts";
@@ -179,7 +179,7 @@ test.each([
   };
   for (let seed = 1; seed <= SEEDS; seed++) {
     const run = runWithFaults(cluster, seed, { parameters: { termination } });
-    const broken = brokenInvariant(run, FAULT_DURATION);
+    const broken = violatedInvariant(run, FAULT_DURATION);
     expect(broken === null ? null : run.world.results[0]?.expert, `seed ${seed}`).toBe(null);
   }
   console.log(`${seen.size} of the ${published} states of ${name} in ${SEEDS} runs`);
@@ -200,5 +200,5 @@ test("without unanimity a run leaves the specification", () => {
     at: run.time,
     what: { type: "client", client: "c1", operation: { f: "book", key: "mon" } },
   });
-  expect(brokenInvariant(run, FAULT_DURATION)).toBe("refines");
+  expect(violatedInvariant(run, FAULT_DURATION)).toBe("refines");
 });

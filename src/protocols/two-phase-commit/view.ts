@@ -1,10 +1,10 @@
 /** How the coordinator, the participants and what they send show: their logs as cells, one column for each transaction. */
 import {
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type Badge,
   type Cell,
   type Field,
@@ -41,7 +41,7 @@ export function style(glyph: Glyph, tone: Tone, legend: string): MessageStyle<{ 
   return { glyph, tone, label: ({ tx }) => `T${tx}: ${legend}`, legend };
 }
 
-export const message = messageView(messages);
+export const message = createMessageRenderer(messages);
 
 /** How many cells are shown. */
 const SHOWN = 12;
@@ -171,7 +171,7 @@ export const coordinatorStyle: NodeStyle<
   }),
 };
 
-export const coordinatorRenderer = rendererOf(coordinatorStyle);
+export const coordinatorRenderer = createRenderer(coordinatorStyle);
 
 // ── A participant ─────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -285,9 +285,9 @@ export const participantStyle: NodeStyle<
   }),
 };
 
-export const participantRenderer = rendererOf(participantStyle);
+export const participantRenderer = createRenderer(participantStyle);
 
-export const commitLegend = legendOf([coordinatorStyles, participantStyles], {
+export const commitLegend = createLegend([coordinatorStyles, participantStyles], {
   ...messages,
   ClientRequest: { glyph: "diamond", tone: "client", label: "", legend: "client" },
 });

@@ -15,7 +15,7 @@ import {
   type RandomValue,
   type Received,
   type Settings,
-  type Started,
+  type BootEvent,
   type TimerEvent,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
@@ -118,13 +118,13 @@ export const processNode = builder.machine({
     },
     ...{ vector: zero([id, ...peers]), letters: 0, recent: [], ...disk },
   }),
-  entry: log("woke", ({ vector }, { input }: Started) =>
+  entry: log("woke", ({ vector }, { input }: BootEvent) =>
     "vector" in input.disk ? { vector } : null,
   ),
   initial: "partial",
   on: {
     // A knob that was turned counts from now on.
-    settings: { actions: builder.learnSettings({ workload: ["nextEvent", "nextLetter"] }) },
+    settings: { actions: builder.applySettings({ workload: ["nextEvent", "nextLetter"] }) },
     Letter: {
       actions: [
         log("received", (process, letter: Received<Letter>) => {

@@ -1,18 +1,18 @@
 /** The clocks and what they say of order, on random runs of abstract processes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { acts, stamp, type Act } from "../../sdk/structures/testing/random-events.ts";
+import { processEvents, stamp, type ProcessEvent } from "../../sdk/structures/testing/random-events.ts";
 import { isLess, next, zero, type Vector } from "./vector.ts";
 
 const PROCESSES = ["p", "q", "r"];
 
-const play = (all: readonly Act[]) =>
+const play = (all: readonly ProcessEvent[]) =>
   stamp<Vector>(all, (at, own = zero(PROCESSES), received) => next(PROCESSES[at]!, own, received));
 
 describe("vector clocks", () => {
   test("VC(e) < VC(f) exactly if e happened before f", () => {
     fc.assert(
-      fc.property(acts, (all) => {
+      fc.property(processEvents, (all) => {
         const events = play(all);
         events.forEach((e, i) =>
           events.forEach((f, j) => {
@@ -25,7 +25,7 @@ describe("vector clocks", () => {
 
   test("a component says how many events of that process are in the past, itself among them", () => {
     fc.assert(
-      fc.property(acts, (all) => {
+      fc.property(processEvents, (all) => {
         const events = play(all);
         events.forEach(({ at, clock, past }) =>
           PROCESSES.forEach((name, i) => {

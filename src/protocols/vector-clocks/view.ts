@@ -1,5 +1,5 @@
 /** How processes and their letters show. */
-import { legendOf, messageView, onDisk, rendererOf } from "#sdk";
+import { createLegend, createMessageRenderer, onDisk, createRenderer } from "#sdk";
 import { help, logEvents } from "./text.ts";
 import { readerOf, type Letter, type Process, type ProcessDisk } from "./machine.ts";
 import { formatVector } from "./vector.ts";
@@ -32,11 +32,11 @@ function known({ vector = {}, recent = [] }: Partial<ProcessDisk>) {
   };
 }
 
-export const renderer = rendererOf<Process, ProcessDisk>({
+export const renderer = createRenderer<Process, ProcessDisk>({
   stateStyles,
   logEvents,
   help,
-  message: messageView<Letter>(messages),
+  message: createMessageRenderer<Letter>(messages),
   view(process) {
     const { fields, ...shown } = known(process);
     const reader = readerOf(process, process.letters);
@@ -46,4 +46,4 @@ export const renderer = rendererOf<Process, ProcessDisk>({
   down: known,
 });
 
-export const legend = legendOf([stateStyles], messages);
+export const legend = createLegend([stateStyles], messages);

@@ -21,10 +21,10 @@ export const clientConfig: ClientConfig = {
 };
 
 export const clientNode = defineClient<ClientConfig, { readonly seen: Zxid }>({
-  remembers: () => ({ seen: NO_ZXID }),
-  thinks: (_, random) => ({ f: happens(drawAgain(random, 1), 0.2) ? "read" : "increment" }),
-  asks: ({ servers, target }, { f }, random) =>
+  initialState: () => ({ seen: NO_ZXID }),
+  nextOperation: (_, random) => ({ f: happens(drawAgain(random, 1), 0.2) ? "read" : "increment" }),
+  firstTarget: ({ servers, target }, { f }, random) =>
     f === "read" ? pick(drawAgain(random, 2), servers) : target,
-  adds: ({ seen }) => ({ seen }),
-  learns: ({ seen }, _, { zxid = seen }: ReceivedMessage<"ClientReply">) => ({ seen: zxid }),
+  requestFields: ({ seen }) => ({ seen }),
+  onReply: ({ seen }, _, { zxid = seen }: ReceivedMessage<"ClientReply">) => ({ seen: zxid }),
 });

@@ -1,5 +1,5 @@
 /** What discovery compares, for each server. */
-import { picture } from "#sdk";
+import { figureMetric } from "#sdk";
 import { lastZxid, formatZxid, type Zxid } from "./history.ts";
 import { EMPTY, servers } from "./state.ts";
 
@@ -7,7 +7,7 @@ const ofEpoch = (epoch: number) => (epoch === 0 ? null : { text: String(epoch), 
 const ofZxid = (zxid: Zxid) =>
   zxid.epoch === 0 ? null : { text: formatZxid(zxid), epoch: zxid.epoch };
 
-export const epochs = picture("epochs", (world) => ({
+export const epochs = figureMetric("epochs", (world) => ({
   type: "table",
   title: "Each server’s epochs and last transactions",
   columns: ["promised", "synchronised", "stored", "delivered"],

@@ -1,5 +1,5 @@
 /** A server's history of transactions, and the counter x that they change. */
-import type { DrillCommand, NodeId } from "#sdk";
+import type { CrashExperimentCommand, NodeId } from "#sdk";
 
 /** A transaction's id: its leader's epoch, and its number within that epoch, from 1. */
 export interface Zxid {
@@ -26,7 +26,7 @@ export interface Transaction {
   readonly zxid: Zxid;
   readonly value: number;
   readonly request?: { readonly client: NodeId; readonly op: number };
-  readonly drill?: DrillCommand;
+  readonly drill?: CrashExperimentCommand;
 }
 
 /** The counter after `length` transactions, of which `zxid` is the last, with each client's last increment and its result. */

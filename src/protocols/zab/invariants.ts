@@ -1,5 +1,5 @@
 /** The properties of primary order broadcast (Junqueira et al. 2011), judged at each delivery. */
-import { defineChecks, disksSurvive, remember, violated, type EventId, type NodeId } from "#sdk";
+import { defineChecks, disksSurvive, withBoundedEntry, violated, type EventId, type NodeId } from "#sdk";
 import { invariantInfo, results, type Change, type logEvents } from "./text.ts";
 import { compare, follows } from "./history.ts";
 
@@ -40,7 +40,7 @@ const totalOrder = defineInvariant<ReadonlyMap<number, Seen>>({
     log: {
       delivered(firsts, { position, ...change }, { node, id }) {
         const [first, now] = [firsts.get(position), { ...change, node, event: id }];
-        if (!first) return remember(firsts, position, now, REMEMBERED);
+        if (!first) return withBoundedEntry(firsts, position, now, REMEMBERED);
         if (compare(first, now) === 0) return firsts;
         return violated({ ...results.differ(position, first, now), ...evidence(first, now) });
       },

@@ -3,7 +3,7 @@
  * majority store it (synchronisation), and only then proposes new transactions (broadcast). The paper leaves the election open: here
  * the first server whose timer rings asks those that have no leader.
  */
-import { between, inDrill, MILLISECOND, protocol, RESTART_DELAY, ruleOn, SECOND } from "#sdk";
+import { between, isCrashExperimentOn, MILLISECOND, protocol, RESTART_DELAY, ruleOn, SECOND } from "#sdk";
 import type { logEvents } from "./text.ts";
 import * as follower from "./follower.ts";
 import { compare, follows, lastZxid } from "./history.ts";
@@ -50,7 +50,7 @@ const { machine, action, restartTimer } = protocol<ZabMessage, typeof logEvents,
     "read, and not behind the client": ({ state }, { operation, seen }: Request) =>
       operation.f === "read" && compare(state.zxid, seen) >= 0,
     "drill is due": (server) =>
-      inDrill(server) &&
+      isCrashExperimentOn(server) &&
       server.peers.every((peer) => {
         const acked = server.acks[peer];
         return acked !== undefined && compare(acked, lastZxid(server.history)) === 0;

@@ -1,5 +1,5 @@
 /** What a server knows. */
-import { majority, nodesOf, type NodeId, type Settings } from "#sdk";
+import { majority, nodeSelectors, type NodeId, type Settings } from "#sdk";
 import { INITIAL, type History, type State, type Zxid } from "./history.ts";
 
 export const NO_GAPS = "no-gaps";
@@ -45,6 +45,6 @@ export interface Server extends Stored, Settings {
 /** A server's memory when it neither leads nor follows. */
 export const UNATTACHED = { leader: null, heard: [], highestEpoch: 0, latest: null, acks: {} };
 
-export const servers = nodesOf<Server, Partial<Stored>>("server");
+export const servers = nodeSelectors<Server, Partial<Stored>>("server");
 
 export const quorumOf = ({ peers }: Server): number => majority(peers.length + 1);

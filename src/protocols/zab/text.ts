@@ -1,7 +1,7 @@
 /** The text that this protocol shows to learners. */
 import {
-  drillLogEvents,
-  drillParameter,
+  crashExperimentLogEvents,
+  crashExperimentParameter,
   workloadParameter,
   type LogEvents,
   type Parameter,
@@ -28,7 +28,7 @@ interface OfLeader {
 }
 
 export const logEvents = {
-  ...drillLogEvents,
+  ...crashExperimentLogEvents,
   promised: (node, { epoch, leader }: OfLeader) => ({
     eli5: `${node} promises to ignore the old captains, and shows ${leader} its tower.`,
     expert: `${node} promises epoch ${epoch}, and sends its history to ${leader}.`,
@@ -172,6 +172,6 @@ export const parameters: readonly Parameter[] = [
     values: ["3", "5"].map((value) => ({ value, label: value })),
     atStart: true,
   },
-  drillParameter,
+  crashExperimentParameter,
   workloadParameter,
 ];

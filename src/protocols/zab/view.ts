@@ -3,11 +3,11 @@ import {
   clientRenderer,
   clientStyle,
   inMemory,
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
-  stoppedLook,
+  createRenderer,
+  stoppedStyle,
   type ClientContext,
   type MessageStyles,
   type NodeRenderer,
@@ -58,7 +58,7 @@ const stateStyles = {
   election: { ...rising, role: "election" },
   discovery: { ...rising, role: "discovery" },
   synchronisation: { ...rising, role: "sync" },
-  stopped: stoppedLook,
+  stopped: stoppedStyle,
 } satisfies Record<string, StateStyle>;
 
 function stored({ acceptedEpoch, currentEpoch, history, state }: Stored) {
@@ -86,7 +86,7 @@ function stored({ acceptedEpoch, currentEpoch, history, state }: Stored) {
   };
 }
 
-const plainMessage = messageView(messages);
+const plainMessage = createMessageRenderer(messages);
 
 /** In a space–time diagram, the messages of the three phases bear their names. */
 const message: NodeRenderer["message"] = (sent) => {
@@ -112,7 +112,7 @@ const client: NodeRenderer = {
 
 export const renderers = {
   client,
-  server: rendererOf<Server, Stored>({
+  server: createRenderer<Server, Stored>({
     stateStyles,
     logEvents,
     help,
@@ -126,4 +126,4 @@ export const renderers = {
   }),
 };
 
-export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);
+export const legend = createLegend([stateStyles, { clientLook: clientStyle }], messages);

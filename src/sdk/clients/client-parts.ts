@@ -15,7 +15,7 @@ export interface ThinkTime {
 const PAUSE_FACTORS: Readonly<Record<string, number>> = { light: 3, busy: 0.25 };
 
 /** Scales a pause between two requests by the `workload` setting. Both times are in local µs. */
-export function atWorkload(pause: Micros, workload = "on"): Micros {
+export function scaleByWorkload(pause: Micros, workload = "on"): Micros {
   return Math.round(pause * (PAUSE_FACTORS[workload] ?? 1));
 }
 
@@ -27,11 +27,11 @@ export function thinkTime(
   }: { readonly config: ThinkTime; readonly parameters?: Readonly<Record<string, string>> },
   random: RandomValue,
 ): Micros {
-  return atWorkload(between(random, config.thinkLow, config.thinkHigh), parameters?.["workload"]);
+  return scaleByWorkload(between(random, config.thinkLow, config.thinkHigh), parameters?.["workload"]);
 }
 
 /** The result of a finished operation. */
-export interface Completed<V = unknown> {
+export interface CompletedOperation<V = unknown> {
   readonly operation: Operation;
   readonly outcome: Outcome;
   /** The value that was read or the reason for the failure. Null if no server responded. */
@@ -39,7 +39,7 @@ export interface Completed<V = unknown> {
 }
 
 /** The context of a closed-loop client, which runs one operation at a time. `L` is its record of the last operation. */
-export interface ClosedLoop<L = Completed> {
+export interface ClosedLoop<L = CompletedOperation> {
   /** The number of the current or most recent operation, or 0 before the first. */
   readonly op: number;
   readonly operation: Operation | null;
@@ -52,16 +52,16 @@ export interface ClosedLoop<L = Completed> {
  * Returns the last operation number for a booting client. If the disk has none, it uses the monotonic clock, so that
  * a client with a wiped disk doesn't reuse a number.
  */
-export function lastOp({ disk, monotonic }: Pick<Boot, "disk" | "monotonic">): number {
+export function lastOpNumber({ disk, monotonic }: Pick<Boot, "disk" | "monotonic">): number {
   return (disk["op"] as number | undefined) ?? monotonic;
 }
 
 /** The maximum number of user-requested operations that a client queues. */
-export const MAX_WAITING = 8;
+export const MAX_QUEUED_OPERATIONS = 8;
 
 /** A context update that queues the user's request on a busy client. The request is dropped if the queue is full. */
 export function enqueue({ queue }: Pick<ClosedLoop, "queue">, { operation }: ManualRequest) {
-  return { queue: [...queue, operation].slice(0, MAX_WAITING) };
+  return { queue: [...queue, operation].slice(0, MAX_QUEUED_OPERATIONS) };
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Message } from "../../sim/behavior.ts";
 import { describeOperation, formatValue } from "../../sim/operation.ts";
 import type { MessageView, NodeRenderer } from "../view/view.ts";
 import { REFUSED, type ClientContext } from "./client.ts";
-import { inMemory, onDisk, rendererOf, type StateStyle } from "../styles.ts";
+import { inMemory, onDisk, createRenderer, type StateStyle } from "../styles.ts";
 
 export const clientStyle = {
   role: "client",
@@ -14,14 +14,14 @@ export const clientStyle = {
 
 /** Creates the renderer for a standard client. `message` renders the protocol's messages. */
 export function clientRenderer(message: (message: Message) => MessageView): NodeRenderer {
-  return rendererOf<ClientContext>({
+  return createRenderer<ClientContext>({
     stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
     logEvents: {},
     message,
     view(client, stateName) {
       const { op, operation, target, attempts, parameters, queue } = client;
       const busy = stateName !== "idle" && operation !== null;
-      const caption = busy ? `${describeOperation(operation)} …` : outcomeOf(client);
+      const caption = busy ? `${describeOperation(operation)} …` : describeLastOutcome(client);
       return {
         tone: clientStyle.tone,
         ...(caption === undefined ? {} : { caption }),
@@ -49,7 +49,7 @@ export function workloadLabel({ workload = "on" }: ClientContext["parameters"]):
 }
 
 /** Returns a caption for the client's last operation and its outcome, or undefined if none has finished. */
-export function outcomeOf({ last }: Pick<ClientContext, "last">): string | undefined {
+export function describeLastOutcome({ last }: Pick<ClientContext, "last">): string | undefined {
   if (!last) return undefined;
   const request = describeOperation(last.operation);
   if (last.outcome !== "ok" && last.value === null) return `${request} no answer`;

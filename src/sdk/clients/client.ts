@@ -15,7 +15,7 @@ import type { Micros } from "../../sim/time.ts";
 import {
   enqueue,
   idleState,
-  lastOp,
+  lastOpNumber,
   thinkTime,
   timeoutOutcome,
   type ClosedLoop,
@@ -76,23 +76,23 @@ export interface ClientContext<C extends ClientConfig = ClientConfig> extends Cl
 /** The protocol-specific behavior of a client. `M` is the state that it keeps in addition to {@link ClientContext}. */
 export interface ClientStrategy<C extends ClientConfig, M extends object> {
   /** Returns the client's extra state at boot. */
-  remembers(boot: Boot, config: C, servers: readonly NodeId[]): M;
+  initialState(boot: Boot, config: C, servers: readonly NodeId[]): M;
   /** Returns the servers that the client can use, in order. Defaults to every node of the kind `config.servers`. */
   servers?(config: C): readonly NodeId[];
   /** Returns the next automatic operation, whose number will be `context.op + 1`. */
-  thinks(context: ClientContext<C> & M, random: RandomValue): Operation;
+  nextOperation(context: ClientContext<C> & M, random: RandomValue): Operation;
   /** Returns the server for an operation's first attempt. Defaults to the client's current target. */
-  asks?(context: ClientContext<C> & M, operation: Operation, random: RandomValue): NodeId;
+  firstTarget?(context: ClientContext<C> & M, operation: Operation, random: RandomValue): NodeId;
   /** Returns the servers that the user can pick for the operation type `f`. Defaults to all of the client's servers. */
-  mayAsk?(f: string, members: Boot["members"]): readonly NodeId[];
+  selectableServers?(f: string, members: Boot["members"]): readonly NodeId[];
   /** Returns the server to try after an attempt times out. Defaults to the next server. */
-  insists?(context: ClientContext<C> & M): NodeId | null;
+  retryTarget?(context: ClientContext<C> & M): NodeId | null;
   /** Returns extra fields to include in each request. */
-  adds?(context: ClientContext<C> & M): object;
+  requestFields?(context: ClientContext<C> & M): object;
   /** Returns the state changes to make after a successful reply. */
-  learns?(context: ClientContext<C> & M, value: unknown, reply: Received<ClientReply>): Partial<M>;
+  onReply?(context: ClientContext<C> & M, value: unknown, reply: Received<ClientReply>): Partial<M>;
   /** Returns the state changes to make after the operation times out. */
-  misses?(context: ClientContext<C> & M): Partial<M>;
+  onTimeout?(context: ClientContext<C> & M): Partial<M>;
 }
 
 /** The failure reason for an operation that servers kept rejecting until it timed out. */
@@ -105,7 +105,7 @@ export function defineClient<C extends ClientConfig, M extends object>(
   return {
     ...clientMachine(strategy),
     servers: (f, { config, members }) =>
-      strategy.mayAsk?.(f, members) ??
+      strategy.selectableServers?.(f, members) ??
       strategy.servers?.(config as C) ??
       members[(config as C).servers] ??
       [],
@@ -151,7 +151,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
   const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
     assign((client, event: E) => {
       const { via, ...operation } = next(client, event);
-      const target = via ?? strategy.asks?.(client, operation, event.random) ?? client.target;
+      const target = via ?? strategy.firstTarget?.(client, operation, event.random) ?? client.target;
       return { op: client.op + 1, operation, attempts: 0, refused: false, target };
     }),
     builders.call(({ op, operation }) => ({ op, operation: operation! })),
@@ -168,19 +168,19 @@ function clientMachine<C extends ClientConfig, M extends object>(
         config,
         parameters: input.settings.parameters,
         target: servers[0] ?? "",
-        op: lastOp(input),
+        op: lastOpNumber(input),
         operation: null,
         attempts: 0,
         refused: false,
         queue: [],
-        ...strategy.remembers(input, config, servers),
+        ...strategy.initialState(input, config, servers),
         last: null,
       };
     },
     initial: "idle",
     states: {
       idle: idleState(builders, "busy", begin, (client, { random }: StepInput) =>
-        strategy.thinks(client, random),
+        strategy.nextOperation(client, random),
       ),
       busy: {
         initial: "asking",
@@ -194,7 +194,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
               actions: [
                 assign((client, reply: Received<ClientReply>) => ({
                   last: { operation: client.operation!, outcome: "ok", value: reply.value },
-                  ...strategy.learns?.(client, reply.value, reply),
+                  ...strategy.onReply?.(client, reply.value, reply),
                 })),
                 builders.return(({ op }, { value, about }: ClientReply) => ({
                   op,
@@ -243,7 +243,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
                   value: client.refused ? REFUSED : null,
                 },
                 target: nextServer(client),
-                ...strategy.misses?.(client),
+                ...strategy.onTimeout?.(client),
               })),
             ],
           },
@@ -258,7 +258,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
                   type: "ClientRequest",
                   op: client.op,
                   operation: client.operation!,
-                  ...strategy.adds?.(client),
+                  ...strategy.requestFields?.(client),
                 },
               })),
             ],
@@ -268,7 +268,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
                 reenter: true,
                 actions: assign((client) => ({
                   refused: false,
-                  target: strategy.insists?.(client) ?? nextServer(client),
+                  target: strategy.retryTarget?.(client) ?? nextServer(client),
                 })),
               },
             },

@@ -75,7 +75,7 @@ export function serviceLinks(
 }
 
 /** The series for a latency metric that reports reads and writes separately. */
-export const readsAndWrites = ["read", "write"].map((f) => ({
+export const readWriteSeries = ["read", "write"].map((f) => ({
   id: f,
   label: f,
   counts: (operation: Pick<Operation, "f">) => operation.f === f,

@@ -8,7 +8,7 @@ import { ruleOn } from "../../sim/settings.ts";
 import { bareRule, bareScenario } from "../../sim/testing/bare.ts";
 import { MILLISECOND, SECOND } from "../../sim/time.ts";
 import { contextOf, type MachineBehavior, type Received } from "./machine.ts";
-import { logEventIn, type LogEvent } from "../logs.ts";
+import { logEventMatcher, type LogEvent } from "../logs.ts";
 import { checkedByXState } from "../../sim/statechart/testing/oracle.ts";
 import { protocol } from "./protocol.ts";
 
@@ -84,7 +84,7 @@ function start(seed: number, { rules = {}, steps = [], behavior = server }: Opti
 function electedTerms(run: Run): number[] {
   expect(run.advance(3 * SECOND)).toBeNull();
   const events = Array.from({ length: run.world.lastEvent }, (_, i) => run.event(i + 1)!);
-  return events.flatMap((event) => logEventIn<Logs>()(event, "elected")?.data.term ?? []);
+  return events.flatMap((event) => logEventMatcher<Logs>()(event, "elected")?.data.term ?? []);
 }
 
 const hasDuplicates = (terms: readonly number[]) => new Set(terms).size < terms.length;

@@ -3,7 +3,7 @@ import { expect, expectTypeOf, test } from "vitest";
 import type { Boot } from "../../sim/behavior.ts";
 import { contextOf } from "./machine.ts";
 import type { LogEvent, LogEvents } from "../logs.ts";
-import { listProtocol, type Started } from "./list-protocol.ts";
+import { listProtocol, type BootEvent } from "./list-protocol.ts";
 
 interface Counter {
   readonly count: number;
@@ -29,7 +29,7 @@ const counter = (on = {}) =>
   builders.machine({
     id: "counter",
     context: ({ input }) => ({ count: 0, parameters: input.settings.parameters }),
-    entry: builders.log("started", (_, { now }: Started) => ({ at: now })),
+    entry: builders.log("started", (_, { now }: BootEvent) => ({ at: now })),
     after: { tick: { actions: builders.restart("tick") } },
     on: {
       Add: {
@@ -122,7 +122,7 @@ test("a node updates only the settings fields that its context has", () => {
 });
 
 test("a timer that depends on a parameter restarts only when the parameter changes", () => {
-  const paced = counter({ settings: { actions: builders.learnSettings({ pace: ["tick"] }) } });
+  const paced = counter({ settings: { actions: builders.applySettings({ pace: ["tick"] }) } });
   const set = (pace: string) => deliver("settings", { settings: settingsAt(pace) }, paced).effects;
   expect(set("200")).toEqual([["restartTimer", { label: "tick", delay: 223 }]]);
   expect(set("100")).not.toContainEqual(["restartTimer", { label: "tick", delay: 123 }]);

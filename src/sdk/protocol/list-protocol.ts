@@ -24,18 +24,18 @@ import type { LogDataOf, LogEvents } from "../logs.ts";
 type On<C, R, E = never> = (context: C, message: E) => R;
 
 /** The parameters of each effect, with outgoing messages restricted to `M`. */
-export interface Params<M extends Message> extends Omit<
+export interface TypedEffectParams<M extends Message> extends Omit<
   EffectParams,
   "send" | "sendEach" | "broadcast"
 > {
   send: { readonly to: NodeId; readonly message: M };
-  sendEach: readonly Params<M>["send"][];
+  sendEach: readonly TypedEffectParams<M>["send"][];
   broadcast: { readonly to: readonly NodeId[]; readonly message: M };
 }
 
 /** One action creator per simulator effect. The action does nothing if `params` returns null. */
 type Calls<C, M extends Message> = {
-  readonly [K in keyof EffectParams]: <E>(params: On<C, Params<M>[K] | null, E>) => Action<E>;
+  readonly [K in keyof EffectParams]: <E>(params: On<C, TypedEffectParams<M>[K] | null, E>) => Action<E>;
 };
 
 /**
@@ -72,7 +72,7 @@ export function listProtocol<
     return {
       ...calls,
       /** Copies new settings into the context, and restarts the timers listed for each parameter that changed. */
-      learnSettings: applySettings,
+      applySettings,
       /** Builds the node's behavior from its chart. */
       machine,
       /** Updates the context with the fields that `f` returns. */
@@ -99,7 +99,7 @@ export function listProtocol<
 }
 
 /** The event that actions receive while a node boots. */
-export interface Started extends NodeEvent {
+export interface BootEvent extends NodeEvent {
   readonly input: Boot;
 }
 

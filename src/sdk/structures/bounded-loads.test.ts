@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { boundedOwners, capacityOf } from "./bounded-loads.ts";
+import { boundedOwners, boundedCapacity } from "./bounded-loads.ts";
 import { clockwiseFrom, ownerAt, virtualNodes } from "./hash-ring.ts";
 
 const hash = (text: string) =>
@@ -18,7 +18,7 @@ test("every key has an owner, and no node has more than ⌈c·K/N⌉ keys", () =
   fc.assert(
     fc.property(nodes, positions, factor, (members, keys, c) => {
       const ring = virtualNodes(members, 3, hash);
-      const capacity = capacityOf(c, keys.length, members.length);
+      const capacity = boundedCapacity(c, keys.length, members.length);
       const owners = boundedOwners(ring, keys, capacity);
       expect(owners).toHaveLength(keys.length);
       for (const member of members)
@@ -31,7 +31,7 @@ test("a key skips only nodes that are full", () => {
   fc.assert(
     fc.property(nodes, positions, factor, (members, keys, c) => {
       const ring = virtualNodes(members, 3, hash);
-      const capacity = capacityOf(c, keys.length, members.length);
+      const capacity = boundedCapacity(c, keys.length, members.length);
       const owners = boundedOwners(ring, keys, capacity);
       for (const [i, at] of keys.entries())
         for (const node of clockwiseFrom(ring, at)) {
@@ -52,10 +52,10 @@ test("with enough capacity, placement matches the plain ring", () => {
 });
 
 test("the capacity is ⌈c·K/N⌉", () => {
-  expect(capacityOf(1.25, 40, 5)).toBe(10);
-  expect(capacityOf(1.1, 50, 5)).toBe(11);
-  expect(capacityOf(1, 32, 5)).toBe(7);
-  expect(capacityOf(1.25, 32, 4)).toBe(10);
+  expect(boundedCapacity(1.25, 40, 5)).toBe(10);
+  expect(boundedCapacity(1.1, 50, 5)).toBe(11);
+  expect(boundedCapacity(1, 32, 5)).toBe(7);
+  expect(boundedCapacity(1.25, 32, 4)).toBe(10);
 });
 
 test("throws if the keys exceed the total capacity", () => {

@@ -9,7 +9,7 @@
 import { clockwiseFrom, type HashRing } from "./hash-ring.ts";
 
 /** Returns the maximum number of keys per node, ⌈c·K/N⌉, where c is `factor`. */
-export function capacityOf(factor: number, keys: number, nodes: number): number {
+export function boundedCapacity(factor: number, keys: number, nodes: number): number {
   // The epsilon absorbs floating-point error: 1.1 × 50 evaluates to slightly more than 55.
   return Math.ceil((factor * keys) / nodes - 1e-9);
 }

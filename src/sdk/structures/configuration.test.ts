@@ -3,14 +3,14 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   enterJoint,
-  enterJointTo,
+  jointConfiguration,
   isJoint,
   isVoter,
   leaveJoint,
-  leaveJointOf,
+  finalConfiguration,
   membersOf,
-  NOBODY,
-  simple,
+  EMPTY_MEMBERSHIP,
+  simpleChange,
   votersOf,
   votersOnly,
   type MemberChange,
@@ -32,12 +32,12 @@ const action = fc.oneof(
 function history(
   actions: readonly { type: string; changes: readonly MemberChange[] }[],
 ): Membership[] {
-  const reached: Membership[] = [NOBODY];
+  const reached: Membership[] = [EMPTY_MEMBERSHIP];
   actions.forEach(({ type, changes }, lastIndex) => {
     const now = reached.at(-1)!;
     const after =
       type === "simple"
-        ? simple(now, changes, lastIndex)
+        ? simpleChange(now, changes, lastIndex)
         : type === "enter"
           ? enterJoint(now, changes, lastIndex)
           : leaveJoint(now);
@@ -89,7 +89,7 @@ describe("membership changes", () => {
           configuration: votersOnly(voters),
           progress: Object.fromEntries(voters.map((id) => [id, { match: 0, next: 1 }])),
         };
-        const after = simple(now, changes, 1);
+        const after = simpleChange(now, changes, 1);
         fc.pre(!("refused" in after));
         for (const before of majorities(now.configuration.voters))
           for (const later of majorities((after as Membership).configuration.voters))
@@ -104,7 +104,7 @@ describe("membership changes", () => {
       { make: "voter", server: "n5" },
     ];
     const start = { configuration: votersOnly(["n1", "n2", "n3"]), progress: {} };
-    expect(simple(start, changes, 1)).toEqual({
+    expect(simpleChange(start, changes, 1)).toEqual({
       refused: "more than one voter changed without entering joint config",
     });
     const before = majorities(["n1", "n2", "n3"]);
@@ -128,11 +128,11 @@ describe("membership changes", () => {
         ];
         const joint = enterJoint(start, changes, 9) as Membership;
         expect(joint.configuration.outgoing).toEqual(voters);
-        expect(joint.configuration).toEqual(enterJointTo(start.configuration, target));
+        expect(joint.configuration).toEqual(jointConfiguration(start.configuration, target));
         expect(new Set(votersOf(joint.configuration))).toEqual(new Set([...voters, ...target]));
         const left = leaveJoint(joint) as Membership;
         expect(left.configuration.voters).toEqual(votersOnly(target).voters);
-        expect(left.configuration).toEqual(leaveJointOf(joint.configuration));
+        expect(left.configuration).toEqual(finalConfiguration(joint.configuration));
         expect(isJoint(left.configuration)).toBe(false);
       }),
     );
@@ -148,7 +148,7 @@ describe("membership changes", () => {
       { make: "learner", server: "n2" },
       { make: "learner", server: "n3" },
     ];
-    expect(simple(start, changes, 7)).toEqual({
+    expect(simpleChange(start, changes, 7)).toEqual({
       configuration: { ...votersOnly(["n1"]), learners: ["n2", "n3"] },
       progress: { n1: known, n2: known, n3: { match: 0, next: 7 } },
     });

@@ -41,12 +41,12 @@ export interface MemberChange {
 }
 
 /** The reason that a membership change was rejected. */
-export interface ChangeRefused {
+export interface ChangeRejected {
   readonly refused: string;
 }
 
 /** The empty membership of a cluster before its first change, or of a server that is waiting to be added. */
-export const NOBODY: Membership = { configuration: votersOnly([]), progress: {} };
+export const EMPTY_MEMBERSHIP: Membership = { configuration: votersOnly([]), progress: {} };
 
 /** Returns a configuration with these voters and no other members. */
 export function votersOnly(voters: readonly string[]): Configuration {
@@ -85,11 +85,11 @@ export function membersOf(configuration: Configuration): readonly string[] {
  * Applies changes without joint consensus. At most one voter can be added or removed, so that every old majority
  * overlaps every new one (Ongaro 2014, §4.1). New servers are first probed at `lastIndex`.
  */
-export function simple(
+export function simpleChange(
   membership: Membership,
   changes: readonly MemberChange[],
   lastIndex: number,
-): Membership | ChangeRefused {
+): Membership | ChangeRejected {
   const before = membership.configuration;
   if (isJoint(before)) return { refused: "can't apply simple config change in joint config" };
   const after = applyChanges(membership, changes, lastIndex);
@@ -109,7 +109,7 @@ export function enterJoint(
   changes: readonly MemberChange[],
   lastIndex: number,
   autoLeave = false,
-): Membership | ChangeRefused {
+): Membership | ChangeRejected {
   if (isJoint(configuration)) return { refused: "config is already joint" };
   if (configuration.voters.length === 0) return { refused: "can't make a zero-voter config joint" };
   const joint = { ...configuration, outgoing: configuration.voters, autoLeave };
@@ -118,9 +118,9 @@ export function enterJoint(
 }
 
 /** Leaves joint consensus (§6, from `C_old,new` to `C_new`), so that only the new configuration counts. */
-export function leaveJoint({ configuration, progress }: Membership): Membership | ChangeRefused {
+export function leaveJoint({ configuration, progress }: Membership): Membership | ChangeRejected {
   if (!isJoint(configuration)) return { refused: "can't leave a non-joint config" };
-  const left = leaveJointOf(configuration);
+  const left = finalConfiguration(configuration);
   const members = new Set(membersOf(left));
   return {
     configuration: left,
@@ -131,7 +131,7 @@ export function leaveJoint({ configuration, progress }: Membership): Membership 
 }
 
 /** Returns the joint configuration that leads to exactly these voters. Any learners among them are promoted. */
-export function enterJointTo(
+export function jointConfiguration(
   configuration: Configuration,
   voters: readonly string[],
 ): Configuration {
@@ -144,7 +144,7 @@ export function enterJointTo(
 }
 
 /** Returns the configuration that follows a joint one. It doesn't check that its argument is joint. */
-export function leaveJointOf({ voters, learners, learnersNext }: Configuration): Configuration {
+export function finalConfiguration({ voters, learners, learnersNext }: Configuration): Configuration {
   return { ...votersOnly(voters), learners: sortedUnique([...learners, ...learnersNext]) };
 }
 

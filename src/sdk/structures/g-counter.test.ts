@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { gCounter, total } from "./g-counter.ts";
+import { gCounter, gCounterValue } from "./g-counter.ts";
 import { lawsOf } from "./testing/replicated-type-laws.ts";
 
 describe("G-Counter", () => {
@@ -9,7 +9,7 @@ describe("G-Counter", () => {
   test("counts concurrent increments from several replicas", () => {
     const one = gCounter.effect({}, { by: "n1", amount: 2 });
     const other = gCounter.effect({}, { by: "n2", amount: 3 });
-    expect(total(gCounter.merge(one, other))).toBe(5);
+    expect(gCounterValue(gCounter.merge(one, other))).toBe(5);
   });
 
   test("rejects a decrement", () => {
@@ -18,6 +18,6 @@ describe("G-Counter", () => {
 
   test("counts an operation twice if it is applied twice", () => {
     const operation = { by: "n1", amount: 1 };
-    expect(total(gCounter.effect(gCounter.effect({}, operation), operation))).toBe(2);
+    expect(gCounterValue(gCounter.effect(gCounter.effect({}, operation), operation))).toBe(2);
   });
 });

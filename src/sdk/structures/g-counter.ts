@@ -15,7 +15,7 @@ export interface Increment {
 }
 
 /** Returns the counter's value. */
-export function total(counter: GCounter): number {
+export function gCounterValue(counter: GCounter): number {
   return Object.values(counter).reduce((sum, count) => sum + count, 0);
 }
 

@@ -7,9 +7,9 @@ import {
   clockwiseFrom,
   expectedSpread,
   ownerAt,
-  ringOf,
+  createRing,
   sharesOf,
-  spreadOf,
+  measuredSpread,
   virtualNodes,
   type HashRing,
 } from "./hash-ring.ts";
@@ -72,7 +72,7 @@ test("the order of the nodes doesn't matter, even when points collide", () => {
 });
 
 test("shares match the arc lengths and add up to the whole circle", () => {
-  const ring = ringOf([
+  const ring = createRing([
     { at: 2 ** 30, node: "a" },
     { at: 2 ** 31, node: "b" },
     { at: 3 * 2 ** 30, node: "a" },
@@ -81,7 +81,7 @@ test("shares match the arc lengths and add up to the whole circle", () => {
     ["a", 0.75],
     ["b", 0.25],
   ]);
-  expect([...sharesOf(ringOf([{ at: 7, node: "a" }])).values()]).toEqual([1]);
+  expect([...sharesOf(createRing([{ at: 7, node: "a" }])).values()]).toEqual([1]);
 });
 
 test("an empty ring has no owners, and a lookup throws", () => {
@@ -100,7 +100,7 @@ describe("balance", () => {
     const rings = testSize(30, 300);
     const squares = Array.from({ length: rings }, (_, i) => {
       const members = Array.from({ length: nodes }, (_, n) => `ring ${i}, node ${n}`);
-      return spreadOf(virtualNodes(members, virtual, hash)) ** 2;
+      return measuredSpread(virtualNodes(members, virtual, hash)) ** 2;
     });
     const mean = squares.reduce((a, b) => a + b, 0) / rings;
     const scatter = Math.sqrt(
@@ -121,7 +121,7 @@ describe("balance", () => {
 
 test("ketama: 100,000 keys on ten servers with 160 points each", () => {
   const published = ketama.keysPerServer;
-  const ring = ringOf(
+  const ring = createRing(
     Object.keys(published).flatMap((node) =>
       Array.from({ length: 40 }, (_, i) => md5(`${node}-${i}`))
         .flat()
@@ -140,7 +140,7 @@ test("ketama: 100,000 keys on ten servers with 160 points each", () => {
 function ketamaRing(weights: Readonly<Record<string, number>>): HashRing {
   const servers = Object.entries(weights);
   const total = servers.reduce((sum, [, weight]) => sum + weight, 0);
-  return ringOf(
+  return createRing(
     servers.flatMap(([node, weight]) =>
       Array.from({ length: Math.floor((weight / total) * 40 * servers.length) }, (_, i) =>
         md5(`${node}-${i}`).map((at) => ({ at, node })),

@@ -23,14 +23,14 @@ export type HashRing = readonly RingPoint[];
 const CIRCLE = 2 ** 32;
 
 /** Builds a ring from points in any order. If two points collide, the node whose name sorts first wins. */
-export function ringOf(points: Iterable<RingPoint>): HashRing {
+export function createRing(points: Iterable<RingPoint>): HashRing {
   const sorted = [...points].sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
   return sorted.filter((point, i) => i === 0 || point.at !== sorted[i - 1]!.at);
 }
 
 /** Builds a ring with `perNode` points for each node, at the hashes of `s1#0`, `s1#1`, and so on. */
 export function virtualNodes(nodes: readonly string[], perNode: number, hash: Hash32): HashRing {
-  return ringOf(
+  return createRing(
     nodes.flatMap((node) =>
       Array.from({ length: perNode }, (_, i) => ({ at: hash(`${node}#${i}`) >>> 0, node })),
     ),
@@ -92,7 +92,7 @@ export function expectedSpread(nodes: number, perNode: number): number {
 }
 
 /** Returns a ring's actual imbalance: the standard deviation of the nodes' shares, divided by their mean. */
-export function spreadOf(ring: HashRing): number {
+export function measuredSpread(ring: HashRing): number {
   const shares = [...sharesOf(ring).values()];
   const mean = 1 / shares.length;
   const squares = shares.reduce((sum, share) => sum + (share - mean) ** 2, 0);

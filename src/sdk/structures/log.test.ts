@@ -10,7 +10,7 @@ import {
   isUpToDate,
   lastIndex,
   lastTerm,
-  logOf,
+  createLog,
   matches,
   probeAfterHint,
   termAt,
@@ -23,7 +23,7 @@ const terms = fc.array(fc.integer({ min: 0, max: 2 }), { maxLength: 12 }).map((s
 });
 
 function filled(from: readonly number[]): Log<string> {
-  return logOf(from.map((term, i) => ({ term, command: `${term}.${i}` })));
+  return createLog(from.map((term, i) => ({ term, command: `${term}.${i}` })));
 }
 
 test("compaction doesn't change the entries that remain", () => {
@@ -54,7 +54,7 @@ test("appending gives the same result with or without compaction, and a repeated
       (given, a, b, c) => {
         const leader = filled(given);
         const have = Math.min(a, lastIndex(leader));
-        const follower = logOf(leader.entries.slice(0, have));
+        const follower = createLog(leader.entries.slice(0, have));
         const previous = Math.min(b, have);
         const sent = entriesAfter(leader, previous, 4);
         const plain = appendAfter(follower, previous, sent);

@@ -17,11 +17,11 @@ export interface Log<C = unknown> {
 }
 
 /** Creates a log whose entries follow a snapshot that ends at `baseIndex` and `baseTerm`. */
-export function logOf<C>(entries: readonly LogEntry<C>[], baseIndex = 0, baseTerm = 0): Log<C> {
+export function createLog<C>(entries: readonly LogEntry<C>[], baseIndex = 0, baseTerm = 0): Log<C> {
   return { baseIndex, baseTerm, entries };
 }
 
-export const EMPTY_LOG: Log<never> = logOf<never>([]);
+export const EMPTY_LOG: Log<never> = createLog<never>([]);
 
 /** The last entry's index; 0 for an empty log. */
 export function lastIndex(log: Log): number {

@@ -10,10 +10,10 @@ import { compareTags, type Tag } from "./siblings.ts";
 export type LWWRegister = { readonly value: string; readonly stamp: Tag } | null;
 
 /** A write operation. It is the register's new state, and applying it is a merge. */
-export type Assignment = NonNullable<LWWRegister>;
+export type LWWWrite = NonNullable<LWWRegister>;
 
 /** The LWW-Register CRDT. An update is the new value. */
-export const lwwRegister: ReplicatedType<LWWRegister, string, Assignment> = {
+export const lwwRegister: ReplicatedType<LWWRegister, string, LWWWrite> = {
   initial: null,
   prepare: (register, value, by) => ({
     value,

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { elementsOf, orSet, type ORSet, type SetUpdate } from "./or-set.ts";
+import { orSetElements, orSet, type ORSet, type SetUpdate } from "./or-set.ts";
 import { lawsOf } from "./testing/replicated-type-laws.ts";
 
 function after(set: ORSet, f: SetUpdate["f"], element: string, by: string): ORSet {
@@ -26,18 +26,18 @@ describe("OR-Set", () => {
 
   test("a remove deletes the adds that it observed, and merging an older state doesn't restore them", () => {
     const without = after(milk, "remove", "milk", "n2");
-    expect(elementsOf(without)).toEqual([]);
-    expect(elementsOf(orSet.merge(without, milk))).toEqual([]);
+    expect(orSetElements(without)).toEqual([]);
+    expect(orSetElements(orSet.merge(without, milk))).toEqual([]);
   });
 
   test("an add survives a concurrent remove", () => {
     const without = after(milk, "remove", "milk", "n2");
     const again = after(milk, "add", "milk", "n3");
-    expect(elementsOf(orSet.merge(without, again))).toEqual(["milk"]);
+    expect(orSetElements(orSet.merge(without, again))).toEqual(["milk"]);
   });
 
   test("a removed element can be added again", () => {
-    expect(elementsOf(after(after(milk, "remove", "milk", "n2"), "add", "milk", "n2"))).toEqual([
+    expect(orSetElements(after(after(milk, "remove", "milk", "n2"), "add", "milk", "n2"))).toEqual([
       "milk",
     ]);
   });
@@ -45,6 +45,6 @@ describe("OR-Set", () => {
   test("a concurrent add is lost if tags aren't unique", () => {
     const one = after([], "add", "milk", "");
     const other = after([], "add", "milk", "");
-    expect(elementsOf(orSet.merge(after(one, "remove", "milk", ""), other))).toEqual([]);
+    expect(orSetElements(orSet.merge(after(one, "remove", "milk", ""), other))).toEqual([]);
   });
 });

@@ -31,7 +31,7 @@ export interface SetOperation extends SetUpdate {
 const NO_TAGS: readonly Tag[] = [];
 
 /** Returns the set's elements in ascending order. */
-export function elementsOf(set: ORSet): readonly string[] {
+export function orSetElements(set: ORSet): readonly string[] {
   return set.filter(({ tags }) => tags.length > 0).map(({ element }) => element);
 }
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { balance, pnCounter } from "./pn-counter.ts";
+import { pnCounterValue, pnCounter } from "./pn-counter.ts";
 import { lawsOf } from "./testing/replicated-type-laws.ts";
 
 describe("PN-Counter", () => {
@@ -15,7 +15,7 @@ describe("PN-Counter", () => {
             const operation = pnCounter.prepare(state, amount, by);
             return operation === null ? state : pnCounter.effect(state, operation);
           }, pnCounter.initial);
-          expect(balance(counter)).toBe(updates.reduce((sum, [, amount]) => sum + amount, 0));
+          expect(pnCounterValue(counter)).toBe(updates.reduce((sum, [, amount]) => sum + amount, 0));
         },
       ),
     );

@@ -3,7 +3,7 @@
  * difference between two grow-only counters. A single counter wouldn't work, because a merge couldn't assume that the
  * larger count is the newer one.
  */
-import { gCounter, total, type GCounter, type Increment } from "./g-counter.ts";
+import { gCounter, gCounterValue, type GCounter, type Increment } from "./g-counter.ts";
 import type { ReplicatedType } from "./replicated-type.ts";
 
 export interface PNCounter {
@@ -11,17 +11,17 @@ export interface PNCounter {
   readonly down: GCounter;
 }
 
-export interface Count extends Increment {
+export interface PNCounterOperation extends Increment {
   readonly way: keyof PNCounter;
 }
 
 /** Returns the counter's value. */
-export function balance({ up, down }: PNCounter): number {
-  return total(up) - total(down);
+export function pnCounterValue({ up, down }: PNCounter): number {
+  return gCounterValue(up) - gCounterValue(down);
 }
 
 /** The PN-Counter CRDT. An update is a nonzero amount, and a negative amount decrements. */
-export const pnCounter: ReplicatedType<PNCounter, number, Count> = {
+export const pnCounter: ReplicatedType<PNCounter, number, PNCounterOperation> = {
   initial: { up: gCounter.initial, down: gCounter.initial },
   prepare: (_, amount, by) =>
     amount === 0 ? null : { by, amount: Math.abs(amount), way: amount > 0 ? "up" : "down" },

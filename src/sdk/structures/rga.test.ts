@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { rga, textOf, type RGA, type TextUpdate } from "./rga.ts";
+import { rga, rgaText, type RGA, type TextUpdate } from "./rga.ts";
 import { compareTags, type Tag } from "./siblings.ts";
 import { lawsOf } from "./testing/replicated-type-laws.ts";
 
@@ -53,7 +53,7 @@ describe("RGA", () => {
           if (next.f === "insert") plain.splice(next.place, 0, next.text);
           else if (next.place <= plain.length) plain.splice(next.place - 1, 1);
         }
-        expect(textOf(edit([], "n1", ...updates))).toBe(plain.join(""));
+        expect(rgaText(edit([], "n1", ...updates))).toBe(plain.join(""));
       }),
     );
   });
@@ -71,14 +71,14 @@ describe("RGA", () => {
   test("words typed concurrently at the same position don't interleave", () => {
     const shared = type([], "n1", "ab", 0);
     const [one, other] = [type(shared, "n1", "XYZ", 1), type(shared, "n2", "123", 1)];
-    expect(textOf(rga.merge(one, other))).toBe("a123XYZb");
+    expect(rgaText(rga.merge(one, other))).toBe("a123XYZb");
   });
 
   test("a character inserted after a concurrently deleted one keeps its position", () => {
     const shared = type([], "n1", "abc", 0);
     const one = edit(shared, "n1", { f: "delete", place: 2 });
     const other = type(shared, "n2", "!", 2);
-    expect(textOf(rga.merge(one, other))).toBe("a!c");
+    expect(rgaText(rga.merge(one, other))).toBe("a!c");
   });
 
   test("only an existing character can be deleted", () => {

@@ -31,8 +31,8 @@ export type TextOperation =
   | { readonly f: "delete"; readonly id: Tag };
 
 /** Returns the visible text. */
-export function textOf(rga: RGA): string {
-  return lettersOf(rga)
+export function rgaText(rga: RGA): string {
+  return visibleCharacters(rga)
     .map(({ text }) => text)
     .join("");
 }
@@ -41,7 +41,7 @@ export function textOf(rga: RGA): string {
 export const rga: ReplicatedType<RGA, TextUpdate, TextOperation> = {
   initial: [],
   prepare(text, update, by) {
-    const shown = lettersOf(text);
+    const shown = visibleCharacters(text);
     const at = shown[Math.min(update.place, shown.length) - 1];
     if (update.f === "insert") {
       const counter = Math.max(0, ...text.map(({ id }) => id.counter)) + 1;
@@ -69,7 +69,7 @@ export const rga: ReplicatedType<RGA, TextUpdate, TextOperation> = {
 };
 
 /** Returns the characters that haven't been deleted. */
-export function lettersOf(text: RGA): RGA {
+export function visibleCharacters(text: RGA): RGA {
   return text.filter(({ deleted }) => !deleted);
 }
 

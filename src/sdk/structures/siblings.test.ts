@@ -7,7 +7,7 @@ import {
   newest,
   overwrite,
   sameVersions,
-  seenBy,
+  causalContext,
   write,
   type Merge,
   type Siblings,
@@ -67,7 +67,7 @@ function play(history: readonly Step[], merge: Merge): Play {
       const tag = { counter: ++value, by: `n${next.at + 1}` };
       if (merge === keepBoth) {
         seen.set(value, values);
-        replicas[next.at] = write(own, value, tag, seenBy(siblings));
+        replicas[next.at] = write(own, value, tag, causalContext(siblings));
       } else {
         seen.set(value, new Set());
         replicas[next.at] = overwrite(own, value, tag);
@@ -145,7 +145,7 @@ test("two writes at one replica both survive if neither client read the other's 
   const both = write(first, "eggs", { counter: 2, by: "n1" }, {});
   expect(both.map((version) => version.value)).toEqual(["eggs", "milk"]);
   expect(keepBoth(first, both)).toEqual(both);
-  const third = write(both, "bread", { counter: 3, by: "n1" }, seenBy(first));
+  const third = write(both, "bread", { counter: 3, by: "n1" }, causalContext(first));
   expect(keepBoth(both, third).map((version) => version.value)).toEqual(["bread", "eggs"]);
 });
 

@@ -44,7 +44,7 @@ export function highestCounter(siblings: Siblings): number {
  * Returns the causal context of a client that reads these versions: the versions themselves and everything that they
  * replace.
  */
-export function seenBy(siblings: Siblings): VersionVector {
+export function causalContext(siblings: Siblings): VersionVector {
   return siblings.reduce<VersionVector>(
     (seen, { vector, tag }) => advance(join(seen, vector), tag.by, tag.counter),
     {},
@@ -67,7 +67,7 @@ export function write(siblings: Siblings, value: unknown, tag: Tag, seen: Versio
 
 /** Adds a write that replaces all existing versions. */
 export function overwrite(siblings: Siblings, value: unknown, tag: Tag): Siblings {
-  return write(siblings, value, tag, seenBy(siblings));
+  return write(siblings, value, tag, causalContext(siblings));
 }
 
 /** Merges two replicas' versions of a key. Every implementation is commutative, associative, and idempotent. */
@@ -77,7 +77,7 @@ export type Merge = (a: Siblings, b: Siblings) => Siblings;
 export const lastWriteWins: Merge = (a, b) => {
   const [winner, ...others] = union(a, b);
   if (winner === undefined) return a;
-  const vector = join(winner.vector, seenBy(others));
+  const vector = join(winner.vector, causalContext(others));
   if (a.length === 1 && a[0] === winner && covers(winner.vector, vector)) return a;
   return [{ ...winner, vector }];
 };

@@ -11,13 +11,13 @@ import type { Micros } from "../../sim/time.ts";
 import type { EventId, TraceEvent } from "../../sim/trace.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { unknownWord } from "../../sim/suggest.ts";
-import { breaksInvariant, type Goal, type Watch } from "./goal.ts";
-import { recordsOf } from "./record.ts";
+import { violatesInvariant, type Goal, type GoalObserver } from "./goal.ts";
+import { searchRecords } from "./record.ts";
 import type { Task } from "./scenes.ts";
 import { goalOf } from "./task.ts";
 
 /** What the learner is attempting. */
-export type Follow =
+export type AttemptTarget =
   /** An exercise from a lesson. The task contains everything needed to grade it. */
   | { readonly type: "task"; readonly task: Task }
   /** A challenge: violate an invariant with this rule turned off, as the search did. */
@@ -25,7 +25,7 @@ export type Follow =
 
 /** The current status of an attempt. */
 export interface AttemptStatus {
-  readonly type: Follow["type"];
+  readonly type: AttemptTarget["type"];
   /** Why this run doesn't qualify as an attempt, or null if it does. */
   readonly unfit: string | null;
   /** The number of interventions that the learner has made. */
@@ -55,7 +55,7 @@ export class Attempt {
   #lastRead: EventId = 0;
   /** How many times each line of the setup script has yet to run. */
   #pendingSetup = new Map<string, number>();
-  #observer: Watch;
+  #observer: GoalObserver;
   #actions = 0;
   #forbidden: string | null = null;
   #met: AttemptStatus["met"] = null;
@@ -64,7 +64,7 @@ export class Attempt {
   /** @throws ActionError if the lesson has no counterexample for the challenge's rule. */
   constructor(
     private readonly run: Run<LessonScenario>,
-    private readonly what: Follow,
+    private readonly what: AttemptTarget,
   ) {
     this.#requirements = requirementsFor(run, what);
     this.#observer = this.#requirements.goal();
@@ -72,7 +72,7 @@ export class Attempt {
   }
 
   /** Returns the status at the current playback position. Returns the same object as long as the status is unchanged. */
-  look(): AttemptStatus {
+  status(): AttemptStatus {
     this.#catchUp();
     const next: AttemptStatus = {
       type: this.what.type,
@@ -149,19 +149,19 @@ export class Attempt {
   }
 }
 
-function requirementsFor({ scenario }: Run<LessonScenario>, what: Follow): Requirements {
+function requirementsFor({ scenario }: Run<LessonScenario>, what: AttemptTarget): Requirements {
   if (what.type === "task") {
     const { script, tools } = what.task;
     return { script, tools, goal: goalOf(what.task, scenario) };
   }
-  const records = recordsOf(scenario);
+  const records = searchRecords(scenario);
   const record = records.find(({ rule }) => rule === what.rule);
   if (!record) {
     const rules = records.map(({ rule }) => rule);
     throw new ActionError(unknownWord("rule with a record", what.rule, rules));
   }
   const script = [`scenario ${scenario.id}`, ...record.opens].join("\n");
-  return { script, tools: null, goal: breaksInvariant };
+  return { script, tools: null, goal: violatesInvariant };
 }
 
 /**

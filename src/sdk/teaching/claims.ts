@@ -15,7 +15,7 @@
  */
 import type { Script, TimedIntervention } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
-import { formatEvent, formatTime, standingIn } from "../view/run-text.ts";
+import { formatEvent, formatTime, summarizeWorld } from "../view/run-text.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
 import { formatIntervention, formatScript } from "../../sim/script-text.ts";
 import { parseActions, parseScript, ScriptError } from "../../sim/script.ts";
@@ -166,14 +166,14 @@ const CHECKS: Readonly<
     const time = timeOf(when, "=");
     player.node(where, "way");
     const { world, scenario } = player.at(time);
-    const { nodes, messages } = standingIn(world, scenario);
+    const { nodes, messages } = summarizeWorld(world, scenario);
     const node = nodes.find(({ id }) => id === where);
     const there = node
       ? [node.role, node.shown, node.fields.join("; "), node.timers.join(", ")]
       : messages;
     const bare = node ? node.shown === "" : messages.length === 0;
     return {
-      holds: what === "nothing" ? bare : there.some((text) => tells(text, what)),
+      holds: what === "nothing" ? bare : there.some((text) => matchesClaim(text, what)),
       instead: there.filter((text) => text !== "").join(" | "),
     };
   },
@@ -186,9 +186,9 @@ const CHECKS: Readonly<
     const lines = player
       .lines([...player.script.steps, ...actionsOf(player, actions)].sort((a, b) => a.at - b.at))
       .filter(({ time }) => (side === "before" ? time < limit : time >= limit));
-    const found = lines.filter(({ text }) => tells(text, what));
+    const found = lines.filter(({ text }) => matchesClaim(text, what));
     const like = [what.split(":", 1)[0]!, what.split(/\s+/, 2).join(" ")]
-      .map((beginning) => lines.filter(({ text }) => tells(text, beginning)))
+      .map((beginning) => lines.filter(({ text }) => matchesClaim(text, beginning)))
       .find(({ length }) => length > 0);
     return {
       holds: found.length > 0 === (never === undefined),
@@ -233,7 +233,7 @@ function formatLines(lines: readonly Line[]): string {
  * Returns whether the line contains every part of the claim. Matches whole words only and ignores differences in
  * spacing.
  */
-export function tells(line: string, claim: string): boolean {
+export function matchesClaim(line: string, claim: string): boolean {
   const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((text) =>
     text.replace(/\s+/g, " ").replaceAll(" :", ":").trim(),
   ) as [string, ...string[]];

@@ -32,7 +32,7 @@ export interface LabGuide {
    * Reasons that a healthy system gives for rejecting an invalid request, such as `not enough money`. The success
    * rate excludes those requests.
    */
-  readonly validRefusals?: readonly string[];
+  readonly validRejections?: readonly string[];
   /** How far back the headline metrics look, in simulated µs. It should hold at least one request at normal traffic. */
   readonly window: Micros;
   /** A request counts as stuck after this wait, in simulated µs. Without faults, requests should finish sooner. */

@@ -15,7 +15,7 @@ export interface FaultPreset extends PresetInfo {
 }
 
 /** A preset that replaces the current run with a new one, such as the logs in Figure 7 of the Raft paper. */
-export interface SetUp extends PresetInfo {
+export interface SetupPreset extends PresetInfo {
   /**
    * The script without its `scenario` line: settings first, then timed interventions. It starts from the scenario's
    * default settings. Add a line such as `seed 7` if the outcome depends on randomness.
@@ -23,4 +23,4 @@ export interface SetUp extends PresetInfo {
   readonly opens: readonly string[];
 }
 
-export type Preset = FaultPreset | SetUp;
+export type Preset = FaultPreset | SetupPreset;

@@ -26,7 +26,7 @@ export interface SearchRecord {
 }
 
 /** Returns a lesson's records, one for each rule that has a counterexample. */
-export function recordsOf({
+export function searchRecords({
   counterexamples = [],
   rules,
 }: Pick<Scenario, "rules"> & {

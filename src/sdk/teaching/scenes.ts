@@ -58,7 +58,7 @@ export interface LessonScene extends SceneRun {
   /** The playback speed in simulated seconds per wall second, unless a beat overrides it. */
   readonly pace: number;
   /** The nodes to show, positioned as fractions of the canvas. Null shows all nodes in the lab's layout. */
-  readonly stage: readonly ScenePlace[] | null;
+  readonly stage: readonly SceneNodePosition[] | null;
   /** The nodes whose timers are drawn as rings. */
   readonly rings: "all" | readonly NodeId[];
   /** The live figures to show: names from {@link FIGURES}, or the IDs of the scenario's metrics or plots. */
@@ -70,7 +70,7 @@ export interface LessonScene extends SceneRun {
   readonly turn: Exercise | null;
 }
 
-export interface ScenePlace {
+export interface SceneNodePosition {
   readonly id: NodeId;
   readonly x: number;
   readonly y: number;
@@ -86,7 +86,7 @@ export interface Beat {
   /** The run that the scene switches to at this beat, or null to continue the current run. */
   readonly run: SceneRun | null;
   readonly moves: readonly Move[];
-  readonly light: Light | null;
+  readonly light: Highlight | null;
   /** Overrides the scene's figures for this beat, unless it is null. */
   readonly figures: readonly string[] | null;
   /** Overrides the scene's `shows` for this beat. Null shows the canvas. */
@@ -114,7 +114,7 @@ export type Stop =
     };
 
 /** What to highlight. Everything else is dimmed. */
-export interface Light {
+export interface Highlight {
   readonly nodes: readonly NodeId[];
   /**
    * The directed links to highlight along with their messages, as `n1>n2`. Links between highlighted nodes are

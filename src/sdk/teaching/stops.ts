@@ -21,7 +21,7 @@ export interface SceneSegment extends SceneRun {
 }
 
 /** Splits a scene into segments. A new segment starts at each beat that switches to another run. */
-export function stretchesOf({ script, opens, parts }: LessonScene): readonly SceneSegment[] {
+export function splitIntoSegments({ script, opens, parts }: LessonScene): readonly SceneSegment[] {
   const found: { script: string; opens: number; first: number; parts: ScenePart[] }[] = [];
   for (const [first, part] of parts.entries()) {
     const run = part.type === "beat" ? part.run : null;
@@ -36,7 +36,7 @@ export function stretchesOf({ script, opens, parts }: LessonScene): readonly Sce
  * time.
  * @throws If the scene waits for an event that never occurs.
  */
-export function stopsOf(
+export function findStopTimes(
   { opens, parts }: Pick<SceneSegment, "opens" | "parts">,
   rows: readonly StopEvent[],
 ): readonly (readonly number[])[] {

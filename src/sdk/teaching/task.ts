@@ -4,7 +4,7 @@ import type { LessonScenario } from "../lesson-scenario.ts";
 import { parseScript } from "../../sim/script.ts";
 import type { Settings } from "../../sim/settings.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { tells } from "./claims.ts";
+import { matchesClaim } from "./claims.ts";
 import type { Goal } from "./goal.ts";
 import type { Task } from "./scenes.ts";
 
@@ -27,10 +27,10 @@ export function goalOf(
         if (event.type === "intervention" && event.data.what.type === "set")
           parameters = { ...parameters, [event.data.what.parameter]: event.data.what.value };
         const text = formatEvent(event, scenario);
-        failed = never.some(({ after, events }) => event.time >= after && tells(text, events[0]!));
+        failed = never.some(({ after, events }) => event.time >= after && matchesClaim(text, events[0]!));
         reached = goals.map(({ after, events }, i) => {
           const next = events[reached[i]!];
-          const counts = next !== undefined && event.time >= after && tells(text, next);
+          const counts = next !== undefined && event.time >= after && matchesClaim(text, next);
           return reached[i]! + (counts ? 1 : 0);
         });
       },

@@ -11,7 +11,7 @@ export type Figure =
   | Outlines
   | Arrows
   | Table
-  | TimeLines
+  | Timelines
   | Spacetime
   | Tree
   | HashTree
@@ -78,16 +78,16 @@ export interface Color {
 }
 
 /** Parallel timelines on a shared time axis, one for each node or resource. */
-export interface TimeLines {
+export interface Timelines {
   readonly type: "times";
   readonly title: string;
   readonly from: Micros;
   readonly to: Micros;
-  readonly lines: readonly TimeLine[];
+  readonly lines: readonly Timeline[];
   readonly below?: string;
 }
 
-export interface TimeLine {
+export interface Timeline {
   readonly label: string;
   readonly spans: readonly (Color & {
     readonly from: Micros;
@@ -243,7 +243,7 @@ export interface RingNode {
 }
 
 /** The owner of a key or an arc. */
-export interface Owned {
+export interface RingOwnership {
   readonly node: NodeId;
   /** Whether it is unavailable, because it is still being transferred to the node or the node is down. */
   readonly open?: boolean;
@@ -253,10 +253,10 @@ export interface RingPoint {
   /** The position, as a fraction of the circle clockwise from the top. */
   readonly at: number;
   readonly node: NodeId;
-  readonly arc: Owned;
+  readonly arc: RingOwnership;
 }
 
-export interface RingKey extends Owned {
+export interface RingKey extends RingOwnership {
   readonly id: string;
   readonly at: number;
   /** Whether the key used to belong to another node. */

@@ -140,7 +140,7 @@ export interface WorldSummary {
 }
 
 /** Summarizes the world's nodes and in-flight messages as text. */
-export function standingIn(world: World, scenario: LessonScenario): WorldSummary {
+export function summarizeWorld(world: World, scenario: LessonScenario): WorldSummary {
   return {
     time: world.time,
     nodes: world.nodes.map((node) => summarizeNode(node, world.time, scenario)),

@@ -120,13 +120,13 @@ export interface NodeRenderer {
    * Timers that model random events, each with a description of what happens when it fires: `{ mining: "find a block"
    * }`. Their countdowns are hidden, because a real node couldn't know when they will fire.
    */
-  readonly chance?: Readonly<Record<string, string>>;
+  readonly randomTimers?: Readonly<Record<string, string>>;
   view(state: unknown, node: { readonly id: NodeId }): NodeView;
   /**
    * A cheaper `view` without the inspector rows. The search uses it, because it examines thousands of states per
    * second.
    */
-  glance?(state: unknown): Omit<NodeView, "fields">;
+  summary?(state: unknown): Omit<NodeView, "fields">;
   /** Returns the view of a crashed node, based on what is on its disk. */
   down(disk: Readonly<Record<string, unknown>>): Pick<NodeView, "cells" | "fields" | "badge">;
   message(message: Message): MessageView;

@@ -29,7 +29,7 @@ export function overTcp(steps: readonly TimedIntervention[]): TimedIntervention[
 }
 
 /** Plays a run to `until` and returns the ID of the first violated invariant, or null. @throws Error if a node throws. */
-export function brokenInvariant(run: Run, until: Micros): string | null {
+export function violatedInvariant(run: Run, until: Micros): string | null {
   while (run.time < until) {
     const breakReason = run.advance(until);
     if (!breakReason) continue;

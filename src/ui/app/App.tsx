@@ -1,12 +1,12 @@
 import { lazy, useEffect } from "react";
 import { useHashLocation } from "wouter/use-hash-location";
-import { lessonOf } from "../../lessons/catalog/lessons.ts";
+import { findLesson } from "../../lessons/catalog/lessons.ts";
 import { Header } from "../features/header/Header.tsx";
 import { DropTarget } from "../features/files/DropTarget.tsx";
 import { useLab, usePage } from "../components/lab-context.ts";
-import { Transport } from "../features/playback/PlaybackBar.tsx";
+import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import type { Page } from "../store/page.ts";
-import { Failure, Part } from "../components/LazyBoundary.tsx";
+import { LoadError, LazyBoundary } from "../components/LazyBoundary.tsx";
 import styles from "./App.module.css";
 import { DesktopLayout } from "./DeskLayout.tsx";
 import { Overlays } from "./Overlays.tsx";
@@ -47,14 +47,14 @@ export function App() {
   useAddress();
   const lab = useLab();
   const missing = usePage((page) => page.missing);
-  const place = usePage((page) => page.place.type);
+  const route = usePage((page) => page.route.type);
   return (
     <>
-      <Part key={place}>
+      <LazyBoundary key={route}>
         <Layout />
-      </Part>
+      </LazyBoundary>
       {missing !== null && (
-        <Failure sentence={missing} onClose={() => lab.page.setState({ missing: null })} />
+        <LoadError message={missing} onClose={() => lab.page.setState({ missing: null })} />
       )}
     </>
   );
@@ -65,45 +65,45 @@ function Layout() {
   const presenter = usePage((page) => page.presenter);
   const phone = useMedia(PHONE);
   const embedded = usePage((page) => page.embed !== null);
-  const place = usePage((page) => page.place);
-  if (place.type === "scenes") {
+  const route = usePage((page) => page.route);
+  if (route.type === "scenes") {
     return (
       <>
-        <Part>
-          <SceneLayout place={place} />
-        </Part>
+        <LazyBoundary>
+          <SceneLayout route={route} />
+        </LazyBoundary>
         <Overlays />
       </>
     );
   }
-  if (place.type !== "lesson") {
+  if (route.type !== "lesson") {
     return (
       <div className={styles.app}>
-        <Part>
-          {place.type === "home" && <HomePage />}
-          {place.type === "check" && <CheckPage />}
-          {place.type === "glossary" && <GlossaryPage term={place.term} />}
-          {place.type === "reference" && <ReferencePage {...place} />}
-          {place.type === "sheet" && <TeachingNotesPage lesson={place.lesson} />}
-        </Part>
+        <LazyBoundary>
+          {route.type === "home" && <HomePage />}
+          {route.type === "check" && <CheckPage />}
+          {route.type === "glossary" && <GlossaryPage term={route.term} />}
+          {route.type === "reference" && <ReferencePage {...route} />}
+          {route.type === "sheet" && <TeachingNotesPage lesson={route.lesson} />}
+        </LazyBoundary>
         <Overlays />
       </div>
     );
   }
   if (embedded || presenter) {
     return (
-      <Part
+      <LazyBoundary
         failure={
           <div className={styles.app}>
-            <Failure />
+            <LoadError />
             <Canvases />
-            <Transport />
+            <PlaybackBar />
           </div>
         }
       >
         {embedded ? <EmbedLayout /> : <PresenterLayout />}
         <DropTarget />
-      </Part>
+      </LazyBoundary>
     );
   }
   return (
@@ -112,7 +112,7 @@ function Layout() {
         Skip to the canvas
       </a>
       <Header phone={phone} />
-      <Part key={String(phone)}>{phone ? <PhoneLayout /> : <DesktopLayout />}</Part>
+      <LazyBoundary key={String(phone)}>{phone ? <PhoneLayout /> : <DesktopLayout />}</LazyBoundary>
       <Overlays />
       <DropTarget />
     </div>
@@ -129,15 +129,15 @@ function useAddress(): void {
   const lab = useLab();
   const [location] = useHashLocation();
   useEffect(() => {
-    void lab.opening.open({ address: location });
+    void lab.loader.open({ address: location });
   }, [lab, location]);
   const title = usePage(titleOf);
   useEffect(() => {
     document.title = title === null ? "Netsplit" : `${title} – Netsplit`;
   }, [title]);
-  const opened = usePage(({ place, embed, manifest, card }) =>
-    (place.type === "lesson" || place.type === "scenes") && embed === null && manifest
-      ? (card?.id ?? null)
+  const opened = usePage(({ route, embed, manifest, lessonMeta }) =>
+    (route.type === "lesson" || route.type === "scenes") && embed === null && manifest
+      ? (lessonMeta?.id ?? null)
       : null,
   );
   useEffect(() => {
@@ -149,14 +149,14 @@ function useAddress(): void {
   }, [opened]);
 }
 
-function titleOf({ place, card }: Page): string | null {
-  if (place.type === "check") return "Consistency checker";
-  if (place.type === "glossary") return "Glossary";
-  if (place.type === "sheet") {
-    return `Teaching notes: ${lessonOf(place.lesson)?.title ?? "unknown lesson"}`;
+function titleOf({ route, lessonMeta }: Page): string | null {
+  if (route.type === "check") return "Consistency checker";
+  if (route.type === "glossary") return "Glossary";
+  if (route.type === "sheet") {
+    return `Teaching notes: ${findLesson(route.lesson)?.title ?? "unknown lesson"}`;
   }
-  if (place.type === "reference") {
-    return `Deep dive: ${lessonOf(place.lesson)?.title ?? "unknown lesson"}`;
+  if (route.type === "reference") {
+    return `Deep dive: ${findLesson(route.lesson)?.title ?? "unknown lesson"}`;
   }
-  return place.type === "lesson" || place.type === "scenes" ? (card?.title ?? null) : null;
+  return route.type === "lesson" || route.type === "scenes" ? (lessonMeta?.title ?? null) : null;
 }

@@ -13,13 +13,13 @@ export function CheckPage() {
   return (
     <>
       <header className={styles.header}>
-        <a href={lab.opening.address}>
+        <a href={lab.loader.address}>
           <ArrowLeft aria-hidden="true" />
           Netsplit home
         </a>
         <LevelSwitch />
         <Button
-          look="plain"
+          variant="plain"
           aria-label={`Theme: ${themeName(theme)}`}
           onClick={() => lab.appearance.setTheme(nextTheme(theme))}
         >

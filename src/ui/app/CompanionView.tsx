@@ -1,12 +1,12 @@
 import { useEffect, useRef } from "react";
 import { useLab } from "../components/lab-context.ts";
-import type { Companion } from "../store/comparison-run.ts";
+import type { ComparisonRun } from "../store/comparison-run.ts";
 import type { Target } from "../store/target.ts";
 import styles from "./App.module.css";
 import { showCanvas } from "./show-stage.ts";
 
 /** The comparison run's canvas. It is read-only, because that run follows the main run's script. */
-export function ComparisonCanvas({ companion }: { readonly companion: Companion }) {
+export function ComparisonCanvas({ comparisonRun }: { readonly comparisonRun: ComparisonRun }) {
   const lab = useLab();
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -21,17 +21,17 @@ export function ComparisonCanvas({ companion }: { readonly companion: Companion 
     const { unmount } = showCanvas(
       element,
       lab,
-      { live: companion.live, manifest: () => companion.manifest },
+      { live: comparisonRun.live, manifest: () => comparisonRun.manifest },
       {
         act: reject,
         select: (target) => lab.selection.select(inBoth(target)),
         point: (target) => lab.selection.point(inBoth(target)),
-        hold: () => lab.transport.hold(),
+        hold: () => lab.playbackControls.hold(),
         menu: reject,
       },
     );
     return unmount;
-  }, [lab, companion]);
+  }, [lab, comparisonRun]);
   return <div ref={container} className={styles.canvas} />;
 }
 

@@ -4,9 +4,9 @@ import { LabActions, MoreToolsButton } from "../features/lab/LabActions.tsx";
 import { usePage } from "../components/lab-context.ts";
 import { NewVersion } from "../features/offline/NewVersion.tsx";
 import { Notice } from "../features/overlays/Notice.tsx";
-import { Part } from "../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { Splitter } from "../components/Splitter.tsx";
-import { Transport } from "../features/playback/PlaybackBar.tsx";
+import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import { showsToolColumn } from "../store/slices/panels.ts";
 import styles from "./App.module.css";
 import { ChallengeDock, ToolColumn } from "./instruments.tsx";
@@ -44,22 +44,22 @@ export function DesktopLayout() {
           </div>
           {hasColumn && (
             <section aria-label="Tools" className={styles.column}>
-              <Part>
+              <LazyBoundary>
                 <ToolColumn />
-              </Part>
+              </LazyBoundary>
             </section>
           )}
         </div>
         {moreTools && (
-          <Part>
+          <LazyBoundary>
             <Drawer />
-          </Part>
+          </LazyBoundary>
         )}
         <div className={styles.playbackBar}>
-          <Transport detailed={moreTools}>
+          <PlaybackBar detailed={moreTools}>
             <LabActions redo={moreTools} />
             <MoreToolsButton />
-          </Transport>
+          </PlaybackBar>
         </div>
       </main>
       <aside className={styles.pane} style={{ width }} aria-label="Explanation pane">
@@ -74,9 +74,9 @@ export function DesktopLayout() {
         )}
         <div className={styles.paneBody}>
           <HoldDock />
-          <Part>
+          <LazyBoundary>
             <Explain legend={!roomy} />
-          </Part>
+          </LazyBoundary>
         </div>
       </aside>
     </div>

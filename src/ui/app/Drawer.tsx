@@ -53,7 +53,7 @@ export function Drawer() {
             <div className={styles.aside}>
               <RunButtons />
               <Button
-                look="plain"
+                variant="plain"
                 aria-expanded={open}
                 aria-label={open ? "Collapse panel" : "Expand panel"}
                 onClick={() => lab.panels.setDrawerOpen(!open)}

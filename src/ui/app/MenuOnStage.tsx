@@ -1,9 +1,9 @@
 import { useLab, usePage } from "../components/lab-context.ts";
 import { lazyAhead } from "../components/lazy-ahead.tsx";
-import { Failure, Part } from "../components/LazyBoundary.tsx";
+import { LoadError, LazyBoundary } from "../components/LazyBoundary.tsx";
 
 export const StageMenu = lazyAhead(
-  async () => (await import("../features/menu/StageMenu.tsx")).StageMenu,
+  async () => (await import("../features/menu/StageMenu.tsx")).CanvasMenu,
 );
 
 /** Renders the canvas's context menu while it is open. */
@@ -12,9 +12,9 @@ export function LazyCanvasMenu() {
   const open = usePage((page) => page.menu !== null);
   return (
     open && (
-      <Part failure={<Failure onClose={() => lab.selection.closeMenu()} />}>
+      <LazyBoundary failure={<LoadError onClose={() => lab.selection.closeMenu()} />}>
         <StageMenu />
-      </Part>
+      </LazyBoundary>
     )
   );
 }

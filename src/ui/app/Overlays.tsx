@@ -1,7 +1,7 @@
 import { lazy } from "react";
 import { useLab, usePage } from "../components/lab-context.ts";
 import { lazyAhead } from "../components/lazy-ahead.tsx";
-import { Failure, Part } from "../components/LazyBoundary.tsx";
+import { LoadError, LazyBoundary } from "../components/LazyBoundary.tsx";
 
 export const Palette = lazyAhead(
   async () => (await import("../features/palette/Palette.tsx")).Palette,
@@ -47,7 +47,7 @@ export function Overlays() {
   const lab = useLab();
   const overlay = usePage((page) => page.overlay);
   return (
-    <Part key={overlay} failure={<Failure onClose={() => lab.overlays.setOverlay(null)} />}>
+    <LazyBoundary key={overlay} failure={<LoadError onClose={() => lab.overlays.setOverlay(null)} />}>
       {overlay === "lessons" && <LessonsDrawer />}
       {overlay === "palette" && <Palette />}
       {overlay === "keys" && <KeysDialog />}
@@ -58,6 +58,6 @@ export function Overlays() {
       {overlay === "share" && <ShareDialog />}
       {overlay === "join" && <JoinDialog />}
       {overlay === "prepare" && <PrepareDialog />}
-    </Part>
+    </LazyBoundary>
   );
 }

@@ -8,9 +8,9 @@ import { NewVersion } from "../features/offline/NewVersion.tsx";
 import { Notice } from "../features/overlays/Notice.tsx";
 import { panelsFor } from "../features/panel-list.ts";
 import { Dialog } from "../components/Dialog.tsx";
-import { Part } from "../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { Tabs } from "../components/Tabs.tsx";
-import { Transport } from "../features/playback/PlaybackBar.tsx";
+import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import { useViews } from "../features/view-list.ts";
 import type { Sheet } from "../store/slices/panels.ts";
 import styles from "./App.module.css";
@@ -28,7 +28,7 @@ export function PhoneLayout() {
   const sheet = usePage((page) => page.sheet);
   const moreTools = usePage((page) => page.moreTools);
   // A window that has just become narrow starts with its canvas uncovered.
-  useEffect(() => lab.panels.showStage(), [lab]);
+  useEffect(() => lab.panels.showCanvas(), [lab]);
   // The button that starts a comparison is far enough down that the canvases would be out of view.
   const main = useRef<HTMLElement>(null);
   const isCompared = usePage((page) => page.compared !== null);
@@ -45,15 +45,15 @@ export function PhoneLayout() {
         <HoldBar />
         <ChallengeDock />
         <div className={styles.playbackBar}>
-          <Transport detailed={false}>
+          <PlaybackBar detailed={false}>
             <LabActions redo={false} />
             <MoreToolsButton />
-          </Transport>
+          </PlaybackBar>
         </div>
         {moreTools && (
-          <Part>
+          <LazyBoundary>
             <PhoneTools />
-          </Part>
+          </LazyBoundary>
         )}
         <Explain legend />
       </main>
@@ -67,14 +67,14 @@ function OpenSheet({ sheet }: { readonly sheet: Sheet }) {
   const panel = panelsFor(useRecording() !== undefined).find(({ id }) => id === sheet);
   const title = panel?.label ?? (sheet === "hold" ? "Pending messages" : "Panels");
   return (
-    <Dialog title={title} from="sheet" onClose={() => lab.panels.showStage()}>
+    <Dialog title={title} from="sheet" onClose={() => lab.panels.showCanvas()}>
       {panel ? (
         <PanelContent panel={panel.id} />
       ) : sheet === "hold" ? (
         <div className={styles.scroll}>
-          <Part>
+          <LazyBoundary>
             <HoldList />
-          </Part>
+          </LazyBoundary>
         </div>
       ) : (
         <Views />

@@ -1,7 +1,7 @@
 import { MainSetting } from "../features/lab/MainSetting.tsx";
 import { useLab, usePage, useRecording } from "../components/lab-context.ts";
 import { Button } from "../components/Button.tsx";
-import { Part } from "../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { RecordingBar } from "../features/recording/lazy.ts";
 import styles from "./App.module.css";
 
@@ -12,9 +12,9 @@ export function RunBar({ narrow = false }: { readonly narrow?: boolean }) {
   const compared = usePage((page) => page.compared !== null);
   if (recording)
     return (
-      <Part>
+      <LazyBoundary>
         <RecordingBar recording={recording} />
-      </Part>
+      </LazyBoundary>
     );
   if (!compared) return null;
   return (

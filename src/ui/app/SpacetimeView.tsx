@@ -1,36 +1,36 @@
-import { Spacetime, type Diagram, type Heard } from "../features/spacetime/Spacetime.tsx";
+import { Spacetime, type Diagram, type DiagramListeners } from "../features/spacetime/Spacetime.tsx";
 import { mountSpacetime } from "../canvas/spacetime/mount.ts";
 import type { SpacetimeScene } from "../canvas/spacetime/view.ts";
-import { fewOf } from "../store/sample-nodes.ts";
+import { sampleNodes } from "../store/sample-nodes.ts";
 import type { Lab } from "../store/lab.ts";
 import type { Target } from "../store/target.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 
 /** The space-time diagram and its toolbar. The store sends it every frame, so React only provides its element. */
 export function SpacetimeView() {
-  return <Spacetime mount={mount} most={MAX_NODES} />;
+  return <Spacetime mount={mount} maxNodes={MAX_NODES} />;
 }
 
 /** The parts of the page's state that the diagram shows. */
 const SHOWN = ["manifest", "selected", "pointed", "dark"] as const;
 
-function mount(element: HTMLElement, lab: Lab, heard: Heard): Diagram {
+function mount(element: HTMLElement, lab: Lab, heard: DiagramListeners): Diagram {
   let wasPlaying = false;
   const diagram = mountSpacetime(element, {
     select: (target) => lab.selection.select(target),
     point: (target) => lab.selection.point(target),
     // As on the timeline, a run that was playing resumes when the user releases the playhead.
     seek: (time) => {
-      wasPlaying ||= lab.transport.playing;
-      lab.transport.pause();
-      void lab.transport.seek(time);
+      wasPlaying ||= lab.playbackControls.playing;
+      lab.playbackControls.pause();
+      void lab.playbackControls.seek(time);
     },
     rest: () => {
-      if (wasPlaying) lab.transport.play();
+      if (wasPlaying) lab.playbackControls.play();
       wasPlaying = false;
     },
-    visit: (event) => void lab.transport.visit(event),
-    why: (event) => lab.explanations.askWhy(event),
+    visit: (event) => void lab.playbackControls.visit(event),
+    why: (event) => lab.explanations.showCauses(event),
     ...heard,
   });
   const draw = (): void => {
@@ -66,7 +66,7 @@ let shown: { readonly of: Manifest; readonly nodes: string; readonly manifest: M
   null;
 
 function partOf(manifest: Manifest, selected: Target | null): Manifest {
-  const few = fewOf(manifest.nodes, MAX_NODES, selected?.type === "node" ? selected.id : null);
+  const few = sampleNodes(manifest.nodes, MAX_NODES, selected?.type === "node" ? selected.id : null);
   if (few === manifest.nodes) return manifest;
   const nodes = few.map(({ id }) => id).join(" ");
   if (shown?.of !== manifest || shown.nodes !== nodes)
@@ -82,6 +82,6 @@ function sceneOf(lab: Lab): SpacetimeScene | null {
   return {
     ...{ manifest, selected, pointed, dark, revision, time, end, event, packets },
     rows: rows.all,
-    playing: lab.transport.playing,
+    playing: lab.playbackControls.playing,
   };
 }

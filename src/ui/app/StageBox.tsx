@@ -2,13 +2,13 @@ import { GestureHint } from "../features/lab/GestureHint.tsx";
 import { MainSetting } from "../features/lab/MainSetting.tsx";
 import { MetricCards } from "../features/lab/MetricCards.tsx";
 import { useInPhase, usePage, useRecording } from "../components/lab-context.ts";
-import { AlarmBanner } from "../features/overlays/AlarmBanner.tsx";
+import { BreakBanner } from "../features/overlays/AlarmBanner.tsx";
 import { Cover } from "../features/overlays/Cover.tsx";
 import { Legend } from "../features/overlays/Legend.tsx";
-import { Readings } from "../features/overlays/Metrics.tsx";
+import { Metrics } from "../features/overlays/Metrics.tsx";
 import { Toaster } from "../features/overlays/Toaster.tsx";
 import { RecordingTag } from "../features/recording/RecordingTag.tsx";
-import { InHand } from "../features/controls/InHand.tsx";
+import { CutToolBar } from "../features/controls/InHand.tsx";
 import { MANY_LINKS } from "../canvas/link-paths.ts";
 import styles from "./App.module.css";
 import { LazyCanvasMenu } from "./MenuOnStage.tsx";
@@ -32,7 +32,7 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const insets = isLab ? INSETS[roomy ? "roomy" : "compact"] : undefined;
   return (
     <>
-      {!presenter && <AlarmBanner />}
+      {!presenter && <BreakBanner />}
       <div
         id="stage"
         aria-busy={loading}
@@ -40,11 +40,11 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
         className={styles.canvasBox}
         style={{ "--inset-bottom": `${insets?.bottom ?? 0}px` } as React.CSSProperties}
       >
-        {!isLab && !(presenter && compared) && <Readings />}
+        {!isLab && !(presenter && compared) && <Metrics />}
         {recording && <RecordingTag recording={recording} />}
         {isLab && <LabOverlay legend={roomy} />}
         <CanvasView insets={insets} />
-        <InHand />
+        <CutToolBar />
         {!isLab && legend && <Legend />}
         <Cover />
         <Toaster />

@@ -15,7 +15,7 @@ import { showCanvas } from "./show-stage.ts";
 export function CanvasView({ insets }: { readonly insets?: Insets | undefined }) {
   const lab = useLab();
   const hasInspector = usePage(
-    ({ place, presenter, embed }) => place.type === "lesson" && !presenter && embed === null,
+    ({ route, presenter, embed }) => route.type === "lesson" && !presenter && embed === null,
   );
   const container = useRef<HTMLDivElement>(null);
   const mounted = useRef({ insets, redraw: (): void => undefined });
@@ -37,7 +37,7 @@ export function CanvasView({ insets }: { readonly insets?: Insets | undefined })
       {
         act: (line) =>
           void lab.interventions
-            .tryTo(line)
+            .tryIntervene(line)
             .then((done) => done && hasInspector && recordGesture(line)),
         clickAction(target) {
           const { manifest, overTcp } = lab.page.getState();
@@ -47,12 +47,12 @@ export function CanvasView({ insets }: { readonly insets?: Insets | undefined })
           target && hasInspector ? lab.selection.inspect(target) : lab.selection.select(target),
         ...(hasInspector && { inspect: (target: Target) => lab.selection.inspect(target) }),
         point: (target) => lab.selection.point(target),
-        hold: () => lab.transport.hold(),
+        hold: () => lab.playbackControls.hold(),
         menu: (target, at) => lab.selection.openMenu(target, at),
       },
     );
     mounted.current.redraw = redraw;
-    const unregister = lab.offerPicture(stage);
+    const unregister = lab.registerCanvasImage(stage);
     return () => {
       unregister();
       unmount();

@@ -1,6 +1,6 @@
 import { lazy } from "react";
 import { useLab, usePage } from "../components/lab-context.ts";
-import { Failure, Part } from "../components/LazyBoundary.tsx";
+import { LoadError, LazyBoundary } from "../components/LazyBoundary.tsx";
 import { CanvasBox } from "./StageBox.tsx";
 
 const SideBySide = lazy(() =>
@@ -11,19 +11,19 @@ const SideBySide = lazy(() =>
 export function Canvases() {
   const lab = useLab();
   const compared = usePage((page) => page.compared);
-  const { companion } = lab.comparison;
-  if (!compared || !companion) return <CanvasBox />;
+  const { comparisonRun } = lab.comparison;
+  if (!compared || !comparisonRun) return <CanvasBox />;
   return (
-    <Part
+    <LazyBoundary
       fallback={<CanvasBox />}
       failure={
         <>
           <CanvasBox />
-          <Failure onClose={() => lab.comparison.compare(null)} />
+          <LoadError onClose={() => lab.comparison.compare(null)} />
         </>
       }
     >
-      <SideBySide compared={compared} companion={companion} />
-    </Part>
+      <SideBySide compared={compared} comparisonRun={comparisonRun} />
+    </LazyBoundary>
   );
 }

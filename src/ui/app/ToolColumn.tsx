@@ -24,7 +24,7 @@ export function ToolColumn() {
       <>
         <div className={styles.columnHeader}>
           <h2>{label}</h2>
-          <Button look="plain" aria-label="Close" onClick={close}>
+          <Button variant="plain" aria-label="Close" onClick={close}>
             <X aria-hidden="true" />
           </Button>
         </div>

@@ -2,7 +2,7 @@ import { lazy } from "react";
 import { usePage } from "../components/lab-context.ts";
 import type { DrawerTab, Panel } from "../store/slices/panels.ts";
 import { lazyAhead } from "../components/lazy-ahead.tsx";
-import { Part } from "../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import styles from "./App.module.css";
 import { StageMenu } from "./MenuOnStage.tsx";
 
@@ -24,7 +24,7 @@ const Verdicts = lazyAhead(
 );
 
 const FindBadRun = lazy(() =>
-  import("../features/search/FindBadRun.tsx").then((file) => ({ default: file.FindBadRun })),
+  import("../features/search/FindBadRun.tsx").then((file) => ({ default: file.CounterexampleSearchPanel })),
 );
 
 const Challenges = lazy(() =>
@@ -64,14 +64,14 @@ const Dashboard = lazy(() =>
 /** The contents of a panel, which load when it's first opened. */
 export function PanelContent({ panel }: { readonly panel: Panel }) {
   return (
-    <Part key={panel}>
+    <LazyBoundary key={panel}>
       {panel === "faults" && <Faults />}
       {panel === "settings" && <Settings />}
       {panel === "inspect" && <Inspect />}
       {panel === "verdicts" && <Verdicts />}
       {panel === "challenges" && <Challenges />}
       {panel === "search" && <FindBadRun />}
-    </Part>
+    </LazyBoundary>
   );
 }
 
@@ -80,9 +80,9 @@ export function ChallengeDock() {
   const attempts = usePage((page) => page.attempt !== null);
   return (
     attempts && (
-      <Part>
+      <LazyBoundary>
         <AttemptCard />
-      </Part>
+      </LazyBoundary>
     )
   );
 }
@@ -91,13 +91,13 @@ export function ChallengeDock() {
 export function DrawerContent({ tab }: { readonly tab: DrawerTab }) {
   if (tab === "events") {
     return (
-      <Part>
+      <LazyBoundary>
         <EventLog />
-      </Part>
+      </LazyBoundary>
     );
   }
   return (
-    <Part key={tab} fallback={<p className={styles.wait}>Loading…</p>}>
+    <LazyBoundary key={tab} fallback={<p className={styles.wait}>Loading…</p>}>
       {tab === "spacetime" && <Spacetime />}
       {tab === "history" && <HistoryView />}
       {tab === "dashboard" && <Dashboard />}
@@ -105,6 +105,6 @@ export function DrawerContent({ tab }: { readonly tab: DrawerTab }) {
       {tab === "state" && <StateTables />}
       {tab === "chart" && <Statechart />}
       {tab === "sequence" && <Sequence />}
-    </Part>
+    </LazyBoundary>
   );
 }

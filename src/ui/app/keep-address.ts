@@ -20,17 +20,17 @@ export function syncUrl(lab: Lab): void {
     const shown = location.hash;
     // If the run is too long for a link, keep the current URL.
     const hash = await lab.queries.link("lecturer").catch(() => shown);
-    const { place, embed } = lab.page.getState();
+    const { route, embed } = lab.page.getState();
     const unchanged = location.hash === shown && lab.playback.phase !== "loading";
-    if (unchanged && place.type === "lesson" && embed === null && hash !== shown)
-      lab.opening.replaceAddress(hash);
+    if (unchanged && route.type === "lesson" && embed === null && hash !== shown)
+      lab.loader.replaceAddress(hash);
   };
   const writeSoon = (): void => {
-    if (!lab.transport.playing) clearTimeout(timer);
+    if (!lab.playbackControls.playing) clearTimeout(timer);
     else if (timer !== undefined) return;
-    timer = window.setTimeout(() => void write(), lab.transport.playing ? PLAYING : PAUSED);
+    timer = window.setTimeout(() => void write(), lab.playbackControls.playing ? PLAYING : PAUSED);
   };
   lab.page.subscribe((page, before) => {
-    if (page.place.type === "lesson" && (isKept(page) || isKept(before))) writeSoon();
+    if (page.route.type === "lesson" && (isKept(page) || isKept(before))) writeSoon();
   });
 }

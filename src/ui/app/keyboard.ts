@@ -6,23 +6,23 @@ import { LEVELS } from "../../worker/messages/level.ts";
 
 /** The lab's keyboard shortcuts. Lessons can assign the remaining letters to their presets. */
 const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
-  " ": (lab) => lab.transport.toggle(),
-  ",": (lab) => void lab.transport.step(-1),
-  ".": (lab) => void lab.transport.step(1),
-  "[": (lab) => lab.transport.changeSpeed(-1),
-  "]": (lab) => lab.transport.changeSpeed(1),
+  " ": (lab) => lab.playbackControls.toggle(),
+  ",": (lab) => void lab.playbackControls.step(-1),
+  ".": (lab) => void lab.playbackControls.step(1),
+  "[": (lab) => lab.playbackControls.changeSpeed(-1),
+  "]": (lab) => lab.playbackControls.changeSpeed(1),
   "?": (lab) => lab.overlays.setOverlay("keys"),
   c: crash,
   x: cut,
   p: (lab) => lab.overlays.setOverlay("partition"),
   h: (lab) => void lab.interventions.healAll(),
-  g: (lab) => void lab.interventions.tryTo(holdOrRelease(lab.live.getState())),
+  g: (lab) => void lab.interventions.tryIntervene(holdOrRelease(lab.live.getState())),
   e: (lab) =>
     lab.appearance.setLevel(
       LEVELS[(LEVELS.indexOf(lab.page.getState().level) + 1) % LEVELS.length]!,
     ),
   f: present,
-  b: (lab) => lab.explanations.findBadRun(),
+  b: (lab) => lab.explanations.openSearch(),
   Escape: back,
 };
 
@@ -55,8 +55,8 @@ export function listenToKeys(lab: Lab): void {
     const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
     if (key === " " && isKeyboardActivated(event.target)) return;
     // Pages other than the lab have no run to act on.
-    const { place } = lab.page.getState();
-    if (place.type !== "lesson" && !EVERYWHERE.has(key)) return;
+    const { route } = lab.page.getState();
+    if (route.type !== "lesson" && !EVERYWHERE.has(key)) return;
     const action = KEYS[key] ?? presetOf(lab, key);
     if (!action) return;
     // Let Escape close whatever the browser manages first, such as a popover or full screen.
@@ -74,7 +74,7 @@ function undoes(lab: Lab, event: KeyboardEvent): boolean {
   if (!(event.ctrlKey || event.metaKey) || event.altKey || (key !== "z" && key !== "y"))
     return false;
   if (isTyping(event.target) || document.querySelector("dialog[open]")) return false;
-  if (lab.page.getState().place.type !== "lesson") return false;
+  if (lab.page.getState().route.type !== "lesson") return false;
   event.preventDefault();
   void (key === "y" || event.shiftKey ? lab.interventions.redo() : lab.interventions.undo());
   return true;
@@ -98,7 +98,7 @@ function keyTarget(lab: Lab): Target | null {
 function crash(lab: Lab): void {
   const target = keyTarget(lab);
   if (target?.type === "node")
-    void lab.interventions.tryTo(crashOrRestart(lab.live.getState(), target.id));
+    void lab.interventions.tryIntervene(crashOrRestart(lab.live.getState(), target.id));
   else lab.notifications.toast("Click a node to crash it, or point at one and press C.");
 }
 
@@ -106,7 +106,7 @@ function cut(lab: Lab): void {
   const { tool, overTcp } = lab.page.getState();
   const target = keyTarget(lab);
   if (target?.type !== "link") return lab.tools.setTool(tool === "cut" ? "point" : "cut");
-  void lab.interventions.tryTo(
+  void lab.interventions.tryIntervene(
     overTcpIf(overTcp, cutOrHeal(lab.live.getState(), target.from, target.to)),
   );
 }
@@ -119,8 +119,8 @@ function present(lab: Lab): void {
 
 /** Starts a full-screen presentation instead of reloading the page, because presentation clickers send F5 to start. */
 function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
-  const { embed, place } = lab.page.getState();
-  if (embed !== null || (place.type !== "lesson" && place.type !== "scenes")) return;
+  const { embed, route } = lab.page.getState();
+  if (embed !== null || (route.type !== "lesson" && route.type !== "scenes")) return;
   event.preventDefault();
   lab.page.setState({ presenter: true, selected: null });
   document.documentElement.requestFullscreen?.().catch(() => undefined);

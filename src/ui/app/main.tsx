@@ -52,7 +52,7 @@ listenToKeys(lab);
 syncUrl(lab);
 returnFocus();
 watchInstall(lab);
-installPageObject(lab, lab.opening.open({ address: location.hash }));
+installPageObject(lab, lab.loader.open({ address: location.hash }));
 reopenPanels(lab);
 if (window.parent !== window) {
   void import("./messages/answer.ts").then(({ answerEmbeddingPage }) =>
@@ -63,7 +63,7 @@ if (import.meta.env.PROD) {
   whenIdle(() => {
     if (lab.page.getState().embed === null) void prefetchPanels();
     void import("../features/offline/service-worker.ts").then(
-      ({ keepForOffline }) => keepForOffline(lab),
+      ({ registerServiceWorker }) => registerServiceWorker(lab),
       () => undefined,
     );
   });

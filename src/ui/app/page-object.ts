@@ -1,5 +1,5 @@
 import type { Lab } from "../store/lab.ts";
-import { asSentence, withLine } from "../store/rejection.ts";
+import { formatRejection, withLine } from "../store/rejection.ts";
 import type { ClientOperation } from "../../worker/messages/index.ts";
 import type { SearchOptions, SearchResult } from "./search-for-page.ts";
 import { wordingFor } from "../../worker/messages/level.ts";
@@ -86,12 +86,12 @@ export function installPageObject(lab: Lab, opened: Promise<unknown>): void {
   window.netsplit = {
     ready: opened.then(() => undefined),
     async do(script) {
-      const refusal = await lab.interventions.act(script);
-      if (refusal) throw new Error(withLine(refusal));
+      const rejection = await lab.interventions.intervene(script);
+      if (rejection) throw new Error(withLine(rejection));
     },
     async open(script) {
-      const refusal = await lab.opening.open({ script });
-      if (refusal) throw new Error(asSentence(refusal));
+      const rejection = await lab.loader.open({ script });
+      if (rejection) throw new Error(formatRejection(rejection));
     },
     state: () => stateOf(lab),
     history: () => lab.queries.history(),
@@ -99,11 +99,11 @@ export function installPageObject(lab: Lab, opened: Promise<unknown>): void {
       await (await import("./search-for-page.ts")).searchForPage(lab, options),
     async seek(micros) {
       if (!Number.isFinite(micros)) throw new TypeError("seek takes a number of simulated µs.");
-      await lab.transport.seek(micros);
+      await lab.playbackControls.seek(micros);
     },
-    step: (by) => lab.transport.step(by),
-    play: () => lab.transport.play(),
-    pause: () => lab.transport.pause(),
+    step: (by) => lab.playbackControls.step(by),
+    play: () => lab.playbackControls.play(),
+    pause: () => lab.playbackControls.pause(),
     on(event, f) {
       const send = f as (value: unknown) => void;
       if (event === "open") {
@@ -141,6 +141,6 @@ function stateOf(lab: Lab): PageState {
     verdicts: run.verdicts.map(({ id, result }) => ({ name: id, verdict: result.verdict })),
     hash: run.hash,
     event: run.event,
-    playing: lab.transport.playing,
+    playing: lab.playbackControls.playing,
   };
 }

@@ -1,7 +1,7 @@
 /** The promise-based counterexample search behind `window.netsplit.search`. This module loads on first use. */
 import type { StoreApi } from "zustand/vanilla";
 import type { Lab } from "../store/lab.ts";
-import { searchOf, type SearchChoices } from "../store/searching.ts";
+import { getSearch, type SearchChoices } from "../store/searching.ts";
 
 /** The search options. Any that are omitted keep their current values, initially the lesson's defaults. */
 export type SearchOptions = Partial<SearchChoices>;
@@ -24,22 +24,22 @@ export interface SearchResult {
 export async function searchForPage(lab: Lab, options: SearchOptions): Promise<SearchResult> {
   if (lab.page.getState().manifest?.recording)
     throw new Error("Can’t search a recording for counterexamples.");
-  const search = searchOf(lab);
+  const search = getSearch(lab);
   const { state } = search;
   if (state.getState().phase === "searching" || state.getState().phase === "stopping")
     throw new Error("A search is already running.");
   search.prepare();
-  await until(state, ({ choices, refusal }) => choices !== null || refusal !== null);
+  await until(state, ({ choices, rejection }) => choices !== null || rejection !== null);
   search.choose(options);
   await search.start();
   await until(state, ({ phase }) => phase !== "searching" && phase !== "stopping");
-  const { found, progress, took, refusal } = state.getState();
-  if (refusal !== null || !progress) throw new Error(refusal ?? "No lesson is open.");
+  const { found, progress, elapsed, rejection } = state.getState();
+  if (rejection !== null || !progress) throw new Error(rejection ?? "No lesson is open.");
   const { runs, states } = progress.explored;
   return {
     found: found !== null,
     ...(found ? { violated: found.monitor, script: found.script } : {}),
-    explored: { runs, states, seconds: took / 1_000 },
+    explored: { runs, states, seconds: elapsed / 1_000 },
   };
 }
 

@@ -1,11 +1,11 @@
 import type { StoreApi } from "zustand/vanilla";
-import { accusedBy } from "../features/overlays/highlighted.ts";
-import { mountStage } from "../canvas/mount.ts";
-import type { Lit } from "../canvas/highlight.ts";
-import type { Insets, Scene, Stage, StageHandlers } from "../canvas/scene.ts";
+import { highlightedNodes } from "../features/overlays/highlighted.ts";
+import { mountCanvas } from "../canvas/mount.ts";
+import type { Highlight } from "../canvas/highlight.ts";
+import type { Insets, Scene, CanvasView, CanvasHandlers } from "../canvas/scene.ts";
 import { toCanvasTarget } from "../store/linked-selection.ts";
 import type { Lab } from "../store/lab.ts";
-import type { Staged } from "../store/slices/scene.ts";
+import type { SceneView } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { droppedSince } from "./losses.ts";
@@ -42,10 +42,10 @@ export function showCanvas(
   element: HTMLElement,
   lab: Lab,
   shown: CanvasSource,
-  handlers: StageHandlers,
-): { readonly stage: Stage; readonly redraw: () => void; readonly unmount: () => void } {
+  handlers: CanvasHandlers,
+): { readonly stage: CanvasView; readonly redraw: () => void; readonly unmount: () => void } {
   const { taps } = lab;
-  const canvas = mountStage(element, handlers, taps);
+  const canvas = mountCanvas(element, handlers, taps);
   const sceneFilter = new SceneFilter();
   let mounted = true;
   const update = (): void => {
@@ -57,7 +57,7 @@ export function showCanvas(
   const subscriptions = [
     shown.live.subscribe(draw),
     lab.page.subscribe((page, before) => {
-      if (page.place !== before.place || SHOWN.some((key) => page[key] !== before[key])) draw();
+      if (page.route !== before.route || SHOWN.some((key) => page[key] !== before[key])) draw();
     }),
   ];
   const playing = lab.playback.store.subscribe(draw);
@@ -78,7 +78,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   const run = shown.live.getState();
   const manifest = shown.manifest();
   if (!manifest || run.number === 0) return null;
-  const inLesson = page.place.type === "scenes";
+  const inLesson = page.route.type === "scenes";
   // The scene's run is still loading.
   if (inLesson && page.staged === null) return null;
   const staged = inLesson ? page.staged : null;
@@ -92,22 +92,22 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     nodes: run.nodes,
     network: run.network,
     ...(staged ? sceneFilter.of(staged, manifest, run) : {}),
-    light: toHighlight(staged?.light ?? null),
+    highlight: toHighlight(staged?.light ?? null),
     rings: staged?.rings ?? "all",
     ...canvasFigures(run, staged),
     time: run.time,
     packets: run.packets,
-    dropped: since === null || lab.transport.playing ? run.dropped : droppedSince(run, since),
+    dropped: since === null || lab.playbackControls.playing ? run.dropped : droppedSince(run, since),
     caption: run.caption,
     selected: page.selected,
     pointed: shown.live === lab.live ? toCanvasTarget(run, highlighted) : highlighted,
-    highlighted: staged ? NONE : accusedBy(run),
+    highlighted: staged ? NONE : highlightedNodes(run),
     tool: page.tool === "point" && actsDirectly ? "direct" : page.tool,
     embedded: page.embed !== null,
     divide: page.divide,
     overTcp: page.overTcp,
     speed: page.speed,
-    playing: lab.transport.playing,
+    playing: lab.playbackControls.playing,
     dark: page.dark,
     reducedMotion: page.reducedMotion,
     presenter: page.presenter || staged !== null,
@@ -129,7 +129,7 @@ const NOTHING: CanvasFigures = { outlines: NONE, arrows: NONE };
 /** Caches the shapes while the run's figures are unchanged, to avoid redrawing. */
 const drawn = new WeakMap<Run["figures"], Map<readonly string[], CanvasFigures>>();
 
-function canvasFigures({ figures }: Run, staged: Staged | null): CanvasFigures {
+function canvasFigures({ figures }: Run, staged: SceneView | null): CanvasFigures {
   if (!staged) return NOTHING;
   const known = drawn.get(figures) ?? new Map<readonly string[], CanvasFigures>();
   drawn.set(figures, known);
@@ -142,13 +142,13 @@ function canvasFigures({ figures }: Run, staged: Staged | null): CanvasFigures {
   return made;
 }
 
-const highlightCache = new WeakMap<object, Lit>();
+const highlightCache = new WeakMap<object, Highlight>();
 
-function toHighlight(light: Staged["light"]): Lit | null {
+function toHighlight(light: SceneView["light"]): Highlight | null {
   if (light === null) return null;
   const known = highlightCache.get(light);
   if (known) return known;
-  const made: Lit = {
+  const made: Highlight = {
     nodes: new Set(light.nodes),
     ways: new Set(light.ways),
     only: light.only,

@@ -1,6 +1,6 @@
 /** Reduces a run to the nodes that a lesson's scene uses, at the positions that the scene specifies. */
 import type { Scene } from "../canvas/scene.ts";
-import type { Staged } from "../store/slices/scene.ts";
+import type { SceneView } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 
@@ -8,12 +8,12 @@ type FilteredScene = Pick<Scene, "manifest" | "nodes" | "network">;
 
 /** Computes a scene's view of a run, and caches it while the inputs are unchanged. */
 export class SceneFilter {
-  #ways: Staged["ways"] | null = null;
+  #ways: SceneView["ways"] | null = null;
   #from: { readonly manifest: Manifest; readonly run: Pick<Run, "nodes" | "network"> } | null =
     null;
   #filtered: FilteredScene | null = null;
 
-  of({ places, ways }: Staged, manifest: Manifest, { nodes, network }: Run): FilteredScene {
+  of({ places, ways }: SceneView, manifest: Manifest, { nodes, network }: Run): FilteredScene {
     const before = this.#from;
     const same = this.#ways === ways && before?.manifest === manifest;
     if (same && before.run.nodes === nodes && before.run.network === network)
@@ -34,8 +34,8 @@ export class SceneFilter {
 
 function filterManifest(
   manifest: Manifest,
-  places: Staged["places"],
-  ways: Staged["ways"],
+  places: SceneView["places"],
+  ways: SceneView["ways"],
 ): Manifest {
   if (places === null) return manifest;
   const nodes = places.flatMap(({ id, x, y }) => {

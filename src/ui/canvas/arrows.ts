@@ -10,9 +10,9 @@ export function drawArrows(
   ctx: DrawContext,
   palette: Palette,
   layout: Layout,
-  { arrows, light }: Pick<Scene, "arrows" | "light">,
+  { arrows, highlight }: Pick<Scene, "arrows" | "highlight">,
 ): void {
-  const isIn = ({ from, to }: Arrow): boolean => isDirectionHighlighted(light, from, to);
+  const isIn = ({ from, to }: Arrow): boolean => isDirectionHighlighted(highlight, from, to);
   const ways = new Set(arrows.map(({ from, to }) => `${from}>${to}`));
   // Offset two opposite arrows, or they would look like one arrow with two heads.
   const draw = (arrow: Arrow, colors: Palette): void =>

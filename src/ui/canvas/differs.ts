@@ -6,7 +6,7 @@ import type { Scene } from "./scene.ts";
 export function differs(a: Scene, b: Scene): boolean {
   return (
     a.manifest !== b.manifest ||
-    a.light !== b.light ||
+    a.highlight !== b.highlight ||
     a.rings !== b.rings ||
     a.outlines !== b.outlines ||
     a.arrows !== b.arrows ||

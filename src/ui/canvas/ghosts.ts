@@ -31,7 +31,7 @@ export class DropAnimations {
       // After a rewind, a negative age means that the drop hasn't happened yet.
       if (faded >= 1 || age < 0) continue;
       const { from, to } = dropped.packet;
-      if (dropped.reason === null && !isDirectionHighlighted(scene.light, from, to)) continue;
+      if (dropped.reason === null && !isDirectionHighlighted(scene.highlight, from, to)) continue;
       const ghost = toGhost(dropped, plan, scene.reducedMotion ? 0 : Math.max(0, faded), !stays);
       if (ghost) ghosts.push(ghost);
     }

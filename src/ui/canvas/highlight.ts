@@ -2,7 +2,7 @@
 import { interpolateRgb } from "d3";
 import type { Palette } from "./colors.ts";
 
-export interface Lit {
+export interface Highlight {
   readonly nodes: ReadonlySet<string>;
   /** The highlighted directions, written as `n1>n2`. */
   readonly ways: ReadonlySet<string>;
@@ -13,12 +13,12 @@ export interface Lit {
 /** How far a dimmed color is blended into the background, from 0 to 1. */
 const DIM_AMOUNT = 0.74;
 
-export function isNodeHighlighted(highlight: Lit | null, node: string): boolean {
+export function isNodeHighlighted(highlight: Highlight | null, node: string): boolean {
   return highlight === null || highlight.nodes.has(node);
 }
 
 /** Returns whether a direction is highlighted, either because it's listed or because both of its nodes are. */
-export function isDirectionHighlighted(highlight: Lit | null, from: string, to: string): boolean {
+export function isDirectionHighlighted(highlight: Highlight | null, from: string, to: string): boolean {
   return (
     highlight === null ||
     highlight.ways.has(`${from}>${to}`) ||
@@ -26,7 +26,7 @@ export function isDirectionHighlighted(highlight: Lit | null, from: string, to: 
   );
 }
 
-export function isPairHighlighted(highlight: Lit | null, a: string, b: string): boolean {
+export function isPairHighlighted(highlight: Highlight | null, a: string, b: string): boolean {
   return isDirectionHighlighted(highlight, a, b) || isDirectionHighlighted(highlight, b, a);
 }
 

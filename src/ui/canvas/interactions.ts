@@ -8,13 +8,13 @@ import { progressAt } from "./messages.ts";
 import { scriptName } from "./link-paths.ts";
 import type { RenderFrame, Stroke } from "./renderer.ts";
 import { pathBetween, pathOfTarget, type Plan } from "./plan.ts";
-import type { Scene, StageHandlers, Target } from "./scene.ts";
+import type { Scene, CanvasHandlers, Target } from "./scene.ts";
 import { extensions } from "./stroke.ts";
 
 /** What the tools need from the canvas. */
 export interface InteractionHost {
   readonly root: HTMLElement;
-  readonly handlers: StageHandlers;
+  readonly handlers: CanvasHandlers;
   readonly scene: Scene | null;
   readonly plan: Plan | null;
   box(): Box;

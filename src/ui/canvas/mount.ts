@@ -12,7 +12,7 @@ import { Painter } from "./painter.ts";
 import type { Zoom } from "./renderer.ts";
 import { headingOn, nearestOn, pointOn } from "./link-paths.ts";
 import { pathOfTarget, Planner, type Plan } from "./plan.ts";
-import type { Scene, Stage, StageHandlers, Taps, Target } from "./scene.ts";
+import type { Scene, CanvasView, CanvasHandlers, Taps, Target } from "./scene.ts";
 import styles from "./stage.module.css";
 import { Tooltip, type Anchor } from "./tooltip.ts";
 import type { Zooming } from "./zooming.ts";
@@ -35,11 +35,11 @@ const MIN_FONT_SIZE = 10;
 const LEGIBLE = 0.025;
 
 /** Mounts a canvas that fills the element. */
-export function mountStage(element: HTMLElement, handlers: StageHandlers, taps: Taps): Stage {
+export function mountCanvas(element: HTMLElement, handlers: CanvasHandlers, taps: Taps): CanvasView {
   return new MountedCanvas(element, handlers, taps);
 }
 
-class MountedCanvas implements Stage, InteractionHost {
+class MountedCanvas implements CanvasView, InteractionHost {
   readonly root = document.createElement("div");
   scene: Scene | null = null;
   plan: Plan | null = null;
@@ -68,7 +68,7 @@ class MountedCanvas implements Stage, InteractionHost {
 
   constructor(
     element: HTMLElement,
-    readonly handlers: StageHandlers,
+    readonly handlers: CanvasHandlers,
     taps: Taps,
   ) {
     this.painter = new Painter(

@@ -98,7 +98,7 @@ export class Renderer {
   private drawnPalette: Palette | null = null;
   private readonly drawnNodes = new Map<string, NodeFrame>();
   private drawnHighlighted: readonly string[] = [];
-  private drawnHighlight: Scene["light"] = null;
+  private drawnHighlight: Scene["highlight"] = null;
   private drawnOutlines: Scene["outlines"] = [];
   private drawnRings: Scene["rings"] = "all";
   private drawnArrows: Scene["arrows"] = [];
@@ -167,7 +167,7 @@ export class Renderer {
       this.stale ||
       before === null ||
       this.drawnPalette !== palette ||
-      this.drawnHighlight !== scene.light ||
+      this.drawnHighlight !== scene.highlight ||
       this.drawnOutlines !== scene.outlines ||
       this.drawnRings !== scene.rings ||
       this.drawnArrows !== scene.arrows ||
@@ -200,7 +200,7 @@ export class Renderer {
     }
     for (const frame of scene.nodes.values()) this.drawnNodes.set(frame.id, frame);
     this.drawnHighlighted = scene.highlighted;
-    this.drawnHighlight = scene.light;
+    this.drawnHighlight = scene.highlight;
     this.drawnOutlines = scene.outlines;
     this.drawnRings = scene.rings;
     this.drawnArrows = scene.arrows;
@@ -223,9 +223,9 @@ export class Renderer {
     const stalled = scene.network.stalls?.partition ?? false;
     if (plan.boundary)
       drawBoundary(ctx, palette, plan.layout, { ...plan.boundary, label: null }, stalled);
-    const { light, outlines } = scene;
-    const highlighted = plan.shown.filter(({ pair }) => isPairHighlighted(light, pair.a, pair.b));
-    if (light !== null) {
+    const { highlight, outlines } = scene;
+    const highlighted = plan.shown.filter(({ pair }) => isPairHighlighted(highlight, pair.a, pair.b));
+    if (highlight !== null) {
       const rest = plan.shown.filter((path) => !highlighted.includes(path));
       drawLinks(ctx, dimPalette(palette), plan.layout.r, rest, plan.states);
     }
@@ -325,7 +325,7 @@ function drawSceneNode(
   const position = plan.layout.positions.get(frame.id);
   if (!position) return;
   const inViolation = scene.highlighted.length > 0 && scene.highlighted.includes(frame.id);
-  const own = isNodeHighlighted(scene.light, frame.id) ? palette : dimPalette(palette);
+  const own = isNodeHighlighted(scene.highlight, frame.id) ? palette : dimPalette(palette);
   if (plan.layout.largeCluster) return drawCompactNode(ctx, own, position, frame, inViolation);
   drawNode(ctx, own, position, frame, { inViolation, ringed: isRinged(scene, frame.id) });
 }
@@ -349,7 +349,7 @@ function drawDynamicLayer(ctx: DrawContext, renderFrame: RenderFrame): void {
   drawNodeHighlight(ctx, renderFrame, scene.pointed, false);
   drawNodeHighlight(ctx, renderFrame, scene.selected, true);
   const [highlighted, rest] = [true, false].map((wanted) =>
-    marks.filter(({ from, to }) => isDirectionHighlighted(scene.light, from, to) === wanted),
+    marks.filter(({ from, to }) => isDirectionHighlighted(scene.highlight, from, to) === wanted),
   ) as [Mark[], Mark[]];
   drawMessages(ctx, dimPalette(palette), rest, size);
   drawMessages(ctx, palette, highlighted, size);
@@ -365,14 +365,14 @@ function drawDynamicLayer(ctx: DrawContext, renderFrame: RenderFrame): void {
 }
 
 function drawTimers(ctx: DrawContext, { scene, plan, palette, time, steps }: RenderFrame): void {
-  const { light, playing } = scene;
+  const { highlight, playing } = scene;
   const nodes = new Map([...scene.nodes].filter(([id]) => isRinged(scene, id)));
   const groups =
-    light === null
+    highlight === null
       ? [{ colors: palette, nodes }]
       : [true, false].map((wanted) => ({
           colors: wanted ? palette : dimPalette(palette),
-          nodes: new Map([...nodes].filter(([id]) => isNodeHighlighted(light, id) === wanted)),
+          nodes: new Map([...nodes].filter(([id]) => isNodeHighlighted(highlight, id) === wanted)),
         }));
   for (const { colors, nodes: own } of groups)
     drawRings(ctx, colors, plan.layout, own, time, steps === null ? null : 12, playing);
@@ -493,7 +493,7 @@ function collectTags({
   for (const target of [scene.pointed, scene.selected])
     if (target?.type === "message") chosen.add(target.id);
   const readable = (!scene.playing || scene.speed <= 0.3) && marks.length <= 60;
-  const isOnHighlightedLink = ({ from, to }: Mark) => isDirectionHighlighted(scene.light, from, to);
+  const isOnHighlightedLink = ({ from, to }: Mark) => isDirectionHighlighted(scene.highlight, from, to);
   const tags = plan.layout.largeCluster
     ? []
     : queueTags(marks.filter(isOnHighlightedLink), scene.packets.values(), scene.network, time);

@@ -2,7 +2,7 @@ import type { Caption, PacketFrame, NetworkFrame, NodeFrame } from "../../worker
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Arrow, Outline } from "../../worker/messages/frame.ts";
 import type { Point } from "./geometry.ts";
-import type { Lit } from "./highlight.ts";
+import type { Highlight } from "./highlight.ts";
 
 /** Something that the user can hover over or select, on the canvas or in any other view. */
 export type Target =
@@ -65,7 +65,7 @@ export interface Scene {
   /** Whether the canvas is projected. If so, the smallest text scales with the screen, regardless of the node size. */
   readonly projected?: boolean;
   /** What the lesson's scene highlights while the rest is dimmed, or null to dim nothing. */
-  readonly light: Lit | null;
+  readonly highlight: Highlight | null;
   /** The nodes whose timers are drawn as rings. */
   readonly rings: "all" | readonly string[];
   readonly outlines: readonly Outline[];
@@ -77,7 +77,7 @@ export interface Scene {
 }
 
 /** The callbacks for user input on the canvas. Interventions are passed as script lines, such as `cut n1>n2`. */
-export interface StageHandlers {
+export interface CanvasHandlers {
   act(text: string): void;
   select(target: Target | null): void;
   point(target: Target | null): void;
@@ -91,7 +91,7 @@ export interface StageHandlers {
   menu(target: Target, at: Point): void;
 }
 
-export interface Stage {
+export interface CanvasView {
   /** The canvas element, for exporting images and video clips. */
   readonly canvas: HTMLCanvasElement;
   update(scene: Scene): void;

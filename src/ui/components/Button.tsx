@@ -3,7 +3,7 @@ import styles from "./Button.module.css";
 
 export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   /** The button's style. `plain` has no outline, and `act` marks the primary action. */
-  readonly look?: "outlined" | "plain" | "act" | "chip";
+  readonly variant?: "outlined" | "plain" | "act" | "chip";
   readonly small?: boolean;
   /** The keyboard shortcut, which is shown next to the label. */
   readonly shortcut?: string | undefined;
@@ -12,7 +12,7 @@ export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
 }
 
 export function Button({
-  look = "outlined",
+  variant = "outlined",
   small = false,
   shortcut,
   pressed,
@@ -25,7 +25,7 @@ export function Button({
       type="button"
       aria-pressed={pressed}
       aria-keyshortcuts={shortcut}
-      className={`${styles.button} ${styles[look]} ${small ? styles.small : ""} ${className}`}
+      className={`${styles.button} ${styles[variant]} ${small ? styles.small : ""} ${className}`}
       {...rest}
     >
       {children}

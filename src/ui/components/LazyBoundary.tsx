@@ -16,7 +16,7 @@ interface LazyBoundaryProps {
  * A suspense and error boundary for lazy components. If they fail to load or render, it shows an error and the rest of
  * the page keeps working.
  */
-export class Part extends Component<LazyBoundaryProps, { readonly failed: boolean }> {
+export class LazyBoundary extends Component<LazyBoundaryProps, { readonly failed: boolean }> {
   override state = { failed: false };
 
   static getDerivedStateFromError(): { readonly failed: boolean } {
@@ -24,13 +24,13 @@ export class Part extends Component<LazyBoundaryProps, { readonly failed: boolea
   }
 
   override render(): ReactNode {
-    const { children, fallback, failure = <Failure /> } = this.props;
+    const { children, fallback, failure = <LoadError /> } = this.props;
     return this.state.failed ? failure : <Suspense fallback={fallback}>{children}</Suspense>;
   }
 }
 
-interface FailureProps {
-  readonly sentence?: string;
+interface LoadErrorProps {
+  readonly message?: string;
   /**
    * If given, the message floats over the page and has a Close button. Use it for failures that have no place in the
    * layout.
@@ -42,10 +42,10 @@ interface FailureProps {
  * Reports that something failed to load and offers a retry. Browsers cache failed module imports, and a new release has
  * different files, so a retry reloads the page into the same run. It reloads only if the server is reachable.
  */
-export function Failure({
-  sentence = "Couldn’t load this part of the page.",
+export function LoadError({
+  message = "Couldn’t load this part of the page.",
   onClose,
-}: FailureProps) {
+}: LoadErrorProps) {
   const lab = useLab();
   const [offline, setOffline] = useState(false);
   const tryAgain = async (): Promise<void> => {
@@ -56,9 +56,9 @@ export function Failure({
   return (
     <div role="alert" className={styles.failure} data-floats={onClose !== undefined}>
       <p>
-        {sentence} {offline && "You’re still offline."}
+        {message} {offline && "You’re still offline."}
       </p>
-      <Button look="act" onClick={() => void tryAgain()}>
+      <Button variant="act" onClick={() => void tryAgain()}>
         Try again
       </Button>
       {onClose && <Button onClick={onClose}>Close</Button>}

@@ -1,5 +1,5 @@
 import { useId, type ReactNode } from "react";
-import { useEager } from "./use-eager.ts";
+import { useOptimisticValue } from "./use-eager.ts";
 import styles from "./Segmented.module.css";
 
 interface Choice<T extends string> {
@@ -23,7 +23,7 @@ interface SegmentedProps<T extends string> {
 /** A segmented control. It is built from radio buttons, so the arrow keys work natively. */
 export function Segmented<T extends string>(props: SegmentedProps<T>) {
   const group = useId();
-  const [shown, choose] = useEager(props.value);
+  const [shown, choose] = useOptimisticValue(props.value);
   return (
     <fieldset
       aria-label={props.name}

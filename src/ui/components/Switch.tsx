@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { useEager } from "./use-eager.ts";
+import { useOptimisticValue } from "./use-eager.ts";
 import styles from "./Switch.module.css";
 
 interface SwitchProps {
@@ -13,7 +13,7 @@ interface SwitchProps {
 
 /** An on/off switch whose children are its accessible name. */
 export function Switch({ on, children, guards = false, describedBy, onChange }: SwitchProps) {
-  const [shown, choose] = useEager(on);
+  const [shown, choose] = useOptimisticValue(on);
   return (
     <button
       type="button"

@@ -9,7 +9,7 @@ interface TooltipProps {
 }
 
 /** A tooltip that appears next to its anchor on hover or keyboard focus. */
-export function Hint({ text, children }: TooltipProps) {
+export function Tooltip({ text, children }: TooltipProps) {
   const id = useId();
   const anchor = useRef<HTMLSpanElement>(null);
   const bubble = useRef<HTMLDivElement>(null);

@@ -8,9 +8,9 @@ const TIMEOUT = 5_000;
 export async function reloadIntoRun(lab: Lab): Promise<void> {
   // A crashed simulation must not prevent the reload.
   const link = await lab.queries.link("lecturer").catch(() => null);
-  const { place, embed, moreTools, panel, drawer, sheet } = lab.page.getState();
+  const { route, embed, moreTools, panel, drawer, sheet } = lab.page.getState();
   const framed = embed ? `&embed=1&theme=${embed.theme}` : "";
-  const hash = link !== null && place.type === "lesson" ? link + framed : location.hash;
+  const hash = link !== null && route.type === "lesson" ? link + framed : location.hash;
   history.replaceState({ panels: { moreTools, panel, drawer, sheet } }, "", hash);
   await dismissServiceWorker();
   location.reload();

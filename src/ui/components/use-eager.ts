@@ -7,7 +7,7 @@ const TIMEOUT = 800;
  * Shows the user's choice optimistically while the worker processes it. The run's actual value takes over when it
  * changes, and a rejected choice reverts after a timeout.
  */
-export function useEager<T>(actual: T): readonly [shown: T, choose: (value: T) => void] {
+export function useOptimisticValue<T>(actual: T): readonly [shown: T, choose: (value: T) => void] {
   const [chosen, setChosen] = useState<{ readonly value: T; readonly instead: T } | null>(null);
   useEffect(() => {
     if (!chosen) return;

@@ -9,7 +9,7 @@ interface NodeSampleProps {
  * Tells the user that a table or diagram lists only a sample of a large cluster. Renders nothing if all nodes are
  * listed.
  */
-export function OfCrowd({ shown, all }: NodeSampleProps) {
+export function NodeSample({ shown, all }: NodeSampleProps) {
   if (shown >= all) return null;
   return (
     <small

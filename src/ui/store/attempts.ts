@@ -1,14 +1,14 @@
 import type { AttemptStatus } from "../../worker/messages/frame.ts";
-import type { Follow } from "../../worker/messages/index.ts";
+import type { AttemptTarget } from "../../worker/messages/index.ts";
 import type { Rejection } from "./rejection.ts";
 import type { Simulation } from "./simulation.ts";
 
 /** Has the worker grade the run as an attempt at an exercise or a challenge. */
 export interface Attempts {
   /** Starts grading, or stops it if `what` is null. Returns null, or the reason why the worker rejected the request. */
-  follow(what: Follow | null): Promise<Rejection | null>;
+  follow(what: AttemptTarget | null): Promise<Rejection | null>;
   /** Calls `callback` whenever the attempt's status changes. */
-  onFollowed(callback: (standing: AttemptStatus) => void): void;
+  onFollowed(callback: (status: AttemptStatus) => void): void;
 }
 
 export function createAttempts(simulation: Simulation): Attempts {

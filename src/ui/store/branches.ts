@@ -1,4 +1,4 @@
-import { asSentence } from "./rejection.ts";
+import { formatRejection } from "./rejection.ts";
 import type { Simulation } from "./simulation.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 import type { Request } from "../../worker/messages/index.ts";
@@ -13,8 +13,8 @@ export function createBranches(
   { pause }: Pick<PlaybackControls, "pause">,
 ) {
   const attempt = async (request: Request): Promise<void> => {
-    const refusal = await simulation.attempt(request);
-    if (refusal) toast(asSentence(refusal), "wrong");
+    const rejection = await simulation.attempt(request);
+    if (rejection) toast(formatRejection(rejection), "wrong");
   };
 
   return {

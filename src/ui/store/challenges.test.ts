@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { createStore } from "zustand/vanilla";
 import type { AttemptStatus } from "../../worker/messages/frame.ts";
 import type { SearchRecord } from "../../worker/messages/manifest.ts";
-import type { Follow } from "../../worker/messages/index.ts";
+import type { AttemptTarget } from "../../worker/messages/index.ts";
 import { Challenges, type ChallengeDependencies } from "./challenges.ts";
 import type { Done } from "./progress.ts";
 import { initialNavigation, type NavigationSlice } from "./slices/navigation.ts";
@@ -20,7 +20,7 @@ const records: readonly SearchRecord[] = [
 /** A fake lab whose worker replies are controlled by the test. */
 class FakeLab {
   readonly opened: string[] = [];
-  readonly followed: (Follow | null)[] = [];
+  readonly followed: (AttemptTarget | null)[] = [];
   readonly done: Done[] = [];
   playing = false;
   /** Sends the attempt's status to the page. */
@@ -36,31 +36,31 @@ class FakeLab {
     onFollowed: (callback: (status: AttemptStatus) => void): void => {
       this.sendStatus = callback;
     },
-    follow: async (what: Follow | null): Promise<null> => {
+    follow: async (what: AttemptTarget | null): Promise<null> => {
       this.followed.push(what);
       return null;
     },
   };
-  readonly opening = {
+  readonly loader = {
     open: async ({ script }: { readonly script: string }): Promise<null> => {
       this.opened.push(script);
       this.page.setState({ opened: Number(this.page.getState()["opened"]) + 1 });
       return null;
     },
   };
-  readonly transport = {
+  readonly playbackControls = {
     play: (): void => {
       this.playing = true;
     },
   };
   readonly notifications = { toast(): void {} };
-  readonly panels = { showStage(): void {} };
+  readonly panels = { showCanvas(): void {} };
   readonly challenges = new Challenges(this as unknown as ChallengeDependencies, {
     done: (entry) => this.done.push(entry),
   });
 }
 
-const follows: Follow = { type: "record", rule: "quorum" };
+const follows: AttemptTarget = { type: "record", rule: "quorum" };
 
 describe("a challenge", () => {
   test("starts from the search's setup, and plays the search's solution on request", async () => {
@@ -104,7 +104,7 @@ describe("a challenge", () => {
 
   test("continues in another run of its lesson, and ends in another lesson or in the scenes", async () => {
     const inScenes: Partial<NavigationSlice> = {
-      place: { type: "scenes", lesson: "nowhere", at: null },
+      route: { type: "scenes", lesson: "nowhere", at: null },
     };
     for (const elsewhere of [{ lesson: "other" }, inScenes]) {
       const bench = new FakeLab();

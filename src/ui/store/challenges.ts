@@ -10,7 +10,7 @@ import type { Attempts } from "./attempts.ts";
 import type { RunLoader } from "./load-run.ts";
 import { progress, type Progress } from "./progress.ts";
 import type { Queries } from "./queries.ts";
-import { asSentence } from "./rejection.ts";
+import { formatRejection } from "./rejection.ts";
 import type { ChallengeSlice } from "./slices/challenge.ts";
 import type { NavigationSlice } from "./slices/navigation.ts";
 import type { NotificationActions } from "./slices/notifications.ts";
@@ -23,14 +23,14 @@ export interface ChallengeDependencies {
   readonly page: StoreApi<ChallengeSlice & NavigationSlice & SessionSlice>;
   readonly attempts: Attempts;
   readonly notifications: NotificationActions;
-  readonly opening: Pick<RunLoader, "open">;
-  readonly panels: Pick<PanelActions, "showStage">;
+  readonly loader: Pick<RunLoader, "open">;
+  readonly panels: Pick<PanelActions, "showCanvas">;
   readonly queries: Pick<Queries, "link">;
-  readonly transport: Pick<PlaybackControls, "play">;
+  readonly playbackControls: Pick<PlaybackControls, "play">;
 }
 
 /** Returns the ID under which a rule's challenge is saved in the learner's progress. */
-export function achievementOf(rule: string): string {
+export function challengeId(rule: string): string {
   return `without-${rule}`;
 }
 
@@ -41,10 +41,10 @@ export class Challenges {
     private readonly lab: ChallengeDependencies,
     private readonly progressStore: Pick<Progress, "done"> = progress,
   ) {
-    lab.attempts.onFollowed((standing) => this.#update(standing));
-    lab.page.subscribe(({ attempt, opened, lesson, place }, before) => {
+    lab.attempts.onFollowed((status) => this.#update(status));
+    lab.page.subscribe(({ attempt, opened, lesson, route }, before) => {
       if (!attempt || this.#opening) return;
-      if (place.type === "scenes" || lesson !== attempt.lesson)
+      if (route.type === "scenes" || lesson !== attempt.lesson)
         lab.page.setState({ attempt: null });
       else if (opened !== before.opened) void this.#follow(attempt.rule);
     });
@@ -83,7 +83,7 @@ export class Challenges {
     const record = this.#findRecord(rule);
     if (!record) return;
     this.leave();
-    if (await this.#open([...record.opens, ...record.actions])) this.lab.transport.play();
+    if (await this.#open([...record.opens, ...record.actions])) this.lab.playbackControls.play();
   }
 
   /**
@@ -102,19 +102,19 @@ export class Challenges {
   async #open(lines: readonly string[]): Promise<boolean> {
     const { lesson } = this.lab.page.getState();
     this.#opening = true;
-    const refusal = await this.lab.opening
+    const rejection = await this.lab.loader
       .open({ script: [`scenario ${lesson}`, ...lines, ""].join("\n") })
       .finally(() => {
         this.#opening = false;
       });
-    if (refusal) this.lab.notifications.toast(asSentence(refusal), "wrong");
-    else this.lab.panels.showStage();
-    return refusal === null;
+    if (rejection) this.lab.notifications.toast(formatRejection(rejection), "wrong");
+    else this.lab.panels.showCanvas();
+    return rejection === null;
   }
 
   async #startAttempt(rule: string, hints: number): Promise<void> {
     const { lesson } = this.lab.page.getState();
-    this.lab.page.setState({ attempt: { lesson: lesson!, rule, hints, standing: null } });
+    this.lab.page.setState({ attempt: { lesson: lesson!, rule, hints, status: null } });
     await this.#follow(rule);
   }
 
@@ -122,22 +122,22 @@ export class Challenges {
     await this.lab.attempts.follow({ type: "record", rule });
   }
 
-  #update(standing: AttemptStatus): void {
+  #update(status: AttemptStatus): void {
     const { attempt, manifest } = this.lab.page.getState();
-    if (!attempt || standing.type !== "record") return;
-    this.lab.page.setState({ attempt: { ...attempt, standing } });
-    if (!standing.met || standing.met.actions === 0 || standing.unfit !== null) return;
+    if (!attempt || status.type !== "record") return;
+    this.lab.page.setState({ attempt: { ...attempt, status } });
+    if (!status.met || status.met.actions === 0 || status.unfit !== null) return;
     const { lesson, rule } = attempt;
     const best = manifest?.records.find((record) => record.rule === rule)?.actions.length ?? 0;
-    const stars = standing.met.actions <= best ? 1 : 0;
-    this.progressStore.done({ lesson, what: "challenge", id: achievementOf(rule), stars });
+    const stars = status.met.actions <= best ? 1 : 0;
+    this.progressStore.done({ lesson, what: "challenge", id: challengeId(rule), stars });
   }
 }
 
 const instances = new WeakMap<ChallengeDependencies, Challenges>();
 
 /** Returns the lab's `Challenges` instance, creating it on first use. */
-export function challengesOf(lab: ChallengeDependencies): Challenges {
+export function getChallenges(lab: ChallengeDependencies): Challenges {
   const challenges = instances.get(lab) ?? new Challenges(lab);
   instances.set(lab, challenges);
   return challenges;

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import type { CheckerReply, CheckerRequest, Understood } from "../../worker/messages/checking.ts";
+import type { CheckerReply, CheckerRequest, ParsedHistoryInfo } from "../../worker/messages/checking.ts";
 import { HistoryCheck } from "./checking.ts";
 import type { WorkerLike } from "./port.ts";
 
-const UNDERSTOOD: Understood = {
+const UNDERSTOOD: ParsedHistoryInfo = {
   format: "Jepsen log",
   operations: 3,
   processes: 2,
@@ -42,9 +42,9 @@ describe("checking a history", () => {
     check.write("a");
     check.write("ab");
     vi.advanceTimersByTime(250);
-    expect(requests).toEqual([{ type: "read", text: "ab", reading: {} }]);
+    expect(requests).toEqual([{ type: "read", text: "ab", parseOptions: {} }]);
     emit({ type: "read", ...UNDERSTOOD });
-    expect(now()).toMatchObject({ busy: null, understood: { format: "Jepsen log" } });
+    expect(now()).toMatchObject({ busy: null, parsed: { format: "Jepsen log" } });
   });
 
   test("keeps a rejected text and reports the reason", () => {
@@ -55,7 +55,7 @@ describe("checking a history", () => {
     expect(now()).toMatchObject({
       text: "dear diary",
       busy: null,
-      refusal: { line: 1, sentence: "this is no history" },
+      rejection: { line: 1, sentence: "this is no history" },
     });
   });
 
@@ -81,7 +81,7 @@ describe("checking a history", () => {
     const file = { name: "huge.log", size: 60_000_000 } as File;
     await check.open(file);
     expect(now().text).toBe("mine");
-    expect(now().refusal?.sentence).toBe(
+    expect(now().rejection?.sentence).toBe(
       "huge.log is 60 MB, which is over the 50 MB limit for histories.",
     );
   });

@@ -6,7 +6,7 @@ import type {
   Rejection,
   Result,
   LatticeResult,
-  Understood,
+  ParsedHistoryInfo,
 } from "../../worker/messages/checking.ts";
 import { Checker } from "./run-checker.ts";
 import type { WorkerLike } from "./port.ts";
@@ -22,17 +22,17 @@ const MAX_SHOWN_LENGTH = 300_000;
 const DEBOUNCE_DELAY = 250;
 
 /** The state of the consistency checker page: the user's history and the results of checking it. */
-export interface Checking {
+export interface HistoryCheckState {
   readonly text: string;
   /** The name of the file that the text came from, or null if it wasn't a file. */
   readonly name: string | null;
   /** How the text was parsed. Null if it isn't a valid history or is still being parsed. */
-  readonly understood: Understood | null;
+  readonly parsed: ParsedHistoryInfo | null;
   /** The parse options that the user chose. */
-  readonly reading: ParseOptions;
+  readonly parseOptions: ParseOptions;
   /** The consistency model to check against, or null for the default. */
   readonly question: Consistency | null;
-  readonly refusal: Rejection | null;
+  readonly rejection: Rejection | null;
   /** The current step. During `comparing`, the verdict is ready and the other consistency models are being checked. */
   readonly busy: "reading" | "checking" | "comparing" | null;
   /** The most operations that the checker has managed to order so far, and the total. */
@@ -44,7 +44,7 @@ export interface Checking {
 }
 
 const UNCHECKED = {
-  refusal: null,
+  rejection: null,
   busy: null,
   progress: null,
   result: null,
@@ -52,18 +52,18 @@ const UNCHECKED = {
   stopped: false,
 } as const;
 
-const EMPTY: Checking = {
+const EMPTY: HistoryCheckState = {
   text: "",
   name: null,
-  understood: null,
-  reading: {},
+  parsed: null,
+  parseOptions: {},
   question: null,
   ...UNCHECKED,
 };
 
 /** Drives the consistency checker page, which checks the user's own histories. The data never leaves the browser. */
 export class HistoryCheck {
-  readonly state: StoreApi<Checking> = createStore<Checking>(() => EMPTY);
+  readonly state: StoreApi<HistoryCheckState> = createStore<HistoryCheckState>(() => EMPTY);
   readonly #checker: Checker;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
@@ -88,16 +88,16 @@ export class HistoryCheck {
     if (file.size > MAX_FILE_BYTES) {
       const size = `${Math.ceil(file.size / 1_000_000)} MB`;
       const sentence = `${file.name} is ${size}, which is over the ${MAX_FILE_BYTES / 1_000_000} MB limit for histories.`;
-      this.state.setState({ refusal: { line: 0, sentence } });
+      this.state.setState({ rejection: { line: 0, sentence } });
       return;
     }
     try {
       const text = await readText(file);
       if (text !== null) return this.write(text, file.name);
       const sentence = `${file.name} is over the ${MAX_FILE_BYTES / 1_000_000} MB limit when decompressed.`;
-      this.state.setState({ refusal: { line: 0, sentence } });
+      this.state.setState({ rejection: { line: 0, sentence } });
     } catch {
-      this.state.setState({ refusal: { line: 0, sentence: `Couldn’t read ${file.name}.` } });
+      this.state.setState({ rejection: { line: 0, sentence: `Couldn’t read ${file.name}.` } });
     }
   }
 
@@ -106,11 +106,11 @@ export class HistoryCheck {
    * check.
    */
   choose(choice: ParseOptions): void {
-    const { reading, question, busy } = this.state.getState();
+    const { parseOptions, question, busy } = this.state.getState();
     this.#cancel();
     this.state.setState({
       ...UNCHECKED,
-      reading: { ...reading, ...choice },
+      parseOptions: { ...parseOptions, ...choice },
       question: choice.model === undefined ? question : null,
     });
     if (choice.initial === undefined || busy === "reading") this.#read();
@@ -118,7 +118,7 @@ export class HistoryCheck {
 
   /** Repeats the check with the parse options that the verdict suggested. */
   follow(suggested: ParseOptions): void {
-    this.state.setState(({ reading }) => ({ reading: { ...reading, ...suggested } }));
+    this.state.setState(({ parseOptions }) => ({ parseOptions: { ...parseOptions, ...suggested } }));
     this.check();
   }
 
@@ -129,9 +129,9 @@ export class HistoryCheck {
 
   check(): void {
     this.#cancel();
-    const { text, reading, question } = this.state.getState();
+    const { text, parseOptions, question } = this.state.getState();
     this.state.setState({ ...UNCHECKED, busy: "checking" });
-    this.#checker.request({ type: "check", text, reading, consistency: question }, (reply) =>
+    this.#checker.request({ type: "check", text, parseOptions, consistency: question }, (reply) =>
       this.#receive(reply),
     );
   }
@@ -156,15 +156,15 @@ export class HistoryCheck {
   }
 
   #read(): void {
-    const { text, reading } = this.state.getState();
+    const { text, parseOptions } = this.state.getState();
     this.state.setState({ busy: "reading" });
-    this.#checker.request({ type: "read", text, reading }, (reply) => this.#receive(reply));
+    this.#checker.request({ type: "read", text, parseOptions }, (reply) => this.#receive(reply));
   }
 
   #receive(reply: CheckerReply): void {
     switch (reply.type) {
       case "read":
-        return this.state.setState({ understood: reply, refusal: null, busy: null });
+        return this.state.setState({ parsed: reply, rejection: null, busy: null });
       case "progress":
         return this.state.setState({ progress: { placed: reply.placed, of: reply.of } });
       case "verdict":
@@ -176,7 +176,7 @@ export class HistoryCheck {
           busy: null,
         }));
       case "refused":
-        return this.state.setState({ refusal: reply, busy: null, progress: null });
+        return this.state.setState({ rejection: reply, busy: null, progress: null });
       case "status":
         return;
       default:

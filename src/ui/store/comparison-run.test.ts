@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Frame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Numbered, Reply, Request } from "../../worker/messages/index.ts";
-import { Companion } from "./comparison-run.ts";
+import { ComparisonRun } from "./comparison-run.ts";
 import type { WorkerLike } from "./port.ts";
 
 /** A fake worker that moves to any requested time. It doesn't reply to `open` until the test calls `letOpen`. */
@@ -45,14 +45,14 @@ function slowToOpen() {
 
 test("catches up with a playhead that moved while the script was opening", async () => {
   const { worker, letOpen } = slowToOpen();
-  const companion = new Companion(
+  const comparisonRun = new ComparisonRun(
     worker,
     () => 0,
     (why) => expect.unreachable(why),
   );
-  const opened = companion.open("scenario cap\n", {}, 3_000_000);
-  void companion.follow(9_000_000);
+  const opened = comparisonRun.open("scenario cap\n", {}, 3_000_000);
+  void comparisonRun.follow(9_000_000);
   letOpen();
   expect(await opened).toBeNull();
-  expect(companion.live.getState().time).toBe(9_000_000);
+  expect(comparisonRun.live.getState().time).toBe(9_000_000);
 });

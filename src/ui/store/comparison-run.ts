@@ -12,7 +12,7 @@ const PANEL_INTERVAL = 200;
  * The second run of a comparison, simulated in its own worker. It follows the lab's playhead instead of having its own,
  * and it can be changed only through its script.
  */
-export class Companion {
+export class ComparisonRun {
   /** The run's state, updated on every frame. */
   readonly live: StoreApi<Run> = createStore<Run>(() => emptyRun());
   /** The run's state for panels, updated a few times per second. */

@@ -1,5 +1,5 @@
 import type { StoreApi } from "zustand/vanilla";
-import { Companion } from "./comparison-run.ts";
+import { ComparisonRun } from "./comparison-run.ts";
 import { unpack } from "./link.ts";
 import type { WorkerLike } from "./port.ts";
 import type { Run } from "./run.ts";
@@ -8,8 +8,8 @@ import type { PanelsSlice } from "./slices/panels.ts";
 import type { SessionSlice } from "./slices/session.ts";
 
 /** The comparison of a recording with its simulated counterpart. */
-export const BESIDE_TWIN: Compared = {
-  beside: { changes: { twin: true } },
+export const COUNTERPART_COMPARISON: Compared = {
+  beside: { changes: { counterpart: true } },
   left: "Real system",
   right: "Simulation",
 };
@@ -28,7 +28,7 @@ interface ComparisonDependencies {
 /** Shows a second run beside the lab's own. */
 export interface ComparisonActions {
   /** The second run, or null if nothing is being compared. */
-  readonly companion: Companion | null;
+  readonly comparisonRun: ComparisonRun | null;
   /** Starts a comparison, or ends it if `compared` is null. */
   compare(compared: Compared | null): void;
 }
@@ -41,8 +41,8 @@ export function createComparisonActions(lab: ComparisonDependencies): Comparison
     comparison = compared && new Comparison(lab, compared.beside);
   });
   return {
-    get companion() {
-      return comparison?.companion ?? null;
+    get comparisonRun() {
+      return comparison?.comparisonRun ?? null;
     },
     compare(compared) {
       // Two canvases need the room that the tool column and the drawer take.
@@ -57,7 +57,7 @@ export function createComparisonActions(lab: ComparisonDependencies): Comparison
  * intervention, undo, and branch switch also applies to it, under the other setting.
  */
 class Comparison {
-  readonly companion: Companion;
+  readonly comparisonRun: ComparisonRun;
   readonly #unsubscribe: () => void;
   #scriptKey = "";
   #closed = false;
@@ -66,7 +66,7 @@ class Comparison {
     private readonly lab: ComparisonDependencies,
     private readonly beside: ComparisonSource,
   ) {
-    this.companion = new Companion(lab.makeWorker(), lab.now, (why) => this.#fail(why));
+    this.comparisonRun = new ComparisonRun(lab.makeWorker(), lab.now, (why) => this.#fail(why));
     const { lesson, opened, manifest } = lab.page.getState();
     const recording = manifest?.recording;
     const unsubscribePage = lab.page.subscribe((page) => {
@@ -76,7 +76,7 @@ class Comparison {
     });
     const unsubscribeLive = lab.live.subscribe((run) => {
       if (this.#computeScriptKey(run) !== this.#scriptKey) void this.#refresh();
-      else void this.companion.follow(run.time);
+      else void this.comparisonRun.follow(run.time);
     });
     this.#unsubscribe = () => {
       unsubscribePage();
@@ -88,7 +88,7 @@ class Comparison {
   close(): void {
     this.#closed = true;
     this.#unsubscribe();
-    this.companion.close();
+    this.comparisonRun.close();
   }
 
   #fail(why: string): void {
@@ -133,7 +133,7 @@ class Comparison {
         : this.lab.branchScript(branch));
       if (this.#closed) return;
       const changes = "changes" in beside ? beside.changes : {};
-      const why = await this.companion.open(script, changes, this.lab.live.getState().time);
+      const why = await this.comparisonRun.open(script, changes, this.lab.live.getState().time);
       if (why !== null) this.#fail(why);
     } catch (error) {
       this.#fail(error instanceof Error ? error.message : String(error));

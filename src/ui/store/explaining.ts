@@ -7,7 +7,7 @@ import type { SearchDependencies } from "./searching.ts";
  *
  * @throws Error with a message for the user.
  */
-export async function explainBreak(
+export async function explainViolation(
   lab: Pick<SearchDependencies, "queries" | "searchers">,
   monitor: string,
 ): Promise<Explanation> {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { FileError, scriptIn, scriptName } from "./files.ts";
+import { FileError, extractScript, scriptName } from "./files.ts";
 import { linkTo } from "./routes.ts";
 import { pack } from "./link.ts";
 
@@ -9,7 +9,7 @@ const RECORDING = `scenario cap\nversion 1\nseed 3\nuntil 5s\nhash v2-0123456789
 const header = (more: object = {}): string =>
   JSON.stringify({ netsplit: "trace", version: 1, scenario: "cap", script: RECORDING, ...more });
 
-const open = async (text: string): Promise<string> => (await scriptIn(new Blob([text]))).script;
+const open = async (text: string): Promise<string> => (await extractScript(new Blob([text]))).script;
 
 describe("opening a file", () => {
   test("accepts a script or a recording, even after a byte order mark or comments", async () => {
@@ -23,11 +23,11 @@ describe("opening a file", () => {
   test("reads a trace's script from its first line", async () => {
     expect(await open(`${header()}\n{"id":1,"kind":"start"}\n`)).toBe(RECORDING);
     expect(await open(`${header()}\r\n`)).toBe(RECORDING);
-    expect((await scriptIn(new Blob([header()]))).note).toBeNull();
+    expect((await extractScript(new Blob([header()]))).note).toBeNull();
   });
 
   test("warns about a trace in another format version", async () => {
-    const found = await scriptIn(new Blob([`${header({ version: 2 })}\n`]));
+    const found = await extractScript(new Blob([`${header({ version: 2 })}\n`]));
     expect(found.script).toBe(RECORDING);
     expect(found.note).toMatch(/uses format 2.*uses format 1/);
   });
@@ -90,7 +90,7 @@ describe("a large file", () => {
 
   test("is rejected by size after only its start is read", async () => {
     const file = new Watched([padding(50)]);
-    await expect(scriptIn(file)).rejects.toThrow(
+    await expect(extractScript(file)).rejects.toThrow(
       "This file is 50 MB, which is over the 5 MB limit",
     );
     expect(file.read).toBeLessThan(1024 * 1024);
@@ -98,7 +98,7 @@ describe("a large file", () => {
 
   test("still opens if it is a trace, because only the header is read", async () => {
     const file = new Watched([header(), "\n", padding(50)]);
-    expect((await scriptIn(file)).script).toBe(RECORDING);
+    expect((await extractScript(file)).script).toBe(RECORDING);
     expect(file.read).toBeLessThan(1024 * 1024);
   });
 

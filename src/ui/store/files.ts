@@ -34,7 +34,7 @@ export interface ExtractedScript {
  *
  * @throws FileError if the file is empty, too large, damaged, or of an unsupported type.
  */
-export async function scriptIn(file: Blob): Promise<ExtractedScript> {
+export async function extractScript(file: Blob): Promise<ExtractedScript> {
   if (file.size === 0) throw new FileError(`This file is empty. ${expected()}`);
   const head = stripByteOrderMark(await file.slice(0, HEAD).text());
   if (/^\s*\{/.test(head) && !isRecordingFile(head) && !isOtlp(head)) return scriptOfTrace(head);

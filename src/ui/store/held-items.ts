@@ -3,7 +3,7 @@ import { isInReach, type PacketFrame, type TimerFrame } from "../../worker/messa
 import { isHeld } from "./menu-actions.ts";
 import type { Run } from "./run.ts";
 
-export type Deliverable =
+export type HeldItem =
   | {
       readonly type: "message";
       readonly key: string;
@@ -28,8 +28,8 @@ export function isAnythingHeld({ network }: Run): boolean {
  *
  * @param about limits the list to the items that involve this node, unless it is null.
  */
-export function deliverablesOf(run: Run, about: string | null): readonly Deliverable[] {
-  const found: Deliverable[] = [];
+export function listHeldItems(run: Run, about: string | null): readonly HeldItem[] {
+  const found: HeldItem[] = [];
   for (const packet of run.packets.values()) {
     const { id, from, to, arrives } = packet;
     if (!isInReach(packet) || !isHeld(run, from, to)) continue;

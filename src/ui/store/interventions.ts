@@ -3,7 +3,7 @@ import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { ChaosLevel } from "../../worker/messages/index.ts";
 import type { RunLoader } from "./load-run.ts";
 import type { Queries } from "./queries.ts";
-import { asSentence, getRejection, withoutLine, type Rejection } from "./rejection.ts";
+import { formatRejection, getRejection, withoutLine, type Rejection } from "./rejection.ts";
 import { freshScript, healAll } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 import type { ExplanationActions } from "./slices/explanations.ts";
@@ -21,7 +21,7 @@ export function createInterventions(
   simulation: Simulation,
   page: StoreApi<InterventionsSlice & SessionSlice>,
   { toast }: Pick<NotificationActions, "toast">,
-  { findBadRun }: Pick<ExplanationActions, "findBadRun">,
+  { openSearch }: Pick<ExplanationActions, "openSearch">,
   { link, record }: Pick<Queries, "link" | "record">,
   { open }: Pick<RunLoader, "open">,
 ) {
@@ -32,9 +32,9 @@ export function createInterventions(
   const startNewRun = async (script: string, name: string): Promise<Rejection | null> => {
     const { replacedRuns } = page.getState();
     const [before, current] = await Promise.all([link().catch(() => undefined), record()]);
-    const refusal = await open({ script, before });
+    const rejection = await open({ script, before });
     // The script was generated, so a line number would mean nothing to the user.
-    if (refusal) return { why: withoutLine(refusal), line: 0 };
+    if (rejection) return { why: withoutLine(rejection), line: 0 };
     page.setState({ replacedRuns: [...replacedRuns, { change: name, script: current.text }] });
     toast(`Started a new run (${name}). Undo takes you back.`);
     return null;
@@ -61,7 +61,7 @@ export function createInterventions(
    * Runs script lines at the playhead. A line that sets a start-time parameter starts a new run. Returns null, or the
    * reason why the lines were rejected.
    */
-  const act = async (text: string): Promise<Rejection | null> => {
+  const intervene = async (text: string): Promise<Rejection | null> => {
     const reply = await simulation.request({ type: "act", text });
     const { manifest } = page.getState();
     return reply.type === "restart" && manifest
@@ -69,13 +69,13 @@ export function createInterventions(
       : getRejection(reply);
   };
 
-  const succeeded = (refusal: Rejection | null): boolean => {
-    if (refusal) toast(asSentence(refusal), "wrong");
-    return refusal === null;
+  const succeeded = (rejection: Rejection | null): boolean => {
+    if (rejection) toast(formatRejection(rejection), "wrong");
+    return rejection === null;
   };
 
   /** Like {@link act}, but shows a rejection in a toast. Returns whether the lines were accepted. */
-  const tryTo = async (text: string): Promise<boolean> => succeeded(await act(text));
+  const tryIntervene = async (text: string): Promise<boolean> => succeeded(await intervene(text));
 
   /** Sets the level of chaos mode. The faults that it injects are recorded in the script like the user's own. */
   const setChaosLevel = async (level: ChaosLevel): Promise<void> => {
@@ -93,15 +93,15 @@ export function createInterventions(
   };
 
   return {
-    act,
-    tryTo,
+    intervene,
+    tryIntervene,
     setChaosLevel,
 
     /** Heals every link, and restarts or resumes every node that's down. */
     async healAll(): Promise<void> {
       const lines = healAll(simulation.live.getState());
       if (lines === null) toast("Nothing is crashed or cut.");
-      else await tryTo(lines);
+      else await tryIntervene(lines);
     },
 
     /** Turns chaos mode off, or else undoes the last intervention, or else returns to the run that this one replaced. */
@@ -137,9 +137,9 @@ export function createInterventions(
     },
 
     /** Opens the current recording's simulated counterpart on its own, from the start. */
-    async openTwin(): Promise<void> {
+    async openCounterpart(): Promise<void> {
       const [{ text }, before] = await Promise.all([record(), link()]);
-      succeeded(await open({ script: text, changes: { twin: true }, before }));
+      succeeded(await open({ script: text, changes: { counterpart: true }, before }));
     },
 
     /** Searches for a counterexample with only this rule turned off, to show why the rule is needed. */
@@ -148,7 +148,7 @@ export function createInterventions(
       const lines = Object.entries(rules)
         .filter(([id, on]) => on === (id === rule))
         .map(([id, on]) => `rule ${id} ${on ? "off" : "on"}`);
-      if (lines.length === 0 || (await tryTo(lines.join("; ")))) findBadRun();
+      if (lines.length === 0 || (await tryIntervene(lines.join("; ")))) openSearch();
     },
   };
 }

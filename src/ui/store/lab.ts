@@ -43,7 +43,7 @@ export interface Environment {
 }
 
 /** The canvas's current image, for exporting. */
-export interface Picture {
+export interface CanvasImage {
   readonly canvas: HTMLCanvasElement;
   /** Renders the image as a standalone SVG document. */
   svg(): Promise<string>;
@@ -65,18 +65,18 @@ export interface Lab {
   readonly interventions: Interventions;
   readonly branches: Branches;
   readonly notifications: NotificationActions;
-  readonly opening: RunLoader;
+  readonly loader: RunLoader;
   readonly overlays: OverlayActions;
   readonly panels: PanelActions;
   readonly queries: Queries;
   readonly selection: SelectionActions;
   readonly tools: ToolActions;
-  readonly transport: PlaybackControls;
+  readonly playbackControls: PlaybackControls;
 
   /** The image of the mounted canvas, or null if no canvas is mounted. */
-  readonly picture: Picture | null;
+  readonly canvasImage: CanvasImage | null;
   /** Registers a canvas's image for export. Returns a function that unregisters it. */
-  offerPicture(picture: Picture): () => void;
+  registerCanvasImage(canvasImage: CanvasImage): () => void;
   makeChecker(): WorkerLike;
   /** Creates an independent lab whose run doesn't affect the URL. */
   another(): Lab;
@@ -93,15 +93,15 @@ export function createLab(environment: Environment): Lab {
   const panels = createPanelActions(page);
   const selection = createSelectionActions(page, panels);
   const explanations = createExplanationActions(page, panels, selection);
-  const transport = createPlaybackControls(simulation, page, selection);
+  const playbackControls = createPlaybackControls(simulation, page, selection);
   const queries = createQueries(simulation, page);
-  const opening = createRunLoader({
+  const loader = createRunLoader({
     simulation,
     page,
-    transport,
+    playbackControls,
     showAddress: environment.showAddress,
     checkAttempt: async (rule) =>
-      (await import("./challenges.ts")).challengesOf(lab).gradeOpenRun(rule),
+      (await import("./challenges.ts")).getChallenges(lab).gradeOpenRun(rule),
   });
   const interventions = createInterventions(
     simulation,
@@ -109,7 +109,7 @@ export function createLab(environment: Environment): Lab {
     notifications,
     explanations,
     queries,
-    opening,
+    loader,
   );
   const comparison = createComparisonActions({
     page,
@@ -119,7 +119,7 @@ export function createLab(environment: Environment): Lab {
     branchScript: queries.branchScript,
     toast: (text, tone) => notifications.toast(text, tone),
   });
-  let picture: Picture | null = null;
+  let canvasImage: CanvasImage | null = null;
 
   const hasEnded = (): boolean =>
     live.getState().time >= (page.getState().manifest?.recording?.duration ?? Infinity);
@@ -128,19 +128,19 @@ export function createLab(environment: Environment): Lab {
     time: () => live.getState().time,
     speed: () => page.getState().speed,
     reducedMotion: () => page.getState().reducedMotion,
-    end: () => transport.end,
+    end: () => playbackControls.end,
     waits: () => taps.answering,
     async advance(to) {
       await simulation.request({ type: "advance", to });
-      transport.arrive();
-      if (hasEnded()) transport.pause();
+      playbackControls.arrive();
+      if (hasEnded()) playbackControls.pause();
     },
   });
   playback.store.subscribe(({ phase }) => {
     if (phase !== "playing") return player.stop();
     if (!hasEnded()) return player.start();
     // A recording that has reached its end restarts from the beginning.
-    void transport.seek(0).then(() => simulation.playing && player.start());
+    void playbackControls.seek(0).then(() => simulation.playing && player.start());
   });
 
   const lab: Lab = {
@@ -153,22 +153,22 @@ export function createLab(environment: Environment): Lab {
     comparison,
     explanations,
     interventions,
-    branches: createBranches(simulation, notifications, transport),
+    branches: createBranches(simulation, notifications, playbackControls),
     notifications,
-    opening,
+    loader,
     overlays: createOverlayActions(page),
     panels,
     queries,
     selection,
     tools: createToolActions(page),
-    transport,
-    get picture() {
-      return picture;
+    playbackControls,
+    get canvasImage() {
+      return canvasImage;
     },
-    offerPicture(offered) {
-      picture = offered;
+    registerCanvasImage(offered) {
+      canvasImage = offered;
       return () => {
-        if (picture === offered) picture = null;
+        if (canvasImage === offered) canvasImage = null;
       };
     },
     makeChecker: environment.makeChecker,

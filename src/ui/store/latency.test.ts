@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { writeLatency } from "./latency.ts";
+import { formatScriptLatency } from "./latency.ts";
 
 test("formats a latency in script syntax", () => {
   for (const [text, middle, jitter] of [
@@ -9,6 +9,6 @@ test("formats a latency in script syntax", () => {
     // A range never starts below zero.
     ["0ms..40ms", 10_000, 30_000],
   ] as const)
-    expect(writeLatency({ middle, jitter, tail: false })).toBe(text);
-  expect(writeLatency({ middle: 20_000, jitter: 10_000, tail: true })).toBe("20ms+10ms");
+    expect(formatScriptLatency({ middle, jitter, tail: false })).toBe(text);
+  expect(formatScriptLatency({ middle: 20_000, jitter: 10_000, tail: true })).toBe("20ms+10ms");
 });

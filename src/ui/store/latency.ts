@@ -2,7 +2,7 @@
 import type { Delay } from "../../worker/messages/frame.ts";
 
 /** Formats a latency for a script: `80ms`, `20ms..40ms`, or `20ms+10ms`. A range never starts below 0. */
-export function writeLatency({ middle, jitter, tail }: Delay): string {
+export function formatScriptLatency({ middle, jitter, tail }: Delay): string {
   if (jitter === 0) return duration(middle);
   if (tail) return `${duration(middle)}+${duration(jitter)}`;
   return `${duration(Math.max(0, middle - jitter))}..${duration(middle + jitter)}`;

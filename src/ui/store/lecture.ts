@@ -1,7 +1,7 @@
 /** Manages a lecturer's captions and the link that contains them, both in lessons and in the lab. */
 import { MAX_CAPTIONS } from "./presentation.ts";
 import type { Queries } from "./queries.ts";
-import { readingOf, type LessonPlayerDependencies } from "./lesson-player.ts";
+import { getLessonPlayer, type LessonPlayerDependencies } from "./lesson-player.ts";
 import type { NotificationActions } from "./slices/notifications.ts";
 import type { Captions } from "./slices/presenter.ts";
 
@@ -11,7 +11,7 @@ interface LectureDependencies extends LessonPlayerDependencies {
   readonly queries: Pick<Queries, "link">;
 }
 
-const inScenes = (lab: LectureDependencies): boolean => lab.page.getState().place.type === "scenes";
+const inScenes = (lab: LectureDependencies): boolean => lab.page.getState().route.type === "scenes";
 
 /**
  * Returns the URL hash of what is on the screen. A link for the class omits the presentation settings.
@@ -22,9 +22,9 @@ export async function linkToScreen(
   lab: LectureDependencies,
   audience: "lecturer" | "class",
 ): Promise<string> {
-  const player = readingOf(lab);
+  const player = getLessonPlayer(lab);
   // An exercise contains the user's own interventions, so link to the run instead of the scene.
-  const manual = audience === "class" && player.state.getState().turn !== null;
+  const manual = audience === "class" && player.state.getState().exercise !== null;
   return inScenes(lab) && !manual ? player.link(audience) : lab.queries.link(audience);
 }
 
@@ -35,7 +35,7 @@ export async function linkToScreen(
 export function ownCaption(
   lab: LectureDependencies,
 ): { readonly text: string; set(text: string): void } | null {
-  const player = readingOf(lab);
+  const player = getLessonPlayer(lab);
   const at = inScenes(lab) ? player.beat : String(lab.live.getState().time);
   if (at === null) return null;
   const { captions } = (inScenes(lab) ? player.state : lab.page).getState();

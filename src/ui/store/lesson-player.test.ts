@@ -3,10 +3,10 @@ import type { Beat, LessonScene, SceneLesson } from "../../lessons/catalog/lesso
 import type { Frame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Numbered, Reply, Request } from "../../worker/messages/index.ts";
-import { wayToScenes } from "./routes.ts";
+import { linkBackToLesson } from "./routes.ts";
 import type { Lab } from "./lab.ts";
 import type { WorkerLike } from "./port.ts";
-import { readingOf } from "./lesson-player.ts";
+import { getLessonPlayer } from "./lesson-player.ts";
 import { bareLab } from "./testing/bare-lab.ts";
 
 const S = 1_000_000;
@@ -105,10 +105,10 @@ class FakeWorker implements WorkerLike {
 let worker: FakeWorker;
 
 async function enter(at: string | null): Promise<void> {
-  await worker.lab.opening.open({
+  await worker.lab.loader.open({
     address: at === null ? "#/split-brain" : `#/split-brain?scene=${at}`,
   });
-  await readingOf(worker.lab).enter("split-brain", at);
+  await getLessonPlayer(worker.lab).enter("split-brain", at);
 }
 
 beforeEach(() => {
@@ -117,7 +117,7 @@ beforeEach(() => {
 
 test("opens a beat's own run when moving forward, moving back, or replaying", async () => {
   await enter(null);
-  const player = readingOf(worker.lab);
+  const player = getLessonPlayer(worker.lab);
   expect(worker.position).toEqual([OWN, 2]);
   await player.next();
   expect(worker.position).toEqual([OTHER, 3]);
@@ -146,11 +146,11 @@ test("returning from another lesson's lab leads to the beat that the user left",
   const page = () => lab.page.getState();
   await enter("1.2");
   expect(page().lesson).toBe("split-brain");
-  await lab.opening.open({ laboratory: true });
+  await lab.loader.open({ lab: true });
   expect(page().lesson).toBe("primary-backup");
-  expect(lab.opening.address).toBe("#/primary-backup/lab");
-  await lab.transport.seek(9 * S);
-  expect(wayToScenes(page().lesson, page().left)).toBe("#/split-brain?scene=1.2");
+  expect(lab.loader.address).toBe("#/primary-backup/lab");
+  await lab.playbackControls.seek(9 * S);
+  expect(linkBackToLesson(page().lesson, page().left)).toBe("#/split-brain?scene=1.2");
   await enter("1.2");
   expect(page().lesson).toBe("split-brain");
   expect(worker.position).toEqual([OTHER, 3]);
@@ -159,19 +159,19 @@ test("returning from another lesson's lab leads to the beat that the user left",
 test("opening another lesson in the lab clears the link back to the scenes", async () => {
   const { lab } = worker;
   await enter("1.2");
-  await lab.opening.open({ laboratory: true });
-  await lab.opening.open({ lesson: "gossip" });
+  await lab.loader.open({ lab: true });
+  await lab.loader.open({ lesson: "gossip" });
   const { lesson: open, left } = lab.page.getState();
-  expect(wayToScenes(open, left)).toBeNull();
+  expect(linkBackToLesson(open, left)).toBeNull();
 });
 
 test("an exercise plays slowly while there is something to do, and then speeds up", async () => {
   const { lab } = worker;
   await enter("2.1");
-  await readingOf(lab).takeTurn();
+  await getLessonPlayer(lab).startExercise();
   const speeds: number[] = [];
   for (const at of [2, 3.5, 4.5]) {
-    await lab.transport.seek(at * S);
+    await lab.playbackControls.seek(at * S);
     speeds.push(lab.page.getState().speed);
   }
   expect(speeds).toEqual([0.25, 0.25, 1]);

@@ -3,22 +3,22 @@
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import {
-  scenesOf,
+  scenesLoader,
   type LessonScene,
   type SceneLesson,
   type ScenePart,
 } from "../../lessons/catalog/lesson-scenes.ts";
 import type { AttemptStatus } from "../../worker/messages/frame.ts";
-import { stopsOf, stretchesOf, type SceneSegment } from "../../worker/messages/stops.ts";
+import { findStopTimes, splitIntoSegments, type SceneSegment } from "../../worker/messages/stops.ts";
 import { linkToScene } from "./routes.ts";
 import type { Attempts } from "./attempts.ts";
 import type { Interventions } from "./interventions.ts";
 import type { RunLoader } from "./load-run.ts";
 import { readPresentation, withPresentation } from "./presentation.ts";
 import { progress } from "./progress.ts";
-import { asSentence } from "./rejection.ts";
+import { formatRejection } from "./rejection.ts";
 import type { Run } from "./run.ts";
-import { beatAt, placeText, positionOf, stepFrom, type Position } from "./scene-positions.ts";
+import { beatAt, formatPosition, positionOf, stepFrom, type Position } from "./scene-positions.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
 import type { NavigationSlice } from "./slices/navigation.ts";
 import type { NotificationsSlice } from "./slices/notifications.ts";
@@ -47,8 +47,8 @@ export interface LessonPlayerState extends Position {
   /** The lecturer's captions, which replace the lesson's during a presentation. */
   readonly captions: Captions;
   /** The exercise in progress, or null if there is none. */
-  readonly turn: {
-    readonly standing: AttemptStatus | null;
+  readonly exercise: {
+    readonly status: AttemptStatus | null;
     /** How many times the exercise has been started. */
     readonly attempt: number;
     /** The time at which the exercise's run opens, in simulated µs. */
@@ -93,10 +93,10 @@ export interface LessonPlayerDependencies {
   readonly page: StoreApi<State>;
   readonly live: StoreApi<Run>;
   readonly attempts: Attempts;
-  readonly interventions: Pick<Interventions, "tryTo">;
-  readonly opening: Pick<RunLoader, "open" | "address">;
+  readonly interventions: Pick<Interventions, "tryIntervene">;
+  readonly loader: Pick<RunLoader, "open" | "address">;
   readonly tools: Pick<ToolActions, "setTool">;
-  readonly transport: Pick<PlaybackControls, "play" | "playTo" | "pause" | "seek" | "toggle">;
+  readonly playbackControls: Pick<PlaybackControls, "play" | "playTo" | "pause" | "seek" | "toggle">;
 }
 
 export class LessonPlayer {
@@ -108,7 +108,7 @@ export class LessonPlayer {
     moving: false,
     settled: false,
     answer: null,
-    turn: null,
+    exercise: null,
     playList: false,
     captions: {},
   }));
@@ -117,11 +117,11 @@ export class LessonPlayer {
   #generation = 0;
 
   constructor(private readonly lab: LessonPlayerDependencies) {
-    lab.attempts.onFollowed((standing) => {
-      const { turn: own } = this.state.getState();
-      if (standing.type === "task" && own) this.state.setState({ turn: { ...own, standing } });
-      const { id, scene, turn } = this.state.getState();
-      if (id !== null && turn?.standing?.met)
+    lab.attempts.onFollowed((status) => {
+      const { exercise: own } = this.state.getState();
+      if (status.type === "task" && own) this.state.setState({ exercise: { ...own, status } });
+      const { id, scene, exercise } = this.state.getState();
+      if (id !== null && exercise?.status?.met)
         progress.done({ lesson: id, what: "turn", id: String(scene + 1) });
     });
     lab.live.subscribe(({ time }) => this.#setPace(time));
@@ -129,9 +129,9 @@ export class LessonPlayer {
 
   /** Opens a lesson at a position such as `2.3`, or at the beginning if `at` is null. */
   async enter(id: string, at: string | null): Promise<void> {
-    const fetch = scenesOf(id);
+    const fetch = scenesLoader(id);
     if (!fetch) return;
-    const { present, level, playList, captions } = readPresentation(this.lab.opening.address);
+    const { present, level, playList, captions } = readPresentation(this.lab.loader.address);
     const lesson = await fetch();
     const known = this.state.getState().id === id;
     const { left } = this.lab.page.getState();
@@ -151,8 +151,8 @@ export class LessonPlayer {
   /** Returns the URL hash of the current position. A lecturer's link also includes the presentation settings. */
   link(audience: "lecturer" | "class"): string {
     const { id, lesson, scene, part, playList, captions } = this.state.getState();
-    if (id === null || !lesson) return this.lab.opening.address;
-    const hash = linkToScene(id, scene + part === 0 ? null : placeText(lesson, { scene, part }));
+    if (id === null || !lesson) return this.lab.loader.address;
+    const hash = linkToScene(id, scene + part === 0 ? null : formatPosition(lesson, { scene, part }));
     if (audience === "class") return hash;
     const { presenter: present, level } = this.lab.page.getState();
     return withPresentation(hash, { present, playList, captions, level: present ? level : null });
@@ -180,8 +180,8 @@ export class LessonPlayer {
 
   /** The tools that the current exercise allows, or null outside an exercise. */
   get tools(): readonly string[] | null {
-    const { lesson, scene, turn } = this.state.getState();
-    return (turn && lesson?.scenes[scene]?.turn?.tools) ?? null;
+    const { lesson, scene, exercise } = this.state.getState();
+    return (exercise && lesson?.scenes[scene]?.turn?.tools) ?? null;
   }
 
   /** Skips to the end of the playing beat, reveals an unanswered question's answer, or else moves to the next part. */
@@ -255,7 +255,7 @@ export class LessonPlayer {
   }
 
   /** Starts the scene's exercise with the run paused. */
-  async takeTurn(): Promise<void> {
+  async startExercise(): Promise<void> {
     const { lab } = this;
     const { lesson, scene } = this.state.getState();
     const task = lesson?.scenes[scene]?.turn;
@@ -263,10 +263,10 @@ export class LessonPlayer {
     if (!task || !staged) return;
     this.#generation++;
     this.#open = null;
-    lab.transport.pause();
+    lab.playbackControls.pause();
     lab.page.setState({ selected: null });
-    const refusal = await lab.opening.open({ script: task.script, quiet: true });
-    if (refusal) return lab.page.setState({ notice: asSentence(refusal) });
+    const rejection = await lab.loader.open({ script: task.script, quiet: true });
+    if (rejection) return lab.page.setState({ notice: formatRejection(rejection) });
     await lab.attempts.follow({ type: "task", task });
     const { shows } = lesson!.scenes[scene]!;
     // Tools that work by clicking need the canvas, so a figure that normally replaces it moves to the side.
@@ -285,15 +285,15 @@ export class LessonPlayer {
         : "point",
       overTcp: task.tools.includes("stall |"),
     });
-    const attempt = (this.state.getState().turn?.attempt ?? 0) + 1;
+    const attempt = (this.state.getState().exercise?.attempt ?? 0) + 1;
     const began = lab.live.getState().time;
-    this.state.setState({ turn: { standing: null, attempt, began }, moving: false });
+    this.state.setState({ exercise: { status: null, attempt, began }, moving: false });
   }
 
   /** Sets an exercise's speed: slow while there is something to do or watch, and faster afterward. */
   #setPace(time: number): void {
-    const { lesson, scene, turn } = this.state.getState();
-    const task = turn && lesson?.scenes[scene]?.turn;
+    const { lesson, scene, exercise } = this.state.getState();
+    const task = exercise && lesson?.scenes[scene]?.turn;
     if (!task || task.pace !== null) return;
     const busy = Math.max(task.acts, this.lastAction ?? 0) + WATCH_DURATION;
     const speed = time < busy ? EXERCISE_PACE : WAITING_PACE;
@@ -302,53 +302,53 @@ export class LessonPlayer {
 
   /** The time of the learner's last intervention in the exercise, in simulated µs, or null if there is none. */
   get lastAction(): number | null {
-    const { turn } = this.state.getState();
+    const { exercise } = this.state.getState();
     const { rows, event } = this.lab.live.getState();
     const done = rows.all.findLast(({ id, type }) => type === "intervention" && id <= event);
-    return turn && done && done.time >= turn.began ? done.time : null;
+    return exercise && done && done.time >= exercise.began ? done.time : null;
   }
 
   /** Rewinds to just before the learner's last action, so that they can act earlier or try something else. */
   async goBack(): Promise<void> {
-    const { turn } = this.state.getState();
+    const { exercise } = this.state.getState();
     const { lastAction } = this;
-    if (!turn || lastAction === null) return this.takeTurn();
-    this.lab.transport.pause();
-    await this.lab.transport.seek(Math.max(turn.began, lastAction - REWIND_MARGIN));
+    if (!exercise || lastAction === null) return this.startExercise();
+    this.lab.playbackControls.pause();
+    await this.lab.playbackControls.seek(Math.max(exercise.began, lastAction - REWIND_MARGIN));
   }
 
   /** Plays or pauses the exercise, or rewinds it if its time is up. */
-  async toggleTurn(): Promise<void> {
+  async toggleExercise(): Promise<void> {
     const { lesson, scene } = this.state.getState();
     const ends = lesson?.scenes[scene]?.turn?.ends ?? Infinity;
     if (this.lab.live.getState().time > ends) await this.goBack();
-    else this.lab.transport.toggle();
+    else this.lab.playbackControls.toggle();
   }
 
   /** Restarts the exercise and plays its solution. */
-  async showHow(): Promise<void> {
+  async showSolution(): Promise<void> {
     const { lesson, scene } = this.state.getState();
     const { solution = [] } = lesson?.scenes[scene]?.turn ?? {};
-    await this.takeTurn();
-    if (await this.lab.interventions.tryTo(solution.join("; "))) this.lab.transport.play();
+    await this.startExercise();
+    if (await this.lab.interventions.tryIntervene(solution.join("; "))) this.lab.playbackControls.play();
   }
 
   /** Stops playback and ends any exercise in progress. */
   leave(): void {
     this.#generation++;
     this.#open = null;
-    this.lab.transport.pause();
-    if (this.state.getState().turn) void this.lab.attempts.follow(null);
-    this.state.setState({ moving: false, turn: null });
+    this.lab.playbackControls.pause();
+    if (this.state.getState().exercise) void this.lab.attempts.follow(null);
+    this.state.setState({ moving: false, exercise: null });
   }
 
   async #moveTo(position: Position, how: "play" | "slower" | "end"): Promise<void> {
     const generation = ++this.#generation;
     const { lesson } = this.state.getState();
     const scene = lesson?.scenes[position.scene];
-    if (this.state.getState().turn) await this.lab.attempts.follow(null);
+    if (this.state.getState().exercise) await this.lab.attempts.follow(null);
     this.lab.tools.setTool("point");
-    this.state.setState({ ...position, answer: null, turn: null, moving: false, settled: false });
+    this.state.setState({ ...position, answer: null, exercise: null, moving: false, settled: false });
     if (generation !== this.#generation) return;
     const last = lesson?.scenes.at(-1);
     if (scene) await this.#play(scene, position.part, how);
@@ -370,7 +370,7 @@ export class LessonPlayer {
     const since = stops.slice(0, Math.max(0, played)).flat().at(-1) ?? segment.opens;
     this.#show(scene, index, run, since);
     const plays = how !== "end" && own.length > 0 && !this.lab.page.getState().reducedMotion;
-    await this.lab.transport.seek(plays ? before : (own.at(-1) ?? before));
+    await this.lab.playbackControls.seek(plays ? before : (own.at(-1) ?? before));
     if (!plays || part.type !== "beat" || generation !== this.#generation) return;
     this.state.setState({ moving: true });
     let at = 0;
@@ -378,7 +378,7 @@ export class LessonPlayer {
       if ("halt" in move) await new Promise((resolve) => setTimeout(resolve, HALT_DURATION));
       else {
         const pace = (move.pace ?? scene.pace) * (how === "slower" ? SLOWER : 1);
-        const arrived = await this.lab.transport.playTo(own[at++]!, pace);
+        const arrived = await this.lab.playbackControls.playTo(own[at++]!, pace);
         // The user interrupted playback. Jump to the end of the beat, because that is what the caption describes.
         if (!arrived && generation === this.#generation) return this.#play(scene, index, "end");
       }
@@ -415,18 +415,18 @@ export class LessonPlayer {
    */
   async #openRun(scene: LessonScene, part: number): Promise<OpenRun | null> {
     const { lab } = this;
-    const segment = stretchesOf(scene).findLast(({ first }) => first <= part)!;
+    const segment = splitIntoSegments(scene).findLast(({ first }) => first <= part)!;
     const open = this.#open;
     const isOpen = open?.scene === scene && open.segment.first === segment.first;
     if (isOpen && lab.live.getState().undo.undo === null) return open;
     lab.page.setState({ staged: null });
     const generation = this.#generation;
     this.#open = null;
-    const refusal = await lab.opening.open({ script: segment.script, quiet: true });
+    const rejection = await lab.loader.open({ script: segment.script, quiet: true });
     // If another run was opened in the meantime, this one may be incomplete.
     if (generation !== this.#generation) return null;
-    if (refusal) {
-      lab.page.setState({ missing: asSentence(refusal) });
+    if (rejection) {
+      lab.page.setState({ missing: formatRejection(rejection) });
       return null;
     }
     const rows = lab.live.getState().rows.all;
@@ -434,7 +434,7 @@ export class LessonPlayer {
     return (this.#open = {
       scene,
       segment,
-      stops: stopsOf(segment, rows),
+      stops: findStopTimes(segment, rows),
       ways: new Set(sent.map(({ node, peer }) => `${node}>${peer}`)),
     });
   }
@@ -443,7 +443,7 @@ export class LessonPlayer {
 const players = new WeakMap<LessonPlayerDependencies, LessonPlayer>();
 
 /** Returns the lab's `LessonPlayer`, creating it on first use. */
-export function readingOf(lab: LessonPlayerDependencies): LessonPlayer {
+export function getLessonPlayer(lab: LessonPlayerDependencies): LessonPlayer {
   const known = players.get(lab) ?? new LessonPlayer(lab);
   players.set(lab, known);
   return known;

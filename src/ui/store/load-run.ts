@@ -1,11 +1,11 @@
 import type { StoreApi } from "zustand/vanilla";
-import { lessonOf } from "../../lessons/catalog/lessons.ts";
+import { findLesson } from "../../lessons/catalog/lessons.ts";
 import type { ScriptChanges } from "../../worker/messages/index.ts";
-import { linkTo, linkToLaboratory, placeOf, readAddress, type Address } from "./routes.ts";
-import { BESIDE_TWIN } from "./comparison.ts";
+import { linkTo, linkToLab, toRoute, readAddress, type Address } from "./routes.ts";
+import { COUNTERPART_COMPARISON } from "./comparison.ts";
 import { fitsLink, LinkError, pack, unpack } from "./link.ts";
 import { readPresentation } from "./presentation.ts";
-import { asSentence, getRejection, withLine, type Rejection } from "./rejection.ts";
+import { formatRejection, getRejection, withLine, type Rejection } from "./rejection.ts";
 import { freshScript } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
@@ -34,7 +34,7 @@ export type Openable =
   /** The current lesson from the start, with the current settings. */
   | { readonly seed: number }
   /** The current lesson's lab, continuing the scene's run. */
-  | { readonly laboratory: true }
+  | { readonly lab: true }
   | OpenableScript;
 
 /** A script from a file, a scene, or an embedding page. If it is rejected, the current run stays open. */
@@ -85,7 +85,7 @@ type State = AppearanceSlice &
 interface Environment {
   readonly simulation: Simulation;
   readonly page: StoreApi<State>;
-  readonly transport: Pick<PlaybackControls, "play" | "pause" | "seek">;
+  readonly playbackControls: Pick<PlaybackControls, "play" | "pause" | "seek">;
   readonly showAddress: (hash: string, before?: string) => void;
   /** Grades the open run as an attempt to violate an invariant with this rule off. */
   readonly checkAttempt: (rule: string) => Promise<void>;
@@ -98,7 +98,7 @@ const FROM_START = "Starting the lesson from the beginning.";
 export function createRunLoader({
   simulation,
   page,
-  transport: { play, pause, seek },
+  playbackControls: { play, pause, seek },
   showAddress,
   checkAttempt,
 }: Environment): RunLoader {
@@ -109,21 +109,21 @@ export function createRunLoader({
 
   async function openAddress(hash: string): Promise<Rejection | null> {
     const target = readAddress(hash);
-    const place = placeOf(target);
+    const route = toRoute(target);
     const routed = asRouted(hash);
     const before = page.getState();
     const { present, level, compared, captions } = readPresentation(hash);
-    if (place.type === "scenes") {
-      if (routed === address && before.place.type === "scenes") return null;
+    if (route.type === "scenes") {
+      if (routed === address && before.route.type === "scenes") return null;
       // The lesson player opens each scene's run itself.
       pause();
       address = routed;
-      const { lesson } = place;
-      const presenter = present || (before.presenter && before.place.type === "scenes");
+      const { lesson } = route;
+      const presenter = present || (before.presenter && before.route.type === "scenes");
       page.setState({
-        place,
+        route,
         lesson,
-        card: lessonOf(lesson),
+        lessonMeta: findLesson(lesson),
         overlay: null,
         notice: null,
         presenter,
@@ -131,25 +131,25 @@ export function createRunLoader({
       });
       return null;
     }
-    if (place.type !== "lesson") pause();
-    if (JSON.stringify(place) !== JSON.stringify(before.place))
-      page.setState({ place, overlay: null, presenter: false });
-    if (place.type !== "lesson") return openBackgroundLesson();
+    if (route.type !== "lesson") pause();
+    if (JSON.stringify(route) !== JSON.stringify(before.route))
+      page.setState({ route, overlay: null, presenter: false });
+    if (route.type !== "lesson") return openBackgroundLesson();
     if (routed === address) return null;
     address = routed;
     page.setState({ embed: target.embed ? { theme: target.theme ?? "auto" } : null });
     if (present && !target.embed) page.setState({ presenter: true });
     if (level) page.setState({ level });
-    const refusal = await openTarget(target);
-    if (address !== routed) return refusal;
+    const rejection = await openTarget(target);
+    if (address !== routed) return rejection;
     // Reset the speed and the tool. A beat's speed is too slow for a whole run, and an exercise's tool no longer
     // applies.
-    if (before.place.type === "scenes") page.setState({ speed: defaultSpeed(), tool: "point" });
+    if (before.route.type === "scenes") page.setState({ speed: defaultSpeed(), tool: "point" });
     const hasCounterpart =
       target.recording !== null && page.getState().manifest?.recording?.differences;
-    if (!refusal && !target.embed)
+    if (!rejection && !target.embed)
       page.setState({
-        compared: hasCounterpart ? BESIDE_TWIN : compared,
+        compared: hasCounterpart ? COUNTERPART_COMPARISON : compared,
         captions,
         ...((compared ?? hasCounterpart) && { drawerOpen: false }),
       });
@@ -160,7 +160,7 @@ export function createRunLoader({
       if (target.run !== null) await seek(0);
       play();
     }
-    return refusal;
+    return rejection;
   }
 
   /**
@@ -168,12 +168,12 @@ export function createRunLoader({
    * the home page has none open yet.
    */
   async function openBackgroundLesson(): Promise<Rejection | null> {
-    const { place, lesson, manifest } = page.getState();
-    const first = place.type === "home" && lesson === null ? DEFAULT_LESSON : lesson;
-    const wanted = "lesson" in place ? place.lesson : first;
+    const { route, lesson, manifest } = page.getState();
+    const first = route.type === "home" && lesson === null ? DEFAULT_LESSON : lesson;
+    const wanted = "lesson" in route ? route.lesson : first;
     // A lesson's pages describe its simulation, so an open recording doesn't count.
-    const isOpen = wanted === lesson && !("lesson" in place && manifest?.recording);
-    if (isOpen || wanted === null || lessonOf(wanted) === null) return null;
+    const isOpen = wanted === lesson && !("lesson" in route && manifest?.recording);
+    if (isOpen || wanted === null || findLesson(wanted) === null) return null;
     // Clear the address so that navigating to the lesson opens it again.
     address = null;
     return openLesson(wanted);
@@ -187,9 +187,9 @@ export function createRunLoader({
     if (run === null && seed === null && !embed) return openLab(named);
     if (run === null) return openLesson(named, seed ?? 1);
     try {
-      const refusal = await openShared(named, await unpack(run));
+      const rejection = await openShared(named, await unpack(run));
       if (without !== null && !embed) await checkAttempt(without);
-      return refusal;
+      return rejection;
     } catch (error) {
       await openLesson(named, seed ?? 1);
       const why = error instanceof LinkError ? error.message : "Couldn’t open this link.";
@@ -204,11 +204,11 @@ export function createRunLoader({
     script: string,
     opened?: () => void,
   ): Promise<Rejection | null> {
-    const refusal = await load(lesson, script, opened);
-    if (!refusal) return null;
-    await openLesson(lessonOf(lesson) ? lesson : DEFAULT_LESSON);
-    page.setState({ notice: `Couldn’t play this run: ${withLine(refusal)} ${FROM_START}` });
-    return refusal;
+    const rejection = await load(lesson, script, opened);
+    if (!rejection) return null;
+    await openLesson(findLesson(lesson) ? lesson : DEFAULT_LESSON);
+    page.setState({ notice: `Couldn’t play this run: ${withLine(rejection)} ${FROM_START}` });
+    return rejection;
   }
 
   /**
@@ -221,13 +221,13 @@ export function createRunLoader({
     script = freshScript(lesson, seed, null, null),
     withTraffic = false,
   ): Promise<Rejection | null> {
-    const refusal = await load(lesson, script, playIfVisible, withTraffic);
-    if (refusal) {
-      const why = withLine(refusal);
+    const rejection = await load(lesson, script, playIfVisible, withTraffic);
+    if (rejection) {
+      const why = withLine(rejection);
       simulation.playback.send({ type: "REFUSED", why });
       page.setState({ notice: why });
     }
-    return refusal;
+    return rejection;
   }
 
   /** Opens a lab with traffic running, on a scene's run or else from the lesson's start. */
@@ -240,7 +240,7 @@ export function createRunLoader({
     const { lesson, manifest, staged } = page.getState();
     // While a scene is still loading, the open run belongs to something else.
     const own = (staged && manifest?.scenario) ?? lesson!;
-    const hash = linkToLaboratory(own);
+    const hash = linkToLab(own);
     const left = { type: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
     const generation = ++latest;
     address = asRouted(hash);
@@ -248,12 +248,12 @@ export function createRunLoader({
     showAddress(hash);
     const reply = await simulation.request({ type: "record" });
     if (generation !== latest) return null;
-    const refusal = await openLab(
+    const rejection = await openLab(
       own,
       staged && reply.type === "recording" ? reply.text : undefined,
     );
     if (address === asRouted(hash)) page.setState({ left, speed: defaultSpeed(), overTcp: false });
-    return refusal;
+    return rejection;
   }
 
   function defaultSpeed(): number {
@@ -261,8 +261,8 @@ export function createRunLoader({
   }
 
   function playIfVisible(): void {
-    const { place, reducedMotion } = page.getState();
-    if (place.type === "lesson" && !reducedMotion) play();
+    const { route, reducedMotion } = page.getState();
+    if (route.type === "lesson" && !reducedMotion) play();
   }
 
   /**
@@ -280,7 +280,7 @@ export function createRunLoader({
     simulation.playback.send({ type: "OPEN" });
     page.setState({
       lesson,
-      card: lessonOf(lesson),
+      lessonMeta: findLesson(lesson),
       notice: null,
       why: null,
       menu: null,
@@ -288,14 +288,14 @@ export function createRunLoader({
     });
     if (page.getState().manifest?.scenario !== lesson)
       page.setState({ manifest: null, selected: null, pointed: null, tool: "point" });
-    const refusal = await simulation.attempt({
+    const rejection = await simulation.attempt({
       type: "open",
       script,
       ...(withTraffic && { withTraffic }),
     });
     if (generation !== latest) return null;
-    if (!refusal) opened?.();
-    return refusal;
+    if (!rejection) opened?.();
+    return rejection;
   }
 
   async function openScript({
@@ -317,16 +317,16 @@ export function createRunLoader({
       ...(changes && { changes }),
     });
     if (reply.type !== "opened") {
-      const refusal = getRejection(reply) ?? { why: "couldn’t open the script", line: 0 };
-      simulation.playback.send({ type: "REFUSED", why: asSentence(refusal) });
+      const rejection = getRejection(reply) ?? { why: "couldn’t open the script", line: 0 };
+      simulation.playback.send({ type: "REFUSED", why: formatRejection(rejection) });
       if (playing && generation === latest) play();
-      return refusal;
+      return rejection;
     }
     page.setState({ chaosLevel: 0 });
     if (quiet) return null;
     if (generation !== latest) return null;
-    const { embed, place, reducedMotion, presenter } = page.getState();
-    if (embed === null && place.type === "scenes") page.setState(labState(reply.manifest.scenario));
+    const { embed, route, reducedMotion, presenter } = page.getState();
+    if (embed === null && route.type === "scenes") page.setState(labState(reply.manifest.scenario));
     // Playback starts before the link is compressed, so that a late start can't override the user's pause or seek.
     // A presentation waits for the first click.
     if (plays || (reply.until === null && !reducedMotion && !presenter)) play();
@@ -353,7 +353,7 @@ export function createRunLoader({
     async open(what) {
       if ("address" in what) return openAddress(what.address);
       if ("script" in what) return openScript(what);
-      if ("laboratory" in what) return continueInLab();
+      if ("lab" in what) return continueInLab();
       if ("lesson" in what) return openLesson(what.lesson, what.seed);
       const { lesson, manifest } = page.getState();
       if (lesson === null) return null;
@@ -366,8 +366,8 @@ export function createRunLoader({
 /**
  * Returns the page state for a lesson's lab. Pass the run's own lesson, even if another lesson's scene was playing it.
  */
-function labState(lesson: string): Pick<State, "place" | "lesson" | "card"> {
-  return { place: { type: "lesson" }, lesson, card: lessonOf(lesson) };
+function labState(lesson: string): Pick<State, "route" | "lesson" | "lessonMeta"> {
+  return { route: { type: "lesson" }, lesson, lessonMeta: findLesson(lesson) };
 }
 
 /** Converts a URL hash to the router's format, with a leading slash and no `#`. */

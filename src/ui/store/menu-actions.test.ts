@@ -2,9 +2,9 @@ import { describe, expect, test } from "vitest";
 import type { PacketFrame, NodeFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { actionsFor } from "./menu-actions.ts";
-import { deliverablesOf } from "./held-items.ts";
+import { listHeldItems } from "./held-items.ts";
 import { emptyRun, type Run } from "./run.ts";
-import { makeWell } from "./scripts.ts";
+import { clearAllFaults } from "./scripts.ts";
 
 const manifest = {
   nodes: [
@@ -126,23 +126,23 @@ test("lists held messages and timers in the order they are due", () => {
     { packets: packets(packet(1), packet(2, { arrives: 300, from: "n2", to: "n1" })) },
     { holdAll: true, holdTimers: true },
   );
-  expect(deliverablesOf(held, null).map((one) => one.key)).toEqual([
+  expect(listHeldItems(held, null).map((one) => one.key)).toEqual([
     "m2",
     "n1 alarm",
     "n2 alarm",
     "m1",
   ]);
   const atReceiver = run({ packets: packets(packet(1, { waits: "node" })) }, { holdAll: true });
-  expect(deliverablesOf(atReceiver, null)).toEqual([]);
+  expect(listHeldItems(atReceiver, null)).toEqual([]);
   const one = run(
     { packets: packets(packet(1), packet(2, { from: "n2", to: "n1" })) },
     { held: [{ from: "n1", to: "n2" }] },
   );
-  expect(deliverablesOf(one, null).map((deliverable) => deliverable.key)).toEqual(["m1"]);
+  expect(listHeldItems(one, null).map((deliverable) => deliverable.key)).toEqual(["m1"]);
 });
 
 test("clears all faults with only the lines that are needed", () => {
-  expect(makeWell(run())).toBeNull();
+  expect(clearAllFaults(run())).toBeNull();
   const delay = { middle: 1_000, jitter: 0, tail: false };
   const usual = { latency: "1ms", delay, loss: 0, duplication: 0, order: "any" } as const;
   const faulty = run(
@@ -162,7 +162,7 @@ test("clears all faults with only the lines that are needed", () => {
       conditions: [{ from: "n1", to: "n2", ...usual, loss: 0.2, usual }],
     },
   );
-  expect(makeWell(faulty)).toBe(
+  expect(clearAllFaults(faulty)).toBe(
     "heal; restart n1; resume n2; release timers; loss n1>n2 0%; slow n2 0ms; drift n2 1; clock n2 0ms",
   );
 });

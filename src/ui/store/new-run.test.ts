@@ -149,7 +149,7 @@ class FakeWorker implements WorkerLike {
 
 async function opened(): Promise<FakeWorker> {
   const worker = new FakeWorker();
-  await worker.lab.opening.open({ lesson: "raft-election", seed: 7 });
+  await worker.lab.loader.open({ lesson: "raft-election", seed: 7 });
   return worker;
 }
 
@@ -159,10 +159,10 @@ describe("a start-time parameter", () => {
   test("starts a new run with the same seed and settings, and links back to the old run", async () => {
     const worker = await opened();
     const { lab } = worker;
-    await lab.interventions.act("rule pre-vote off");
-    await lab.interventions.act("crash n5");
+    await lab.interventions.intervene("rule pre-vote off");
+    await lab.interventions.intervene("crash n5");
     lab.selection.select({ type: "node", id: "n5" });
-    expect(await lab.interventions.act("set servers 3")).toBeNull();
+    expect(await lab.interventions.intervene("set servers 3")).toBeNull();
     expect(worker.opened.at(-1)).toBe(
       "scenario raft-election\nseed 7\nset servers 3\nrule pre-vote off",
     );
@@ -174,9 +174,9 @@ describe("a start-time parameter", () => {
     const [{ hash, before } = { hash: "", before: "" }] = worker.addresses;
     expect(await runIn(hash)).toContain("set servers 3");
     expect(await runIn(before!)).toContain("at 1s crash n5");
-    expect(lab.opening.address).toBe(hash);
+    expect(lab.loader.address).toBe(hash);
     // The choices accumulate, whether or not the user has intervened in between.
-    await lab.interventions.act("set start figure-7");
+    await lab.interventions.intervene("set start figure-7");
     expect(worker.opened.at(-1)).toContain("set servers 3\nset start figure-7\nrule pre-vote off");
     expect(lab.page.getState().toast?.text).toBe(
       "Started a new run (Start: figure-7). Undo takes you back.",
@@ -186,13 +186,13 @@ describe("a start-time parameter", () => {
   test("keeps the selection if the nodes are unchanged", async () => {
     const { lab } = await opened();
     lab.selection.select({ type: "node", id: "n2" });
-    await lab.interventions.act("set start figure-7");
+    await lab.interventions.intervene("set start figure-7");
     expect(lab.page.getState().selected).toEqual({ type: "node", id: "n2" });
   });
 
   test("keeps the current run if the value is rejected, and reports it without a line number", async () => {
     const worker = await opened();
-    expect(await worker.lab.interventions.act("set servers 11")).toEqual({
+    expect(await worker.lab.interventions.intervene("set servers 11")).toEqual({
       why: "There is no value “11”",
       line: 0,
     });
@@ -203,7 +203,7 @@ describe("a start-time parameter", () => {
   test("doesn't affect other lines, which still apply to the current run", async () => {
     const worker = await opened();
     for (const line of ["set workload off", "crash n1; set workload on"]) {
-      await worker.lab.interventions.act(line);
+      await worker.lab.interventions.intervene(line);
       expect(worker.requests.at(-1)).toMatchObject({ type: "act", text: line });
     }
     expect(worker.opened).toHaveLength(1);
@@ -214,7 +214,7 @@ describe("a lesson's preset", () => {
   test("replaces the current run, using the default settings and the current seed", async () => {
     const worker = await opened();
     const { lab } = worker;
-    await lab.interventions.act("rule pre-vote off");
+    await lab.interventions.intervene("rule pre-vote off");
     await lab.interventions.preset("figure-7");
     expect(worker.opened.at(-1)).toBe(
       "scenario raft-election\nseed 7\nset start figure-7\nuntil 1s",

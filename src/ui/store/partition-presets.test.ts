@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { emptyRun, type Run } from "./run.ts";
-import { splitsOf } from "./partition-presets.ts";
+import { partitionPresets } from "./partition-presets.ts";
 
 const places = { n1: 0.1, n2: 0.3, n3: 0.5, n4: 0.7, n5: 0.9, c1: 0.2, c2: 0.8 } as const;
 const ids = Object.keys(places);
@@ -32,8 +32,8 @@ function runOf(leader: string | null): Run {
 }
 
 const all = manifestOf(...ids);
-const script = (id: string, ...args: Parameters<typeof splitsOf>): string | undefined =>
-  splitsOf(...args).find((split) => split.id === id)?.script;
+const script = (id: string, ...args: Parameters<typeof partitionPresets>): string | undefined =>
+  partitionPresets(...args).find((split) => split.id === id)?.script;
 
 describe("partition presets", () => {
   test("target the chosen node, or else the leader, or else the first server", () => {
@@ -73,6 +73,6 @@ describe("partition presets", () => {
   });
 
   test("are empty for a single node", () => {
-    expect(splitsOf(manifestOf("n1"), runOf(null), null, null)).toEqual([]);
+    expect(partitionPresets(manifestOf("n1"), runOf(null), null, null)).toEqual([]);
   });
 });

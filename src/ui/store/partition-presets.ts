@@ -31,7 +31,7 @@ export function leaderOf(run: Run): string | null {
  * @param other the node that the single-link preset cuts off from `center`. Null means the first node linked to
  * `center`, preferring servers.
  */
-export function splitsOf(
+export function partitionPresets(
   manifest: Manifest,
   run: Run,
   center: string | null,

@@ -44,7 +44,7 @@ export function readPresentation(hash: string): Presentation {
 function readBeside(text: string): ComparisonSource | null {
   const [, kind, name = "", value = ""] = /^(\w+):([\w-]+)(?::([^\s;#]+))?$/.exec(text) ?? [];
   if (kind === "run") return { packed: name };
-  if (kind === "twin") return { changes: { twin: true } };
+  if (kind === "twin") return { changes: { counterpart: true } };
   if (kind === "lesson") return { changes: { scenario: name } };
   if (kind === "seed") return { changes: { seed: Number(name) } };
   if (kind === "set") return { changes: { parameters: { [name]: value } } };
@@ -70,7 +70,7 @@ export function withPresentation(hash: string, presentation: Partial<Presentatio
 
 function formatBeside(beside: ComparisonSource): string {
   if (!("changes" in beside)) return "packed" in beside ? `run:${beside.packed}` : "";
-  if (beside.changes.twin) return "twin:1";
+  if (beside.changes.counterpart) return "twin:1";
   const { scenario, seed, parameters = {}, rules = {} } = beside.changes;
   const [[parameter], [rule]] = [Object.entries(parameters), Object.entries(rules)];
   if (parameter) return `set:${parameter.join(":")}`;

@@ -5,7 +5,7 @@ import type { ClientOperation, Reply, Request, TraceFormat } from "../../worker/
 import { linkTo } from "./routes.ts";
 import { fitsLink, pack } from "./link.ts";
 import { withPresentation } from "./presentation.ts";
-import { asSentence, getRejection } from "./rejection.ts";
+import { formatRejection, getRejection } from "./rejection.ts";
 import type { Simulation } from "./simulation.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
 import type { ComparisonSlice } from "./slices/comparison.ts";
@@ -29,8 +29,8 @@ export function createQueries(simulation: Simulation, page: StoreApi<State>) {
   const read = async <K extends Reply["type"]>(request: Request, is: K): Promise<ReplyOf<K>> => {
     const reply = await simulation.request(request);
     if (reply.type === is) return reply as ReplyOf<K>;
-    const refusal = getRejection(reply);
-    throw new Error(refusal ? asSentence(refusal) : "The simulation sent an unexpected response.");
+    const rejection = getRejection(reply);
+    throw new Error(rejection ? formatRejection(rejection) : "The simulation sent an unexpected response.");
   };
 
   /**

@@ -19,8 +19,8 @@ export function withLine({ why, line }: Rejection): string {
 }
 
 /** Formats a rejection for the user who wrote the script. Omits the line number if it is 1. */
-export function asSentence(refusal: Rejection): string {
-  return capitalized(refusal.line === 1 ? refusal.why : withLine(refusal));
+export function formatRejection(rejection: Rejection): string {
+  return capitalized(rejection.line === 1 ? rejection.why : withLine(rejection));
 }
 
 /** Formats a rejection without its line number, for a script that the user didn't write. */

@@ -2,14 +2,14 @@ import { describe, expect, test } from "vitest";
 import {
   linkTo,
   linkToAttempt,
-  linkToLaboratory,
+  linkToLab,
   linkToReference,
   linkToScene,
   linkToSheet,
   linkToTerm,
-  placeOf,
+  toRoute,
   readAddress,
-  wayToScenes,
+  linkBackToLesson,
 } from "./routes.ts";
 
 describe("URL hashes", () => {
@@ -33,7 +33,7 @@ describe("URL hashes", () => {
   test("ignore unknown parameters and invalid values", () => {
     expect(readAddress("#/cap/?seed=-1&x=%&embed=yes&theme=pink&play=2")).toEqual({
       lesson: "cap",
-      laboratory: false,
+      lab: false,
       scene: null,
       recording: null,
       run: null,
@@ -61,32 +61,32 @@ describe("URL hashes", () => {
 
   test("lead to a lesson's beat or to its lab", () => {
     const scenes = { type: "scenes", lesson: "quorum" } as const;
-    expect(placeOf(readAddress(linkTo("quorum", null)))).toEqual({ ...scenes, at: null });
-    expect(placeOf(readAddress(linkToScene("quorum", "2.1")))).toEqual({ ...scenes, at: "2.1" });
-    for (const hash of [linkToLaboratory("quorum"), linkTo("quorum", "xyz"), "#/quorum?seed=2"])
-      expect(placeOf(readAddress(hash))).toEqual({ type: "lesson" });
-    expect(wayToScenes("quorum", null)).toBe("#/quorum");
+    expect(toRoute(readAddress(linkTo("quorum", null)))).toEqual({ ...scenes, at: null });
+    expect(toRoute(readAddress(linkToScene("quorum", "2.1")))).toEqual({ ...scenes, at: "2.1" });
+    for (const hash of [linkToLab("quorum"), linkTo("quorum", "xyz"), "#/quorum?seed=2"])
+      expect(toRoute(readAddress(hash))).toEqual({ type: "lesson" });
+    expect(linkBackToLesson("quorum", null)).toBe("#/quorum");
     const left = { ...scenes, at: "2.1" };
-    expect(wayToScenes("quorum", left)).toBe("#/quorum?scene=2.1");
+    expect(linkBackToLesson("quorum", left)).toBe("#/quorum?scene=2.1");
     // The scene's run used another lesson's lab.
-    expect(wayToScenes("cap", left)).toBe("#/quorum?scene=2.1");
+    expect(linkBackToLesson("cap", left)).toBe("#/quorum?scene=2.1");
   });
 
   test("of removed tours and challenges lead to the lesson's scenes", () => {
     for (const hash of ["#/quorum?tour=1", "#/quorum?run=xyz&challenge=merge"])
-      expect(placeOf(readAddress(hash))).toEqual({ type: "scenes", lesson: "quorum", at: null });
+      expect(toRoute(readAddress(hash))).toEqual({ type: "scenes", lesson: "quorum", at: null });
   });
 
   test("lead to the standalone pages", () => {
-    const place = (hash: string) => placeOf(readAddress(hash));
-    for (const hash of ["", "#/", "#"]) expect(place(hash)).toEqual({ type: "home" });
-    expect(place("#/check")).toEqual({ type: "check" });
-    expect(place("#/glossary")).toEqual({ type: "glossary", term: null });
-    expect(place(linkToTerm("majority"))).toEqual({ type: "glossary", term: "majority" });
-    expect(place(linkToSheet("cap"))).toEqual({ type: "sheet", lesson: "cap" });
+    const route = (hash: string) => toRoute(readAddress(hash));
+    for (const hash of ["", "#/", "#"]) expect(route(hash)).toEqual({ type: "home" });
+    expect(route("#/check")).toEqual({ type: "check" });
+    expect(route("#/glossary")).toEqual({ type: "glossary", term: null });
+    expect(route(linkToTerm("majority"))).toEqual({ type: "glossary", term: "majority" });
+    expect(route(linkToSheet("cap"))).toEqual({ type: "sheet", lesson: "cap" });
     const reference = { type: "reference", lesson: "cap" };
-    expect(place(linkToReference("cap"))).toEqual({ ...reference, section: null });
-    expect(place(linkToReference("cap", "the-model"))).toEqual({
+    expect(route(linkToReference("cap"))).toEqual({ ...reference, section: null });
+    expect(route(linkToReference("cap", "the-model"))).toEqual({
       ...reference,
       section: "the-model",
     });
@@ -98,6 +98,6 @@ describe("URL hashes", () => {
       "#/?embed=1",
       "#/cap/x",
     ])
-      expect(place(hash), hash).toEqual({ type: "lesson" });
+      expect(route(hash), hash).toEqual({ type: "lesson" });
   });
 });

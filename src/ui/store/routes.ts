@@ -1,4 +1,4 @@
-import { scenesOf } from "../../lessons/catalog/lesson-scenes.ts";
+import { scenesLoader } from "../../lessons/catalog/lesson-scenes.ts";
 
 /** The path of the consistency checker: `#/check`. */
 export const CHECK = "check";
@@ -28,9 +28,9 @@ export type Route =
   | { readonly type: "reference"; readonly lesson: string; readonly section: string | null };
 
 /** Returns the route for a parsed URL. An embedded page always shows the lab. */
-export function placeOf(address: Address): Route {
-  const { lesson, run, seed, embed, laboratory } = address;
-  if (embed || laboratory || address.recording !== null) return { type: "lesson" };
+export function toRoute(address: Address): Route {
+  const { lesson, run, seed, embed, lab } = address;
+  if (embed || lab || address.recording !== null) return { type: "lesson" };
   if (lesson === null) return { type: run === null && seed === null ? "home" : "lesson" };
   if (lesson === CHECK) return { type: "check" };
   const [first = "", second = null, ...more] = lesson.split("/");
@@ -39,7 +39,7 @@ export function placeOf(address: Address): Route {
   if (second === REFERENCE && more.length < 2)
     return { type: "reference", lesson: first, section: more[0] ?? null };
   // A link with a run or a seed opens the lab instead of the scenes.
-  if (run === null && seed === null && scenesOf(lesson))
+  if (run === null && seed === null && scenesLoader(lesson))
     return { type: "scenes", lesson, at: address.scene };
   return { type: "lesson" };
 }
@@ -49,7 +49,7 @@ export interface Address {
   /** The lesson's ID or another page's path, or null for the home page. */
   readonly lesson: string | null;
   /** Whether the URL requests the lesson's lab instead of its scenes. */
-  readonly laboratory: boolean;
+  readonly lab: boolean;
   /** The name of one of the lesson's recordings. */
   readonly recording: string | null;
   /** A position in the lesson's scenes, such as `2.3`. */
@@ -83,7 +83,7 @@ export function readAddress(hash: string): Address {
   const play = params.get("play");
   return {
     lesson: lesson === "" ? null : lesson,
-    laboratory: lesson !== own,
+    lab: lesson !== own,
     recording,
     scene: params.get("scene"),
     run: gone ? null : params.get("run"),
@@ -110,7 +110,7 @@ export function linkToTerm(term: string): string {
 }
 
 /** Returns the URL hash of a lesson's lab. */
-export function linkToLaboratory(lesson: string): string {
+export function linkToLab(lesson: string): string {
   return `#/${lesson}/${LAB}`;
 }
 
@@ -127,12 +127,12 @@ export function linkToScene(lesson: string, at: string | null): string {
  * Returns the link from the lab back to the beat that the user left, or else to the start of the lesson. Returns null
  * if the lesson has no scenes.
  */
-export function wayToScenes(
+export function linkBackToLesson(
   lesson: string | null,
   left: Extract<Route, { type: "scenes" }> | null,
 ): string | null {
   if (left) return linkToScene(left.lesson, left.at);
-  return lesson !== null && scenesOf(lesson) ? linkToScene(lesson, null) : null;
+  return lesson !== null && scenesLoader(lesson) ? linkToScene(lesson, null) : null;
 }
 
 export function linkToSheet(lesson: string): string {

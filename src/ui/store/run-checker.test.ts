@@ -27,7 +27,7 @@ class FakeWorker implements WorkerLike {
   }
 }
 
-const READ: CheckerRequest = { type: "read", text: "", reading: {} };
+const READ: CheckerRequest = { type: "read", text: "", parseOptions: {} };
 const REFUSED: CheckerReply = { type: "refused", line: 3, sentence: "no" };
 
 describe("the checker connection", () => {
@@ -81,7 +81,7 @@ describe("the run checker", () => {
     const lab = {
       page: createStore(() => firstPage(false, false)),
       live,
-      transport: { playing: false },
+      playbackControls: { playing: false },
       queries: { history: () => Promise.resolve([]) },
       makeChecker: () => worker,
     };
@@ -119,12 +119,12 @@ describe("the run checker", () => {
     await returns(1);
     reply(1);
     expect(worker.requests).toHaveLength(2);
-    expect(checker.checked.getState().standing?.completed).toBe(1);
+    expect(checker.checked.getState().status?.completed).toBe(1);
   });
 
   test("checks a playing run periodically, and ends with its latest state", async () => {
     const { lab, worker, checker, returns, reply, settled } = setUp();
-    lab.transport.playing = true;
+    lab.playbackControls.playing = true;
     checker.watch();
     await settled();
     reply(0);

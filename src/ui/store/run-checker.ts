@@ -65,7 +65,7 @@ const FINAL_REPLIES: ReadonlySet<CheckerReply["type"]> = new Set([
 /** The result of checking the run's history. */
 export interface Checked {
   /** The latest result, or null if nothing has been checked yet. */
-  readonly standing: HistoryStatus | null;
+  readonly status: HistoryStatus | null;
   /** The error message if the check failed, otherwise null. */
   readonly failed: string | null;
 }
@@ -74,14 +74,14 @@ export interface Checked {
 interface CheckerHost {
   readonly page: StoreApi<SessionSlice>;
   readonly live: StoreApi<Run>;
-  readonly transport: Pick<PlaybackControls, "playing">;
+  readonly playbackControls: Pick<PlaybackControls, "playing">;
   readonly queries: Pick<Queries, "history">;
   makeChecker(): WorkerLike;
 }
 
 /** The minimum time between checks during playback, in wall ms. */
 const CHECK_INTERVAL = 500;
-const NOTHING: Checked = { standing: null, failed: null };
+const NOTHING: Checked = { status: null, failed: null };
 
 /**
  * Checks the run's history as operations complete, as long as a view is watching. It checks immediately while the run
@@ -142,11 +142,11 @@ export class RunChecker {
     // The last watcher left while the history was loading, and a newer check may have started since.
     if (!this.#busy || this.#checkedKey !== key) return;
     const receive = (reply: CheckerReply): void => {
-      if (reply.type === "status") this.checked.setState({ standing: reply, failed: null });
+      if (reply.type === "status") this.checked.setState({ status: reply, failed: null });
       else if (reply.type === "refused")
-        this.checked.setState({ standing: null, failed: reply.sentence });
+        this.checked.setState({ status: null, failed: reply.sentence });
       this.#busy = false;
-      if (!this.lab.transport.playing) return this.#checkIfChanged();
+      if (!this.lab.playbackControls.playing) return this.#checkIfChanged();
       this.#timer = setTimeout(() => {
         this.#timer = null;
         this.#checkIfChanged();

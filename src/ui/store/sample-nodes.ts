@@ -6,7 +6,7 @@ import { isLargeCluster } from "../../worker/messages/manifest.ts";
  *
  * @param chosen the ID of a node that must be included, or null.
  */
-export function fewOf<T extends { readonly id: string }>(
+export function sampleNodes<T extends { readonly id: string }>(
   all: readonly T[],
   most: number,
   chosen: string | null,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { SceneLesson } from "../../lessons/catalog/lesson-scenes.ts";
-import { placeText, positionOf } from "./scene-positions.ts";
+import { formatPosition, positionOf } from "./scene-positions.ts";
 
 const scene = (...parts: readonly ("beat" | "question")[]) => ({
   parts: parts.map((is) => ({ type: is })),
@@ -13,7 +13,7 @@ test("every beat and question has a position that round-trips", () => {
   const places = lesson.scenes.flatMap(({ parts }, at) =>
     parts.map((_, part) => ({ scene: at, part })),
   );
-  const texts = places.map((place) => placeText(lesson, place));
+  const texts = places.map((route) => formatPosition(lesson, route));
   expect(texts).toEqual(["1.1", "1.1q", "1.2", "2.1", "2.2", "2.2q", "2.2qq"]);
   expect(texts.map((text) => positionOf(lesson, text!))).toEqual(places);
 });
@@ -22,5 +22,5 @@ test("a bare scene number means the scene's start, and an unknown scene is null"
   expect(positionOf(lesson, "2")).toEqual({ scene: 1, part: 0 });
   expect(positionOf(lesson, "7.1")).toBeNull();
   expect(positionOf(lesson, "")).toBeNull();
-  expect(placeText(lesson, { scene: 2, part: 0 })).toBe("end");
+  expect(formatPosition(lesson, { scene: 2, part: 0 })).toBe("end");
 });

@@ -11,7 +11,7 @@ export interface Position {
  * Formats a position for links and lectures. `2.3` is the third beat of the second scene, `2.3q` is the question after
  * it, and `end` follows the last scene.
  */
-export function placeText({ scenes }: SceneLesson, { scene, part }: Position): string {
+export function formatPosition({ scenes }: SceneLesson, { scene, part }: Position): string {
   const parts = scenes[scene]?.parts;
   if (!parts) return END;
   const before = parts.slice(0, part + 1);
@@ -25,8 +25,8 @@ const END = "end";
 
 /** Returns the beat whose caption is shown at a position, such as `2.3`, or null at the end of the lesson. */
 export function beatAt(lesson: SceneLesson, position: Position): string | null {
-  const place = placeText(lesson, position);
-  return place === END ? null : place.replaceAll(QUESTION, "");
+  const text = formatPosition(lesson, position);
+  return text === END ? null : text.replaceAll(QUESTION, "");
 }
 
 /**
@@ -56,6 +56,6 @@ export function positionOf(lesson: SceneLesson, text: string): Position | null {
   if (text === END) return { scene: lesson.scenes.length, part: 0 };
   const scene = lesson.scenes.findIndex((_, i) => i === Number.parseInt(text) - 1);
   const parts = lesson.scenes[scene]?.parts ?? [];
-  const part = parts.findIndex((_, i) => placeText(lesson, { scene, part: i }) === text);
+  const part = parts.findIndex((_, i) => formatPosition(lesson, { scene, part: i }) === text);
   return scene < 0 ? null : { scene, part: Math.max(0, part) };
 }

@@ -6,7 +6,7 @@ import {
   cutOrHeal,
   freshScript,
   partitionLine,
-  readMoment,
+  parseScriptTime,
 } from "./scripts.ts";
 
 const cutRun = (...cut: { from: string; to: string }[]): Run => {
@@ -47,9 +47,9 @@ describe("script lines for the page's controls", () => {
   });
 
   test("times are parsed with their unit", () => {
-    expect(readMoment("3s")).toBe(3_000_000);
-    expect(readMoment("2.5ms")).toBe(2_500);
-    expect(readMoment("3")).toBeNull();
-    expect(readMoment("soon")).toBeNull();
+    expect(parseScriptTime("3s")).toBe(3_000_000);
+    expect(parseScriptTime("2.5ms")).toBe(2_500);
+    expect(parseScriptTime("3")).toBeNull();
+    expect(parseScriptTime("soon")).toBeNull();
   });
 });

@@ -105,7 +105,7 @@ export function healAll({ network, nodes }: Run): string | null {
 }
 
 /** Returns the lines that clear every active fault, or null if there are none. */
-export function makeWell(run: Run): string | null {
+export function clearAllFaults(run: Run): string | null {
   const { network, nodes, time } = run;
   const lines = healAll(run)?.split("; ") ?? [];
   if (network.holdAll || network.held.length > 0) lines.push("release all");
@@ -158,7 +158,7 @@ export function clientRequests(
 const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1_000, s: 1_000_000, min: 60_000_000 };
 
 /** Parses a time such as `3s` or `250ms` into simulated µs. Returns null if the text is invalid. */
-export function readMoment(text: string): number | null {
+export function parseScriptTime(text: string): number | null {
   const match = /^(\d+(?:\.\d+)?)(us|ms|s|min)$/.exec(text.trim());
   return match ? Math.round(Number(match[1]) * UNITS[match[2]!]!) : null;
 }

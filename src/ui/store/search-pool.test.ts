@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { PoolListener } from "../../worker/messages/search-pool.ts";
-import type { Explored, SearchCall, SearchReply, Told } from "../../worker/messages/searching.ts";
+import type { Explored, SearchCall, SearchReply, DescribedCounterexample } from "../../worker/messages/searching.ts";
 import type { WorkerLike } from "./port.ts";
 import { createSearchPool } from "./search-pool.ts";
 
@@ -42,15 +42,15 @@ const progress = (runs: number): SearchReply => ({
   type: "progress",
   progress: { phase: "walks", explored: explored(runs), best: null },
 });
-const counterexample = (interventions: number) => ({ interventions }) as Told;
+const counterexample = (interventions: number) => ({ interventions }) as DescribedCounterexample;
 
-function pool(count: number, enough: (found: Told) => boolean = () => true) {
+function pool(count: number, enough: (found: DescribedCounterexample) => boolean = () => true) {
   const workers: FakeWorker[] = [];
   const events = {
-    onFound: vi.fn<PoolListener<Told>["onFound"]>(enough),
-    onCrashed: vi.fn<PoolListener<Told>["onCrashed"]>(),
-    onFinished: vi.fn<PoolListener<Told>["onFinished"]>(),
-    onRejected: vi.fn<PoolListener<Told>["onRejected"]>(),
+    onFound: vi.fn<PoolListener<DescribedCounterexample>["onFound"]>(enough),
+    onCrashed: vi.fn<PoolListener<DescribedCounterexample>["onCrashed"]>(),
+    onFinished: vi.fn<PoolListener<DescribedCounterexample>["onFinished"]>(),
+    onRejected: vi.fn<PoolListener<DescribedCounterexample>["onRejected"]>(),
   };
   const made = createSearchPool(() => {
     workers.push(new FakeWorker());

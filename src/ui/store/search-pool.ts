@@ -4,16 +4,16 @@ import {
   type PoolListener,
   type WorkerEvent,
 } from "../../worker/messages/search-pool.ts";
-import type { SearchCall, SearchReply, Told } from "../../worker/messages/searching.ts";
+import type { SearchCall, SearchReply, DescribedCounterexample } from "../../worker/messages/searching.ts";
 import type { WorkerLike } from "./port.ts";
 
 /** A search pool whose workers are Web Workers. */
-export type WebSearchPool = SearchPool<Extract<SearchCall, { type: "search" }>, Told>;
+export type WebSearchPool = SearchPool<Extract<SearchCall, { type: "search" }>, DescribedCounterexample>;
 
 /** Creates a pool that calls `createWorker` once per request. */
 export function createSearchPool(
   createWorker: () => WorkerLike,
-  listener: PoolListener<Told>,
+  listener: PoolListener<DescribedCounterexample>,
 ): WebSearchPool {
   return new SearchPool((emit) => {
     const worker = createWorker();
@@ -35,7 +35,7 @@ export function createSearchPool(
 }
 
 /** Translates a worker's reply for the pool. Returns null for replies that aren't part of a search. */
-function toEvent(reply: SearchReply): WorkerEvent<Told> | null {
+function toEvent(reply: SearchReply): WorkerEvent<DescribedCounterexample> | null {
   switch (reply.type) {
     case "progress":
       return { type: "progress", progress: reply.progress };

@@ -6,12 +6,12 @@ import type {
   Explored,
   SearchCall,
   SearchReply,
-  Told,
+  DescribedCounterexample,
 } from "../../worker/messages/searching.ts";
 import { firstPage, type Page } from "./page.ts";
 import type { WorkerLike } from "./port.ts";
 import { emptyRun, type Run } from "./run.ts";
-import { BadRunSearch, poolSize, type SearchDependencies } from "./searching.ts";
+import { CounterexampleSearch, poolSize, type SearchDependencies } from "./searching.ts";
 
 class FakeWorker implements WorkerLike {
   onmessage: WorkerLike["onmessage"] = null;
@@ -58,7 +58,7 @@ function found(interventions: number): SearchReply {
     at: 2_000_000,
     eli5: "Oops.",
     expert: "It broke.",
-  } as Told;
+  } as DescribedCounterexample;
   return { type: "found", found: counterexample, explored: EXPLORED };
 }
 
@@ -97,7 +97,7 @@ function fakeLab(cores: number) {
       record: () => Promise.resolve({ text: "scenario cap\nseed 4\nuntil 5s\n", packed: "" }),
       branchScript: () => Promise.resolve("scenario cap\nseed 4\nat 1s heal\n"),
     },
-    opening: {
+    loader: {
       open: (what) => {
         if (!("script" in what)) throw new Error(JSON.stringify(what));
         const from = what.from ? ` from ${what.from}` : "";
@@ -106,7 +106,7 @@ function fakeLab(cores: number) {
         return Promise.resolve(null);
       },
     },
-    transport: {
+    playbackControls: {
       get playing() {
         return playing;
       },
@@ -124,7 +124,7 @@ function fakeLab(cores: number) {
     notifications: { toast: (text) => calls.push(`toast ${text}`) },
   };
   let now = 0;
-  const search = new BadRunSearch(lab, () => now);
+  const search = new CounterexampleSearch(lab, () => now);
   const pass = (ms: number): void => {
     now += ms;
     vi.advanceTimersByTime(ms);
@@ -262,7 +262,7 @@ describe("the search on the page", () => {
     workers[0]!.send(found(2));
     await search.show();
     const { own } = search.state.getState();
-    search.searchOn();
+    search.findShorter();
     workers[1]!.send(found(1));
     expect(search.showing).toBe(false);
     await search.show();
@@ -309,7 +309,7 @@ describe("the search on the page", () => {
     prepare();
     await search.start();
     workers[0]!.send(found(5));
-    search.searchOn();
+    search.findShorter();
     const [first, second] = workers;
     expect(second!.requests[0]).not.toEqual(first!.requests[0]);
     second!.send(found(5));
@@ -326,7 +326,7 @@ describe("the search on the page", () => {
     workers[0]!.send({ type: "refused", why: "crashes: “-1” is not a valid limit" });
     expect(search.state.getState()).toMatchObject({
       phase: "ready",
-      refusal: "Crashes: “-1” is not a valid limit",
+      rejection: "Crashes: “-1” is not a valid limit",
       choices: { allowance: { crashes: -1 } },
     });
   });
@@ -337,12 +337,12 @@ describe("the search on the page", () => {
     search.choose({ method: "walks" });
     await search.start();
     workers[0]!.onerror?.({ message: "out of memory" } as ErrorEvent);
-    expect(search.state.getState().losses).toEqual([
+    expect(search.state.getState().workerErrors).toEqual([
       "A search worker stopped working (out of memory). The other one is still running.",
     ]);
     expect(search.state.getState().phase).toBe("searching");
     workers[1]!.onerror?.({ message: "out of memory" } as ErrorEvent);
-    expect(search.state.getState().losses[1]).toContain(
+    expect(search.state.getState().workerErrors[1]).toContain(
       "No workers are left, but the results so far are saved.",
     );
     expect(search.state.getState().phase).toBe("over");
@@ -357,7 +357,7 @@ describe("the search on the page", () => {
     expect(calls).toEqual([]);
     leave();
     leave();
-    search.searchOn();
+    search.findShorter();
     workers[1]!.send(found(2));
     expect(calls).toEqual(["toast Found a counterexample. It broke."]);
   });

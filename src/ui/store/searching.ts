@@ -6,11 +6,11 @@ import type {
   Progress,
   SearchCall,
   SearchReply,
-  Told,
+  DescribedCounterexample,
 } from "../../worker/messages/searching.ts";
 import type { RunLoader } from "./load-run.ts";
 import type { WorkerLike } from "./port.ts";
-import { asSentence, capitalized, errorText } from "./rejection.ts";
+import { formatRejection, capitalized, errorText } from "./rejection.ts";
 import type { Run } from "./run.ts";
 import { createSearchPool, type WebSearchPool } from "./search-pool.ts";
 import { freshScript } from "./scripts.ts";
@@ -32,24 +32,24 @@ export interface SearchChoices {
 }
 
 /** The state and results of a counterexample search. */
-export interface Searching {
+export interface SearchState {
   /** The search options, or null until the lesson's default fault budget has loaded. */
   readonly choices: SearchChoices | null;
   readonly phase: "ready" | "searching" | "stopping" | "over";
   /** How much has been explored, or null before the first search. It keeps its final value when the search ends. */
   readonly progress: Progress | null;
   /** The elapsed search time, in wall ms. */
-  readonly took: number;
+  readonly elapsed: number;
   readonly workers: number;
   /** One message for each worker that crashed. */
-  readonly losses: readonly string[];
-  readonly found: Told | null;
+  readonly workerErrors: readonly string[];
+  readonly found: DescribedCounterexample | null;
   /** The ID of the lesson that the counterexample belongs to. */
   readonly lesson: string | null;
   /** Whether the search is looking for a shorter counterexample than the current one. */
   readonly shortening: boolean;
   /** The reason why the search couldn't start, otherwise null. */
-  readonly refusal: string | null;
+  readonly rejection: string | null;
   readonly stopped: boolean;
   /** The user's own run, saved while a counterexample is on the canvas. */
   readonly own: { readonly script: string; readonly time: number } | null;
@@ -62,17 +62,17 @@ const MAX_WORKERS = 8;
 /** How often the panels' progress is updated, in wall ms. */
 const PROGRESS_INTERVAL = 250;
 
-const EMPTY: Searching = {
+const EMPTY: SearchState = {
   choices: null,
   phase: "ready",
   progress: null,
-  took: 0,
+  elapsed: 0,
   workers: 0,
-  losses: [],
+  workerErrors: [],
   found: null,
   lesson: null,
   shortening: false,
-  refusal: null,
+  rejection: null,
   stopped: false,
   own: null,
 };
@@ -83,8 +83,8 @@ export interface SearchDependencies {
   readonly live: StoreApi<Run>;
   readonly searchers: { readonly cores: number; make(): WorkerLike };
   readonly queries: Pick<Queries, "record" | "branchScript">;
-  readonly opening: Pick<RunLoader, "open">;
-  readonly transport: Pick<PlaybackControls, "playing" | "play" | "pause" | "seek" | "visit">;
+  readonly loader: Pick<RunLoader, "open">;
+  readonly playbackControls: Pick<PlaybackControls, "playing" | "play" | "pause" | "seek" | "visit">;
   readonly notifications: NotificationActions;
 }
 
@@ -94,8 +94,8 @@ export function poolSize(cores: number): number {
 }
 
 /** Searches for a run that violates an invariant, using a pool of workers, and shows the result on the canvas. */
-export class BadRunSearch {
-  readonly state: StoreApi<Searching> = createStore<Searching>(() => EMPTY);
+export class CounterexampleSearch {
+  readonly state: StoreApi<SearchState> = createStore<SearchState>(() => EMPTY);
   #pool: WebSearchPool | null = null;
   #clock: ReturnType<typeof setInterval> | undefined;
   #startedAt = 0;
@@ -136,7 +136,7 @@ export class BadRunSearch {
       end();
       if (this.#preparedLesson !== lesson) return;
       this.#preparedLesson = null;
-      this.state.setState({ refusal: `The search couldn’t start (${why}).` });
+      this.state.setState({ rejection: `The search couldn’t start (${why}).` });
     };
     worker.onmessage = ({ data }) => {
       const reply = data as SearchReply;
@@ -161,7 +161,7 @@ export class BadRunSearch {
 
   choose(choices: Partial<SearchChoices>): void {
     const now = this.state.getState().choices;
-    if (now) this.state.setState({ choices: { ...now, ...choices }, refusal: null });
+    if (now) this.state.setState({ choices: { ...now, ...choices }, rejection: null });
   }
 
   /**
@@ -185,18 +185,18 @@ export class BadRunSearch {
     const { time } = this.lab.live.getState();
     try {
       const now = choices.from === "now";
-      if (now) this.lab.transport.pause();
+      if (now) this.lab.playbackControls.pause();
       const script = now
         ? (await this.lab.queries.record()).text
         : freshScript(manifest.scenario, choices.seed, manifest, settings);
       this.#run(script, now ? time : 0, choices.seed);
     } catch (error) {
-      this.state.setState({ refusal: errorText(error), phase: "ready" });
+      this.state.setState({ rejection: errorText(error), phase: "ready" });
     }
   }
 
   /** Searches with different seeds for a counterexample that has fewer interventions than the current one. */
-  searchOn(): void {
+  findShorter(): void {
     const { found, choices } = this.state.getState();
     if (!found || !choices || !this.#lastRequest) return;
     this.state.setState({ shortening: true, stopped: false });
@@ -220,20 +220,20 @@ export class BadRunSearch {
     if (!this.showing) {
       // Save the current run as the user's own, unless it is a counterexample from an earlier search.
       const kept = this.#showsAnyResult ? own : await this.#ownRun();
-      const refusal = await this.lab.opening.open({ script: found.script, from: "start" });
-      if (refusal) return this.lab.notifications.toast(asSentence(refusal), "wrong");
+      const rejection = await this.lab.loader.open({ script: found.script, from: "start" });
+      if (rejection) return this.lab.notifications.toast(formatRejection(rejection), "wrong");
       const { opened } = this.lab.page.getState();
       this.#shown = { opened, script: found.script, branchKey: this.#branchKey };
       this.state.setState({ own: kept });
     }
     if (to) {
-      this.lab.transport.pause();
+      this.lab.playbackControls.pause();
       // An event can't be visited until it has been simulated.
-      if (this.lab.live.getState().end < to.at) await this.lab.transport.seek(to.at);
-      return this.lab.transport.visit(to.event);
+      if (this.lab.live.getState().end < to.at) await this.lab.playbackControls.seek(to.at);
+      return this.lab.playbackControls.visit(to.event);
     }
-    await this.lab.transport.seek(0);
-    this.lab.transport.play();
+    await this.lab.playbackControls.seek(0);
+    this.lab.playbackControls.play();
     this.#stopAt(found.at);
   }
 
@@ -262,10 +262,10 @@ export class BadRunSearch {
     const { own } = this.state.getState();
     if (!own) return;
     this.#shown = null;
-    const refusal = await this.lab.opening.open({ script: own.script });
-    if (refusal) return this.lab.notifications.toast(asSentence(refusal), "wrong");
-    this.lab.transport.pause();
-    await this.lab.transport.seek(own.time);
+    const rejection = await this.lab.loader.open({ script: own.script });
+    if (rejection) return this.lab.notifications.toast(formatRejection(rejection), "wrong");
+    this.lab.playbackControls.pause();
+    await this.lab.playbackControls.seek(own.time);
     this.state.setState({ own: null });
   }
 
@@ -279,7 +279,7 @@ export class BadRunSearch {
   } | null = null;
   #unsubscribe: (() => void) | null = null;
 
-  async #ownRun(): Promise<Searching["own"]> {
+  async #ownRun(): Promise<SearchState["own"]> {
     const { time, branches } = this.lab.live.getState();
     const branch = branches.find((branch) => branch.current)?.id;
     return branch === undefined
@@ -291,14 +291,14 @@ export class BadRunSearch {
   #stopAt(time: number): void {
     this.#unsubscribe?.();
     this.#unsubscribe = this.lab.live.subscribe((run) => {
-      if (this.showing && this.lab.transport.playing && run.time < time) return;
+      if (this.showing && this.lab.playbackControls.playing && run.time < time) return;
       this.#unsubscribe?.();
       this.#unsubscribe = null;
       // The run has already halted if it has a break reason.
-      if (run.breakReason || !this.showing || run.time < time || !this.lab.transport.playing)
+      if (run.breakReason || !this.showing || run.time < time || !this.lab.playbackControls.playing)
         return;
-      this.lab.transport.pause();
-      void this.lab.transport.seek(time);
+      this.lab.playbackControls.pause();
+      void this.lab.playbackControls.seek(time);
     });
   }
 
@@ -324,7 +324,7 @@ export class BadRunSearch {
       onFinished: () => this.#onFinished(),
       onRejected: (why) => {
         clearInterval(this.#clock);
-        this.state.setState({ phase: "ready", refusal: capitalized(why), progress: null });
+        this.state.setState({ phase: "ready", rejection: capitalized(why), progress: null });
       },
     });
     this.#pool = pool;
@@ -335,7 +335,7 @@ export class BadRunSearch {
       poolSize(searchers.cores),
     );
     const workers = requests.length;
-    this.state.setState({ phase: "searching", workers, losses: [], took: 0, progress: null });
+    this.state.setState({ phase: "searching", workers, workerErrors: [], elapsed: 0, progress: null });
     pool.start(requests);
     clearInterval(this.#clock);
     this.#clock = setInterval(() => {
@@ -347,11 +347,11 @@ export class BadRunSearch {
   }
 
   #updateProgress(): void {
-    const took = this.now() - this.#startedAt;
-    this.state.setState({ progress: this.#pool?.progress ?? null, took });
+    const elapsed = this.now() - this.#startedAt;
+    this.state.setState({ progress: this.#pool?.progress ?? null, elapsed });
   }
 
-  #onFound(found: Told): boolean {
+  #onFound(found: DescribedCounterexample): boolean {
     const { found: best, shortening } = this.state.getState();
     if (shortening && best && found.interventions >= best.interventions) return false;
     this.state.setState({ found });
@@ -368,12 +368,12 @@ export class BadRunSearch {
       left === 0
         ? "No workers are left, but the results so far are saved."
         : plural(left, "The other one is still running.", "The other {n} are still running.");
-    const { losses } = this.state.getState();
+    const { workerErrors } = this.state.getState();
     const lost =
-      losses.length === 0
+      workerErrors.length === 0
         ? `A search worker stopped working (${why}).`
         : `Another search worker stopped working (${why}).`;
-    this.state.setState({ losses: [...losses, `${lost} ${rest}`] });
+    this.state.setState({ workerErrors: [...workerErrors, `${lost} ${rest}`] });
   }
 
   #onFinished(): void {
@@ -399,11 +399,11 @@ function splitRequest(
 }
 
 /** Each lab has one search, which keeps running when its panel is closed. */
-const searches = new WeakMap<SearchDependencies, BadRunSearch>();
+const searches = new WeakMap<SearchDependencies, CounterexampleSearch>();
 
 /** Returns the lab's search, creating it on first use. */
-export function searchOf(lab: SearchDependencies): BadRunSearch {
+export function getSearch(lab: SearchDependencies): CounterexampleSearch {
   let search = searches.get(lab);
-  if (!search) searches.set(lab, (search = new BadRunSearch(lab)));
+  if (!search) searches.set(lab, (search = new CounterexampleSearch(lab)));
   return search;
 }

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { lessonOf } from "../../lessons/catalog/lessons.ts";
+import { findLesson } from "../../lessons/catalog/lessons.ts";
 import type { Frame, AttemptStatus } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Reply, Request } from "../../worker/messages/index.ts";
@@ -48,7 +48,7 @@ export class Simulation {
   readonly live: StoreApi<Run> = createStore<Run>(() => emptyRun());
   readonly playback = new Playback();
   /** Callbacks to notify when the status of the exercise or challenge attempt changes. */
-  readonly followers = new Set<(standing: AttemptStatus) => void>();
+  readonly followers = new Set<(status: AttemptStatus) => void>();
   #port: Port;
   #shownAt = 0;
   /** The script lines that start the open run, or null if no live worker has a run open. */
@@ -142,7 +142,7 @@ export class Simulation {
 
   #checkBreakReason(frame: Frame): void {
     // Don't halt in a lesson's scene. Its violations are expected, and its text explains them.
-    const inScene = this.page.getState().place.type === "scenes";
+    const inScene = this.page.getState().route.type === "scenes";
     this.playback.send({ type: frame.breakReason && !inScene ? "ALARM" : "CALM" });
   }
 
@@ -162,7 +162,7 @@ function afterOpening(
     page.manifest?.scenario !== manifest.scenario || page.manifest.recording !== manifest.recording;
   const nodes = (of: Manifest | null): string | undefined => of?.nodes.map(({ id }) => id).join();
   // A scene may use another lesson's scenario, but the learner stays in the current lesson.
-  const lesson = page.place.type === "scenes" ? page.place.lesson : manifest.scenario;
+  const lesson = page.route.type === "scenes" ? page.route.lesson : manifest.scenario;
   const sameNodes = !otherLesson && nodes(page.manifest) === nodes(manifest);
   return {
     manifest,
@@ -170,7 +170,7 @@ function afterOpening(
     notice,
     opened: page.opened + 1,
     lesson,
-    card: lessonOf(lesson),
+    lessonMeta: findLesson(lesson),
     why: null,
     captions: {},
     replacedRuns: [],
@@ -187,6 +187,6 @@ function afterOpening(
       : {}),
     ...(manifest.recording && { panel: null, drawer: "spacetime", attempt: null }),
     // For a trace imported from another program, open the space-time diagram right away.
-    ...(manifest.recording && !lessonOf(lesson) && { drawerOpen: true, moreTools: true }),
+    ...(manifest.recording && !findLesson(lesson) && { drawerOpen: true, moreTools: true }),
   };
 }

@@ -78,10 +78,10 @@ function firstWhere(rows: readonly TraceRow[], test: (row: TraceRow) => boolean)
 export function requestsIn(
   run: RunSnapshot,
   period: Period,
-  { stuckAfter = Infinity, validRefusals = [] }: LabGuide,
+  { stuckAfter = Infinity, validRejections = [] }: LabGuide,
 ): RequestActivity {
   const returns = rowsIn(run, "notable", { from: period.from, to: run.time }).filter(
-    ({ type, reason = "" }) => type === "return" && !validRefusals.includes(reason),
+    ({ type, reason = "" }) => type === "return" && !validRejections.includes(reason),
   );
   const finished = returns.filter(({ time }) => time <= period.to);
   const open = [

@@ -19,7 +19,7 @@ export type CheckerRequest =
       readonly model?: string;
     }
   /** Parses a history and detects its format and model. The reply is `read` or `refused`. */
-  | { readonly type: "read"; readonly text: string; readonly reading: ParseOptions }
+  | { readonly type: "read"; readonly text: string; readonly parseOptions: ParseOptions }
   /**
    * Checks a history. The replies are any number of `progress`, then `verdict`, then `lattice` with the results of the
    * other applicable checks, or else `refused`. A null `consistency` selects the model's default check.
@@ -27,13 +27,13 @@ export type CheckerRequest =
   | {
       readonly type: "check";
       readonly text: string;
-      readonly reading: ParseOptions;
+      readonly parseOptions: ParseOptions;
       readonly consistency: Consistency | null;
     };
 
 export type CheckerReply =
   | ({ readonly type: "status" } & HistoryStatus)
-  | ({ readonly type: "read" } & Understood)
+  | ({ readonly type: "read" } & ParsedHistoryInfo)
   | { readonly type: "progress"; readonly placed: number; readonly of: number }
   | ({ readonly type: "verdict" } & Result)
   | {
@@ -79,7 +79,7 @@ export interface LatticeResult extends LatticeNode {
 }
 
 /** What the parser detected about a history. */
-export interface Understood {
+export interface ParsedHistoryInfo {
   readonly format: string;
   readonly operations: number;
   readonly processes: number;

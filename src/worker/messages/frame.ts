@@ -18,7 +18,7 @@ export type {
   Outline,
   Spacetime,
   Table,
-  TimeLines,
+  Timelines,
   Tree,
   TreeBlock,
   Ring,

@@ -133,7 +133,7 @@ describe("happened-before", () => {
 
   test("finds rows by ID, even if the oldest rows are gone", () => {
     const order = orderOf([7, 9, 10].map((id) => ({ ...NOTE, id })));
-    expect([6, 7, 8, 9, 10, 11].map((id) => order.placeOf(id))).toEqual([-1, 0, -1, 1, 2, -1]);
+    expect([6, 7, 8, 9, 10, 11].map((id) => order.indexOf(id))).toEqual([-1, 0, -1, 1, 2, -1]);
   });
 });
 

@@ -91,7 +91,7 @@ export class HappenedBefore {
   }
 
   /** Returns the index of the row with this ID, or -1 if there is none. */
-  placeOf(id: number): number {
+  indexOf(id: number): number {
     let low = 0;
     let high = this.#rows.length;
     while (low < high) {
@@ -164,7 +164,7 @@ export class HappenedBefore {
   /** Interventions and verdicts don't belong to a node, so only the `cause` field links them to other events. */
   #outsideOf(row: CausalRow): number {
     if (row.cause <= 0) return NONE;
-    const cause = this.placeOf(row.cause);
+    const cause = this.indexOf(row.cause);
     if (cause === NONE) return NONE;
     return row.node === null || this.#rows[cause]!.node === null ? cause : NONE;
   }

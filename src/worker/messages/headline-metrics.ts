@@ -27,7 +27,7 @@ function successRate(run: RunSnapshot, guide: LabGuide): MetricCard {
     const { succeeded, failed, stuck } = requestsIn(run, period, guide);
     return percentage(succeeded.length, failed.length + stuck.length);
   });
-  const label = guide.validRefusals ? "valid requests succeeded" : "requests succeeded";
+  const label = guide.validRejections ? "valid requests succeeded" : "requests succeeded";
   return { label, unit: "%", tone: rateTone(measured.value), ...measured };
 }
 

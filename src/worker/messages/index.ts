@@ -1,12 +1,12 @@
 import type { ClientOperation } from "../../checker/formats/client-operations.ts";
 import type { Plot } from "./plots.ts";
-import type { Follow } from "../../sdk/teaching/attempt.ts";
+import type { AttemptTarget } from "../../sdk/teaching/attempt.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { Frame, NodeFrame } from "./frame.ts";
 import type { Manifest } from "./manifest.ts";
 
 export type { ClientOperation } from "../../checker/formats/client-operations.ts";
-export type { Follow } from "../../sdk/teaching/attempt.ts";
+export type { AttemptTarget } from "../../sdk/teaching/attempt.ts";
 
 /** A request from the page to the worker. Each gets exactly one {@link Reply} with the same request number. */
 export type Request =
@@ -53,7 +53,7 @@ export type Request =
   /** Exports the trace up to the playhead. The reply is `export`. */
   | { readonly type: "export"; readonly as: TraceFormat }
   /** Starts tracking an attempt, whose status frames then include. Null stops tracking. The reply is `frame`. */
-  | { readonly type: "follow"; readonly what: Follow | null }
+  | { readonly type: "follow"; readonly what: AttemptTarget | null }
   /** Requests the script up to the playhead. `ahead` includes future interventions. The reply is `recording`. */
   | { readonly type: "record"; readonly ahead?: boolean }
   /** Requests the client operations up to the playhead. The reply is `history`. */
@@ -70,7 +70,7 @@ export type TraceFormat = "trace" | "shiviz";
 /** Overrides for a script's lesson, seed, or settings. An overridden setting applies to the whole run. */
 export interface ScriptChanges {
   /** Opens a recording's simulated counterpart instead of the recording. */
-  readonly twin?: true;
+  readonly counterpart?: true;
   readonly scenario?: string;
   readonly seed?: number;
   /** Parameter values by ID. */

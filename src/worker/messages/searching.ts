@@ -33,7 +33,7 @@ export type SearchReply =
   | { readonly type: "usual"; readonly allowance: FaultBudget }
   | { readonly type: "explained"; readonly why: Explanation }
   | { readonly type: "progress"; readonly progress: Progress }
-  | { readonly type: "found"; readonly found: Told; readonly explored: Explored }
+  | { readonly type: "found"; readonly found: DescribedCounterexample; readonly explored: Explored }
   | { readonly type: "nothing"; readonly explored: Explored }
   /** The request was rejected, and `why` gives the reason. */
   | { readonly type: "refused"; readonly why: string };
@@ -47,7 +47,7 @@ export interface Progress {
 }
 
 /** A counterexample with its step-by-step description and its explanation. */
-export interface Told extends Found {
+export interface DescribedCounterexample extends Found {
   readonly story: Story;
   readonly why: Explanation;
 }
@@ -55,12 +55,12 @@ export interface Told extends Found {
 /** Why an invariant was violated. */
 export interface Explanation {
   /** The causes, simplest first. Removing any one prevents the violation. Empty if no single change does. */
-  readonly causes: readonly TellableCause[];
+  readonly causes: readonly DescribedCause[];
   /** The two events that together show the violation, in time order. */
   readonly facts: readonly StoryStep[];
 }
 
-export interface TellableCause {
+export interface DescribedCause {
   readonly type: "rule" | "parameter" | "intervention";
   /** The rule's ID, if the cause is a rule. */
   readonly rule?: string;

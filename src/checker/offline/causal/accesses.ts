@@ -7,7 +7,7 @@
  * taken effect at any time after its call.
  */
 import type { History, HistoryOperation } from "../../operation.ts";
-import { textOf } from "../../value.ts";
+import { canonicalString } from "../../value.ts";
 
 /** The source of a read that returned the register's initial value. */
 export const INITIAL = -1;
@@ -139,12 +139,12 @@ function writes(op: HistoryOperation): boolean {
 /** Returns a predicate that is true if a read returned its register's initial value. */
 export function readsInitial({ initially = [] }: History): (read: HistoryOperation) => boolean {
   const values = new Map(initially.filter(writes).map((op) => [op.key, valueOf(op)]));
-  return (read) => valueOf(read) === (values.get(read.key) ?? textOf(FUNCTIONS[read.f]!.nothing));
+  return (read) => valueOf(read) === (values.get(read.key) ?? canonicalString(FUNCTIONS[read.f]!.nothing));
 }
 
 /** Returns the value written or read, as a canonical string. */
 export function valueOf(op: HistoryOperation): string {
-  return textOf((writes(op) ? op.input : op.output) ?? FUNCTIONS[op.f]!.nothing);
+  return canonicalString((writes(op) ? op.input : op.output) ?? FUNCTIONS[op.f]!.nothing);
 }
 
 /** Combines an operation's value and key into one map key. */

@@ -3,7 +3,7 @@ import { formatValue } from "../../../sim/operation.ts";
 import { formatSeconds } from "../../../sim/time.ts";
 import type { History, HistoryOperation } from "../../operation.ts";
 import { nameOf } from "../../describe.ts";
-import { textOf } from "../../value.ts";
+import { canonicalString } from "../../value.ts";
 import type { Consistency } from "../../verdict.ts";
 import type { Evidence } from "./witness.ts";
 import type { Pattern } from "./pattern.ts";
@@ -56,13 +56,13 @@ function describePattern(
 ): { eli5: string; expert: string } {
   switch (pattern.name) {
     case "ThinAirRead": {
-      const [value, key] = [read!.output, textOf(read!.key)];
+      const [value, key] = [read!.output, canonicalString(read!.key)];
       const failed = history.operations.find(
         (op) =>
           op.outcome === "fail" &&
           op.output === undefined &&
-          textOf(op.key) === key &&
-          textOf(op.input) === textOf(value),
+          canonicalString(op.key) === key &&
+          canonicalString(op.input) === canonicalString(value),
       );
       return failed
         ? {

@@ -1,4 +1,4 @@
-import { MEMORY, type Budget } from "../../verdict.ts";
+import { DEFAULT_MEMORY_LIMIT, type Budget } from "../../verdict.ts";
 
 /** Thrown to abort a check from any depth. `explain` catches it and answers "unknown". */
 export class LimitReached extends Error {}
@@ -30,7 +30,7 @@ export class Limits {
 
   /** Throws unless `bytes` fit within the memory limit on top of the retained bytes. */
   requireMemory(bytes: number): void {
-    if (this.retained + bytes > (this.budget.memory ?? MEMORY)) this.end("memory");
+    if (this.retained + bytes > (this.budget.memory ?? DEFAULT_MEMORY_LIMIT)) this.end("memory");
   }
 
   private end(limit: "work" | "memory"): never {

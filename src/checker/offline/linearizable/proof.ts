@@ -8,7 +8,7 @@ import { deadEndsOf, triedOrders } from "../order/dead-ends.ts";
 import type { BudgetTracker } from "../order/budget.ts";
 import { StateSpace } from "../order/space.ts";
 import { describeViolation, describePossible } from "../../describe.ts";
-import { equal, textOf } from "../../value.ts";
+import { equal, canonicalString } from "../../value.ts";
 import type { Verdict } from "../../verdict.ts";
 import { orderInRealTime, precedes } from "./intervals.ts";
 import { asDefinite, asTentative, windowFrom, type Window } from "./window.ts";
@@ -92,7 +92,7 @@ function possibleValues(
   const values = new Map(
     written
       .filter((value) => value !== undefined && !equal(value, seenBy(last)))
-      .map((value) => [textOf(value), value]),
+      .map((value) => [canonicalString(value), value]),
   );
   if (values.size > MAX_LISTED) return [];
   const possible = [...values.keys()]

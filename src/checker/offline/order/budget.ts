@@ -1,4 +1,4 @@
-import { MEMORY, type Budget } from "../../verdict.ts";
+import { DEFAULT_MEMORY_LIMIT, type Budget } from "../../verdict.ts";
 
 /** The number of states between calls to the budget's `stop` callback. */
 const INTERVAL = 1024;
@@ -16,7 +16,7 @@ export class BudgetTracker {
 
   /** The memory limit for one search, in bytes. */
   get memory(): number {
-    return this.budget.memory ?? MEMORY;
+    return this.budget.memory ?? DEFAULT_MEMORY_LIMIT;
   }
 
   /**

@@ -1,7 +1,7 @@
 import type { AnyModel } from "../../models/model.ts";
 import { initialState } from "../../models/starting.ts";
 import type { HistoryOperation } from "../../operation.ts";
-import { textOf } from "../../value.ts";
+import { canonicalString } from "../../value.ts";
 
 /**
  * The estimated bytes needed to cache a step, a state, and each character of a fingerprint (including the state's own
@@ -44,8 +44,8 @@ export class StateSpace {
     if (known !== undefined) return known;
     const { f, key, input, output, outcome } = op;
     const { partition, byProcess } = this.model;
-    const effect = `${f} ${partition === "whole" ? textOf(key) : ""} ${textOf(input)} ${byProcess ? textOf(op.process) : ""}`;
-    const text = `${effect} ${outcome} ${textOf(output)}`;
+    const effect = `${f} ${partition === "whole" ? canonicalString(key) : ""} ${canonicalString(input)} ${byProcess ? canonicalString(op.process) : ""}`;
+    const text = `${effect} ${outcome} ${canonicalString(output)}`;
     let number = this.classes.get(text);
     if (number === undefined) {
       number = this.samples.length;

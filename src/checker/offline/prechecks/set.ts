@@ -6,7 +6,7 @@
 import { elementsOf } from "../../models/set.ts";
 import type { HistoryOperation } from "../../operation.ts";
 import { nameOf, describeHistoryOperation } from "../../describe.ts";
-import { textOf } from "../../value.ts";
+import { canonicalString } from "../../value.ts";
 import { byReturn, completed, type Anomaly, type Precheck } from "./anomaly.ts";
 import { fromNowhere } from "./thin-air.ts";
 
@@ -26,7 +26,7 @@ export const unexpectedElement: Precheck = (operations, initial) => {
       };
     const unexpected = elements.find((element) => !adds.has(element) && !atFirst.has(element));
     if (unexpected === undefined) continue;
-    const failed = operations.find((op) => op.f === "add" && textOf(op.input) === unexpected);
+    const failed = operations.find((op) => op.f === "add" && canonicalString(op.input) === unexpected);
     return fromNowhere(
       offender,
       failed ? `although the add of ${unexpected} failed` : `but nobody added ${unexpected}`,
@@ -39,11 +39,11 @@ export const unexpectedElement: Precheck = (operations, initial) => {
 /** Finds a read that is missing an element whose add was acknowledged earlier and that is never removed. */
 export const missingElement: Precheck = (operations) => {
   const removed = new Set(
-    operations.filter((op) => op.f === "remove").map((op) => textOf(op.input)),
+    operations.filter((op) => op.f === "remove").map((op) => canonicalString(op.input)),
   );
   const lasting = new Map<string, HistoryOperation>();
   for (const add of completed(operations, "add").sort(byReturn)) {
-    const element = textOf(add.input);
+    const element = canonicalString(add.input);
     if (!removed.has(element) && !lasting.has(element)) lasting.set(element, add);
   }
   for (const offender of completed(operations, "read")) {
@@ -89,9 +89,9 @@ function addsOf(operations: readonly HistoryOperation[]): Map<string, HistoryOpe
   const adds = new Map<string, HistoryOperation[]>();
   for (const op of operations) {
     if (op.f !== "add" || op.outcome === "fail") continue;
-    const known = adds.get(textOf(op.input));
+    const known = adds.get(canonicalString(op.input));
     if (known) known.push(op);
-    else adds.set(textOf(op.input), [op]);
+    else adds.set(canonicalString(op.input), [op]);
   }
   return adds;
 }
@@ -121,7 +121,7 @@ function arrange(operations: readonly HistoryOperation[]): number[] | Anomaly {
       misordered(
         floor!.read,
         [late, floor!.op],
-        `without ${textOf(late.input)}, which was added before ${floor!.op.f === "add" ? textOf(floor!.op.input) : "it began"}`,
+        `without ${canonicalString(late.input)}, which was added before ${floor!.op.f === "add" ? canonicalString(floor!.op.input) : "it began"}`,
       )
     );
   };
@@ -140,7 +140,7 @@ function arrange(operations: readonly HistoryOperation[]): number[] | Anomaly {
     for (const element of fresh) raise(adds.get(element)![0]!, read);
     if (!place(read)) {
       const { op } = floor!;
-      if (op.f === "add") return misordered(read, [op], `before anybody added ${textOf(op.input)}`);
+      if (op.f === "add") return misordered(read, [op], `before anybody added ${canonicalString(op.input)}`);
       const later = new Set(elementsOf(op.output));
       const lost = [...elements].find((element) => !later.has(element))!;
       return misordered(

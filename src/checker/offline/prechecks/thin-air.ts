@@ -3,7 +3,7 @@ import { seenBy, writtenBy } from "../../models/cas-register.ts";
 import { plain } from "../../models/key-value.ts";
 import type { HistoryOperation } from "../../operation.ts";
 import { describeHistoryOperation, formatValue } from "../../describe.ts";
-import { equal, textOf } from "../../value.ts";
+import { equal, canonicalString } from "../../value.ts";
 import { completed, type Anomaly, type Precheck } from "./anomaly.ts";
 
 /**
@@ -26,10 +26,10 @@ export function fromNowhere(
 }
 
 export const valueFromNowhere: Precheck = (operations, initial) => {
-  const written = new Set([textOf(initial)]);
-  for (const op of operations) if (op.outcome !== "fail") written.add(textOf(writtenBy(op)));
+  const written = new Set([canonicalString(initial)]);
+  for (const op of operations) if (op.outcome !== "fail") written.add(canonicalString(writtenBy(op)));
   const offender = operations.find(
-    (op) => seenBy(op) !== undefined && !written.has(textOf(seenBy(op))),
+    (op) => seenBy(op) !== undefined && !written.has(canonicalString(seenBy(op))),
   );
   if (!offender) return null;
   const seen = seenBy(offender);
@@ -38,13 +38,13 @@ export const valueFromNowhere: Precheck = (operations, initial) => {
   );
   if (failed)
     return fromNowhere(offender, `although the write of ${formatValue(seen)} failed`, failed);
-  const lookalike = typeof seen === "string" ? seen : textOf(textOf(seen));
+  const lookalike = typeof seen === "string" ? seen : canonicalString(canonicalString(seen));
   if (written.has(lookalike))
     return fromNowhere(
       offender,
-      `which nobody wrote: ${textOf(seen)} and ${lookalike} differ in type`,
+      `which nobody wrote: ${canonicalString(seen)} and ${lookalike} differ in type`,
     );
-  if (Array.isArray(seen) && seen.length > 1 && seen.every((item) => written.has(textOf(item))))
+  if (Array.isArray(seen) && seen.length > 1 && seen.every((item) => written.has(canonicalString(item))))
     return fromNowhere(offender, "several values at once, but a register holds only one");
   return fromNowhere(
     offender,

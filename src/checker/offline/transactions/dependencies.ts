@@ -8,7 +8,7 @@
  *   read.
  */
 import { formatValue } from "../../describe.ts";
-import { textOf } from "../../value.ts";
+import { canonicalString } from "../../value.ts";
 import type { AnomalyProof } from "./result.ts";
 import { nameOf } from "./phenomena.ts";
 import { isInitial, listOf, type Transaction, type Transactions } from "./transaction.ts";
@@ -114,9 +114,9 @@ function ofList(
     longest = listOf(value);
     by = transaction;
   }
-  const texts = longest.map(textOf);
+  const texts = longest.map(canonicalString);
   for (const [transaction, , value] of readers) {
-    if (listOf(value).every((element, i) => textOf(element) === texts[i])) continue;
+    if (listOf(value).every((element, i) => canonicalString(element) === texts[i])) continue;
     results.push({
       anomaly: "incompatible orders",
       level: "read-committed",
@@ -135,7 +135,7 @@ function ofList(
   const shown = new Set(texts);
   const hasAppended = (index: number) => transactions.list[index]!.writes.get(key)!;
   const unseen = by
-    ? writers.filter((index) => !hasAppended(index).some((element) => shown.has(textOf(element))))
+    ? writers.filter((index) => !hasAppended(index).some((element) => shown.has(canonicalString(element))))
     : [];
   /** `next[i + 1]` is the index of the first element after `i` that has a known writer, or -1 if there is none. */
   const next: number[] = [];

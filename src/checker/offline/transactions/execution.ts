@@ -7,7 +7,7 @@
  * 2005).
  */
 import type { MicroOperation } from "../../operation.ts";
-import { textOf } from "../../value.ts";
+import { canonicalString } from "../../value.ts";
 import { listOf, type Transactions } from "./transaction.ts";
 
 interface Held {
@@ -68,9 +68,9 @@ export class Execution {
       const held = this.#of(key);
       held.since.push(this.order.length);
       if (this.#lists.has(key)) {
-        held.elements.push(...values.map(textOf));
+        held.elements.push(...values.map(canonicalString));
         held.versions.push(held.elements.length);
-      } else held.versions.push(textOf(values[0] ?? null));
+      } else held.versions.push(canonicalString(values[0] ?? null));
     }
   }
 
@@ -98,10 +98,10 @@ export class Execution {
   /** Returns the ranges of snapshots in which the key held `value`, going back as far as `earliest`. */
   #spansOf(key: string, value: unknown, earliest: number): readonly (readonly [number, number])[] {
     const { since, versions, elements } = this.#of(key);
-    let wanted: string | number = textOf(value ?? null);
+    let wanted: string | number = canonicalString(value ?? null);
     if (this.#lists.has(key)) {
       const list = listOf(value);
-      if (list.some((element, i) => textOf(element) !== elements[i])) return [];
+      if (list.some((element, i) => canonicalString(element) !== elements[i])) return [];
       wanted = list.length;
     }
     const spans: [number, number][] = [];
@@ -114,7 +114,7 @@ export class Execution {
     let held = this.#held.get(key);
     if (!held) {
       const list = this.#lists.has(key);
-      held = { since: [0], versions: [list ? 0 : textOf(this.#initialOf(key))], elements: [] };
+      held = { since: [0], versions: [list ? 0 : canonicalString(this.#initialOf(key))], elements: [] };
       this.#held.set(key, held);
     }
     return held;

@@ -1,4 +1,4 @@
-import { MEMORY, type Budget } from "../../verdict.ts";
+import { DEFAULT_MEMORY_LIMIT, type Budget } from "../../verdict.ts";
 import type { Dependency } from "./dependencies.ts";
 import { Execution } from "./execution.ts";
 import type { Transactions } from "./transaction.ts";
@@ -42,7 +42,7 @@ export function searchOrder(
   const seen = new Set<string>();
   let missing = list.filter(({ optional }) => !optional).length;
   let explored = 0;
-  let room = budget.memory ?? MEMORY;
+  let room = budget.memory ?? DEFAULT_MEMORY_LIMIT;
   let spent = false;
   // This is an iterative depth-first search. `tries` holds the next transaction index to try at each depth.
   const tries = [0];

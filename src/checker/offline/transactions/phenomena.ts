@@ -1,6 +1,6 @@
 /** Finds the anomalies that are visible in individual reads, without considering any order. */
 import { nameOf as processNamed, formatValue } from "../../describe.ts";
-import { equal, textOf } from "../../value.ts";
+import { equal, canonicalString } from "../../value.ts";
 import type { AnomalyProof, Level } from "./result.ts";
 import { isInitial, listOf, type Transaction, type Transactions } from "./transaction.ts";
 
@@ -40,7 +40,7 @@ function wrongValues(transactions: Transactions, transaction: Transaction): Anom
     values.forEach((other, i) => {
       const writers = transactions.writersOf(key, other);
       const what = () => `${formatValue(other)} from ${key}`;
-      if (seen.has(textOf(other)) && writers.length < 2)
+      if (seen.has(canonicalString(other)) && writers.length < 2)
         add(
           "duplicate elements",
           "read-uncommitted",
@@ -48,7 +48,7 @@ function wrongValues(transactions: Transactions, transaction: Transaction): Anom
           `${name} found ${formatValue(other)} in ${key} twice, although it was put there once`,
           `${name} read ${key} = ${formatValue(value)}, with ${formatValue(other)} twice, which was appended once`,
         );
-      seen.add(textOf(other));
+      seen.add(canonicalString(other));
       if (writers.length === 0) {
         add(
           "value from nowhere",
@@ -140,7 +140,7 @@ function lostUpdates(transactions: Transactions): AnomalyProof[] {
       const source = isList || atFirst ? [] : transactions.writersOf(key, value);
       // If a value was written twice, two reads of it may have read different versions.
       if (source.length > 1 || (atFirst && transactions.writersOf(key, value).length > 0)) continue;
-      const version = `${key} ${textOf(isList ? listOf(value) : (value ?? null))}`;
+      const version = `${key} ${canonicalString(isList ? listOf(value) : (value ?? null))}`;
       const other = first.get(version);
       if (!other) first.set(version, transaction);
       else if (other !== transaction)

@@ -5,7 +5,7 @@ import {
   type History,
   type HistoryOperation,
 } from "../../operation.ts";
-import { equal, textOf } from "../../value.ts";
+import { equal, canonicalString } from "../../value.ts";
 
 /** A transaction that took effect, or may have. */
 export interface Transaction {
@@ -143,9 +143,9 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
       const final = !actions.some(([g, other], j) => j > i && g !== "r" && other === key);
       const ofKey = writers.get(key) ?? new Map<string, Writer[]>();
       writers.set(key, ofKey);
-      const known = ofKey.get(textOf(value));
+      const known = ofKey.get(canonicalString(value));
       if (known) known.push({ index, id, final });
-      else ofKey.set(textOf(value), [{ index, id, final }]);
+      else ofKey.set(canonicalString(value), [{ index, id, final }]);
     });
   };
   const wrote = (actions: readonly MicroOperation[], which: (slot: string) => boolean) =>
@@ -180,7 +180,7 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
     list,
     lists,
     initialOf,
-    writersOf: (key, value) => writers.get(key)?.get(textOf(value)) ?? [],
+    writersOf: (key, value) => writers.get(key)?.get(canonicalString(value)) ?? [],
   };
 }
 
@@ -218,5 +218,5 @@ function isNothing(value: unknown): boolean {
 }
 
 function slotOf(key: string, value: unknown): string {
-  return `${textOf(value)} ${key}`;
+  return `${canonicalString(value)} ${key}`;
 }

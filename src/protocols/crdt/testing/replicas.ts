@@ -3,7 +3,7 @@ import {
   lesson,
   MILLISECOND,
   SECOND,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   workloadParameter,
   type LessonScenario,
 } from "#sdk";
@@ -58,7 +58,7 @@ export function replicasOn(keys: readonly string[]): LessonScenario {
     parameters: [spreadParameter, workloadParameter],
     rules,
     monitors: [strongConvergence, addWins, countedOnce, causalDelivery],
-    faults: { ...USUAL_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
+    faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
     operations: crdtOperations,
     keys: Object.keys(schema),
     layout: {},

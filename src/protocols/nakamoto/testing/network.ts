@@ -2,7 +2,7 @@
 import {
   lesson,
   MILLISECOND,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type LessonScenario,
   type Micros,
   type NodeSpec,
@@ -58,7 +58,7 @@ export function networkOf(miners: number, latency: Micros, maxDeficit: number): 
     rules: [bareRule(LONGEST_CHAIN), bareRule(CONFIRMATIONS)],
     monitors: [commonPrefix, paymentsStay],
     metrics: [chainMetric, attackMetric],
-    faults: { ...USUAL_FAULTS, loss: 0, duplication: 0, drift: 0 },
+    faults: { ...DEFAULT_FAULTS, loss: 0, duplication: 0, drift: 0 },
     renderers: nakamotoRenderers,
     layout: {},
     legend: [],

@@ -3,7 +3,7 @@ import {
   lesson,
   MILLISECOND,
   SECOND,
-  USUAL_FAULTS,
+  DEFAULT_FAULTS,
   type LessonScenario,
   type LinkConditions,
 } from "#sdk";
@@ -68,7 +68,7 @@ export function paxosCluster({
     renderers: paxosRenderers,
     rules: ["promise", "adopt-highest-accepted", "durable-acceptor", "backoff"].map(bareRule),
     monitors: [...consensus, p2c],
-    faults: { ...USUAL_FAULTS, loss: 0.1, duplication: 0.1, down: 2 },
+    faults: { ...DEFAULT_FAULTS, loss: 0.1, duplication: 0.1, down: 2 },
     layout: {},
     legend: [],
     recovery: 12 * SECOND,

@@ -1,5 +1,5 @@
 /** What the empty entry at the beginning of a term is for (Ongaro & Ousterhout 2014, §5.4.2, §8). */
-import { causeOf, defineChecks, jointCommitted, lastIndex, lastTerm, violated } from "#sdk";
+import { firstEventId, defineChecks, jointCommitted, lastIndex, lastTerm, violated } from "#sdk";
 import { invariantInfo, verdicts } from "../text.ts";
 import { raftOf } from "../selectors.ts";
 
@@ -18,7 +18,7 @@ export const storedIsCommitted = defineChecks().defineInvariant<null>({
     return violated({
       ...verdicts.leftUncommitted(id, currentTerm, last, lastTerm(log)),
       nodes: [id],
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });

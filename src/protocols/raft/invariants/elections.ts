@@ -1,14 +1,14 @@
 /** What must hold of Raft's elections, each folded incrementally over the run. */
 import {
-  causeOf,
+  firstEventId,
   defineChecks,
   disksSurvive,
-  forget,
+  withoutEntry,
   majority,
   readClock,
   readMonotonic,
   SECOND,
-  timersRing,
+  timersFire,
   violated,
   type EventId,
   type Micros,
@@ -67,7 +67,7 @@ type Leading = readonly ({ readonly since: Micros; readonly heard: readonly Micr
  */
 export const leaderHasQuorum = defineInvariant<Leading>({
   ...invariantInfo.leaderHasQuorum,
-  assumes: [timersRing(CATCHES_UP)],
+  assumes: [timersFire(CATCHES_UP)],
   start: ({ nodes }) => nodes.map(() => null),
   on: {
     intervention: (leaders, { data: { what }, time }) =>
@@ -104,7 +104,7 @@ export const leaderHasQuorum = defineInvariant<Leading>({
     return violated({
       ...verdicts.leaderWithoutQuorum(id, last, raft.currentTerm),
       nodes: [id],
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });
@@ -140,11 +140,11 @@ export const healthyLeaderStays = defineInvariant<Touches>({
     const [before, raft] = [raftBefore(step), raftOf(node)];
     // After a split vote a candidate enters the next term without becoming one.
     if (raft && raft.currentTerm > (before?.currentTerm ?? 0) && node.stateName === "candidate")
-      return checkCandidate(forget(touches, id), step, world, raft);
+      return checkCandidate(withoutEntry(touches, id), step, world, raft);
     const old = touches.get(id);
     const touch = touchOf(old, before, raft, world.time);
     if (touch === old) return touches;
-    return touch ? new Map(touches).set(id, touch) : forget(touches, id);
+    return touch ? new Map(touches).set(id, touch) : withoutEntry(touches, id);
   },
 });
 
@@ -196,7 +196,7 @@ function checkCandidate(
     return violated({
       ...verdicts.leaderDeposed(id, raft.currentTerm, names.join(", "), leading),
       nodes: [id, leading.id],
-      events: [became(step, "candidate") || causeOf(step)],
+      events: [became(step, "candidate") || firstEventId(step)],
     });
   }
   return touches;

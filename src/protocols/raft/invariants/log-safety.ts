@@ -1,6 +1,6 @@
 /** What must hold of Raft's logs (Ongaro & Ousterhout 2014, Figure 3), each folded incrementally over the run. */
 import {
-  causeOf,
+  firstEventId,
   defineChecks,
   disksSurvive,
   entryAt,
@@ -72,7 +72,7 @@ export const stateMachineSafety = defineInvariant<Growing<AppliedEntry>>({
     let entries = before;
     for (const { index, term, command } of appliedIn(step)) {
       const node = step.node!.spec.id;
-      const event = causeOf(step);
+      const event = firstEventId(step);
       const first = at(entries, index);
       if (first === undefined) {
         if (index >= entries.length) entries = put(entries, index, { term, command, node, event });
@@ -109,7 +109,7 @@ export const leaderCompleteness = defineInvariant<Growing<CommittedEntry>>({
     const lacks = elected === 0 ? null : incomplete(before, raft, elected);
     if (lacks) return lacks;
     let entries = before;
-    const by = { by: raft.id, in: raft.currentTerm, event: causeOf(step) };
+    const by = { by: raft.id, in: raft.currentTerm, event: firstEventId(step) };
     for (const { index, term } of appliedIn(step))
       if (index >= entries.length) entries = put(entries, index, { term, ...by });
     return entries;
@@ -155,7 +155,7 @@ export const logMatching = defineInvariant<null>({
     return violated({
       ...verdicts.logsDiffer(node.spec.id, other, agreed, index, term),
       nodes: [node.spec.id, other],
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });
@@ -201,7 +201,7 @@ export const leaderAppendOnly = defineInvariant<null>({
     return violated({
       ...verdicts.entryRemoved(after, last),
       nodes: [after.id],
-      events: [causeOf(step)],
+      events: [firstEventId(step)],
     });
   },
 });

@@ -1,5 +1,5 @@
 /** What client sessions are for (Ongaro & Ousterhout 2014, §8; Ongaro 2014, §6.3), folded incrementally over the run. */
-import { causeOf, defineChecks, disksSurvive, violated, type NodeId } from "#sdk";
+import { firstEventId, defineChecks, disksSurvive, violated, type NodeId } from "#sdk";
 import { invariantInfo, verdicts } from "../text.ts";
 import { appliedIn } from "../selectors.ts";
 
@@ -32,7 +32,7 @@ export const effectOnce = defineChecks().defineInvariant<ReadonlyMap<NodeId, rea
         return violated({
           ...verdicts.doneTwice(client, operation, op, first.index, index),
           nodes: [step.node!.spec.id, client],
-          events: [causeOf(step)],
+          events: [firstEventId(step)],
         });
     }
     return clients;

@@ -2,12 +2,12 @@
 import fc from "fast-check";
 
 /** An event at the process `at`. It is either local or receives a message from an earlier event at another process. */
-export interface Act {
+export interface ProcessEvent {
   readonly at: number;
   readonly receives: number | null;
 }
 
-export const acts: fc.Arbitrary<Act[]> = fc.array(
+export const processEvents: fc.Arbitrary<ProcessEvent[]> = fc.array(
   fc.record({ at: fc.nat(2), receives: fc.option(fc.nat(40)) }),
   { maxLength: 40 },
 );
@@ -24,7 +24,7 @@ export interface Stamped<Clock> {
  * event (`received`). Either is undefined if there is no such event.
  */
 export function stamp<Clock>(
-  all: readonly Act[],
+  all: readonly ProcessEvent[],
   next: (at: number, own: Clock | undefined, received: Clock | undefined) => Clock,
 ): readonly Stamped<Clock>[] {
   const events: Stamped<Clock>[] = [];

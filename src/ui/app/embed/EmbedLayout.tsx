@@ -5,7 +5,7 @@ import { Logo } from "../../features/header/Logo.tsx";
 import { UndoButton } from "../../features/lab/LabActions.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Notice } from "../../features/overlays/Notice.tsx";
-import { Transport } from "../../features/playback/PlaybackBar.tsx";
+import { PlaybackBar } from "../../features/playback/PlaybackBar.tsx";
 import { linkTo } from "../../store/routes.ts";
 import { Overlays } from "../Overlays.tsx";
 import { CanvasBox } from "../StageBox.tsx";
@@ -13,7 +13,7 @@ import styles from "./Embed.module.css";
 
 /** The layout for an iframe: only the canvas, the caption, and the playback bar, sized to fill the frame. */
 export function EmbedLayout() {
-  const title = usePage((page) => page.card?.title ?? "A recording");
+  const title = usePage((page) => page.lessonMeta?.title ?? "A recording");
   return (
     <div className={styles.embed}>
       {/* The main landmark belongs to the embedding page, so this is a section. */}
@@ -26,7 +26,7 @@ export function EmbedLayout() {
           <UndoButton onlyWhenUseful />
           <OpenFullApp />
         </div>
-        <Transport />
+        <PlaybackBar />
       </section>
       <Overlays />
     </div>

@@ -1,4 +1,4 @@
-import { BesideHeader } from "../../features/header/BesideHeader.tsx";
+import { PageHeader } from "../../features/header/BesideHeader.tsx";
 import { Home } from "../../features/home/Home.tsx";
 import { useMedia } from "../use-media.ts";
 import { LiveCluster } from "./LiveCluster.tsx";
@@ -8,7 +8,7 @@ export function HomePage() {
   const narrow = useMedia("(max-width: 760px)");
   return (
     <>
-      <BesideHeader />
+      <PageHeader />
       <Home cluster={<LiveCluster narrow={narrow} />} />
     </>
   );

@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { LabContext, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import type { Lab } from "../../store/lab.ts";
-import type { Staged } from "../../store/slices/scene.ts";
+import type { SceneView } from "../../store/slices/scene.ts";
 import { CanvasView } from "../StageView.tsx";
 import styles from "./LiveCluster.module.css";
 
@@ -14,7 +14,7 @@ const PACE = 0.4;
 const WIDE = { n1: [57, 34], n2: [72, 18], n3: [87, 38], n4: [82, 80], n5: [62, 76] } as const;
 const NARROW = { n1: [18, 40], n2: [50, 18], n3: [82, 40], n4: [72, 82], n5: [28, 82] } as const;
 
-function stagedAs(places: Readonly<Record<string, readonly [number, number]>>): Staged {
+function stagedAs(places: Readonly<Record<string, readonly [number, number]>>): SceneView {
   return {
     places: Object.entries(places).map(([id, [x, y]]) => ({ id, x: x / 100, y: y / 100 })),
     ways: new Set(),
@@ -37,7 +37,7 @@ export function LiveCluster({ narrow }: { readonly narrow: boolean }) {
   const [live] = useState(() => (cluster ??= lab.another()));
   useEffect(() => {
     live.page.setState({
-      place: { type: "scenes", lesson: "raft-election", at: null },
+      route: { type: "scenes", lesson: "raft-election", at: null },
       staged: stagedAs(narrow ? NARROW : WIDE),
       ...{ dark, reducedMotion, tool: "partition", speed: PACE },
     });
@@ -45,12 +45,12 @@ export function LiveCluster({ narrow }: { readonly narrow: boolean }) {
   useEffect(() => {
     const begin = async (): Promise<void> => {
       if (live.page.getState().manifest === null)
-        await live.opening.open({ script: SCRIPT, quiet: true });
+        await live.loader.open({ script: SCRIPT, quiet: true });
       live.page.setState({ tool: "partition", speed: PACE });
-      live.transport.play();
+      live.playbackControls.play();
     };
     void begin();
-    return () => live.transport.pause();
+    return () => live.playbackControls.pause();
   }, [live]);
   return (
     <LabContext value={live}>
@@ -72,7 +72,7 @@ function ClusterStatus({ live }: { readonly live: Lab }) {
     <p className={styles.status} role="status">
       {caption}{" "}
       {cut && (
-        <Button small onClick={() => void live.interventions.tryTo("heal")}>
+        <Button small onClick={() => void live.interventions.tryIntervene("heal")}>
           Heal the network
         </Button>
       )}

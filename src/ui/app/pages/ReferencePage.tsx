@@ -1,4 +1,4 @@
-import { BesideHeader } from "../../features/header/BesideHeader.tsx";
+import { PageHeader } from "../../features/header/BesideHeader.tsx";
 import { Reference } from "../../features/reference/Reference.tsx";
 
 interface ReferencePageProps {
@@ -10,7 +10,7 @@ interface ReferencePageProps {
 export function ReferencePage({ lesson, section }: ReferencePageProps) {
   return (
     <>
-      <BesideHeader />
+      <PageHeader />
       <Reference key={lesson} lesson={lesson} section={section} />
     </>
   );

@@ -1,11 +1,11 @@
-import { BesideHeader } from "../../features/header/BesideHeader.tsx";
+import { PageHeader } from "../../features/header/BesideHeader.tsx";
 import { SheetView } from "../../features/sheet/SheetView.tsx";
 
 /** A lesson's teaching notes, at `#/cap/sheet`. */
 export function TeachingNotesPage({ lesson }: { readonly lesson: string }) {
   return (
     <>
-      <BesideHeader />
+      <PageHeader />
       <SheetView key={lesson} lesson={lesson} />
     </>
   );

@@ -7,8 +7,8 @@ export function Blackout({ onEnd }: { readonly onEnd: () => void }) {
   const lab = useLab();
   useEffect(() => {
     // Don't resume a beat afterward. An interrupted beat jumps to its end and must stay there.
-    const playing = lab.transport.playing && lab.transport.end === null;
-    lab.transport.pause();
+    const playing = lab.playbackControls.playing && lab.playbackControls.end === null;
+    lab.playbackControls.pause();
     const end = (event: Event): void => {
       event.preventDefault();
       event.stopPropagation();
@@ -20,7 +20,7 @@ export function Blackout({ onEnd }: { readonly onEnd: () => void }) {
     return () => {
       window.removeEventListener("keydown", end, true);
       window.removeEventListener("pointerdown", end, true);
-      if (playing) lab.transport.play();
+      if (playing) lab.playbackControls.play();
     };
   }, [lab, onEnd]);
   return (

@@ -4,7 +4,7 @@ import { Explain } from "../../features/explain/Explain.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Notice } from "../../features/overlays/Notice.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Transport } from "../../features/playback/PlaybackBar.tsx";
+import { PlaybackBar } from "../../features/playback/PlaybackBar.tsx";
 import { Overlays } from "../Overlays.tsx";
 import { Canvases } from "../Stages.tsx";
 import { Clicker } from "./clicker.ts";
@@ -22,7 +22,7 @@ const EDGE = 12;
  */
 export function PresenterLayout() {
   const lab = useLab();
-  const title = usePage((page) => page.card?.title);
+  const title = usePage((page) => page.lessonMeta?.title);
   const [tools, setTools] = useState(false);
   const [busy, setBusy] = useState(false);
   const [clicker] = useState(() => new Clicker(lab, setBusy));
@@ -49,7 +49,7 @@ export function PresenterLayout() {
         <PresenterTools onIdle={hideTools}>{lecture.buttons}</PresenterTools>
       ) : (
         <Button
-          look="plain"
+          variant="plain"
           className={styles.show ?? ""}
           aria-label="Show the tools"
           aria-keyshortcuts="Shift+T"
@@ -65,12 +65,12 @@ export function PresenterLayout() {
           <Notice />
           <Canvases />
           <StopCaption />
-          <Transport />
+          <PlaybackBar />
         </main>
         {lecture.explained && (
           <aside aria-label="Explanation" className={styles.reading}>
             <Button
-              look="plain"
+              variant="plain"
               className={styles.close ?? ""}
               aria-label="Close the explanation"
               onClick={lecture.closeExplanation}

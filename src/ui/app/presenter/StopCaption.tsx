@@ -30,7 +30,7 @@ export function StopCaption() {
   const own = usePage((page) => page.captions[page.shown.time]);
   const left = usePage((page) => reasonToStop(page.shown, compared !== null));
   const right = useStore(
-    (lab.comparison.companion ?? lab).live,
+    (lab.comparison.comparisonRun ?? lab).live,
     (run) => compared && reasonToStop(run, true),
   );
   const reasons = [

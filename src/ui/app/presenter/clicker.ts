@@ -48,9 +48,9 @@ export class Clicker {
   next(): void {
     this.#press(async () => {
       const skips =
-        (this.#heading && this.lab.transport.playing) || this.lab.page.getState().reducedMotion;
+        (this.#heading && this.lab.playbackControls.playing) || this.lab.page.getState().reducedMotion;
       if ((skips && (await this.#skip())) || !this.#watching) return;
-      this.lab.transport.play();
+      this.lab.playbackControls.play();
       this.#from = this.#time;
       this.#heading = true;
     });
@@ -65,7 +65,7 @@ export class Clicker {
   }
 
   get #runs(): readonly Run[] {
-    return [this.lab, this.lab.comparison.companion].flatMap((side) => side?.live.getState() ?? []);
+    return [this.lab, this.lab.comparison.comparisonRun].flatMap((side) => side?.live.getState() ?? []);
   }
 
   get #stops(): readonly number[] {
@@ -83,20 +83,20 @@ export class Clicker {
   async #goTo(time: number): Promise<void> {
     if (!this.#watching) return;
     this.#heading = false;
-    this.lab.transport.pause();
-    await this.lab.transport.seek(time);
-    await this.lab.comparison.companion?.follow(time);
+    this.lab.playbackControls.pause();
+    await this.lab.playbackControls.seek(time);
+    await this.lab.comparison.comparisonRun?.follow(time);
   }
 
   #holdAtStop(): void {
-    if (!this.lab.transport.playing) return;
+    if (!this.lab.playbackControls.playing) return;
     const from = (this.#from = Math.min(this.#from, this.#time));
     const stops = this.#heading
       ? this.#stops
       : this.#runs.flatMap(({ rows }) => rows.notable.filter(isViolation).map(({ time }) => time));
     const passed = stops.filter((stop) => stop > from && stop <= this.#time);
     if (passed.length === 0) return;
-    this.lab.transport.pause();
+    this.lab.playbackControls.pause();
     this.#press(() => this.#goTo(Math.min(...passed)));
   }
 

@@ -35,7 +35,7 @@ export function useLecture(keys: Readonly<Record<string, KeyHandler | null>> = {
   const spotlightSince = useRef(0);
   const endBlack = useCallback(() => setBlack(false), []);
   const open = (overlay: Overlay | null) => (): void => {
-    lab.transport.pause();
+    lab.playbackControls.pause();
     lab.overlays.setOverlay(overlay);
   };
   const controls: readonly (readonly [
@@ -96,7 +96,7 @@ export function useLecture(keys: Readonly<Record<string, KeyHandler | null>> = {
     buttons: controls.map(([label, key, Icon, onPress, on]) => (
       <Button
         key={label}
-        look="plain"
+        variant="plain"
         shortcut={key}
         {...(on !== undefined && { pressed: on })}
         onClick={onPress}

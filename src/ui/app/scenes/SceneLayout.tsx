@@ -7,38 +7,38 @@ import { SceneHeader } from "../../features/scenes/SceneHeader.tsx";
 import { ScenePane } from "../../features/scenes/ScenePane.tsx";
 import styles from "../../features/scenes/Scenes.module.css";
 import type { Route } from "../../store/routes.ts";
-import { readingOf } from "../../store/lesson-player.ts";
+import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { useLecture } from "../presenter/use-lecture.tsx";
 import { listenToSceneKeys } from "./keys.ts";
 import { SceneCanvas } from "./SceneStage.tsx";
 
 interface SceneLayoutProps {
-  readonly place: Extract<Route, { type: "scenes" }>;
+  readonly route: Extract<Route, { type: "scenes" }>;
 }
 
 /**
  * The layout of a lesson: the canvas, the caption, the text, and a Next button. Presenter mode shows a larger, simpler
  * version.
  */
-export function SceneLayout({ place }: SceneLayoutProps) {
+export function SceneLayout({ route }: SceneLayoutProps) {
   const lab = useLab();
   const presenter = usePage((page) => page.presenter);
-  const title = usePage((page) => page.card?.title);
+  const title = usePage((page) => page.lessonMeta?.title);
   const lecture = useLecture({
-    pagedown: { down: () => void readingOf(lab).next() },
-    pageup: { down: () => void readingOf(lab).back() },
+    pagedown: { down: () => void getLessonPlayer(lab).next() },
+    pageup: { down: () => void getLessonPlayer(lab).back() },
   });
   // A pointer left resting on the caption must not reveal the buttons on the projector.
   const [pointing, setPointing] = useState(false);
   useEffect(() => {
-    const player = readingOf(lab);
-    const { lesson, at } = place;
+    const player = getLessonPlayer(lab);
+    const { lesson, at } = route;
     void player.enter(lesson, at);
     // Keep the URL on the current beat, so that a reload returns to it.
     const follow = (): void => {
-      if (lab.page.getState().place !== place || player.state.getState().id !== lesson) return;
+      if (lab.page.getState().route !== route || player.state.getState().id !== lesson) return;
       const hash = player.link("lecturer");
-      if (hash !== lab.opening.address) lab.opening.replaceAddress(hash);
+      if (hash !== lab.loader.address) lab.loader.replaceAddress(hash);
     };
     const subscriptions = [
       player.state.subscribe(follow),
@@ -48,8 +48,8 @@ export function SceneLayout({ place }: SceneLayoutProps) {
       for (const unsubscribe of subscriptions) unsubscribe();
       player.leave();
     };
-  }, [lab, place]);
-  useEffect(() => listenToSceneKeys(lab, readingOf(lab)), [lab]);
+  }, [lab, route]);
+  useEffect(() => listenToSceneKeys(lab, getLessonPlayer(lab)), [lab]);
   useEffect(() => {
     if (!presenter) return;
     const stop = new AbortController();

@@ -5,7 +5,7 @@ import { ShownFigure } from "../../features/scenes/figures/Figures.tsx";
 import { NodePeek } from "../../features/scenes/NodePeek.tsx";
 import { actionsFor } from "../../store/menu-actions.ts";
 import type { Lab } from "../../store/lab.ts";
-import { readingOf } from "../../store/lesson-player.ts";
+import { getLessonPlayer } from "../../store/lesson-player.ts";
 import type { Target } from "../../store/target.ts";
 import styles from "../App.module.css";
 import { LazyCanvasMenu } from "../MenuOnStage.tsx";
@@ -15,7 +15,7 @@ import { showCanvas } from "../show-stage.ts";
 export function SceneCanvas() {
   const lab = useLab();
   // An exercise needs the whole canvas, so the node details appear beside it instead.
-  const turn = useStore(readingOf(lab).state, (player) => player.turn !== null);
+  const turn = useStore(getLessonPlayer(lab).state, (player) => player.exercise !== null);
   // The canvas is hidden when a figure replaces it.
   const hidden = usePage((page) => (page.staged?.shows ?? null) !== null);
   const container = useRef<HTMLDivElement>(null);
@@ -32,18 +32,18 @@ export function SceneCanvas() {
       lab,
       { live: lab.live, manifest: () => lab.page.getState().manifest },
       {
-        act: (text) => void lab.interventions.tryTo(text),
+        act: (text) => void lab.interventions.tryIntervene(text),
         select: (target) => press(lab, target, pressed),
         point: (target) => lab.selection.point(target),
         // A paused beat or exercise continues only when the learner says so.
         hold() {
-          lab.transport.pause();
+          lab.playbackControls.pause();
           return () => undefined;
         },
         menu: (target, at) => lab.selection.openMenu(target, at),
       },
     );
-    const unregister = lab.offerPicture(stage);
+    const unregister = lab.registerCanvasImage(stage);
     return () => {
       element.removeEventListener("pointerdown", watch, true);
       unregister();
@@ -62,7 +62,7 @@ export function SceneCanvas() {
 
 /** Handles a click. During an exercise, it performs the only allowed action, or opens a menu if there are several. */
 function press(lab: Lab, target: Target | null, at: { readonly x: number; readonly y: number }) {
-  const tools = readingOf(lab).tools;
+  const tools = getLessonPlayer(lab).tools;
   const { manifest } = lab.page.getState();
   if (!tools || !target || !manifest) return lab.page.setState({ selected: target });
   // Skip “reset,” so that clicking a link doesn't undo a value set beside the canvas. Skip “wipe,” so that a restart
@@ -78,6 +78,6 @@ function press(lab: Lab, target: Target | null, at: { readonly x: number; readon
   const [first, ...more] = actions;
   if (!first) lab.page.setState({ selected: target });
   // A link's first action applies to both directions.
-  else if (more.length === 0 || target.type === "link") void lab.interventions.tryTo(first.line);
+  else if (more.length === 0 || target.type === "link") void lab.interventions.tryIntervene(first.line);
   else lab.selection.openMenu(target, at);
 }

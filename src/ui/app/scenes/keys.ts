@@ -21,15 +21,15 @@ export function listenToSceneKeys(lab: Lab, player: LessonPlayer): () => void {
       // Leave Space to a focused button, and the arrow keys to a focused input.
       if (key === " " && isKeyboardActivated(target)) return;
       if (key.startsWith("Arrow") && target instanceof HTMLInputElement) return;
-      const { turn, settled } = player.state.getState();
+      const { exercise, settled } = player.state.getState();
       // A stray arrow key must not discard an exercise in progress.
-      const trying = turn !== null && !turn.standing?.met;
+      const trying = exercise !== null && !exercise.status?.met;
       if (trying && key.startsWith("Arrow")) return;
       const actions: Readonly<Record<string, () => void>> = {
         a: () => void player.again(),
         f: () => lab.page.setState({ presenter: true, selected: null }),
-        ...(settled && { t: () => void player.takeTurn() }),
-        ...(trying && { " ": () => void player.toggleTurn() }),
+        ...(settled && { t: () => void player.startExercise() }),
+        ...(trying && { " ": () => void player.toggleExercise() }),
       };
       const action = Object.hasOwn(actions, key) ? actions[key] : undefined;
       if (action) action();

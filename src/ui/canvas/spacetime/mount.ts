@@ -169,7 +169,7 @@ class MountedSpacetime implements Spacetime {
     const { order, rows } = this.#traceIndex ?? {};
     if (!order || !rows) return;
     const { selected } = scene;
-    const rowIndex = selected?.type === "event" ? order.placeOf(selected.id) : -1;
+    const rowIndex = selected?.type === "event" ? order.indexOf(selected.id) : -1;
     if (rowIndex < 0) this.#cone = null;
     else if (this.#cone?.at === rowIndex) order.widen(this.#cone);
     else this.#cone = order.cone(rowIndex);

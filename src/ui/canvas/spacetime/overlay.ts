@@ -108,7 +108,7 @@ function highlightLine(
 
 function highlightEvent(ctx: DrawContext, view: View, id: number, selected: boolean): void {
   const { traceIndex, palette, layout, cone, range } = view;
-  const row = traceIndex.rows[traceIndex.order.placeOf(id)];
+  const row = traceIndex.rows[traceIndex.order.indexOf(id)];
   const point = row && eventPosition(row, view);
   if (!row || !point) return;
   if (row.message > 0 && !selected) {

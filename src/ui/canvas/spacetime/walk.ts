@@ -7,13 +7,13 @@ export type Step = "back" | "on" | "up" | "down" | "first" | "last";
 /** Returns the event that a step from event `from` leads to, or null if there is none. */
 export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow | null {
   const { rows, tracks, order } = traceIndex;
-  const here = rows[order.placeOf(from)];
+  const here = rows[order.indexOf(from)];
   if (!here) return lastBefore(traceIndex, Infinity);
   // From an event that has no node, continue on the timeline of the node that caused it.
-  const track = traceIndex.trackOf(here.node ?? rows[order.placeOf(here.cause)]?.node ?? null);
+  const track = traceIndex.trackOf(here.node ?? rows[order.indexOf(here.cause)]?.node ?? null);
   const at = track < 0 ? 0 : track;
   const events = tracks[at]?.events ?? [];
-  const rowIndex = order.placeOf(from);
+  const rowIndex = order.indexOf(from);
   switch (step) {
     case "on":
       return rowAt(

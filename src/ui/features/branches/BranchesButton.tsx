@@ -9,7 +9,7 @@ export function BranchesButton() {
   if (count < 2) return null;
   return (
     <Button
-      look="plain"
+      variant="plain"
       small
       aria-haspopup="dialog"
       aria-label={`Branches (${count})`}

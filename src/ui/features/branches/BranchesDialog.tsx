@@ -85,7 +85,7 @@ function BranchLine({ branch, end }: { readonly branch: BranchFrame; readonly en
             </Button>
             <Button
               small
-              look="plain"
+              variant="plain"
               aria-label={`Delete branch: ${branch.label}`}
               title="Delete branch"
               onClick={() => void lab.branches.dropBranch(branch.id)}

@@ -13,7 +13,7 @@ export function Caption() {
   const caption = usePage(({ manifest, shown }) => manifest && captionOf(shown));
   const level = usePage((page) => page.level);
   const wording = useWording();
-  const summary = usePage((page) => page.manifest?.recording?.what ?? page.card?.summary);
+  const summary = usePage((page) => page.manifest?.recording?.what ?? page.lessonMeta?.summary);
   // Presentations and embeds have no event log, so "Why?" would have nowhere to show its answer.
   const isStandalone = usePage((page) => page.presenter || page.embed !== null);
   const text = caption?.[wording] ?? "";
@@ -25,7 +25,7 @@ export function Caption() {
             type="button"
             className={styles.time}
             title="Jump to event"
-            onClick={() => void lab.transport.visit(caption.event)}
+            onClick={() => void lab.playbackControls.visit(caption.event)}
           >
             {seconds(caption.time)}
           </button>
@@ -37,7 +37,7 @@ export function Caption() {
             <button
               type="button"
               className={styles.why}
-              onClick={() => lab.explanations.askWhy(caption.event)}
+              onClick={() => lab.explanations.showCauses(caption.event)}
             >
               Why?
             </button>

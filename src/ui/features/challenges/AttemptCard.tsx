@@ -1,7 +1,7 @@
 import { Lightbulb, Link, Play, RotateCcw, SearchCode, Star, Trophy, X } from "lucide-react";
 import { useState } from "react";
 import { plural } from "../../../sim/text/plural.ts";
-import { copiedLink } from "../files/copy.ts";
+import { copyLinkText } from "../files/copy.ts";
 import { useLab, usePage, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { challengeText } from "./challenge-text.ts";
@@ -23,11 +23,11 @@ export function AttemptCard() {
   const [copied, setCopied] = useState("");
   const record = manifest?.records.find(({ rule }) => rule === attempt?.rule);
   if (!manifest || !attempt || !record) return null;
-  const { rule, hints, standing } = attempt;
+  const { rule, hints, status } = attempt;
   const best = record.actions.length;
   const text = challengeText(record, manifest);
-  const unfit = standing?.unfit ?? null;
-  const met = unfit === null ? (standing?.met ?? null) : null;
+  const unfit = status?.unfit ?? null;
+  const met = unfit === null ? (status?.met ?? null) : null;
   const star = met !== null && met.actions <= best;
   const problem =
     unfit === null
@@ -43,10 +43,10 @@ export function AttemptCard() {
       <header>
         <h2>{text.title}</h2>
         <span className={styles.count}>
-          {plural(standing?.actions ?? 0, "{n} action", "{n} actions")}
+          {plural(status?.actions ?? 0, "{n} action", "{n} actions")}
         </span>
         <Button
-          look="plain"
+          variant="plain"
           small
           aria-label="Exit challenge"
           onClick={() => {
@@ -91,7 +91,7 @@ export function AttemptCard() {
             )}
             <Button
               onClick={() =>
-                void copiedLink(
+                void copyLinkText(
                   challenges.link(rule),
                   "Copied. Opening the link checks the attempt again.",
                 ).then(setCopied)
@@ -109,21 +109,21 @@ export function AttemptCard() {
             </Button>
           )
         )}
-        {(problem !== null || (standing?.actions ?? 0) > 0) && (
+        {(problem !== null || (status?.actions ?? 0) > 0) && (
           <Button
-            look={problem === null ? "plain" : "outlined"}
+            variant={problem === null ? "plain" : "outlined"}
             onClick={() => void challenges.begin(rule)}
           >
             <RotateCcw aria-hidden="true" />
             Try again
           </Button>
         )}
-        <Button look="plain" onClick={() => void challenges.showRecord(rule)}>
+        <Button variant="plain" onClick={() => void challenges.showRecord(rule)}>
           <Play aria-hidden="true" />
           Show solution
         </Button>
         {!met && (
-          <Button look="plain" onClick={() => void lab.interventions.findOutWhy(rule)}>
+          <Button variant="plain" onClick={() => void lab.interventions.findOutWhy(rule)}>
             <SearchCode aria-hidden="true" />
             Find a solution
           </Button>

@@ -1,7 +1,7 @@
 import { Check, Star } from "lucide-react";
 import { useStore } from "zustand";
 import { plural } from "../../../sim/text/plural.ts";
-import { achievementOf } from "../../store/challenges.ts";
+import { challengeId } from "../../store/challenges.ts";
 import { doneIn, progress } from "../../store/progress.ts";
 import type { SearchRecord } from "../../../worker/messages/manifest.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
@@ -33,7 +33,7 @@ export function Challenges() {
       <ul className={styles.list}>
         {rules.map(({ id, label }) => {
           const record = records.find(({ rule }) => rule === id);
-          const entry = done.find((candidate) => candidate.id === achievementOf(id));
+          const entry = done.find((candidate) => candidate.id === challengeId(id));
           return (
             <li key={id}>
               <button type="button" onClick={() => begin(id, record)}>

@@ -1,7 +1,7 @@
-import { challengesOf, type Challenges } from "../../store/challenges.ts";
+import { getChallenges, type Challenges } from "../../store/challenges.ts";
 import { useLab } from "../../components/lab-context.ts";
 
 /** Returns the controller for the lab's challenges. */
 export function useChallenges(): Challenges {
-  return challengesOf(useLab());
+  return getChallenges(useLab());
 }

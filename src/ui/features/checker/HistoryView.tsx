@@ -14,23 +14,23 @@ import { useRunChecker } from "./use-run-checker.ts";
  */
 export function HistoryView() {
   const lab = useLab();
-  const { standing, failed } = useRunChecker();
+  const { status, failed } = useRunChecker();
   const wording = useWording();
   const question = usePage((page) => page.question);
   const time = useRun((run) => run.time);
   const recording = useRecording();
   const [shown, setShown] = useState<number | null>(null);
   const container = useRef<HTMLDivElement>(null);
-  const checked = standing !== null;
+  const checked = status !== null;
   // In a small window, the requested evidence may be below the fold, so scroll it into view.
   useEffect(() => {
     if (checked && question !== null) container.current?.scrollIntoView({ block: "nearest" });
   }, [checked, question]);
-  const lattice = standing?.lattice ?? [];
+  const lattice = status?.lattice ?? [];
   const chosen = selectedResult(lattice, question);
   if (failed !== null) return <p className={styles.empty}>{failed}</p>;
-  if (!standing) return <p className={styles.empty}>Checking…</p>;
-  const { operations, of } = standing.excerpt;
+  if (!status) return <p className={styles.empty}>Checking…</p>;
+  const { operations, of } = status.excerpt;
   if (operations.length === 0)
     return <p className={styles.empty}>No client has sent a request yet.</p>;
   const verdict = chosen ? proofOf(lattice, chosen) : null;
@@ -82,8 +82,8 @@ export function HistoryView() {
         onShow={(op) => {
           setShown(op.id);
           if (!op.time) return;
-          lab.transport.pause();
-          void lab.transport.seek(op.time.returned ?? op.time.called);
+          lab.playbackControls.pause();
+          void lab.playbackControls.seek(op.time.returned ?? op.time.called);
         }}
         cursor={({ from, to }) => <Cursor from={from} to={to} />}
       />

@@ -10,34 +10,34 @@ import { useRunChecker } from "./use-run-checker.ts";
 /** Shows which consistency models the run's history satisfies so far, and updates as operations complete. */
 export function RunLattice() {
   const lab = useLab();
-  const { standing, failed } = useRunChecker();
+  const { status, failed } = useRunChecker();
   const question = usePage((page) => page.question);
-  const lattice = standing?.lattice ?? [];
+  const lattice = status?.lattice ?? [];
   const chosen = selectedResult(lattice, question);
   return (
     <section aria-label="Consistency of this run" className={styles.run}>
       <h2>
         What clients saw
         <span>
-          {standing &&
+          {status &&
             lattice.length > 0 &&
-            plural(standing.completed, "after {n} operation", "after {n} operations")}
+            plural(status.completed, "after {n} operation", "after {n} operations")}
         </span>
       </h2>
       {failed !== null && <p className={styles.quiet}>{failed}</p>}
-      {standing && lattice.length === 0 && (
+      {status && lattice.length === 0 && (
         <p className={styles.quiet}>
           There’s no client history to check. Consistency models apply to shared data, and these
           clients make other kinds of requests.
         </p>
       )}
-      {lattice.length > 0 && standing?.completed === 0 && (
+      {lattice.length > 0 && status?.completed === 0 && (
         <p className={styles.quiet}>
           No client has received a response yet. Consistency is checked against the responses that
           clients get.
         </p>
       )}
-      {standing && chosen && standing.completed > 0 && (
+      {status && chosen && status.completed > 0 && (
         <>
           <Lattice
             lattice={lattice}
@@ -48,12 +48,12 @@ export function RunLattice() {
           <Answer
             result={chosen}
             lattice={lattice}
-            operations={standing.excerpt.operations}
+            operations={status.excerpt.operations}
             running
             onShow={({ time }) => {
               if (!time) return;
-              lab.transport.pause();
-              void lab.transport.seek(time.returned ?? time.called);
+              lab.playbackControls.pause();
+              void lab.playbackControls.seek(time.returned ?? time.called);
             }}
           />
           <Button

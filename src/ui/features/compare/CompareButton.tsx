@@ -10,7 +10,7 @@ export function CompareButton() {
   if (useRecording()) return null;
   return (
     <Button
-      look="plain"
+      variant="plain"
       small
       aria-haspopup={compared ? undefined : "dialog"}
       aria-label={compared ? "Stop comparing" : "Compare two runs"}

@@ -1,6 +1,6 @@
 import { Check, X } from "lucide-react";
 import { useStore } from "zustand";
-import type { Companion } from "../../store/comparison-run.ts";
+import type { ComparisonRun } from "../../store/comparison-run.ts";
 import type { Compared } from "../../store/slices/comparison.ts";
 import type { Run } from "../../store/run.ts";
 import { useRun } from "../../components/lab-context.ts";
@@ -11,10 +11,10 @@ import styles from "./Compare.module.css";
 /** Shows the counters and violated invariants of the two compared runs, one row per run. */
 export function CompareTable(props: {
   readonly compared: Compared;
-  readonly companion: Companion;
+  readonly comparisonRun: ComparisonRun;
 }) {
   const left = useRun((run) => run);
-  const right = useStore(props.companion.shown);
+  const right = useStore(props.comparisonRun.shown);
   return (
     <section aria-label="Two runs compared" className={styles.compare}>
       <ScrollRegion label="Results" className={styles.scroll}>

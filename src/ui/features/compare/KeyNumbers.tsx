@@ -7,7 +7,7 @@ import styles from "./Compare.module.css";
 const SHOWN = 3;
 
 /** Shows a run's first few metrics in large type, below its canvas in a side-by-side presentation. */
-export function KeyNumbers({ run: { metricValues, counters } }: { readonly run: Run }) {
+export function KeyMetrics({ run: { metricValues, counters } }: { readonly run: Run }) {
   const numbers = [
     ...metricValues.map(({ label, value, unit, tone }) =>
       value === null

@@ -1,5 +1,5 @@
 import { HeartPulse } from "lucide-react";
-import { makeWell } from "../../store/scripts.ts";
+import { clearAllFaults } from "../../store/scripts.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
@@ -10,12 +10,12 @@ import styles from "./Controls.module.css";
 export function ChaosMode({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const chaosLevel = usePage((page) => page.chaosLevel);
-  const hasFaults = useRun((run) => makeWell(run) !== null);
+  const hasFaults = useRun((run) => clearAllFaults(run) !== null);
   const clearFaults = (): void => {
-    const lines = makeWell(lab.live.getState());
+    const lines = clearAllFaults(lab.live.getState());
     if (chaosLevel > 0) void lab.interventions.setChaosLevel(0);
     if (lines === null) lab.notifications.toast("No active faults");
-    else void lab.interventions.tryTo(lines);
+    else void lab.interventions.tryIntervene(lines);
     onDone();
   };
   return (

@@ -28,7 +28,7 @@ function CanvasOptions({ onDone }: { readonly onDone: () => void }) {
   const divide = usePage((page) => page.divide);
   const isCutting = usePage((page) => page.tool === "cut");
   const showCanvas = (): void => {
-    lab.panels.showStage();
+    lab.panels.showCanvas();
     onDone();
   };
   return (
@@ -38,7 +38,7 @@ function CanvasOptions({ onDone }: { readonly onDone: () => void }) {
         on={holding}
         onChange={() => {
           showCanvas();
-          void lab.interventions.tryTo(holdOrRelease(lab.live.getState()));
+          void lab.interventions.tryIntervene(holdOrRelease(lab.live.getState()));
         }}
       >
         Manual delivery

@@ -4,7 +4,7 @@ import styles from "./InHand.module.css";
 import { OverTcp } from "./OverTcp.tsx";
 
 /** While the canvas is in link-cutting mode, this bar explains the mode and offers a way out. */
-export function InHand() {
+export function CutToolBar() {
   const lab = useLab();
   const isCutting = usePage((page) => page.tool === "cut");
   if (!isCutting) return null;

@@ -7,7 +7,7 @@ import { Switch } from "../../components/Switch.tsx";
  */
 export function OverTcp() {
   const lab = useLab();
-  const offered = usePage((page) => page.manifest?.stalls === true && page.place.type !== "scenes");
+  const offered = usePage((page) => page.manifest?.stalls === true && page.route.type !== "scenes");
   const overTcp = usePage((page) => page.overTcp);
   if (!offered) return null;
   return (

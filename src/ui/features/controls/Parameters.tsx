@@ -2,7 +2,7 @@ import { RotateCcw } from "lucide-react";
 import { inDisplayOrder } from "../../store/setting-order.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import { useLab, useRun } from "../../components/lab-context.ts";
-import { Hint } from "../../components/Tooltip.tsx";
+import { Tooltip } from "../../components/Tooltip.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
 import { Select } from "../../components/Select.tsx";
 import { Switch } from "../../components/Switch.tsx";
@@ -39,7 +39,7 @@ function ParameterControl({
   const lab = useLab();
   const now =
     useRun((run) => run.settings.parameters[parameter.id]) ?? parameter.values[0]?.value ?? "";
-  const set = (value: string): void => void lab.interventions.tryTo(`set ${parameter.id} ${value}`);
+  const set = (value: string): void => void lab.interventions.tryIntervene(`set ${parameter.id} ${value}`);
   const choice = parameter.values.find((value) => value.value === now);
   const help = choice?.help ?? parameter.help;
   const isSwitch =
@@ -85,7 +85,7 @@ function ParameterControl({
     );
   }
   return (
-    <Hint
+    <Tooltip
       text={
         <>
           <p>{parameter.help}</p>
@@ -99,6 +99,6 @@ function ParameterControl({
       }
     >
       {() => control}
-    </Hint>
+    </Tooltip>
   );
 }

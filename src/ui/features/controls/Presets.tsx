@@ -41,11 +41,11 @@ function List({
       {presets.map((preset) => (
         <li key={preset.id}>
           <Button
-            look="act"
+            variant="act"
             small
             shortcut={preset.key?.toUpperCase()}
             onClick={() => {
-              lab.panels.showStage();
+              lab.panels.showCanvas();
               void lab.interventions.preset(preset.id);
               onDone();
             }}

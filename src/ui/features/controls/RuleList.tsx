@@ -16,12 +16,12 @@ export function RuleList() {
           <Switch
             guards
             on={settings[rule.id] !== false}
-            onChange={(on) => void lab.interventions.tryTo(`rule ${rule.id} ${on ? "on" : "off"}`)}
+            onChange={(on) => void lab.interventions.tryIntervene(`rule ${rule.id} ${on ? "on" : "off"}`)}
           >
             {rule.label}
           </Switch>
           <Button
-            look="act"
+            variant="act"
             small
             aria-label={`See what breaks: ${rule.label}`}
             title="Turns off only this rule and searches for a counterexample"

@@ -1,4 +1,4 @@
-import { splitsOf } from "../../store/partition-presets.ts";
+import { partitionPresets } from "../../store/partition-presets.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Controls.module.css";
@@ -9,7 +9,7 @@ export function PartitionPresets({ onDone }: { readonly onDone: () => void }) {
   const manifest = usePage((page) => page.manifest);
   const run = usePage((page) => page.shown);
   const chosen = usePage((page) => (page.selected?.type === "node" ? page.selected.id : null));
-  const splits = manifest ? splitsOf(manifest, run, chosen, null) : [];
+  const splits = manifest ? partitionPresets(manifest, run, chosen, null) : [];
   if (splits.length === 0) return null;
   return (
     <section aria-label="Partition presets" className={styles.part}>
@@ -21,8 +21,8 @@ export function PartitionPresets({ onDone }: { readonly onDone: () => void }) {
             small
             title={help}
             onClick={() => {
-              lab.panels.showStage();
-              void lab.interventions.tryTo(script);
+              lab.panels.showCanvas();
+              void lab.interventions.tryIntervene(script);
               onDone();
             }}
           >
@@ -33,7 +33,7 @@ export function PartitionPresets({ onDone }: { readonly onDone: () => void }) {
           small
           onClick={() => {
             onDone();
-            lab.panels.showStage();
+            lab.panels.showCanvas();
             lab.overlays.setOverlay("partition");
           }}
         >

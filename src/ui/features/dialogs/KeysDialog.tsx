@@ -69,7 +69,7 @@ const SCENE_KEYS: Keys = [
 /** Lists the keyboard shortcuts, including those of the lesson's presets. */
 export function KeysDialog() {
   const lab = useLab();
-  const inLesson = usePage((page) => page.place.type === "scenes");
+  const inLesson = usePage((page) => page.route.type === "scenes");
   const presets = usePage((page) => page.manifest?.presets) ?? [];
   const presetKeys = presets.flatMap(({ key, label }) =>
     key === undefined ? [] : [[key.toUpperCase(), label] as const],

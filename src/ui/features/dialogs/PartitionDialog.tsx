@@ -1,11 +1,11 @@
 import { useState } from "react";
-import { leaderOf, splitsOf } from "../../store/partition-presets.ts";
-import { fewOf } from "../../store/sample-nodes.ts";
+import { leaderOf, partitionPresets } from "../../store/partition-presets.ts";
+import { sampleNodes } from "../../store/sample-nodes.ts";
 import { overTcpIf, partitionLine } from "../../store/scripts.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
-import { OfCrowd } from "../NodeSample.tsx";
+import { NodeSample } from "../NodeSample.tsx";
 
 import { Segmented } from "../../components/Segmented.tsx";
 import { OverTcp } from "../controls/OverTcp.tsx";
@@ -46,7 +46,7 @@ export function PartitionDialog() {
         onSubmit={(event) => {
           event.preventDefault();
           if (line === null) return;
-          void lab.interventions.tryTo(line);
+          void lab.interventions.tryIntervene(line);
           lab.tools.setTool("point");
           close();
         }}
@@ -55,7 +55,7 @@ export function PartitionDialog() {
         <PresetPicker onDone={close} />
         <h3>Or assign nodes to groups</h3>
         <div className={styles.sides}>
-          {fewOf(nodeInfos, 20, null).map(({ id }) => (
+          {sampleNodes(nodeInfos, 20, null).map(({ id }) => (
             <div key={id}>
               <strong>{id}</strong>
               <span>{nodes.get(id)?.view.role ?? ""}</span>
@@ -68,7 +68,7 @@ export function PartitionDialog() {
             </div>
           ))}
         </div>
-        <OfCrowd shown={fewOf(nodeInfos, 20, null).length} all={nodeInfos.length} />
+        <NodeSample shown={sampleNodes(nodeInfos, 20, null).length} all={nodeInfos.length} />
         {count < maxGroups && (
           <Button small onClick={() => setCount(count + 1)}>
             Add group
@@ -82,7 +82,7 @@ export function PartitionDialog() {
           )}
         </p>
         <div className={styles.buttons}>
-          <Button look="act" type="submit" disabled={line === null}>
+          <Button variant="act" type="submit" disabled={line === null}>
             Partition
           </Button>
           <Button onClick={close}>Cancel</Button>
@@ -102,7 +102,7 @@ function PresetPicker({ onDone }: { readonly onDone: () => void }) {
   const [center, setCenter] = useState(chosen ?? leaderOf(run) ?? ids[0] ?? "");
   const [other, setOther] = useState<string | null>(null);
   if (!manifest) return null;
-  const splits = splitsOf(manifest, run, center, other);
+  const splits = partitionPresets(manifest, run, center, other);
   return (
     <section aria-label="Partition presets" className={styles.presets}>
       <h3>Partition presets</h3>
@@ -136,7 +136,7 @@ function PresetPicker({ onDone }: { readonly onDone: () => void }) {
             small
             title={help}
             onClick={() => {
-              void lab.interventions.tryTo(overTcpIf(lab.page.getState().overTcp, script));
+              void lab.interventions.tryIntervene(overTcpIf(lab.page.getState().overTcp, script));
               lab.tools.setTool("point");
               onDone();
             }}

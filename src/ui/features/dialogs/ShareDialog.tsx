@@ -1,7 +1,7 @@
 import { Check, Copy, Download, FolderOpen, QrCode } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import { scriptName } from "../../store/files.ts";
-import { copied } from "../files/copy.ts";
+import { copyText } from "../files/copy.ts";
 import { chooseFile } from "../files/open-file.ts";
 import { save } from "../files/save.ts";
 import { LINK_COPIED, shares } from "../files/share.ts";
@@ -53,7 +53,7 @@ export function ShareDialog() {
               value={address}
               onFocus={(event) => event.target.select()}
             />
-            <Button look="act" onClick={() => void copied(address, LINK_COPIED).then(setStatus)}>
+            <Button variant="act" onClick={() => void copyText(address, LINK_COPIED).then(setStatus)}>
               <Copy aria-hidden="true" />
               Copy link
             </Button>
@@ -61,7 +61,7 @@ export function ShareDialog() {
               aria-label="Show as a QR code"
               title="Show as a QR code"
               onClick={() => {
-                lab.transport.pause();
+                lab.playbackControls.pause();
                 lab.overlays.setOverlay("join");
               }}
             >
@@ -82,7 +82,7 @@ export function ShareDialog() {
               <Lines script={share.script} />
             </pre>
             <div className={styles.buttons}>
-              <Button onClick={() => void copied(share.script, "Script copied.").then(setStatus)}>
+              <Button onClick={() => void copyText(share.script, "Script copied.").then(setStatus)}>
                 <Copy aria-hidden="true" />
                 Copy script
               </Button>

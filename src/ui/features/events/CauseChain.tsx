@@ -21,7 +21,7 @@ export function CauseChain({ event }: { readonly event: number }) {
     <ol className={styles.chain}>
       {shown.map((row, at) => (
         <li key={row.id}>
-          <button type="button" onClick={() => void lab.transport.visit(row.id)}>
+          <button type="button" onClick={() => void lab.playbackControls.visit(row.id)}>
             <span className={styles.time}>{seconds(row.time)}</span>
             <span>
               {at > 0 && <em>because </em>}

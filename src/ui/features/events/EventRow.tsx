@@ -37,7 +37,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
         type="button"
         tabIndex={-1}
         className={styles.visit}
-        onClick={() => void lab.transport.visit(row.id)}
+        onClick={() => void lab.playbackControls.visit(row.id)}
       >
         <span className={styles.time}>{seconds(row.time)}</span>
         <span className={styles.node}>{row.node ?? "–"}</span>

@@ -5,7 +5,7 @@ import { nextSuggestion } from "../../../worker/messages/situation.ts";
 import { Caption } from "../caption/Caption.tsx";
 import { usePage, useRecording } from "../../components/lab-context.ts";
 import { Legend } from "../overlays/Legend.tsx";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { About, OnRealSystem } from "../recording/lazy.ts";
 import { Guarantees } from "./Guarantees.tsx";
@@ -47,9 +47,9 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
       {recording ? (
         <>
           {caption && <Caption />}
-          <Part>
+          <LazyBoundary>
             <About recording={recording} />
-          </Part>
+          </LazyBoundary>
         </>
       ) : (
         <ScrollRegion ref={scroller} label="Explanation" className={styles.body}>
@@ -70,15 +70,15 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
               <TryThis guide={guide} />
               <div className={styles.further}>
                 {level === "expert" && (
-                  <Part>
+                  <LazyBoundary>
                     <ReferenceArticle lesson={lesson} />
-                  </Part>
+                  </LazyBoundary>
                 )}
                 {showsLinks && (
-                  <Part failure={null}>
+                  <LazyBoundary failure={null}>
                     <OnRealSystem lesson={lesson} />
                     <AfterText lesson={lesson} />
-                  </Part>
+                  </LazyBoundary>
                 )}
               </div>
             </>

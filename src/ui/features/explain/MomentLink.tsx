@@ -1,5 +1,5 @@
 import { useEffect, useState, type ReactNode } from "react";
-import { linkToMoment } from "../../store/deep-link.ts";
+import { deepLinkUrl } from "../../store/deep-link.ts";
 import type { Page } from "../../store/page.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 
@@ -22,7 +22,7 @@ export function DeepLink({ target, plays = false, children }: DeepLinkProps) {
   useEffect(() => {
     if (presets === null) return;
     let canceled = false;
-    linkToMoment(lesson, target, presets).then(
+    deepLinkUrl(lesson, target, presets).then(
       (link) => !canceled && setHref(link),
       (error: unknown) =>
         lab.notifications.toast(error instanceof Error ? error.message : String(error), "wrong"),
@@ -57,6 +57,6 @@ export function CounterexampleLink({ rule, children }: CounterexampleLinkProps) 
 }
 
 /** Returns the lesson that an article belongs to: the one in the route, or else the open lesson. */
-export function lessonAt({ place, lesson }: Page): string | null {
-  return "lesson" in place ? place.lesson : lesson;
+export function lessonAt({ route, lesson }: Page): string | null {
+  return "lesson" in route ? route.lesson : lesson;
 }

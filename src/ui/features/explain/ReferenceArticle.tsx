@@ -1,7 +1,7 @@
 import { createElement, use } from "react";
-import { referenceOf, type LessonText } from "../../../lessons/catalog/texts.ts";
+import { referenceLoader, type LessonText } from "../../../lessons/catalog/texts.ts";
 import { linkToReference } from "../../store/routes.ts";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import styles from "./Explain.module.css";
 import { textParts } from "./text-parts.tsx";
 
@@ -14,9 +14,9 @@ export function ReferenceArticle({ lesson }: { readonly lesson: string }) {
       <p className={styles.page}>
         Deep dive · <a href={linkToReference(lesson)}>Open full page</a>
       </p>
-      <Part key={lesson} fallback={<p className={styles.wait}>Loading…</p>}>
+      <LazyBoundary key={lesson} fallback={<p className={styles.wait}>Loading…</p>}>
         <Text fetched={text} />
-      </Part>
+      </LazyBoundary>
     </article>
   );
 }
@@ -32,7 +32,7 @@ const fetched = new Map<string, Promise<LessonText>>();
 function fetchText(lesson: string): Promise<LessonText> | null {
   const known = fetched.get(lesson);
   if (known) return known;
-  const text = referenceOf(lesson)?.();
+  const text = referenceLoader(lesson)?.();
   if (!text) return null;
   text.catch(() => fetched.delete(lesson));
   fetched.set(lesson, text);

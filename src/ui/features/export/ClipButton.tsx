@@ -6,7 +6,7 @@ import { Button } from "../../components/Button.tsx";
 import { Flyout } from "../controls/Flyout.tsx";
 import { clipFormats, record, type ClipFormat, type Recording } from "./clip.ts";
 import styles from "./Export.module.css";
-import { nameOf } from "./exports.ts";
+import { exportFileName } from "./exports.ts";
 
 const GOOD_FOR: Readonly<Record<ClipFormat, string>> = { MP4: "for slides", WebM: "for web pages" };
 
@@ -19,20 +19,20 @@ export function ClipButton() {
   const formats = clipFormats();
   if (formats.length === 0) return null;
   const start = (format: ClipFormat): void => {
-    if (!lab.picture) return lab.notifications.toast("There’s no canvas to record.", "wrong");
+    if (!lab.canvasImage) return lab.notifications.toast("There’s no canvas to record.", "wrong");
     const onEnd = (result: Blob | string): void => {
       setRecording(null);
       if (typeof result === "string") return lab.notifications.toast(result, "wrong");
-      const name = nameOf(lab, format.toLowerCase());
+      const name = exportFileName(lab, format.toLowerCase());
       save(name, result);
       lab.notifications.toast(`Saved as ${name}.`);
     };
-    setRecording(record(lab.picture, format, onEnd));
+    setRecording(record(lab.canvasImage, format, onEnd));
   };
   if (recording)
     return (
       <Button
-        look="plain"
+        variant="plain"
         small
         pressed
         title="Stop recording and save the video"
@@ -45,7 +45,7 @@ export function ClipButton() {
   return (
     <Flyout
       name="Format"
-      button={{ look: "plain", small: true, title: "Record a video of the canvas" }}
+      button={{ variant: "plain", small: true, title: "Record a video of the canvas" }}
       face={
         <>
           <Circle aria-hidden="true" />

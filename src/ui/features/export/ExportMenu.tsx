@@ -10,7 +10,7 @@ export function ExportMenu() {
   return (
     <Flyout
       name="Export"
-      button={{ look: "plain", small: true, title: "Save images and traces of this run" }}
+      button={{ variant: "plain", small: true, title: "Save images and traces of this run" }}
       face={
         <>
           <Download aria-hidden="true" />

@@ -1,4 +1,4 @@
-import type { Picture } from "../../store/lab.ts";
+import type { CanvasImage } from "../../store/lab.ts";
 
 /** A clip being recorded. */
 export interface Recording {
@@ -31,7 +31,7 @@ export function clipFormats(): readonly ClipFormat[] {
  * @param onEnd is called exactly once, with the video or with a message that says why there isn't one.
  */
 export function record(
-  picture: Picture,
+  picture: CanvasImage,
   format: ClipFormat,
   onEnd: (result: Blob | string) => void,
 ): Recording | null {

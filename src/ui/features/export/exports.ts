@@ -54,17 +54,17 @@ export function exportNow(lab: Lab, format: Export): void {
 }
 
 /** Returns a file name with the lesson, seed, and playhead time, such as `raft-election-7-at-3.412s.png`. */
-export function nameOf(lab: Lab, extension: string): string {
+export function exportFileName(lab: Lab, extension: string): string {
   const { lesson, seed } = lab.page.getState();
   const at = Number((lab.live.getState().time / 1_000_000).toFixed(3));
   return `${lesson ?? "netsplit"}-${seed}-at-${at}s.${extension}`;
 }
 
 async function saveTrace(lab: Lab, as: TraceFormat, extension: string): Promise<void> {
-  save(nameOf(lab, extension), await lab.queries.exportRun(as));
+  save(exportFileName(lab, extension), await lab.queries.exportRun(as));
 }
 
 async function saveSlide(lab: Lab, format: "png" | "svg"): Promise<void> {
   const { renderSlide } = await import("./slide.tsx");
-  save(nameOf(lab, format), await renderSlide(lab, format));
+  save(exportFileName(lab, format), await renderSlide(lab, format));
 }

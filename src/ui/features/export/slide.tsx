@@ -2,7 +2,7 @@
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import type { Lab } from "../../store/lab.ts";
-import { readingOf } from "../../store/lesson-player.ts";
+import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { captionOf } from "../caption/Caption.tsx";
 import { Mark } from "../../components/Mark.tsx";
 import { systemOf } from "../recording/words.ts";
@@ -16,10 +16,10 @@ import { wordingFor } from "../../../worker/messages/level.ts";
  * @throws Error with a user-facing message if there is no canvas
  */
 export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob> {
-  const { picture } = lab;
-  if (!picture) throw new Error("There’s no canvas to export.");
-  const canvasSvg = await picture.svg();
-  const { clientWidth: width, clientHeight: height } = picture.canvas;
+  const { canvasImage } = lab;
+  if (!canvasImage) throw new Error("There’s no canvas to export.");
+  const canvasSvg = await canvasImage.svg();
+  const { clientWidth: width, clientHeight: height } = canvasImage.canvas;
   const legend = lab.page.getState().manifest?.legend ?? [];
   // Let the browser wrap the text in a hidden element, then copy each word and legend symbol to the SVG at its
   // measured position.
@@ -62,14 +62,14 @@ export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob
 const SVG = "http://www.w3.org/2000/svg";
 
 function currentCaption(lab: Lab): string {
-  const { place, captions, level, card, manifest } = lab.page.getState();
-  if (place.type === "scenes") return readingOf(lab).caption;
+  const { route, captions, level, lessonMeta, manifest } = lab.page.getState();
+  if (route.type === "scenes") return getLessonPlayer(lab).caption;
   const run = lab.live.getState();
   const caption = captions[run.time] ?? captionOf(run)?.[wordingFor(level)];
   const recording = manifest?.recording;
   return recording
     ? `${caption ?? recording.what} (Recorded: ${systemOf(recording)})`
-    : (caption ?? card?.summary ?? "");
+    : (caption ?? lessonMeta?.summary ?? "");
 }
 
 /** Converts a word or legend symbol to SVG markup with the same position and style that it has on the page. */

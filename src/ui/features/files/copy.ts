@@ -3,7 +3,7 @@
  * rejected with. Safari only allows a write that starts during the click, so call this before any `await` and pass a promise if
  * the text isn't ready.
  */
-export async function copied(
+export async function copyText(
   text: string | Promise<string>,
   done: string,
   blocked = (_text: string) =>
@@ -31,6 +31,6 @@ export function urlOf(hash: string): string {
 }
 
 /** Copies a link that isn't shown anywhere else, so the message includes the link if copying is blocked. */
-export function copiedLink(hash: Promise<string>, done: string): Promise<string> {
-  return copied(hash.then(urlOf), done, (url) => `Your browser blocked copying. The link: ${url}`);
+export function copyLinkText(hash: Promise<string>, done: string): Promise<string> {
+  return copyText(hash.then(urlOf), done, (url) => `Your browser blocked copying. The link: ${url}`);
 }

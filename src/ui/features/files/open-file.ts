@@ -1,6 +1,6 @@
-import { FileError, scriptIn } from "../../store/files.ts";
+import { FileError, extractScript } from "../../store/files.ts";
 import type { Lab } from "../../store/lab.ts";
-import { asSentence } from "../../store/rejection.ts";
+import { formatRejection } from "../../store/rejection.ts";
 
 /** The file types that the file picker offers by default. */
 const ACCEPTED_TYPES = ".netsplit,.txt,.jsonl,.json,.log,.md,.html,.eml,text/plain";
@@ -8,12 +8,12 @@ const ACCEPTED_TYPES = ".netsplit,.txt,.jsonl,.json,.log,.md,.html,.eml,text/pla
 /** Opens the run in a file. If the file doesn't contain one, keeps the current run and shows an error toast. */
 export async function openFile(lab: Lab, file: File): Promise<void> {
   try {
-    const { script, note } = await scriptIn(file);
-    const rejection = await lab.opening.open({ script });
+    const { script, note } = await extractScript(file);
+    const rejection = await lab.loader.open({ script });
     if (rejection === null) {
       lab.notifications.toast(`Opened ${file.name}.`);
       if (note !== null) lab.page.setState({ notice: note });
-    } else lab.notifications.toast(`Couldn’t open ${file.name}. ${asSentence(rejection)}`, "wrong");
+    } else lab.notifications.toast(`Couldn’t open ${file.name}. ${formatRejection(rejection)}`, "wrong");
   } catch (error) {
     const why = error instanceof FileError ? error.message : "Couldn’t read this file.";
     lab.notifications.toast(why, "wrong");

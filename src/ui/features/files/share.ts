@@ -1,5 +1,5 @@
 import type { Lab } from "../../store/lab.ts";
-import { copied, urlOf } from "./copy.ts";
+import { copyText, urlOf } from "./copy.ts";
 
 export const LINK_COPIED = "Copied. The link opens exactly this run, up to this moment.";
 
@@ -15,7 +15,7 @@ export function shareRun(lab: Lab): void {
   const share = Promise.all([
     lab.queries.record(),
     url.catch(() => null),
-    copied(url, LINK_COPIED),
+    copyText(url, LINK_COPIED),
   ]);
   // The dialog reports a failure once its code has loaded.
   share.catch(() => undefined);

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from "react";
 import { glossary, type Glossary, type Term } from "../../../lessons/glossary/index.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
-import { termsOfLessons } from "../../../lessons/catalog/term-uses.ts";
+import { termsByLesson } from "../../../lessons/catalog/term-uses.ts";
 import { linkTo, linkToTerm } from "../../store/routes.ts";
 import { useWording } from "../../components/lab-context.ts";
 
@@ -94,7 +94,7 @@ function Entry({ term, words, named }: EntryProps) {
   }, [named]);
   const related = words.related(term);
   const uses = lessons.filter(({ id }) =>
-    termsOfLessons.get(id)?.some((name) => words.find(name) === term),
+    termsByLesson.get(id)?.some((name) => words.find(name) === term),
   );
   return (
     <article

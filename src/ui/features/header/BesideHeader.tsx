@@ -10,10 +10,10 @@ import { nextTheme, themeName } from "./theme.ts";
 const THEME_ICON = { auto: Contrast, light: Sun, dark: Moon } as const;
 
 /** The header with site navigation for pages outside the lab, such as the home page and the glossary. */
-export function BesideHeader() {
+export function PageHeader() {
   const lab = useLab();
   const theme = usePage((page) => page.theme);
-  const place = usePage((page) => page.place);
+  const place = usePage((page) => page.route);
   const Theme = THEME_ICON[theme];
   const links = [
     { href: "#/", label: "Lessons", here: place.type === "home" },
@@ -40,7 +40,7 @@ export function BesideHeader() {
       <div className={styles.actions}>
         {place.type === "glossary" && <LevelSwitch />}
         <Button
-          look="plain"
+          variant="plain"
           aria-label={`Theme: ${themeName(theme)}`}
           title={`Theme: ${themeName(theme)}`}
           onClick={() => lab.appearance.setTheme(nextTheme(theme))}

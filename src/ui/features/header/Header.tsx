@@ -1,6 +1,6 @@
 import { Contrast, Link2, MonitorDown, Moon, Search, Sun } from "lucide-react";
 import type { MouseEvent } from "react";
-import { wayToScenes } from "../../store/routes.ts";
+import { linkBackToLesson } from "../../store/routes.ts";
 import type { Lab } from "../../store/lab.ts";
 import { shareRun } from "../files/share.ts";
 import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
@@ -19,8 +19,8 @@ const MODIFIER = /Mac|iPhone|iPad/.test(navigator.userAgent) ? "⌘" : "Ctrl";
 export function Header({ phone }: { readonly phone: boolean }) {
   const lab = useLab();
   const recording = useRecording();
-  const title = usePage((page) => page.card?.title) ?? (recording && "Your recording");
-  const lesson = usePage((page) => wayToScenes(page.lesson, page.left));
+  const title = usePage((page) => page.lessonMeta?.title) ?? (recording && "Your recording");
+  const lesson = usePage((page) => linkBackToLesson(page.lesson, page.left));
   const moreTools = usePage((page) => page.moreTools);
   return (
     <header className={styles.header}>
@@ -46,7 +46,7 @@ export function Header({ phone }: { readonly phone: boolean }) {
         {!phone && moreTools && <SiteButtons />}
         {!phone && (
           <Button
-            look="plain"
+            variant="plain"
             aria-keyshortcuts="F"
             title="Present (F)"
             onClick={() => lab.page.setState({ presenter: true })}
@@ -55,7 +55,7 @@ export function Header({ phone }: { readonly phone: boolean }) {
           </Button>
         )}
         <Button
-          look="plain"
+          variant="plain"
           aria-haspopup="dialog"
           aria-label="Share"
           onClick={() => shareRun(lab)}
@@ -76,7 +76,7 @@ function keepRunInHistory(lab: Lab, event: MouseEvent<HTMLAnchorElement>): void 
   const { hash } = event.currentTarget;
   void lab.queries
     .link()
-    .then((run) => lab.opening.replaceAddress(run))
+    .then((run) => lab.loader.replaceAddress(run))
     // A run that is too long for a link can't be kept.
     .catch(() => undefined)
     .then(() => location.assign(hash));
@@ -89,14 +89,14 @@ export function SiteButtons() {
   return (
     <>
       <Button
-        look="plain"
+        variant="plain"
         aria-haspopup="dialog"
         onClick={() => lab.overlays.setOverlay("lessons")}
       >
         Lessons
       </Button>
       <Button
-        look="plain"
+        variant="plain"
         aria-haspopup="dialog"
         aria-label="Search or run a command…"
         onClick={() => lab.overlays.setOverlay("palette")}
@@ -107,7 +107,7 @@ export function SiteButtons() {
       </Button>
       {installable && (
         <Button
-          look="plain"
+          variant="plain"
           aria-label="Install app"
           title="Install app, so that it also opens offline"
           onClick={() => void install(lab)}
@@ -127,7 +127,7 @@ export function ThemeButton() {
   const label = `Theme: ${themeName(theme)}`;
   return (
     <Button
-      look="plain"
+      variant="plain"
       aria-label={label}
       title={label}
       onClick={() => lab.appearance.setTheme(nextTheme(theme))}

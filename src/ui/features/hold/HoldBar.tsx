@@ -1,5 +1,5 @@
 import { Hand } from "lucide-react";
-import { deliverablesOf, isAnythingHeld } from "../../store/held-items.ts";
+import { listHeldItems, isAnythingHeld } from "../../store/held-items.ts";
 import { useLab, useRun } from "../../components/lab-context.ts";
 import styles from "./Hold.module.css";
 
@@ -7,7 +7,7 @@ import styles from "./Hold.module.css";
 export function HoldBar() {
   const lab = useLab();
   const held = useRun(isAnythingHeld);
-  const count = useRun((run) => (isAnythingHeld(run) ? deliverablesOf(run, null).length : 0));
+  const count = useRun((run) => (isAnythingHeld(run) ? listHeldItems(run, null).length : 0));
   if (!held) return null;
   return (
     <button

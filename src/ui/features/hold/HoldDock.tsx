@@ -1,7 +1,7 @@
 import { lazy } from "react";
 import { isAnythingHeld } from "../../store/held-items.ts";
 import { useRun } from "../../components/lab-context.ts";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import styles from "./Hold.module.css";
 
 /** Loaded the first time a message or timer is held. */
@@ -15,9 +15,9 @@ export function HoldDock() {
   if (!held) return null;
   return (
     <div className={styles.dock}>
-      <Part>
+      <LazyBoundary>
         <HoldList />
-      </Part>
+      </LazyBoundary>
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import { Copy, Trash2 } from "lucide-react";
 import { useEffect, useId, useRef, useState, type KeyboardEvent } from "react";
-import { deliverablesOf, type Deliverable } from "../../store/held-items.ts";
+import { listHeldItems, type HeldItem } from "../../store/held-items.ts";
 import { isHolding } from "../../store/scripts.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
@@ -27,7 +27,7 @@ export function HoldList() {
   const focused = useRef<number | null>(null);
   const heading = useId();
 
-  const all = deliverablesOf(run, nodeFilter);
+  const all = listHeldItems(run, nodeFilter);
   const rows = all.slice(0, MAX_ROWS);
   const current = Math.max(
     0,
@@ -65,12 +65,12 @@ export function HoldList() {
     };
   }, []);
 
-  const act = (row: Deliverable, action: "deliver" | "drop" | "duplicate"): void => {
-    if (row.type === "message") void lab.interventions.tryTo(`${action} m${row.packet.id}`);
+  const act = (row: HeldItem, action: "deliver" | "drop" | "duplicate"): void => {
+    if (row.type === "message") void lab.interventions.tryIntervene(`${action} m${row.packet.id}`);
     else if (action === "deliver")
-      void lab.interventions.tryTo(`fire ${row.node} ${row.timer.label}`);
+      void lab.interventions.tryIntervene(`fire ${row.node} ${row.timer.label}`);
   };
-  const key = (event: KeyboardEvent, row: Deliverable, at: number): void => {
+  const key = (event: KeyboardEvent, row: HeldItem, at: number): void => {
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 }[event.key];
     if (to !== undefined) buttons()[Math.max(0, Math.min(rows.length - 1, to))]?.focus();
     else if (event.key === "Delete" || event.key === "Backspace") act(row, "drop");
@@ -98,7 +98,7 @@ export function HoldList() {
         <Button
           small
           title={isHolding(run) ? "Resume automatic delivery (G)" : "Resume automatic delivery"}
-          onClick={() => void lab.interventions.tryTo("release all; release timers")}
+          onClick={() => void lab.interventions.tryIntervene("release all; release timers")}
         >
           Resume automatic delivery
         </Button>
@@ -124,7 +124,7 @@ export function HoldList() {
 }
 
 interface RowProps {
-  readonly row: Deliverable;
+  readonly row: HeldItem;
   readonly time: number;
   /** Whether this row is the list's tab stop. */
   readonly stop: boolean;
@@ -212,7 +212,7 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
         Deliver
       </Button>
       <Button
-        look="plain"
+        variant="plain"
         small
         tabIndex={tabIndex}
         aria-label={`Drop ${name}`}
@@ -222,7 +222,7 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
         <Trash2 aria-hidden="true" />
       </Button>
       <Button
-        look="plain"
+        variant="plain"
         small
         tabIndex={tabIndex}
         aria-label={`Duplicate ${name}`}

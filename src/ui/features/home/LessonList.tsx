@@ -2,7 +2,7 @@ import { useEffect, useState } from "react";
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { glossary, type Glossary } from "../../../lessons/glossary/index.ts";
 import { pictureOf } from "../../../lessons/catalog/pictures.ts";
-import { termsOfLessons } from "../../../lessons/catalog/term-uses.ts";
+import { termsByLesson } from "../../../lessons/catalog/term-uses.ts";
 import { linkTo, linkToSheet } from "../../store/routes.ts";
 import type { Done } from "../../store/progress.ts";
 import styles from "./Home.module.css";
@@ -36,7 +36,7 @@ export function LessonList({ lessons, done }: LessonListProps) {
     };
   }, []);
   const named = (id: string): readonly string[] =>
-    (termsOfLessons.get(id) ?? []).flatMap((term) => {
+    (termsByLesson.get(id) ?? []).flatMap((term) => {
       const known = terms?.find(term);
       return known ? [known.term, ...(known.also ?? [])] : [];
     });

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
-import { pathsOf, type WalkablePath } from "../../../lessons/paths/paths.ts";
+import { loadPaths, type ResolvedPath } from "../../../lessons/paths/paths.ts";
 import { plural } from "../../../sim/text/plural.ts";
 import { linkTo, linkToSheet } from "../../store/routes.ts";
 import type { Done } from "../../store/progress.ts";
@@ -17,10 +17,10 @@ interface PathsProps {
 
 /** Lists the learning paths, which are sequences of lessons for a course, a lecture, or self-study. */
 export function Paths({ lessons, done, first }: PathsProps) {
-  const [paths, setPaths] = useState<readonly WalkablePath[]>([]);
+  const [paths, setPaths] = useState<readonly ResolvedPath[]>([]);
   useEffect(() => {
     let canceled = false;
-    void pathsOf(lessons).then((fetched) => {
+    void loadPaths(lessons).then((fetched) => {
       if (!canceled) setPaths(fetched);
     });
     return () => {

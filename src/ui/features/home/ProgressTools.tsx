@@ -82,7 +82,7 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
               >
                 Reset
               </Button>
-              <Button look="act" data-first onClick={() => setIsConfirming(false)}>
+              <Button variant="act" data-first onClick={() => setIsConfirming(false)}>
                 Cancel
               </Button>
             </div>

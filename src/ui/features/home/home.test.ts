@@ -2,7 +2,7 @@ import { describe, expect, it, test } from "vitest";
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { byChapter } from "../../../lessons/catalog/chapters.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
-import { pathsOf, walkable } from "../../../lessons/paths/paths.ts";
+import { loadPaths, resolvePath } from "../../../lessons/paths/paths.ts";
 import { paths } from "../../../lessons/paths/text.ts";
 import type { Done } from "../../store/progress.ts";
 import { findLessons } from "./find-lessons.ts";
@@ -92,7 +92,7 @@ test("search matches lesson metadata and glossary terms", () => {
 
 describe("learning paths", () => {
   it("include only existing lessons, and count the missing parts", async () => {
-    for (const path of await pathsOf(lessons)) {
+    for (const path of await loadPaths(lessons)) {
       expect(path.steps.length, path.id).toBeGreaterThan(0);
       for (const step of path.steps) {
         expect(step.lessons.length).toBeGreaterThan(0);
@@ -105,7 +105,7 @@ describe("learning paths", () => {
 
   it("cover every lesson", () => {
     const named = paths.flatMap((path) =>
-      walkable(path, lessons).steps.flatMap((step) => step.lessons.map(({ id }) => id)),
+      resolvePath(path, lessons).steps.flatMap((step) => step.lessons.map(({ id }) => id)),
     );
     for (const { id } of lessons) expect(named).toContain(id);
   });

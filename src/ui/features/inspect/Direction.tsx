@@ -1,7 +1,7 @@
 import { RotateCcw } from "lucide-react";
 import { HOLD, isHeld, STALL } from "../../store/menu-actions.ts";
-import { duration, writeLatency } from "../../store/latency.ts";
-import { isCut, isStalled, percent, readMoment, resetLines } from "../../store/scripts.ts";
+import { duration, formatScriptLatency } from "../../store/latency.ts";
+import { isCut, isStalled, percent, parseScriptTime, resetLines } from "../../store/scripts.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
@@ -40,10 +40,10 @@ export function Latency({ from, to, label }: LatencyProps) {
       label={label}
       text={condition.latency}
       hint="40ms..60ms"
-      onText={(text) => void lab.interventions.tryTo(`latency ${from}>${to} ${text}`)}
+      onText={(text) => void lab.interventions.tryIntervene(`latency ${from}>${to} ${text}`)}
       {...LATENCY_RANGE}
       value={toPower(delay.middle)}
-      write={(power) => writeLatency({ ...delay, ...scaled(delay, fromPower(power)) })}
+      write={(power) => formatScriptLatency({ ...delay, ...scaled(delay, fromPower(power)) })}
     />
   );
 }
@@ -64,7 +64,7 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
   );
   const latency = condition?.delay ?? { middle: 0, jitter: 0, tail: false };
   const reset = condition ? resetLines(condition) : null;
-  const act = (line: string): void => void lab.interventions.tryTo(line);
+  const act = (line: string): void => void lab.interventions.tryIntervene(line);
   return (
     <section className={styles.direction} data-changed={reset !== null}>
       <h3>
@@ -83,10 +83,10 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
             text={`${latency.tail ? "+" : "±"}${duration(latency.jitter)}`}
             hint="20ms"
             onText={(text) => {
-              const jitter = readMoment(text.replace(/^[±+]/, ""));
+              const jitter = parseScriptTime(text.replace(/^[±+]/, ""));
               if (jitter === null)
                 lab.notifications.toast("Enter a duration, such as 20ms.", "wrong");
-              else act(`latency ${link} ${writeLatency({ ...latency, jitter })}`);
+              else act(`latency ${link} ${formatScriptLatency({ ...latency, jitter })}`);
             }}
             min={0}
             max={100}

@@ -20,7 +20,7 @@ export function EventInspector({ id }: { readonly id: number }) {
         {row[wording]} {row.source !== undefined && <small>{row.source}</small>}
       </p>
       <div className={styles.buttons}>
-        <Button small onClick={() => void lab.transport.visit(id)}>
+        <Button small onClick={() => void lab.playbackControls.visit(id)}>
           Jump to event
         </Button>
         {row.node !== null && (

@@ -15,7 +15,7 @@ export function Inspect() {
     <ScrollRegion label="Inspector" className={styles.inspect}>
       {selected === null && <Overview />}
       {selected?.type === "node" && (
-        <NodeInspector key={selected.id} id={selected.id} acts={!recording} />
+        <NodeInspector key={selected.id} id={selected.id} showsActions={!recording} />
       )}
       {selected?.type === "link" && (
         <LinkInspector

@@ -30,7 +30,7 @@ export function LieForm({ only }: LieFormProps) {
   if (!topic) return null;
   const lines = Object.entries(drafts).map((draft) => draft.join(" "));
   const send = async (): Promise<void> => {
-    if (lines.length > 0 && (await lab.interventions.tryTo(lines.join("; ")))) setDrafts({});
+    if (lines.length > 0 && (await lab.interventions.tryIntervene(lines.join("; ")))) setDrafts({});
   };
   return (
     <form
@@ -99,7 +99,7 @@ export function LieForm({ only }: LieFormProps) {
             );
           })}
       </div>
-      <Button look="act" type="submit" disabled={lines.length === 0}>
+      <Button variant="act" type="submit" disabled={lines.length === 0}>
         Apply
       </Button>
       {lines.length > 0 && <small>{lines.join("; ")}</small>}

@@ -41,7 +41,7 @@ export function LinkInspector({ from, to }: Ends) {
       ) : (
         <>
           <div className={styles.buttons}>
-            <Button small onClick={() => void lab.interventions.tryTo(`cut ${from}-${to}`)}>
+            <Button small onClick={() => void lab.interventions.tryIntervene(`cut ${from}-${to}`)}>
               <Scissors aria-hidden="true" />
               Cut link
             </Button>
@@ -49,13 +49,13 @@ export function LinkInspector({ from, to }: Ends) {
               <Button
                 small
                 title={STALL}
-                onClick={() => void lab.interventions.tryTo(`stall ${from}-${to}`)}
+                onClick={() => void lab.interventions.tryIntervene(`stall ${from}-${to}`)}
               >
                 <Timer aria-hidden="true" />
                 Stall link
               </Button>
             )}
-            <Button small onClick={() => void lab.interventions.tryTo(`heal ${from}-${to}`)}>
+            <Button small onClick={() => void lab.interventions.tryIntervene(`heal ${from}-${to}`)}>
               <Undo2 aria-hidden="true" />
               Heal link
             </Button>

@@ -55,7 +55,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
             text={`${percent}%`}
             hint="40%"
             onText={(text) =>
-              void lab.interventions.tryTo(`move m${id} ${text.endsWith("%") ? text : `${text}%`}`)
+              void lab.interventions.tryIntervene(`move m${id} ${text.endsWith("%") ? text : `${text}%`}`)
             }
             min={0}
             max={100}
@@ -73,7 +73,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
         <div role="group" aria-label="Delay this message" className={styles.buttons}>
           <Button
             small
-            onClick={() => void lab.interventions.tryTo(`delay m${id} ${written(delay)}`)}
+            onClick={() => void lab.interventions.tryIntervene(`delay m${id} ${written(delay)}`)}
           >
             Delay by
           </Button>
@@ -102,7 +102,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
         </dl>
       </section>
       <div className={styles.buttons}>
-        <Button small onClick={() => lab.explanations.askWhy(packet.cause)}>
+        <Button small onClick={() => lab.explanations.showCauses(packet.cause)}>
           Show cause
         </Button>
       </div>
@@ -137,7 +137,7 @@ function MessageHistory({ id }: { readonly id: number }) {
       <ol className={styles.story}>
         {events.map((row) => (
           <li key={row.id}>
-            <button type="button" onClick={() => void lab.transport.visit(row.id)}>
+            <button type="button" onClick={() => void lab.playbackControls.visit(row.id)}>
               <span className={styles.number}>{seconds(row.time)}</span>
               {row[wording] || row.label}
             </button>

@@ -28,7 +28,7 @@ export function ClockOffset({ node, label }: ClockControlProps) {
       text={signed(off)}
       hint="+50ms"
       onText={(text) =>
-        void lab.interventions.tryTo(`clock ${node.id} ${/^\d/.test(text) ? "+" : ""}${text}`)
+        void lab.interventions.tryIntervene(`clock ${node.id} ${/^\d/.test(text) ? "+" : ""}${text}`)
       }
       {...OFFSET}
       value={Math.max(OFFSET.min, Math.min(OFFSET.max, off))}
@@ -46,7 +46,7 @@ export function ClockSpeed({ node, label }: ClockControlProps) {
       label={label}
       text={rated(rate)}
       hint="1.1"
-      onText={(text) => void lab.interventions.tryTo(`drift ${node.id} ${text}`)}
+      onText={(text) => void lab.interventions.tryIntervene(`drift ${node.id} ${text}`)}
       {...RATE}
       value={Math.max(RATE.min, Math.min(RATE.max, rate))}
       write={rated}

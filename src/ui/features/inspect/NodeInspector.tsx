@@ -15,11 +15,11 @@ import { Timers } from "./Timers.tsx";
 interface NodeInspectorProps {
   readonly id: string;
   /** Whether to show the controls that intervene on the node. */
-  readonly acts?: boolean;
+  readonly showsActions?: boolean;
 }
 
 /** Shows a node's role, its durable and volatile state, and the actions available for it. */
-export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
+export function NodeInspector({ id, showsActions = true }: NodeInspectorProps) {
   const node = useRun((run) => run.nodes.get(id));
   const kind = usePage((page) => page.manifest?.nodes.find((info) => info.id === id)?.kind);
   const run = usePage((page) => page.shown);
@@ -58,7 +58,7 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
       </header>
       {view.caption !== undefined && <p className={styles.quiet}>{view.caption}</p>}
       {/* Timers and processing time have their own sections below. */}
-      {acts && (
+      {showsActions && (
         <Actions
           name={`Actions for ${id}`}
           actions={actionsFor({ type: "node", id }, run, manifest).filter(
@@ -66,13 +66,13 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
           )}
         />
       )}
-      {acts && client && (
+      {showsActions && client && (
         <section>
           <h3>Send a request</h3>
           <ClientForm clients={[id]} />
         </section>
       )}
-      {acts && manifest.topics?.some(({ from }) => from.includes(id)) && (
+      {showsActions && manifest.topics?.some(({ from }) => from.includes(id)) && (
         <section>
           <h3>
             Forge messages <small>choose what each node is told</small>
@@ -93,7 +93,7 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
           fields={view.fields.filter((f) => !f.durable)}
         />
       )}
-      {acts && (
+      {showsActions && (
         <>
           <Timers node={node} />
           {status !== "crashed" && <NodeSpeed node={node} />}

@@ -17,7 +17,7 @@ export function NodeSpeed({ node }: { readonly node: NodeFrame }) {
           label="Per event"
           text={duration(node.slow)}
           hint="50ms"
-          onText={(text) => void lab.interventions.tryTo(`slow ${node.id} ${text}`)}
+          onText={(text) => void lab.interventions.tryIntervene(`slow ${node.id} ${text}`)}
           min={0}
           max={500}
           step={10}

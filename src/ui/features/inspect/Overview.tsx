@@ -1,6 +1,6 @@
 import { useLab, usePage, useRun, useRecording } from "../../components/lab-context.ts";
-import { fewOf } from "../../store/sample-nodes.ts";
-import { OfCrowd } from "../NodeSample.tsx";
+import { sampleNodes } from "../../store/sample-nodes.ts";
+import { NodeSample } from "../NodeSample.tsx";
 import { Mark } from "../../components/Mark.tsx";
 import { ClientForm } from "./ClientForm.tsx";
 import styles from "./Inspect.module.css";
@@ -12,7 +12,7 @@ export function Overview() {
   const nodeInfos = usePage((page) => page.manifest?.nodes) ?? [];
   const nodes = useRun((run) => run.nodes);
   const recording = useRecording();
-  const sample = fewOf(nodeInfos, 100, null);
+  const sample = sampleNodes(nodeInfos, 100, null);
   const clients = nodeInfos.filter((info) => info.kind === "client");
   return (
     <>
@@ -45,7 +45,7 @@ export function Overview() {
           );
         })}
       </ul>
-      <OfCrowd shown={sample.length} all={nodeInfos.length} />
+      <NodeSample shown={sample.length} all={nodeInfos.length} />
       {clients.length > 0 && !recording && (
         <section>
           <h2 className={styles.title}>Send a request</h2>

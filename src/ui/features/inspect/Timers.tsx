@@ -25,11 +25,11 @@ export function Timers({ node }: { readonly node: NodeFrame }) {
               <meter min={0} max={1} value={fraction} aria-label={`Time left on ${name}`} />
               <span className={styles.number}>{brief(Math.round(left / 1_000) * 1_000)}</span>
               <Button
-                look="plain"
+                variant="plain"
                 small
                 aria-label={`Fire ${name} now`}
                 title="Fire now"
-                onClick={() => void lab.interventions.tryTo(`fire ${node.id} ${timer.label}`)}
+                onClick={() => void lab.interventions.tryIntervene(`fire ${node.id} ${timer.label}`)}
               >
                 <BellRing aria-hidden="true" />
               </Button>

@@ -36,7 +36,7 @@ export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
   const setting = manifest && settingOf(manifest);
   if (!setting) return null;
   const { label, help, choices, captions, command } = setting;
-  const change = (next: string): void => void lab.interventions.tryTo(`${command} ${next}`);
+  const change = (next: string): void => void lab.interventions.tryIntervene(`${command} ${next}`);
   // Captions explain the choices by themselves, so a narrow screen can do without the setting's name.
   const showName = !narrow || Object.keys(captions).length === 0;
   const width = choices.reduce(

@@ -1,5 +1,5 @@
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
-import { useEager } from "../../components/use-eager.ts";
+import { useOptimisticValue } from "../../components/use-eager.ts";
 import styles from "./LabActions.module.css";
 
 /** Sets how much traffic the system gets. Labs without a traffic setting don't show it. */
@@ -23,7 +23,7 @@ export function TrafficSlider() {
   const actual = isGated
     ? 0
     : values.indexOf(parameters[parameter] ?? "") + (gate === undefined ? 0 : 1);
-  const [position, choose] = useEager(actual);
+  const [position, choose] = useOptimisticValue(actual);
   const label = stops[position]?.label;
   if (label === undefined) return null;
   return (
@@ -39,7 +39,7 @@ export function TrafficSlider() {
         aria-valuetext={label}
         onChange={({ target }) => {
           choose(target.valueAsNumber);
-          void lab.interventions.tryTo(stops[target.valueAsNumber]!.lines.join("; "));
+          void lab.interventions.tryIntervene(stops[target.valueAsNumber]!.lines.join("; "));
         }}
       />
     </label>

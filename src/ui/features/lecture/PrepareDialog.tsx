@@ -3,8 +3,8 @@ import { useState } from "react";
 import { useStore } from "zustand";
 import { ownCaption } from "../../store/lecture.ts";
 import { MAX_CAPTION_LENGTH } from "../../store/presentation.ts";
-import { readingOf } from "../../store/lesson-player.ts";
-import { copied } from "../files/copy.ts";
+import { getLessonPlayer } from "../../store/lesson-player.ts";
+import { copyText } from "../files/copy.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
@@ -16,8 +16,8 @@ import { useLink } from "./use-link.ts";
 /** Lets a lecturer write a caption for this step and copy a link to the presentation in its current state. */
 export function PrepareDialog() {
   const lab = useLab();
-  const player = readingOf(lab);
-  const inScenes = usePage((page) => page.place.type === "scenes");
+  const player = getLessonPlayer(lab);
+  const inScenes = usePage((page) => page.route.type === "scenes");
   const playList = useStore(player.state, (state) => state.playList);
   const [status, setStatus] = useState(
     "This link opens the presentation at this step, with your captions. You can also bookmark it.",
@@ -59,12 +59,12 @@ export function PrepareDialog() {
         <div>
           <Button
             disabled={hash === null}
-            onClick={() => void copied(address, "Link copied.").then(setStatus)}
+            onClick={() => void copyText(address, "Link copied.").then(setStatus)}
           >
             <Copy aria-hidden="true" />
             Copy link
           </Button>
-          <Button look="act" type="submit">
+          <Button variant="act" type="submit">
             Done
           </Button>
         </div>

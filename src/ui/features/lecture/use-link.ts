@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { linkToScreen } from "../../store/lecture.ts";
-import { readingOf } from "../../store/lesson-player.ts";
+import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { useLab } from "../../components/lab-context.ts";
 
 /** Returns the URL hash for the current view, or an error message. Both are null until the first link is ready. */
@@ -22,7 +22,7 @@ export function useLink(audience: "lecturer" | "class") {
         .then((made) => request === latest && setLink(made));
     };
     make();
-    const subscriptions = [lab.page.subscribe(make), readingOf(lab).state.subscribe(make)];
+    const subscriptions = [lab.page.subscribe(make), getLessonPlayer(lab).state.subscribe(make)];
     return () => subscriptions.forEach((unsubscribe) => unsubscribe());
   }, [lab, audience]);
   return link;

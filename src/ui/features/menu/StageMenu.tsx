@@ -9,7 +9,7 @@ import { positionPopover } from "../../components/position-popover.ts";
 import styles from "./StageMenu.module.css";
 
 /** The canvas's context menu, which lists the actions for a node, link, or message. */
-export function StageMenu() {
+export function CanvasMenu() {
   const menu = usePage((page) => page.menu);
   // The key remounts the menu when its position or target changes, so that it takes the focus again.
   return menu && <OpenMenu key={`${JSON.stringify(menu)}`} {...menu} />;
@@ -19,7 +19,7 @@ function OpenMenu({ target, at }: Menu) {
   const lab = useLab();
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
-  const inLesson = usePage((page) => page.place.type === "scenes");
+  const inLesson = usePage((page) => page.route.type === "scenes");
   const canInspect = usePage((page) => inLesson || (!page.presenter && page.embed === null));
   const list = useRef<HTMLDivElement>(null);
   // The tap that opens the menu ends with a click event, which must not activate the item that appears under the
@@ -89,7 +89,7 @@ function OpenMenu({ target, at }: Menu) {
             title={help}
             onClick={() => {
               lab.selection.closeMenu();
-              void lab.interventions.tryTo(line);
+              void lab.interventions.tryIntervene(line);
             }}
           >
             <Icon aria-hidden="true" />

@@ -15,10 +15,10 @@ export function NewVersion() {
     <div role="status" className={styles.offer}>
       <RefreshCw aria-hidden="true" />
       <p>A new version is available. Reloading won’t lose your run.</p>
-      <Button look="act" small onClick={() => void reloadIntoRun(lab)}>
+      <Button variant="act" small onClick={() => void reloadIntoRun(lab)}>
         Reload
       </Button>
-      <Button look="plain" small onClick={() => lab.page.setState({ update: false })}>
+      <Button variant="plain" small onClick={() => lab.page.setState({ update: false })}>
         Later
       </Button>
     </div>

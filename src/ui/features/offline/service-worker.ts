@@ -4,7 +4,7 @@ import type { Lab } from "../../store/lab.ts";
  * Registers the service worker that makes the app work offline. A new version waits until the user accepts it, so the
  * page never reloads in the middle of a run.
  */
-export async function keepForOffline(lab: Lab): Promise<void> {
+export async function registerServiceWorker(lab: Lab): Promise<void> {
   if (!("serviceWorker" in navigator)) return;
   const { serviceWorker } = navigator;
   const first = serviceWorker.controller === null;

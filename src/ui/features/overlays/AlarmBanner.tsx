@@ -1,14 +1,14 @@
 import { OctagonAlert, TriangleAlert } from "lucide-react";
 import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
-import { accusedBy, violatedInvariant } from "./highlighted.ts";
+import { highlightedNodes, violatedInvariant } from "./highlighted.ts";
 import styles from "./OverStage.module.css";
 
 /**
  * Explains why the run stopped (a violated invariant or an error in a node), and offers to explain, rewind, or
  * continue.
  */
-export function AlarmBanner() {
+export function BreakBanner() {
   const lab = useLab();
   const breakReason = useRun((run) => run.breakReason);
   const run = usePage((page) => page.shown);
@@ -18,7 +18,7 @@ export function AlarmBanner() {
   if (!breakReason) return null;
   const violated = violatedInvariant(run);
   const title = invariants.find((invariant) => invariant.id === violated?.id)?.title;
-  const involved = accusedBy(run);
+  const involved = highlightedNodes(run);
   const violation = breakReason.type === "violation";
   const Icon = violation ? OctagonAlert : TriangleAlert;
   const head = violation
@@ -42,12 +42,12 @@ export function AlarmBanner() {
       <div className={styles.buttons}>
         {!isEmbedded && (
           <Button
-            look="act"
+            variant="act"
             small
             onClick={() =>
               violated
                 ? lab.explanations.explainInvariant(violated.id)
-                : lab.explanations.askWhy(breakReason.event)
+                : lab.explanations.showCauses(breakReason.event)
             }
           >
             Why?
@@ -58,10 +58,10 @@ export function AlarmBanner() {
             Show evidence
           </Button>
         )}
-        <Button small onClick={() => void lab.transport.step(-1)}>
+        <Button small onClick={() => void lab.playbackControls.step(-1)}>
           Rewind
         </Button>
-        <Button small onClick={() => lab.transport.play()}>
+        <Button small onClick={() => lab.playbackControls.play()}>
           Continue
         </Button>
       </div>

@@ -2,7 +2,7 @@ import { lazy } from "react";
 import { useStore } from "zustand";
 import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
-import { Failure, Part } from "../../components/LazyBoundary.tsx";
+import { LoadError, LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { seconds } from "../times.ts";
 import styles from "./OverStage.module.css";
 
@@ -17,7 +17,7 @@ export function Cover() {
   const why = useStore(lab.playback.store, (state) => state.why);
   const lesson = usePage((page) => page.lesson);
   const progress = usePage((page) => page.progress);
-  const card = usePage((page) => page.card);
+  const card = usePage((page) => page.lessonMeta);
   const drawn = usePage((page) => page.manifest !== null);
   if (failed && card === null) {
     return (
@@ -28,9 +28,9 @@ export function Cover() {
             : `There is no lesson “${lesson?.slice(0, 60)}”. Choose one of these:`}
         </p>
         <div>
-          <Part>
+          <LazyBoundary>
             <LessonsList />
-          </Part>
+          </LazyBoundary>
         </div>
       </div>
     );
@@ -38,7 +38,7 @@ export function Cover() {
   if (failed && card) {
     return (
       <div data-solid="true" className={styles.cover}>
-        <Failure sentence={why ?? ""} />
+        <LoadError message={why ?? ""} />
       </div>
     );
   }
@@ -47,7 +47,7 @@ export function Cover() {
       <div data-solid="true" className={styles.cover}>
         <p role="status">Replaying the run to {seconds(progress.to)}…</p>
         <progress aria-label="Replay progress" value={progress.at} max={progress.to} />
-        <Button onClick={() => lab.transport.stop()}>Stop</Button>
+        <Button onClick={() => lab.playbackControls.stop()}>Stop</Button>
       </div>
     );
   }

@@ -5,10 +5,10 @@ import styles from "./OverStage.module.css";
 
 /** Explains the lesson's node shapes and message glyphs. */
 export function Legend() {
-  return <LegendOf legend={usePage((page) => page.manifest?.legend) ?? []} />;
+  return <LegendList legend={usePage((page) => page.manifest?.legend) ?? []} />;
 }
 
-export function LegendOf({ legend }: Pick<Manifest, "legend">) {
+export function LegendList({ legend }: Pick<Manifest, "legend">) {
   if (legend.length === 0) return null;
   const roles = legend.filter((entry) => entry.glyph === undefined);
   const messages = legend.filter((entry) => entry.glyph !== undefined);

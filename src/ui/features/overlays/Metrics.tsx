@@ -6,12 +6,12 @@ import styles from "./OverStage.module.css";
 const MAX_IN_CORNER = 3;
 
 /** Shows the metrics of the run on the canvas. */
-export function Readings() {
-  return <ReadingsOf metricValues={useRun((run) => run.metricValues)} />;
+export function Metrics() {
+  return <MetricList metricValues={useRun((run) => run.metricValues)} />;
 }
 
 /** Shows a few metrics in the corner of the canvas, or many in a row above it. */
-export function ReadingsOf({ metricValues: all }: { readonly metricValues: Run["metricValues"] }) {
+export function MetricList({ metricValues: all }: { readonly metricValues: Run["metricValues"] }) {
   const large = usePage((page) => page.presenter);
   if (all.length === 0) return null;
   const many = large || all.length > MAX_IN_CORNER;

@@ -13,7 +13,7 @@ export function Notice() {
     <div role="status" className={styles.notice}>
       <p>{notice}</p>
       <Button
-        look="plain"
+        variant="plain"
         small
         aria-label="Dismiss"
         onClick={() => lab.page.setState({ notice: null })}

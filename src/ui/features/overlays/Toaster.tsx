@@ -22,7 +22,7 @@ export function Toaster() {
         <div key={toast.id} data-tone={toast.tone} className={styles.toast}>
           <span>{toast.text}</span>
           <Button
-            look="plain"
+            variant="plain"
             small
             aria-label="Dismiss"
             onClick={() => lab.page.setState({ toast: null })}

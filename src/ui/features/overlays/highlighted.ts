@@ -14,7 +14,7 @@ export function violatedInvariant(run: Run): VerdictFrame | null {
 }
 
 /** Returns the nodes involved in the violation or error that stopped the run. */
-export function accusedBy(run: Run): readonly string[] {
+export function highlightedNodes(run: Run): readonly string[] {
   if (run.breakReason?.type === "error") {
     const node = run.rows.find(run.breakReason.event)?.node;
     return node === null || node === undefined ? NO_NODES : [node];

@@ -36,7 +36,7 @@ export function Palette() {
         value={`run ${line}`}
         onSelect={() => {
           close();
-          void lab.interventions.tryTo(line);
+          void lab.interventions.tryIntervene(line);
         }}
       >
         <code>{line}</code>

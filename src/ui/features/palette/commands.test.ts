@@ -30,7 +30,7 @@ describe("the palette", () => {
   });
 
   test("finds run commands by their label or group", () => {
-    const page = { chaosLevel: 0, compared: null, card: null, installable: false };
+    const page = { chaosLevel: 0, compared: null, lessonMeta: null, installable: false };
     const lab = { page: { getState: () => page } } as unknown as Lab;
     const ids = (words: string): readonly string[] => {
       const run = emptyRun();

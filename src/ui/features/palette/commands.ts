@@ -1,12 +1,12 @@
 import { lessons } from "../../../lessons/catalog/lessons.ts";
-import { CHECK, GLOSSARY, linkTo, linkToSheet, wayToScenes } from "../../store/routes.ts";
-import { fewOf } from "../../store/sample-nodes.ts";
+import { CHECK, GLOSSARY, linkTo, linkToSheet, linkBackToLesson } from "../../store/routes.ts";
+import { sampleNodes } from "../../store/sample-nodes.ts";
 import type { Lab } from "../../store/lab.ts";
 import type { Run } from "../../store/run.ts";
 import { actionsFor } from "../../store/menu-actions.ts";
-import { holdOrRelease, isHolding, makeWell } from "../../store/scripts.ts";
+import { holdOrRelease, isHolding, clearAllFaults } from "../../store/scripts.ts";
 import { inDisplayOrder } from "../../store/setting-order.ts";
-import { splitsOf } from "../../store/partition-presets.ts";
+import { partitionPresets } from "../../store/partition-presets.ts";
 import type { Target } from "../../store/target.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import { EXPORTS, exportNow } from "../export/exports.ts";
@@ -111,17 +111,17 @@ function runCommands(
 
 /** Returns the commands that switch between the lesson and the lab, and the one that opens the challenges. */
 function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
-  const { lesson, left, place } = lab.page.getState();
-  const scenes = manifest && wayToScenes(lesson, left);
+  const { lesson, left, route } = lab.page.getState();
+  const scenes = manifest && linkBackToLesson(lesson, left);
   if (scenes === null) return [];
-  if (place.type === "scenes")
+  if (route.type === "scenes")
     return [
       {
         id: "laboratory",
         group: "Learn",
         label: "Open this run in the lab",
         keywords: ["tools experiment"],
-        run: () => void lab.opening.open({ laboratory: true }),
+        run: () => void lab.loader.open({ lab: true }),
       },
     ];
   return [
@@ -154,7 +154,7 @@ function counterexampleCommands(lab: Lab, manifest: Manifest | null): readonly P
       label: "Find a counterexample…",
       aside: "B",
       keywords: ["search violation why break guarantee failing run"],
-      run: () => lab.explanations.findBadRun(),
+      run: () => lab.explanations.openSearch(),
     },
     ...manifest.rules.map((rule) => ({
       id: `why ${rule.id}`,
@@ -209,7 +209,7 @@ function scriptCommand(lab: Lab, group: string, line: string, label = line): Pal
     label,
     ...(label === line ? {} : { aside: line }),
     keywords: [],
-    run: () => void lab.interventions.tryTo(line),
+    run: () => void lab.interventions.tryIntervene(line),
   };
 }
 
@@ -234,7 +234,7 @@ function selectionCommands(
 }
 
 function clearFaultsCommand(lab: Lab, run: Run): readonly PaletteCommand[] {
-  const lines = makeWell(run);
+  const lines = clearAllFaults(run);
   if (lines === null) return [];
   return [
     {
@@ -253,12 +253,12 @@ function partitionCommands(
 ): readonly PaletteCommand[] {
   if (!manifest) return [];
   const center = selected?.type === "node" ? selected.id : null;
-  return splitsOf(manifest, run, center, null).map(({ id, label, help, script }) => ({
+  return partitionPresets(manifest, run, center, null).map(({ id, label, help, script }) => ({
     id: `split ${id}`,
     group: "Partition presets",
     label,
     keywords: [help, "partition split"],
-    run: () => void lab.interventions.tryTo(script),
+    run: () => void lab.interventions.tryIntervene(script),
   }));
 }
 
@@ -297,7 +297,7 @@ function undoCommands(lab: Lab, { undo }: Run): readonly PaletteCommand[] {
 function nodeCommands(lab: Lab, manifest: Manifest | null, run: Run): readonly PaletteCommand[] {
   const { selected } = lab.page.getState();
   const chosen = selected?.type === "node" ? selected.id : null;
-  return fewOf(manifest?.nodes ?? [], 20, chosen).flatMap(({ id }) => {
+  return sampleNodes(manifest?.nodes ?? [], 20, chosen).flatMap(({ id }) => {
     const down = run.nodes.get(id)?.status === "crashed";
     const command = scriptCommand(lab, "Faults", down ? `restart ${id}` : `crash ${id}`);
     return [{ ...command, keywords: [down ? "Restart" : "Crash"] }];
@@ -335,19 +335,19 @@ function sheetCommand(
   lab: Lab,
   page: (id: string, label: string, aside: string, run: () => void) => PaletteCommand,
 ): readonly PaletteCommand[] {
-  const { card } = lab.page.getState();
-  if (!card) return [];
+  const { lessonMeta } = lab.page.getState();
+  if (!lessonMeta) return [];
   return [
     page("sheet", "Teaching notes", "", () => {
-      location.hash = linkToSheet(card.id);
+      location.hash = linkToSheet(lessonMeta.id);
     }),
   ];
 }
 
 /** The lab's panels and views, whether or not “More tools” is open. Choosing one opens it and moves focus to its tab. */
 export function panelCommands(lab: Lab): readonly PaletteCommand[] {
-  const { manifest, place, embed } = lab.page.getState();
-  if (!manifest || place.type !== "lesson" || embed !== null) return [];
+  const { manifest, route, embed } = lab.page.getState();
+  if (!manifest || route.type !== "lesson" || embed !== null) return [];
   const command = (id: string, label: string, open: () => void): PaletteCommand => ({
     id: `panel ${id}`,
     group: "Panels",
@@ -386,12 +386,12 @@ function pageCommands(lab: Lab): readonly PaletteCommand[] {
     run,
   });
   return [
-    page("play", "Play or pause", "Space", () => lab.transport.toggle()),
-    page("start", "Restart", "", () => void lab.transport.seek(0)),
-    page("step back", "Step back", ",", () => void lab.transport.step(-1)),
-    page("step forward", "Step forward", ".", () => void lab.transport.step(1)),
-    page("slower", "Slower", "[", () => lab.transport.changeSpeed(-1)),
-    page("faster", "Faster", "]", () => lab.transport.changeSpeed(1)),
+    page("play", "Play or pause", "Space", () => lab.playbackControls.toggle()),
+    page("start", "Restart", "", () => void lab.playbackControls.seek(0)),
+    page("step back", "Step back", ",", () => void lab.playbackControls.step(-1)),
+    page("step forward", "Step forward", ".", () => void lab.playbackControls.step(1)),
+    page("slower", "Slower", "[", () => lab.playbackControls.changeSpeed(-1)),
+    page("faster", "Faster", "]", () => lab.playbackControls.changeSpeed(1)),
     page("share", "Share this run", "", () => shareRun(lab)),
     page("save", "Save the script of this run", "", () => void saveScript(lab)),
     page("open", "Open a script, recording, or trace…", "", () => chooseFile(lab)),

@@ -14,7 +14,7 @@ export function Clock({ decimals }: { readonly decimals: number }) {
     let written = 0;
     const follow = ({ time }: { readonly time: number }): void => {
       const now = performance.now();
-      if (lab.transport.playing && now - written < UPDATE_INTERVAL) return;
+      if (lab.playbackControls.playing && now - written < UPDATE_INTERVAL) return;
       written = now;
       write(time);
     };
@@ -28,7 +28,7 @@ export function Clock({ decimals }: { readonly decimals: number }) {
     const frames = lab.live.subscribe(follow);
     // When playback stops, show the exact time instead of the last throttled value.
     const stops = lab.playback.store.subscribe(() => {
-      if (!lab.transport.playing) write(lab.live.getState().time);
+      if (!lab.playbackControls.playing) write(lab.live.getState().time);
     });
     return () => {
       frames();

@@ -84,7 +84,7 @@ export function InterventionMark({ group, left, isButton }: Props) {
       aria-label={`${texts.join("; ")}, at ${seconds(group.at)}`}
       title={`${seconds(group.at)}\n${texts.join("\n")}`}
       onClick={() =>
-        void (last.event === null ? lab.transport.seek(last.at) : lab.transport.visit(last.event))
+        void (last.event === null ? lab.playbackControls.seek(last.at) : lab.playbackControls.visit(last.event))
       }
     >
       {face}

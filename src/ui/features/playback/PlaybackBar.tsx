@@ -17,7 +17,7 @@ interface PlaybackBarProps {
 }
 
 /** The playback bar: play or pause, speed, and the timeline. */
-export function Transport({ detailed = true, children }: PlaybackBarProps) {
+export function PlaybackBar({ detailed = true, children }: PlaybackBarProps) {
   return (
     <section data-part="transport" aria-label="Playback controls" className={styles.bar}>
       <div className={styles.playback} data-detailed={detailed}>
@@ -46,7 +46,7 @@ function PlayButton() {
       aria-label={playing ? "Pause" : "Play"}
       aria-keyshortcuts="Space"
       title={playing ? "Pause (Space)" : "Play (Space)"}
-      onClick={() => lab.transport.toggle()}
+      onClick={() => lab.playbackControls.toggle()}
     >
       {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
     </button>
@@ -57,16 +57,16 @@ export function StepButtons() {
   const lab = useLab();
   const ready = useIsReady();
   const buttons = [
-    { label: "Restart", icon: RotateCcw, key: undefined, run: () => lab.transport.seek(0) },
-    { label: "Step back", icon: StepBack, key: ",", run: () => lab.transport.step(-1) },
-    { label: "Step forward", icon: StepForward, key: ".", run: () => lab.transport.step(1) },
+    { label: "Restart", icon: RotateCcw, key: undefined, run: () => lab.playbackControls.seek(0) },
+    { label: "Step back", icon: StepBack, key: ",", run: () => lab.playbackControls.step(-1) },
+    { label: "Step forward", icon: StepForward, key: ".", run: () => lab.playbackControls.step(1) },
   ];
   return (
     <div className={styles.steps}>
       {buttons.map(({ label, icon: Icon, key, run }) => (
         <Button
           key={label}
-          look="plain"
+          variant="plain"
           disabled={!ready}
           aria-label={label}
           aria-keyshortcuts={key}
@@ -89,7 +89,7 @@ function Speed() {
       className={styles.speed}
       choices={SPEEDS.map((choice) => ({ value: String(choice), label: speedText(choice) }))}
       value={String(nearestSpeed(speed))}
-      onChange={(next) => lab.transport.setSpeed(Number(next))}
+      onChange={(next) => lab.playbackControls.setSpeed(Number(next))}
     />
   );
 }

@@ -13,7 +13,7 @@ export function Seed() {
     const next = Number(draft);
     setDraft(null);
     if (draft === null || draft === "" || next === seed) return;
-    if (Number.isSafeInteger(next) && next >= 0) void lab.opening.open({ seed: next });
+    if (Number.isSafeInteger(next) && next >= 0) void lab.loader.open({ seed: next });
     else lab.notifications.toast("A seed must be a whole number, 0 or greater.", "wrong");
   };
   return (
@@ -36,11 +36,11 @@ export function Seed() {
         />
       </label>
       <Button
-        look="plain"
+        variant="plain"
         small
         aria-label="New seed"
         title="New seed (restarts the simulation)"
-        onClick={() => void lab.opening.open({ seed: randomSeed(seed) })}
+        onClick={() => void lab.loader.open({ seed: randomSeed(seed) })}
       >
         <Dices aria-hidden="true" />
       </Button>

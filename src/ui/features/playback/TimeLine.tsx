@@ -45,7 +45,7 @@ export function Timeline({ detailed }: { readonly detailed: boolean }) {
     const moveHead = (run: { readonly time: number }): void => {
       const now = Math.min(1, run.time / span);
       // Skip moves that are too small to see, because each one still costs a repaint.
-      if (lab.transport.playing && Math.abs(now - placed) < minMove) return;
+      if (lab.playbackControls.playing && Math.abs(now - placed) < minMove) return;
       placed = now;
       if (head.current) head.current.style.transform = `translateX(${now * 100}%)`;
       if (played.current) played.current.style.transform = `scaleX(${now})`;
@@ -141,16 +141,16 @@ function useSlider(span: number) {
     onPointerDown(event: PointerEvent<HTMLElement>) {
       if (event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
-      wasPlaying.current = lab.transport.playing;
-      lab.transport.pause();
-      void lab.transport.seek(pointerTime(event));
+      wasPlaying.current = lab.playbackControls.playing;
+      lab.playbackControls.pause();
+      void lab.playbackControls.seek(pointerTime(event));
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
       if (event.currentTarget.hasPointerCapture(event.pointerId))
-        void lab.transport.seek(pointerTime(event));
+        void lab.playbackControls.seek(pointerTime(event));
     },
     onPointerUp() {
-      if (wasPlaying.current) lab.transport.play();
+      if (wasPlaying.current) lab.playbackControls.play();
       wasPlaying.current = false;
     },
     onKeyDown(event: KeyboardEvent) {
@@ -159,7 +159,7 @@ function useSlider(span: number) {
       const to = event.key === "Home" ? 0 : event.key === "End" ? end : by && time + by;
       if (to === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
       event.preventDefault();
-      void lab.transport.seek(to);
+      void lab.playbackControls.seek(to);
     },
   };
 }

@@ -1,6 +1,6 @@
 import { Columns2 } from "lucide-react";
-import { linkToLaboratory } from "../../store/routes.ts";
-import { BESIDE_TWIN } from "../../store/comparison.ts";
+import { linkToLab } from "../../store/routes.ts";
+import { COUNTERPART_COMPARISON } from "../../store/comparison.ts";
 import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
@@ -12,7 +12,7 @@ import styles from "./Recording.module.css";
 export function RecordingBar({ recording }: { readonly recording: RecordingFacts }) {
   const lab = useLab();
   const compared = usePage((page) => page.compared !== null);
-  const card = usePage((page) => page.card);
+  const card = usePage((page) => page.lessonMeta);
   const hasCounterpart = recording.differences !== null;
   return (
     <div role="group" aria-label="Controls" className={styles.bar}>
@@ -24,17 +24,17 @@ export function RecordingBar({ recording }: { readonly recording: RecordingFacts
           <Button
             small
             pressed={compared}
-            onClick={() => lab.comparison.compare(compared ? null : BESIDE_TWIN)}
+            onClick={() => lab.comparison.compare(compared ? null : COUNTERPART_COMPARISON)}
           >
             <Columns2 aria-hidden="true" />
             Compare with simulation
           </Button>
-          <Button small onClick={() => void lab.interventions.openTwin()}>
+          <Button small onClick={() => void lab.interventions.openCounterpart()}>
             Open in the lab
           </Button>
         </>
       )}
-      {!hasCounterpart && card && <a href={linkToLaboratory(card.id)}>Open in the lab</a>}
+      {!hasCounterpart && card && <a href={linkToLab(card.id)}>Open in the lab</a>}
     </div>
   );
 }

@@ -1,11 +1,11 @@
 import { createElement, use, useEffect, useState, type ElementType, type ReactNode } from "react";
-import { lessonOf } from "../../../lessons/catalog/lessons.ts";
-import { referenceOf, type LessonText } from "../../../lessons/catalog/texts.ts";
-import { linkTo, linkToLaboratory, linkToReference } from "../../store/routes.ts";
+import { findLesson } from "../../../lessons/catalog/lessons.ts";
+import { referenceLoader, type LessonText } from "../../../lessons/catalog/texts.ts";
+import { linkTo, linkToLab, linkToReference } from "../../store/routes.ts";
 import { lessonAt } from "../explain/MomentLink.tsx";
 import { textParts } from "../explain/text-parts.tsx";
 import { usePage } from "../../components/lab-context.ts";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { OnRealSystem } from "../recording/OnRealSystem.tsx";
 import styles from "./Reference.module.css";
 
@@ -20,8 +20,8 @@ interface ReferenceProps {
  * sources.
  */
 export function Reference({ lesson, section }: ReferenceProps) {
-  const meta = lessonOf(lesson);
-  const [text] = useState(() => referenceOf(lesson)?.() ?? null);
+  const meta = findLesson(lesson);
+  const [text] = useState(() => referenceLoader(lesson)?.() ?? null);
   if (!meta || !text)
     return (
       <main className={styles.reference}>
@@ -37,7 +37,7 @@ export function Reference({ lesson, section }: ReferenceProps) {
   const links = (
     <>
       <a href={linkTo(lesson, null)}>Open lesson</a>
-      <a href={linkToLaboratory(lesson)}>Open lab</a>
+      <a href={linkToLab(lesson)}>Open lab</a>
     </>
   );
   return (
@@ -49,9 +49,9 @@ export function Reference({ lesson, section }: ReferenceProps) {
           <nav aria-label="About this lesson">{links}</nav>
         </header>
         <OnRealSystem lesson={lesson} />
-        <Part fallback={<p>Loading…</p>}>
+        <LazyBoundary fallback={<p>Loading…</p>}>
           <Sections fetched={text} section={section} />
-        </Part>
+        </LazyBoundary>
 
         <footer>
           {links}

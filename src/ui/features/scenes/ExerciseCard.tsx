@@ -8,7 +8,7 @@ import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Switch } from "../../components/Switch.tsx";
 import { Parameters } from "../controls/Parameters.tsx";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
 import { useLessonPlayer } from "./use-reading.ts";
@@ -45,9 +45,9 @@ const INSTRUCTIONS: Readonly<Record<string, string>> = {
 /** Shows an exercise: its task, and the tools that the learner needs to solve it. */
 export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
   const player = useLessonPlayer();
-  const state = useStore(player.state, (all) => all.turn);
+  const state = useStore(player.state, (all) => all.exercise);
   const loading = usePage((page) => page.staged === null);
-  const met = state?.standing?.met ?? null;
+  const met = state?.status?.met ?? null;
   if (state === null)
     return (
       <section className={styles.offer} aria-label="Your turn">
@@ -58,7 +58,7 @@ export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
             className={styles.try}
             disabled={loading}
             aria-keyshortcuts="T"
-            onClick={() => void player.takeTurn()}
+            onClick={() => void player.startExercise()}
           >
             Try it <kbd aria-hidden="true">T</kbd>
           </button>
@@ -132,7 +132,7 @@ function Tools({ exercise: { tools, solution } }: { readonly exercise: Exercise 
             key={id}
             guards
             on={rules[id] !== false}
-            onChange={(on) => void lab.interventions.tryTo(`rule ${id} ${on ? "on" : "off"}`)}
+            onChange={(on) => void lab.interventions.tryIntervene(`rule ${id} ${on ? "on" : "off"}`)}
           >
             {label}
           </Switch>
@@ -145,20 +145,20 @@ function Tools({ exercise: { tools, solution } }: { readonly exercise: Exercise 
         />
       )}
       {tools.some((tool) => tool.split(" ")[0] === "lie") && (
-        <Part>
+        <LazyBoundary>
           <LieForm only={named("lie").flatMap((words) => words.split(" "))} />
-        </Part>
+        </LazyBoundary>
       )}
       {tools.includes("heal") && (
-        <Button onClick={() => void lab.interventions.tryTo("heal")}>Heal all links</Button>
+        <Button onClick={() => void lab.interventions.tryIntervene("heal")}>Heal all links</Button>
       )}
       {(tools.includes("partition") || tools.includes("stall |")) && (
         <Button onClick={() => lab.overlays.setOverlay("partition")}>Pick nodes…</Button>
       )}
       {hints.length > 0 && <p>{hints.join(" ").replaceAll("Click", clickWord())}</p>}
-      <Part>
+      <LazyBoundary>
         <Dials tools={tools} />
-      </Part>
+      </LazyBoundary>
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import { lazy } from "react";
 import { useLab, usePage } from "../../components/lab-context.ts";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import styles from "./Scenes.module.css";
 
 const NodeInspector = lazy(() =>
@@ -35,9 +35,9 @@ export function NodePeek({ acts }: NodePeekProps) {
       >
         <X aria-hidden="true" />
       </button>
-      <Part>
-        <NodeInspector id={node} acts={acts} />
-      </Part>
+      <LazyBoundary>
+        <NodeInspector id={node} showsActions={acts} />
+      </LazyBoundary>
     </section>
   );
 }

@@ -16,10 +16,10 @@ interface SceneCaptionProps {
 export function SceneCaption({ lecture }: SceneCaptionProps) {
   const { taps } = useLab();
   const player = useLessonPlayer();
-  const { lesson, scene, part, settled, answer, turn } = useStore(player.state);
+  const { lesson, scene, part, settled, answer, exercise } = useStore(player.state);
   const parts = lesson?.scenes[scene]?.parts;
   if (!lesson) return null;
-  if (turn) return <ExerciseControls />;
+  if (exercise) return <ExerciseControls />;
   const here = parts?.[part];
   const awaitsAnswer = here?.type === "question" && answer === null;
   const finished = !parts;
@@ -80,17 +80,17 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
 function ExerciseControls() {
   const lab = useLab();
   const player = useLessonPlayer();
-  const status = useStore(player.state, ({ turn }) => turn?.standing ?? null);
+  const status = useStore(player.state, ({ exercise }) => exercise?.status ?? null);
   const ends = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.ends);
   const task = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.task);
-  const began = useStore(player.state, ({ turn }) => turn?.began ?? 0);
+  const began = useStore(player.state, ({ exercise }) => exercise?.began ?? 0);
   const late = useRun((run) => ends !== undefined && run.time > ends);
   const passed = useRun((run) => Math.min(1, (run.time - began) / ((ends ?? run.end) - began)));
   const playing = usePhase() === "playing";
   const met = status?.met != null;
   const failed = late && !met;
   useEffect(() => {
-    if (failed) lab.transport.pause();
+    if (failed) lab.playbackControls.pause();
   }, [failed, lab]);
   const acted = failed && player.lastAction !== null;
   const message = met
@@ -121,11 +121,11 @@ function ExerciseControls() {
           Back to lesson
         </button>
         {failed ? (
-          <button type="button" className={styles.again} onClick={() => void player.showHow()}>
+          <button type="button" className={styles.again} onClick={() => void player.showSolution()}>
             Show solution
           </button>
         ) : (
-          <button type="button" className={styles.again} onClick={() => void player.takeTurn()}>
+          <button type="button" className={styles.again} onClick={() => void player.startExercise()}>
             <RotateCcw aria-hidden="true" />
             Try again
           </button>
@@ -140,7 +140,7 @@ function ExerciseControls() {
             {acted ? "Rewind" : "Try again"}
           </button>
         ) : (
-          <button type="button" className={styles.next} onClick={() => lab.transport.toggle()}>
+          <button type="button" className={styles.next} onClick={() => lab.playbackControls.toggle()}>
             {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
             {playing ? "Pause" : "Play"}
           </button>

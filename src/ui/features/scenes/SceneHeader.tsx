@@ -15,7 +15,7 @@ export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
   const menu = useId();
   const { lesson } = useStore(player.state);
   const level = usePage((page) => page.level);
-  const title = usePage((page) => page.card?.title);
+  const title = usePage((page) => page.lessonMeta?.title);
   const close = (): void => {
     const element = document.getElementById(menu);
     if (element?.matches(":popover-open")) element.hidePopover();
@@ -36,7 +36,7 @@ export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
         <button type="button" aria-keyshortcuts="F" className={styles.desk} onClick={onPresent}>
           Present
         </button>
-        <button type="button" onClick={() => void lab.opening.open({ laboratory: true })}>
+        <button type="button" onClick={() => void lab.loader.open({ lab: true })}>
           Lab
         </button>
       </div>

@@ -21,7 +21,7 @@ interface ScenePaneProps {
 /** The pane beside the canvas. It shows the explanation at the learner's level, a question, or an exercise. */
 export function ScenePane({ brief }: ScenePaneProps) {
   const player = useLessonPlayer();
-  const { id, lesson, scene, part, turn, settled } = useStore(player.state);
+  const { id, lesson, scene, part, exercise, settled } = useStore(player.state);
   const level = usePage((page) => page.level);
   const pane = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -45,7 +45,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
       </aside>
     );
   const last = part === currentScene.parts.length - 1;
-  if (brief && !turn && currentPart.type === "beat")
+  if (brief && !exercise && currentPart.type === "beat")
     return (
       <aside ref={pane} className={styles.pane} aria-label="Explanation" data-brief="true">
         <Text html={currentPart.texts.student ?? ""} />
@@ -54,7 +54,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
     );
   return (
     <aside ref={pane} className={styles.pane} aria-label="Explanation">
-      {turn ? null : currentPart.type === "question" ? (
+      {exercise ? null : currentPart.type === "question" ? (
         <QuestionCard question={currentPart} />
       ) : (
         <>
@@ -67,12 +67,12 @@ export function ScenePane({ brief }: ScenePaneProps) {
           </div>
         </>
       )}
-      {!turn && <Figures />}
-      {currentScene.turn && (turn || (last && !brief)) && (
+      {!exercise && <Figures />}
+      {currentScene.turn && (exercise || (last && !brief)) && (
         <ExerciseCard key={currentScene.turn.title} exercise={currentScene.turn} />
       )}
-      {turn && <NodePeek acts={false} />}
-      {turn && <Figures />}
+      {exercise && <NodePeek acts={false} />}
+      {exercise && <Figures />}
       {level === "expert" && !brief && id !== null && (
         <p className={styles.reference}>
           <a href={linkToReference(id)}>Deep dive</a>

@@ -1,6 +1,6 @@
-import { readingOf, type LessonPlayer } from "../../store/lesson-player.ts";
+import { getLessonPlayer, type LessonPlayer } from "../../store/lesson-player.ts";
 import { useLab } from "../../components/lab-context.ts";
 
 export function useLessonPlayer(): LessonPlayer {
-  return readingOf(useLab());
+  return getLessonPlayer(useLab());
 }

@@ -9,7 +9,7 @@ import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { useSearching } from "./use-search.ts";
 
 /** The Counterexamples panel. It searches for a run that violates an invariant and describes it step by step. */
-export function FindBadRun() {
+export function CounterexampleSearchPanel() {
   const searching = useSearching();
   const invariants = usePage((page) => page.manifest?.invariants) ?? [];
   const heading = useRef<HTMLHeadingElement>(null);

@@ -4,9 +4,9 @@ import { plural } from "../../../sim/text/plural.ts";
 import { linkTo } from "../../store/routes.ts";
 import { scriptName } from "../../store/files.ts";
 import { MAX_LINK, pack } from "../../store/link.ts";
-import type { Searching } from "../../store/searching.ts";
-import type { StoryStep, Told } from "../../../worker/messages/searching.ts";
-import { copiedLink } from "../files/copy.ts";
+import type { SearchState } from "../../store/searching.ts";
+import type { StoryStep, DescribedCounterexample } from "../../../worker/messages/searching.ts";
+import { copyLinkText } from "../files/copy.ts";
 import { save } from "../files/save.ts";
 import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
@@ -16,8 +16,8 @@ import { Why } from "../why/Why.tsx";
 import { useSearch } from "./use-search.ts";
 
 interface CounterexampleViewProps {
-  readonly found: Told;
-  readonly searching: Searching;
+  readonly found: DescribedCounterexample;
+  readonly searching: SearchState;
 }
 
 /** Describes a counterexample step by step, with buttons to replay it, copy its link, or save its script. */
@@ -29,7 +29,7 @@ export function CounterexampleView({ found, searching }: CounterexampleViewProps
   const time = useRun((run) => run.time);
   const [status, setStatus] = useState("");
   const { story, script, interventions, events } = found;
-  const { lesson, progress, took, phase } = searching;
+  const { lesson, progress, elapsed, phase } = searching;
   const explored = progress?.explored ?? null;
   const over = phase === "over";
   const { showing } = search;
@@ -53,23 +53,23 @@ export function CounterexampleView({ found, searching }: CounterexampleViewProps
         {over && explored
           ? `. ${plural(
               explored.runs,
-              `Found in ${(took / 1_000).toFixed(1)} s, after {n} run.`,
-              `Found in ${(took / 1_000).toFixed(1)} s, after {n} runs.`,
+              `Found in ${(elapsed / 1_000).toFixed(1)} s, after {n} run.`,
+              `Found in ${(elapsed / 1_000).toFixed(1)} s, after {n} runs.`,
             )}`
           : "."}
       </p>
       <Why
         explanation={found.why}
         onShow={(fact) => {
-          lab.panels.showStage();
+          lab.panels.showCanvas();
           void search.show(fact);
         }}
       />
       <div className={styles.buttons}>
         <Button
-          look="act"
+          variant="act"
           onClick={() => {
-            lab.panels.showStage();
+            lab.panels.showCanvas();
             void search.show();
           }}
         >
@@ -98,7 +98,7 @@ export function CounterexampleView({ found, searching }: CounterexampleViewProps
           Save script
         </Button>
         {over && interventions > 1 && (
-          <Button onClick={() => search.searchOn()}>Find a shorter one</Button>
+          <Button onClick={() => search.findShorter()}>Find a shorter one</Button>
         )}
       </div>
       <p role="status" className={styles.quiet}>
@@ -116,7 +116,7 @@ export function CounterexampleView({ found, searching }: CounterexampleViewProps
             text={step[wording]}
             current={i === now}
             onShow={() => {
-              lab.panels.showStage();
+              lab.panels.showCanvas();
               void search.show(step);
             }}
           />
@@ -154,5 +154,5 @@ function copyLink(lesson: string, script: string): Promise<string> {
       throw new Error("This run is too long for a link. Save its script instead.");
     return linkTo(lesson, packed);
   });
-  return copiedLink(hash, "Copied. The link opens exactly this run.");
+  return copyLinkText(hash, "Copied. The link opens exactly this run.");
 }

@@ -1,6 +1,6 @@
 import { Search as SearchIcon, Square } from "lucide-react";
 import { useId, useState, type FormEvent } from "react";
-import type { Searching } from "../../store/searching.ts";
+import type { SearchState } from "../../store/searching.ts";
 import type { FaultBudget, Method } from "../../../worker/messages/searching.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
@@ -37,7 +37,7 @@ const methods = (): Readonly<Record<Method, MethodInfo>> => ({
 });
 
 /** The search options: the starting point, allowed faults, strategy, and time limit. */
-export function SearchForm({ searching }: { readonly searching: Searching }) {
+export function SearchForm({ searching }: { readonly searching: SearchState }) {
   const search = useSearch();
   const time = useRun((run) => run.time);
   const hasByzantineFaults = usePage((page) => (page.manifest?.byzantineBehaviors.length ?? 0) > 0);
@@ -49,7 +49,7 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
   if (!choices) {
     return (
       <p role="status" className={styles.quiet}>
-        {searching.refusal ?? "Loading…"}
+        {searching.rejection ?? "Loading…"}
       </p>
     );
   }
@@ -74,7 +74,7 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
       />
     </label>
   );
-  const error = inputError ?? searching.refusal;
+  const error = inputError ?? searching.rejection;
   const methodInfo = methods();
   return (
     <form className={styles.form} onSubmit={submit}>
@@ -136,7 +136,7 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
             Stop
           </Button>
         ) : (
-          <Button type="submit" look="act">
+          <Button type="submit" variant="act">
             <SearchIcon aria-hidden="true" />
             Search
           </Button>

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { numeral, plural } from "../../../sim/text/plural.ts";
-import type { Searching } from "../../store/searching.ts";
+import type { SearchState } from "../../store/searching.ts";
 import { describeFaultBudget } from "./fault-budgets.ts";
 import styles from "./Search.module.css";
 
@@ -8,7 +8,7 @@ import styles from "./Search.module.css";
 const ANNOUNCE_INTERVAL = 10_000;
 
 /** Returns the status text for a search phase. */
-function phaseLabel(phase: NonNullable<Searching["progress"]>["phase"]): string {
+function phaseLabel(phase: NonNullable<SearchState["progress"]>["phase"]): string {
   return {
     walks: "Trying random runs…",
     exhaustive: "Trying every order…",
@@ -17,11 +17,11 @@ function phaseLabel(phase: NonNullable<Searching["progress"]>["phase"]): string 
 }
 
 /** Shows the search's progress, and its statistics once it ends. It never claims that no violation is possible. */
-export function SearchProgress({ searching }: { readonly searching: Searching }) {
-  const { phase, progress, took, choices, losses, found, workers, shortening } = searching;
+export function SearchProgress({ searching }: { readonly searching: SearchState }) {
+  const { phase, progress, elapsed, choices, workerErrors, found, workers, shortening } = searching;
   const explored = progress?.explored ?? null;
   const busy = phase === "searching" || phase === "stopping";
-  const wall = took / 1_000;
+  const wall = elapsed / 1_000;
   const outcome = describeOutcome(searching);
   return (
     <>
@@ -62,7 +62,7 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
           </dl>
         </section>
       )}
-      {losses.map((loss) => (
+      {workerErrors.map((loss) => (
         <p key={loss} role="alert" className={styles.error}>
           {loss}
         </p>
@@ -104,13 +104,13 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
   );
 }
 
-function describeOutcome({ found, stopped, shortening, took, choices }: Searching): string {
+function describeOutcome({ found, stopped, shortening, elapsed, choices }: SearchState): string {
   if (found !== null && !shortening) return `Found a run that violates “${found.title}.”`;
   if (stopped)
     return shortening
       ? "Stopped before finding a shorter one."
       : "Stopped before finding a counterexample.";
-  const seconds = Math.round(Math.min(took / 1_000, choices?.seconds ?? 0));
+  const seconds = Math.round(Math.min(elapsed / 1_000, choices?.seconds ?? 0));
   return shortening
     ? `No shorter one was found in ${seconds} s.`
     : `No counterexample was found in ${seconds} s.`;

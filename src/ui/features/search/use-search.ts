@@ -1,15 +1,15 @@
 import { useEffect } from "react";
 import { useStore } from "zustand";
-import { searchOf, type BadRunSearch, type Searching } from "../../store/searching.ts";
+import { getSearch, type CounterexampleSearch, type SearchState } from "../../store/searching.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 
 /** Returns the lab's counterexample search. */
-export function useSearch(): BadRunSearch {
-  return searchOf(useLab());
+export function useSearch(): CounterexampleSearch {
+  return getSearch(useLab());
 }
 
 /** Returns the search's current state. Also loads the lesson's default fault budget once a component uses it. */
-export function useSearching(): Searching {
+export function useSearching(): SearchState {
   const search = useSearch();
   const lesson = usePage((page) => page.manifest?.scenario);
   useEffect(() => search.watch(), [search]);

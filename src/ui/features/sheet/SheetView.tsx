@@ -1,18 +1,18 @@
 import { Printer } from "lucide-react";
 import { useState } from "react";
-import { scenesOf } from "../../../lessons/catalog/lesson-scenes.ts";
-import { lessonOf, lessons } from "../../../lessons/catalog/lessons.ts";
+import { scenesLoader } from "../../../lessons/catalog/lesson-scenes.ts";
+import { findLesson, lessons } from "../../../lessons/catalog/lessons.ts";
 import { linkTo } from "../../store/routes.ts";
 import { Button } from "../../components/Button.tsx";
 import { Switch } from "../../components/Switch.tsx";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { SceneSheet } from "./SceneSheet.tsx";
 import styles from "./SheetView.module.css";
 
 /** A lesson's printable teaching notes: its goal, a script, questions with answers, and links to each step. */
 export function SheetView({ lesson }: { readonly lesson: string }) {
-  const info = lessonOf(lesson);
-  const [scenes] = useState(() => scenesOf(lesson)?.() ?? null);
+  const info = findLesson(lesson);
+  const [scenes] = useState(() => scenesLoader(lesson)?.() ?? null);
   const [answers, setAnswers] = useState(true);
   if (!info || !scenes) {
     return (
@@ -27,7 +27,7 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
       </main>
     );
   }
-  const before = info.prerequisites.flatMap((id) => lessonOf(id) ?? []);
+  const before = info.prerequisites.flatMap((id) => findLesson(id) ?? []);
   const after = lessons.filter((candidate) => candidate.prerequisites.includes(lesson));
   return (
     <main className={styles.sheet} data-answers={answers}>
@@ -57,9 +57,9 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
           clicker to advance.
         </p>
         <div className={styles.text}>
-          <Part fallback={<p>Loading…</p>}>
+          <LazyBoundary fallback={<p>Loading…</p>}>
             <SceneSheet fetched={scenes} id={lesson} />
-          </Part>
+          </LazyBoundary>
         </div>
         <nav aria-label="Related pages" className={styles.after}>
           <a href={linkTo(lesson, null)}>Open lesson</a>

@@ -28,10 +28,10 @@ export function CausalSummary({ counts }: { readonly counts: ConeCounts | null }
       </p>
       {counts && row && (
         <>
-          <Button small look="chip" onClick={() => lab.explanations.askWhy(row.id)}>
+          <Button small variant="chip" onClick={() => lab.explanations.showCauses(row.id)}>
             Why?
           </Button>
-          <Button small look="chip" onClick={() => void lab.transport.visit(row.id)}>
+          <Button small variant="chip" onClick={() => void lab.playbackControls.visit(row.id)}>
             Jump to event
           </Button>
         </>

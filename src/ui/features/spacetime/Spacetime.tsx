@@ -1,11 +1,11 @@
 import { Download, LocateFixed, Maximize2, ZoomIn, ZoomOut } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import type { Lab } from "../../store/lab.ts";
-import { nameOf } from "../export/exports.ts";
+import { exportFileName } from "../export/exports.ts";
 import { save } from "../files/save.ts";
-import { fewOf } from "../../store/sample-nodes.ts";
+import { sampleNodes } from "../../store/sample-nodes.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
-import { OfCrowd } from "../NodeSample.tsx";
+import { NodeSample } from "../NodeSample.tsx";
 import { Button } from "../../components/Button.tsx";
 import { CausalSummary, type ConeCounts } from "./ConeSentence.tsx";
 import styles from "./Spacetime.module.css";
@@ -20,23 +20,23 @@ export interface Diagram {
 }
 
 /** The callbacks through which the diagram updates its toolbar. */
-export interface Heard {
+export interface DiagramListeners {
   cone(counts: ConeCounts | null): void;
   follows(on: boolean): void;
 }
 
 interface SpacetimeProps {
   /** Mounts a diagram of the lab's run in an element. */
-  readonly mount: (element: HTMLElement, lab: Lab, heard: Heard) => Diagram;
+  readonly mount: (element: HTMLElement, lab: Lab, listeners: DiagramListeners) => Diagram;
   /** The maximum number of nodes that get a timeline in a large cluster. */
-  readonly most: number;
+  readonly maxNodes: number;
 }
 
 /** The zoom factor for one click of a zoom button. */
 const STEP = 1.6;
 
 /** Shows the run's space-time (Lamport) diagram, with a toolbar and a summary of the selected event. */
-export function Spacetime({ mount, most }: SpacetimeProps) {
+export function Spacetime({ mount, maxNodes }: SpacetimeProps) {
   const lab = useLab();
   const nodeInfos = usePage((page) => page.manifest?.nodes) ?? [];
   const container = useRef<HTMLDivElement>(null);
@@ -56,7 +56,7 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
     if (!diagram.current) return;
     const svg = await diagram.current.svg();
     const { svgFile } = await import("../export/svg-file.ts");
-    save(nameOf(lab, "space-time.svg"), svgFile(svg));
+    save(exportFileName(lab, "space-time.svg"), svgFile(svg));
     lab.notifications.toast("Space-time diagram saved.");
   };
   return (
@@ -65,7 +65,7 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
         <div role="group" aria-label="Diagram controls" className={styles.tools}>
           <Button
             small
-            look="plain"
+            variant="plain"
             aria-label="Zoom out"
             title="Zoom out ( − )"
             onClick={() => diagram.current?.zoomBy(STEP)}
@@ -74,7 +74,7 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
           </Button>
           <Button
             small
-            look="plain"
+            variant="plain"
             aria-label="Zoom in"
             title="Zoom in ( + )"
             onClick={() => diagram.current?.zoomBy(1 / STEP)}
@@ -83,7 +83,7 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
           </Button>
           <Button
             small
-            look="plain"
+            variant="plain"
             title="Zoom to fit ( 0 )"
             onClick={() => diagram.current?.fit()}
           >
@@ -92,7 +92,7 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
           </Button>
           <Button
             small
-            look="plain"
+            variant="plain"
             pressed={follow}
             title="Keep the playhead in view"
             onClick={() => diagram.current?.setFollow(!follow)}
@@ -102,8 +102,8 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
           </Button>
         </div>
         <CausalSummary counts={cone} />
-        <OfCrowd shown={fewOf(nodeInfos, most, null).length} all={nodeInfos.length} />
-        <Button small look="plain" className={styles.save ?? ""} onClick={() => void exportSvg()}>
+        <NodeSample shown={sampleNodes(nodeInfos, maxNodes, null).length} all={nodeInfos.length} />
+        <Button small variant="plain" className={styles.save ?? ""} onClick={() => void exportSvg()}>
           <Download aria-hidden="true" />
           Export SVG
         </Button>

@@ -1,7 +1,7 @@
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
-import { fewOf } from "../../store/sample-nodes.ts";
-import { OfCrowd } from "../NodeSample.tsx";
+import { sampleNodes } from "../../store/sample-nodes.ts";
+import { NodeSample } from "../NodeSample.tsx";
 
 import { brief } from "../times.ts";
 import styles from "./StateTables.module.css";
@@ -21,14 +21,14 @@ export function StateTables() {
   const nodeInfos = usePage((page) => page.manifest?.nodes) ?? [];
   const nodes = useRun((run) => run.nodes);
   const chosen = usePage((page) => (page.selected?.type === "node" ? page.selected.id : null));
-  const sample = fewOf(nodeInfos, 50, chosen);
+  const sample = sampleNodes(nodeInfos, 50, chosen);
   const before = usePreviousNodes();
   return (
     <ScrollRegion label="Node state" className={styles.state}>
       {buildTables(sample, nodes, before).map((table) => (
         <KindTable key={table.kind} table={table} />
       ))}
-      <OfCrowd shown={sample.length} all={nodeInfos.length} />
+      <NodeSample shown={sample.length} all={nodeInfos.length} />
     </ScrollRegion>
   );
 }

@@ -5,7 +5,7 @@ import { useLab, usePage, useRun, useWording } from "../../components/lab-contex
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import { brief, seconds } from "../times.ts";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { chartText, displayStateName } from "./chart-text.ts";
 import { Diagram } from "./Diagram.tsx";
 import styles from "./Statechart.module.css";
@@ -52,7 +52,7 @@ export function Statechart() {
         <Button
           small
           onClick={() => {
-            lab.transport.pause();
+            lab.playbackControls.pause();
             setTrying(true);
           }}
         >
@@ -69,9 +69,9 @@ export function Statechart() {
       />
       {trying && (
         <Dialog title={`${nodeInfo.id} in isolation`} from="wide" onClose={() => setTrying(false)}>
-          <Part fallback={<p className={styles.quiet}>Loading…</p>}>
+          <LazyBoundary fallback={<p className={styles.quiet}>Loading…</p>}>
             <MachineTester node={nodeInfo.id} chart={chart} />
-          </Part>
+          </LazyBoundary>
         </Dialog>
       )}
     </div>
@@ -118,7 +118,7 @@ function LastTransition({ node }: { readonly node: string }) {
   );
   if (!last) return null;
   return (
-    <button type="button" className={styles.last} onClick={() => void lab.transport.visit(last.id)}>
+    <button type="button" className={styles.last} onClick={() => void lab.playbackControls.visit(last.id)}>
       {`last change at ${seconds(last.time)}: ${last[wording] || last.label}`}
     </button>
   );

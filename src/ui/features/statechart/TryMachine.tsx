@@ -3,7 +3,7 @@ import { RotateCcw } from "lucide-react";
 import { use, useState } from "react";
 import { fromTransition, type ActorSystem, type ActorSystemInfo } from "xstate";
 import type { Chart } from "../../../worker/messages/manifest.ts";
-import { nodeAlone } from "../../../lessons/playground/load.ts";
+import { loadPlayground } from "../../../lessons/playground/load.ts";
 import type {
   MachinePlayground,
   Offer,
@@ -15,7 +15,7 @@ import { Button } from "../../components/Button.tsx";
 import { chartText, displayStateName } from "./chart-text.ts";
 import { Diagram } from "./Diagram.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import styles from "./TryMachine.module.css";
 
 interface TesterState {
@@ -55,12 +55,12 @@ export function MachineTester(props: MachineTesterProps) {
   const lab = useLab();
   const lesson = usePage((page) => page.manifest?.scenario) ?? "";
   const [fetched] = useState(() =>
-    nodeAlone(lesson, props.node, lab.page.getState().shown.settings),
+    loadPlayground(lesson, props.node, lab.page.getState().shown.settings),
   );
   return (
-    <Part fallback={<p className={styles.wait}>Loading…</p>}>
+    <LazyBoundary fallback={<p className={styles.wait}>Loading…</p>}>
       <Tester fetched={fetched} {...props} />
-    </Part>
+    </LazyBoundary>
   );
 }
 

@@ -6,7 +6,7 @@ import { MEASURES } from "../measures.ts";
 import { Button } from "../../components/Button.tsx";
 import { seconds } from "../times.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { shortNumber, unitText } from "../overlays/Metrics.tsx";
 import { VERDICT_ICONS, verdictLabel } from "./status.ts";
 import styles from "./Verdicts.module.css";
@@ -37,9 +37,9 @@ export function Verdicts() {
         ))}
       </ul>
       <Metrics />
-      <Part>
+      <LazyBoundary>
         <RunLattice />
-      </Part>
+      </LazyBoundary>
     </ScrollRegion>
   );
 }
@@ -85,7 +85,7 @@ function Verdict({ invariant, verdict }: VerdictProps) {
                 key={event}
                 small
                 title={row?.[wording] ?? "Show this event"}
-                onClick={() => void lab.transport.visit(event)}
+                onClick={() => void lab.playbackControls.visit(event)}
               >
                 {row ? `Show ${row.label} · ${seconds(row.time)}` : `Show event ${event}`}
               </Button>
@@ -94,7 +94,7 @@ function Verdict({ invariant, verdict }: VerdictProps) {
           {result.verdict === "violated" && (
             <Button
               small
-              look="plain"
+              variant="plain"
               onClick={() => lab.explanations.explainInvariant(invariant.id)}
             >
               Why?

@@ -1,5 +1,5 @@
 import { use } from "react";
-import type { Explanation, StoryStep, TellableCause } from "../../../worker/messages/searching.ts";
+import type { Explanation, StoryStep, DescribedCause } from "../../../worker/messages/searching.ts";
 import { useLab, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { seconds } from "../times.ts";
@@ -18,12 +18,12 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
   const lab = useLab();
   const wording = useWording();
   const [main, ...others] = causes;
-  const watch = async ({ script }: TellableCause): Promise<void> => {
+  const watch = async ({ script }: DescribedCause): Promise<void> => {
     const from = Math.max(0, (facts[0]?.at ?? 0) - LEAD_IN);
-    if (await lab.opening.open({ script, from: "start" })) return;
+    if (await lab.loader.open({ script, from: "start" })) return;
     onDone?.();
-    await lab.transport.seek(from);
-    lab.transport.play();
+    await lab.playbackControls.seek(from);
+    lab.playbackControls.play();
   };
   return (
     <div className={styles.why}>
@@ -45,7 +45,7 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
         </ol>
       )}
       {main && (
-        <Button look="act" onClick={() => void watch(main)}>
+        <Button variant="act" onClick={() => void watch(main)}>
           {main.type === "rule" ? "Replay with this rule on" : "Replay without this fault"}
         </Button>
       )}

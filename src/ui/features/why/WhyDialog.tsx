@@ -1,10 +1,10 @@
 import { useState } from "react";
-import { explainBreak } from "../../store/explaining.ts";
+import { explainViolation } from "../../store/explaining.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { violatedInvariant } from "../overlays/highlighted.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
-import { Part } from "../../components/LazyBoundary.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { AsyncWhy } from "./Why.tsx";
 import styles from "./Why.module.css";
 
@@ -15,7 +15,7 @@ export function WhyDialog() {
   const invariants = usePage((page) => page.manifest?.invariants) ?? [];
   const explained = usePage((page) => page.explained);
   const [violated] = useState(() => run.verdicts.find(({ id }) => id === explained));
-  const [pending] = useState(() => (violated ? explainBreak(lab, violated.id) : null));
+  const [pending] = useState(() => (violated ? explainViolation(lab, violated.id) : null));
   const close = (): void => lab.overlays.setOverlay(null);
   const last =
     violatedInvariant(run)?.id === explained
@@ -25,23 +25,23 @@ export function WhyDialog() {
   if (!pending) return null;
   return (
     <Dialog title={`Why “${title}” was violated`} onClose={close}>
-      <Part fallback={<p role="status">Replaying the run without each possible cause…</p>}>
+      <LazyBoundary fallback={<p role="status">Replaying the run without each possible cause…</p>}>
         <AsyncWhy
           pending={pending}
           onShow={(fact) => {
             close();
-            void lab.transport.visit(fact.event);
+            void lab.playbackControls.visit(fact.event);
           }}
           onDone={close}
         />
-      </Part>
+      </LazyBoundary>
       {last !== undefined && (
         <p className={styles.chain}>
           <Button
-            look="plain"
+            variant="plain"
             onClick={() => {
               close();
-              lab.explanations.askWhy(last);
+              lab.explanations.showCauses(last);
             }}
           >
             Show causal chain

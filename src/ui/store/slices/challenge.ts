@@ -7,7 +7,7 @@ export interface ChallengeAttempt {
   readonly rule: string;
   /** How many hints the learner has requested. */
   readonly hints: number;
-  readonly standing: AttemptStatus | null;
+  readonly status: AttemptStatus | null;
 }
 
 /** The lab's challenges. */

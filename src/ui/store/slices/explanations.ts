@@ -34,7 +34,7 @@ export function createExplanationActions(
     },
 
     /** Expands an event's chain of causes in the event log. */
-    askWhy(event: number): void {
+    showCauses(event: number): void {
       selection.select({ type: "event", id: event });
       page.setState({ why: event });
       panels.openView("events");
@@ -52,7 +52,7 @@ export function createExplanationActions(
     },
 
     /** Opens the counterexample search. Does nothing in an embedded page, which has no room for it. */
-    findBadRun(): void {
+    openSearch(): void {
       if (page.getState().embed !== null) return;
       page.setState({ presenter: false, overlay: null });
       panels.openPanel("search");

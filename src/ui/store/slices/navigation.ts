@@ -4,7 +4,7 @@ import type { Theme } from "./appearance.ts";
 /** Where the user is in the site. */
 export interface NavigationSlice {
   /** The current route. The open run is paused while the route is neither a lab nor a lesson. */
-  readonly place: Route;
+  readonly route: Route;
   /** The beat from which the user entered the lab. The link back to the lesson leads there. */
   readonly left: Extract<Route, { type: "scenes" }> | null;
   /** The embedding page's options, or null if the page isn't in an iframe. */
@@ -12,5 +12,5 @@ export interface NavigationSlice {
 }
 
 export function initialNavigation(): NavigationSlice {
-  return { place: { type: "lesson" }, left: null, embed: null };
+  return { route: { type: "lesson" }, left: null, embed: null };
 }

@@ -71,7 +71,7 @@ export function createPanelActions(page: StoreApi<PanelsSlice>) {
     },
 
     /** Closes the sheet on a phone, so that the user can see the effect of an action on the canvas. */
-    showStage(): void {
+    showCanvas(): void {
       page.setState({ sheet: null });
     },
   };

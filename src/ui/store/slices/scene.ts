@@ -1,11 +1,11 @@
-import type { LessonScene, Light } from "../../../lessons/catalog/lesson-scenes.ts";
+import type { LessonScene, Highlight } from "../../../lessons/catalog/lesson-scenes.ts";
 
 /** How the canvas shows a lesson's scene. */
-export interface Staged {
+export interface SceneView {
   readonly places: LessonScene["stage"];
   /** The links that messages use in this run, such as `c1>n1`. A client is drawn with only these links. */
   readonly ways: ReadonlySet<string>;
-  readonly light: Light | null;
+  readonly light: Highlight | null;
   readonly rings: LessonScene["rings"];
   /** The scene's start and end, in simulated µs. */
   readonly span: { readonly from: number; readonly to: number };
@@ -20,7 +20,7 @@ export interface Staged {
 /** The lesson scene on the canvas. */
 export interface SceneSlice {
   /** The current scene, or null in the lab. */
-  readonly staged: Staged | null;
+  readonly staged: SceneView | null;
 }
 
 export function initialScene(): SceneSlice {

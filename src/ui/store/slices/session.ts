@@ -7,7 +7,7 @@ import { emptyRun, type Run } from "../run.ts";
 export interface SessionSlice {
   /** The ID of the open lesson, or of the one that was requested last. */
   readonly lesson: string | null;
-  readonly card: LessonMeta | null;
+  readonly lessonMeta: LessonMeta | null;
   readonly manifest: Manifest | null;
   readonly seed: number;
   /** A counter that goes up whenever a lesson or a run is opened. */
@@ -21,7 +21,7 @@ export interface SessionSlice {
 export function initialSession(): SessionSlice {
   return {
     lesson: null,
-    card: null,
+    lessonMeta: null,
     manifest: null,
     seed: 1,
     opened: 0,

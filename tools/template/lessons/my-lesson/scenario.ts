@@ -1,5 +1,5 @@
 /** Assembles the lesson: one weather station and two boards, connected by links with variable latency. */
-import { inCircle, lesson, MILLISECOND } from "#sdk";
+import { circleLayout, lesson, MILLISECOND } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { neverBackwards } from "../../protocols/my-lesson/invariants.ts";
 import { station } from "../../protocols/my-lesson/machine.ts";
@@ -23,7 +23,7 @@ export const scenario = lesson({
   rules,
   monitors: [neverBackwards],
   renderers: { station: renderer },
-  layout: inCircle(NODES),
+  layout: circleLayout(NODES),
   legend,
   lab,
   counterexamples,

@@ -2,7 +2,7 @@
  * A weather station numbers its bulletins and broadcasts them to every board. Each board shows the newest bulletin
  * that it has received and ignores any that arrive late. Lost bulletins aren't resent.
  */
-import { between, protocol, ruleOn, SECOND, type NodeId, type Settings, type Started } from "#sdk";
+import { between, protocol, ruleOn, SECOND, type NodeId, type Settings, type BootEvent } from "#sdk";
 import type { logEvents } from "./text.ts";
 
 export interface Bulletin {
@@ -58,7 +58,7 @@ const ignore = action((node, { number }: Bulletin) => {
   node.log("ignored", { number, before: node.context.number });
 });
 
-const logRestart = action((node, { input }: Started) => {
+const logRestart = action((node, { input }: BootEvent) => {
   if ("number" in input.disk) node.log("restarted", { number: node.context.number });
 });
 

@@ -1,9 +1,9 @@
 /** How the protocol's nodes and messages look on the canvas and in the inspector. */
 import {
-  legendOf,
-  messageView,
+  createLegend,
+  createMessageRenderer,
   onDisk,
-  rendererOf,
+  createRenderer,
   type MessageStyles,
   type StateStyle,
 } from "#sdk";
@@ -36,13 +36,13 @@ const messages: MessageStyles<Bulletin> = {
   },
 };
 
-export const legend = legendOf([stateStyles], messages);
+export const legend = createLegend([stateStyles], messages);
 
-export const renderer = rendererOf<Station, Pick<Station, "number">>({
+export const renderer = createRenderer<Station, Pick<Station, "number">>({
   stateStyles,
   logEvents,
   help,
-  message: messageView(messages),
+  message: createMessageRenderer(messages),
   view: ({ number, sends }) => ({
     caption: `${sends ? "sent" : "shows"} ${number === 0 ? "nothing" : `bulletin ${number}`}`,
     fields: onDisk({ bulletin: number }),

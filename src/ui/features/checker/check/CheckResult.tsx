@@ -1,7 +1,7 @@
 import { Download } from "lucide-react";
 import { useState } from "react";
 import { numeral } from "../../../../sim/text/plural.ts";
-import type { Checking } from "../../../store/checking.ts";
+import type { HistoryCheckState } from "../../../store/checking.ts";
 import type {
   Consistency,
   HistoryOperation,
@@ -22,7 +22,7 @@ import styles from "./Check.module.css";
 import { Cycle } from "./Cycle.tsx";
 
 interface CheckResultProps {
-  readonly checking: Checking;
+  readonly checking: HistoryCheckState;
   /** Scrolls to a 1-based line of the input. */
   readonly onLine: (line: number) => void;
   /** Runs the check again with the suggested parse options. */

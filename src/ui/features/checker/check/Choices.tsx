@@ -1,5 +1,5 @@
 import { plural } from "../../../../sim/text/plural.ts";
-import type { Checking, HistoryCheck } from "../../../store/checking.ts";
+import type { HistoryCheckState, HistoryCheck } from "../../../store/checking.ts";
 import type { Consistency } from "../../../../worker/messages/checking.ts";
 import { Button } from "../../../components/Button.tsx";
 import { consistencyName } from "../words.ts";
@@ -7,23 +7,23 @@ import styles from "./Check.module.css";
 
 interface ChoicesProps {
   readonly check: HistoryCheck;
-  readonly checking: Checking;
+  readonly checking: HistoryCheckState;
 }
 
 /** Shows the detected format, the choice of data type and consistency model, and the Check button. */
 export function Choices({ check, checking }: ChoicesProps) {
-  const { understood, reading, question, busy, progress, text } = checking;
+  const { parsed, parseOptions, question, busy, progress, text } = checking;
   if (text.trim() === "") return null;
-  const model = reading.model ?? understood?.model;
+  const model = parseOptions.model ?? parsed?.model;
   const isChecking = busy === "checking" || busy === "comparing";
   return (
     <div className={styles.choices}>
-      {understood && (
+      {parsed && (
         <>
           <p className={styles.found}>
-            <strong>{understood.format}</strong>:{" "}
-            {plural(understood.operations, "{n} operation", "{n} operations")} from{" "}
-            {plural(understood.processes, "{n} process.", "{n} processes.")} {understood.note}
+            <strong>{parsed.format}</strong>:{" "}
+            {plural(parsed.operations, "{n} operation", "{n} operations")} from{" "}
+            {plural(parsed.processes, "{n} process.", "{n} processes.")} {parsed.note}
           </p>
           <label>
             <span>Data type</span>
@@ -32,7 +32,7 @@ export function Choices({ check, checking }: ChoicesProps) {
               disabled={isChecking}
               onChange={(event) => check.choose({ model: event.target.value })}
             >
-              {understood.models.map(({ id, title }) => (
+              {parsed.models.map(({ id, title }) => (
                 <option key={id} value={id}>
                   {title}
                 </option>
@@ -42,7 +42,7 @@ export function Choices({ check, checking }: ChoicesProps) {
           <label>
             <span>Initial value</span>
             <input
-              value={reading.initial ?? ""}
+              value={parseOptions.initial ?? ""}
               placeholder="none; or 0, or {x 1, y 2}"
               spellCheck={false}
               autoCapitalize="off"
@@ -54,7 +54,7 @@ export function Choices({ check, checking }: ChoicesProps) {
             <label>
               <span>A failed CAS</span>
               <select
-                value={reading.failedCas ?? "no-effect"}
+                value={parseOptions.failedCas ?? "no-effect"}
                 disabled={isChecking}
                 onChange={({ target }) =>
                   check.choose({
@@ -70,11 +70,11 @@ export function Choices({ check, checking }: ChoicesProps) {
           <label>
             <span>Consistency model</span>
             <select
-              value={question ?? understood.questions[0]}
+              value={question ?? parsed.questions[0]}
               disabled={isChecking}
               onChange={(event) => check.chooseQuestion(event.target.value as Consistency)}
             >
-              {understood.questions.map((consistency) => (
+              {parsed.questions.map((consistency) => (
                 <option key={consistency} value={consistency}>
                   {consistencyName(consistency)}
                 </option>
@@ -85,8 +85,8 @@ export function Choices({ check, checking }: ChoicesProps) {
       )}
       <div className={styles.go}>
         <Button
-          look="act"
-          disabled={understood === null || busy !== null}
+          variant="act"
+          disabled={parsed === null || busy !== null}
           onClick={() => check.check()}
         >
           Check

@@ -1,6 +1,6 @@
 import { FileText, FolderOpen, X } from "lucide-react";
 import type { RefObject } from "react";
-import { isShowable, type Checking, type HistoryCheck } from "../../../store/checking.ts";
+import { isShowable, type HistoryCheckState, type HistoryCheck } from "../../../store/checking.ts";
 import { Button } from "../../../components/Button.tsx";
 
 import styles from "./Check.module.css";
@@ -8,7 +8,7 @@ import { EXAMPLES } from "./examples.ts";
 
 interface HistoryFieldProps {
   readonly check: HistoryCheck;
-  readonly checking: Checking;
+  readonly checking: HistoryCheckState;
   readonly field: RefObject<HTMLTextAreaElement | null>;
 }
 
@@ -17,8 +17,8 @@ const ACCEPTED_TYPES = ".edn,.log,.txt,.json,.jsonl,.ndjson,.csv,.gz,text/plain,
 
 /** The input for a history: a text area, a button that opens a file, and examples. */
 export function HistoryField({ check, checking, field }: HistoryFieldProps) {
-  const { text, name, refusal } = checking;
-  const remedy = refusal?.remedy;
+  const { text, name, rejection } = checking;
+  const remedy = rejection?.remedy;
   const choose = (): void => {
     const input = document.createElement("input");
     input.type = "file";
@@ -47,8 +47,8 @@ export function HistoryField({ check, checking, field }: HistoryFieldProps) {
         <textarea
           ref={field}
           aria-label="History"
-          aria-invalid={refusal !== null}
-          aria-describedby={refusal === null ? undefined : "history-refusal"}
+          aria-invalid={rejection !== null}
+          aria-describedby={rejection === null ? undefined : "history-refusal"}
           spellCheck={false}
           wrap="off"
           placeholder={`Jepsen’s and Maelstrom’s logs, EDN, JSON, or CSV,\nElle’s transactions, Porcupine’s histories,\netcd’s robustness reports, Netsplit’s JSON:\n\n${SAMPLE}`}
@@ -62,15 +62,15 @@ export function HistoryField({ check, checking, field }: HistoryFieldProps) {
             <strong>{name ?? "Pasted text"}</strong>, {(text.length / 1_000_000).toFixed(1)} million
             characters
           </span>
-          <Button small look="plain" aria-label="Clear" onClick={() => check.write("")}>
+          <Button small variant="plain" aria-label="Clear" onClick={() => check.write("")}>
             <X aria-hidden="true" />
           </Button>
         </p>
       )}
-      {refusal !== null && (
+      {rejection !== null && (
         <p role="alert" id="history-refusal" className={styles.error}>
-          {refusal.line > 0 && <strong>{`Line ${refusal.line}:`} </strong>}
-          {refusal.sentence}
+          {rejection.line > 0 && <strong>{`Line ${rejection.line}:`} </strong>}
+          {rejection.sentence}
           {remedy && (
             <Button small onClick={() => check.choose(remedy)}>
               Use this format

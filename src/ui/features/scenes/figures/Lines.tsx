@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "react";
-import type { TimeLines } from "../../../../worker/messages/frame.ts";
+import type { Timelines } from "../../../../worker/messages/frame.ts";
 import { useRun } from "../../../components/lab-context.ts";
 import { seconds } from "../../times.ts";
 import { colors } from "./colors.ts";
@@ -7,7 +7,7 @@ import styles from "./Lines.module.css";
 import { placeLabels } from "./words.ts";
 
 /** Draws a timeline for each label, with spans that show how long things lasted. */
-export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLines }) {
+export function Lines({ figure: { from, to, lines } }: { readonly figure: Timelines }) {
   const now = useRun((run) => run.time);
   const { ref, letters } = useCharacterCapacity();
   const toPercent = (time: number): number =>

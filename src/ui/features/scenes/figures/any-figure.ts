@@ -1,13 +1,13 @@
 /** The built-in figures. They are derived from data that every run has, so they need no support from the protocol. */
-import type { Staged } from "../../../store/slices/scene.ts";
+import type { SceneView } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
-import type { Figure, Table, TimeLines } from "../../../../worker/messages/frame.ts";
+import type { Figure, Table, Timelines } from "../../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../../worker/messages/manifest.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
 import { sceneNodes, rowsSoFar } from "./cast.ts";
 import { clocks, events, spacetime } from "./spacetime.ts";
 
-type FigureBuilder = (run: Run, manifest: Manifest, staged: Staged) => Figure;
+type FigureBuilder = (run: Run, manifest: Manifest, staged: SceneView) => Figure;
 
 /** The built-in figures, keyed by the names that scenes use for them. */
 const BUILDERS: Readonly<Record<string, FigureBuilder>> = {
@@ -27,14 +27,14 @@ export function getFigure(
   name: string,
   run: Run,
   manifest: Manifest,
-  staged: Staged,
+  staged: SceneView,
 ): Figure | null | undefined {
   const make = Object.hasOwn(BUILDERS, name) ? BUILDERS[name] : undefined;
   return make ? make(run, manifest, staged) : run.figures[name];
 }
 
 /** Builds a table of each node's data, with logs aligned by index and stores by key. */
-function contents(run: Run, manifest: Manifest, staged: Staged): Table {
+function contents(run: Run, manifest: Manifest, staged: SceneView): Table {
   const members = sceneNodes(manifest, staged).flatMap(({ id, kind }) => {
     const node = run.nodes.get(id);
     return node ? [{ ...node, kind }] : [];
@@ -73,7 +73,7 @@ function contents(run: Run, manifest: Manifest, staged: Staged): Table {
 }
 
 /** Builds a timeline of each node's roles. */
-function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
+function roles(run: Run, manifest: Manifest, staged: SceneView): Timelines {
   const nodes = sceneNodes(manifest, staged).filter(({ kind }) => kind !== "client");
   const { from, to } = staged.span;
   return {
@@ -101,7 +101,7 @@ function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
 }
 
 /** Builds a timeline of each client's operations, from request to response. */
-function operations(run: Run, manifest: Manifest, staged: Staged): TimeLines {
+function operations(run: Run, manifest: Manifest, staged: SceneView): Timelines {
   const clients = sceneNodes(manifest, staged).filter(({ kind }) => kind === "client");
   const { from, to } = staged.span;
   const rows = rowsSoFar(run);
@@ -127,7 +127,7 @@ function operations(run: Run, manifest: Manifest, staged: Staged): TimeLines {
   };
 }
 
-function spanOf(call: TraceRow, end: TraceRow | undefined): TimeLines["lines"][number]["spans"][0] {
+function spanOf(call: TraceRow, end: TraceRow | undefined): Timelines["lines"][number]["spans"][0] {
   const failed = end !== undefined && end.outcome !== "ok";
   return {
     from: call.time,

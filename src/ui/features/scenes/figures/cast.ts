@@ -1,12 +1,12 @@
 /** Helpers for the built-in figures. */
-import type { Staged } from "../../../store/slices/scene.ts";
+import type { SceneView } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
 
 /** Returns the nodes that appear in the scene. */
 export function sceneNodes<N extends { readonly id: string }>(
   { nodes }: { readonly nodes: readonly N[] },
-  { places }: Pick<Staged, "places">,
+  { places }: Pick<SceneView, "places">,
 ): readonly N[] {
   if (places === null) return nodes;
   return places.flatMap(({ id }) => nodes.find((node) => node.id === id) ?? []);

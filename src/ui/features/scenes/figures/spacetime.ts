@@ -1,6 +1,6 @@
 /** Builds a space-time figure from any run's trace: who sent what to whom, and the label at each event. */
-import type { Light } from "../../../../lessons/catalog/lesson-scenes.ts";
-import type { Staged } from "../../../store/slices/scene.ts";
+import type { Highlight } from "../../../../lessons/catalog/lesson-scenes.ts";
+import type { SceneView } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { Spacetime, TraceRow } from "../../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../../worker/messages/manifest.ts";
@@ -13,7 +13,7 @@ type Message = Spacetime["messages"][number];
 export function spacetime(
   run: Run,
   manifest: { readonly nodes: readonly Pick<Manifest["nodes"][number], "id">[] },
-  staged: Pick<Staged, "places" | "light" | "span">,
+  staged: Pick<SceneView, "places" | "light" | "span">,
 ): Spacetime {
   const { light, span } = staged;
   const members = sceneNodes(manifest, staged).map(({ id }) => id);
@@ -51,7 +51,7 @@ export function spacetime(
 }
 
 /** Builds a space-time figure whose events are labeled with letters, so that the text can refer to them. */
-export function events(run: Run, manifest: Manifest, staged: Staged): Spacetime {
+export function events(run: Run, manifest: Manifest, staged: SceneView): Spacetime {
   const figure = spacetime(run, manifest, staged);
   return {
     ...figure,
@@ -63,7 +63,7 @@ export function events(run: Run, manifest: Manifest, staged: Staged): Spacetime 
  * Builds a space-time figure labeled with each process's local clock. Events before the clock was last set get no
  * label.
  */
-export function clocks(run: Run, manifest: Manifest, staged: Staged): Spacetime {
+export function clocks(run: Run, manifest: Manifest, staged: SceneView): Spacetime {
   const figure = spacetime(run, manifest, staged);
   return {
     ...figure,
@@ -97,7 +97,7 @@ function findOrAddEvent(
   return events.push({ node: node!, at, lit: false, ...fields }) - 1;
 }
 
-function toMessage(row: TraceRow, sending: number, run: Run, light: Light | null): Message {
+function toMessage(row: TraceRow, sending: number, run: Run, light: Highlight | null): Message {
   const from = row.node!;
   const to = row.peer!;
   const packet = run.packets.get(row.message);
