@@ -46,17 +46,24 @@ test.describe("canvas interactions", () => {
     expect(await lab.drag(one, leader)).toBe(`deliver m${one}`);
     await expect(lab.message(one)).toHaveCount(0);
 
-    expect(await lab.drag(two, await lab.pointNearMessage(two, 0, 52))).toMatch(/^(drop|duplicate) m/);
+    expect(await lab.drag(two, await lab.pointNearMessage(two, 0, 52))).toMatch(
+      /^(drop|duplicate) m/,
+    );
     await page.keyboard.press("Control+z");
     await expect(lab.message(two)).toHaveCount(1);
     expect(await lab.drag(two, await lab.pointNearMessage(two, 30, -110))).toBe(`drop m${two}`);
     await expect(lab.message(two)).toHaveCount(0);
 
     const before = await lab.messages();
-    expect(await lab.drag(three, await lab.pointNearMessage(three, 8, 0), "Alt")).toBe(`duplicate m${three}`);
+    expect(await lab.drag(three, await lab.pointNearMessage(three, 8, 0), "Alt")).toBe(
+      `duplicate m${three}`,
+    );
     await expect.poll(async () => (await lab.messages()).length).toBe(before.length + 1);
     // The ×2 drop target is on whichever side of the link has more room.
-    const sides = [await lab.pointNearMessage(three, 0, 69), await lab.pointNearMessage(three, 0, -69)];
+    const sides = [
+      await lab.pointNearMessage(three, 0, 69),
+      await lab.pointNearMessage(three, 0, -69),
+    ];
     const intents = [];
     for (const side of sides) {
       intents.push(await lab.drag(three, side));

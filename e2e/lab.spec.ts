@@ -90,7 +90,10 @@ test("the run keeps playing after a message is clicked or dragged", async ({ pag
   const [id] = await lab.messages();
   await page.evaluate((line) => window.netsplit.do(line), `move m${id} 50%`);
   await lab.goTo(0.11);
-  const [from, to] = [await lab.centerOf(lab.message(id!)), await lab.pointNearMessage(id!, 0, 120)];
+  const [from, to] = [
+    await lab.centerOf(lab.message(id!)),
+    await lab.pointNearMessage(id!, 0, 120),
+  ];
   await lab.play();
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();

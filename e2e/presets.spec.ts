@@ -109,7 +109,9 @@ test.describe("start-time settings", () => {
     await expect(intervene(page, "at 5s set servers 5")).rejects.toThrow(
       /servers is chosen before the run starts; write “set servers 5” before the first “at”/,
     );
-    await expect(intervene(page, "set servers 4")).rejects.toThrow(/there is no value of servers “4”/);
+    await expect(intervene(page, "set servers 4")).rejects.toThrow(
+      /there is no value of servers “4”/,
+    );
     await expect(intervene(page, "crash n5")).rejects.toThrow(/there is no node “n5”/);
     expect(await ids()).toBe("n1 n2 n3 c1 c2");
   });

@@ -215,7 +215,11 @@ test("the keyboard alone can go from the palette to the counterexample's last st
   await page.keyboard.press("Enter");
   await expect(bad.searchButton).toBeVisible();
   await expect(page.getByRole("heading", { name: "Find a counterexample" })).toBeFocused();
-  for (let i = 0; i < 20 && !(await bad.searchButton.evaluate((e) => e === document.activeElement)); i++)
+  for (
+    let i = 0;
+    i < 20 && !(await bad.searchButton.evaluate((e) => e === document.activeElement));
+    i++
+  )
     await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await expect(bad.found).toBeVisible(LONG_TIMEOUT);

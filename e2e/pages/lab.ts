@@ -188,7 +188,10 @@ export class Lab {
     await this.page.keyboard.press("Enter");
     const pane = this.page.getByRole("region", { name: "Inspector" });
     await expect(pane).toContainText(`m${id}`);
-    const arrivalText = await pane.locator("dl > div", { hasText: "arrives" }).locator("dd").textContent();
+    const arrivalText = await pane
+      .locator("dl > div", { hasText: "arrives" })
+      .locator("dd")
+      .textContent();
     return Number.parseFloat(arrivalText ?? "");
   }
 

@@ -62,7 +62,9 @@ export class SpacetimeView {
       (canvas: HTMLElement) => Object.fromEntries(Object.entries(canvas.dataset)),
     );
     const names = ["from", "span", "bands", "messages", "lost", "held"] as const;
-    return Object.fromEntries(names.map((name) => [name, Number(data[name])])) as unknown as Viewport;
+    return Object.fromEntries(
+      names.map((name) => [name, Number(data[name])]),
+    ) as unknown as Viewport;
   }
 
   /** Returns the page coordinates of a simulated time on a node's timeline. */

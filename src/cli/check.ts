@@ -97,7 +97,11 @@ export function checkCommand(file: string, options: CheckOptions): CommandResult
     memory: options.memory === undefined ? DEFAULT_MEMORY_LIMIT : options.memory * MEGABYTE,
     stop: () => performance.now() > deadline,
   };
-  const verdict = check(history, { model, consistency: requested ?? defaultConsistency(model), budget });
+  const verdict = check(history, {
+    model,
+    consistency: requested ?? defaultConsistency(model),
+    budget,
+  });
   const { evidence, last, cycle, witness, anomaly } = verdict;
   const suggestion = suggestionFor(history, model, verdict, budget);
   const { html } = options;
@@ -199,12 +203,15 @@ function parseHistory(text: string, parseOptions: ParseOptions): ReadHistory {
 /** Reads a file or standard input, and decompresses it if it is gzipped. */
 function readText(file: string): string {
   const size = file === "-" ? 0 : tryTo(`read ${file}`, () => statSync(file).size);
-  if (size > MAX_HISTORY_LENGTH) throw new UsageError(`${file} is ${size} bytes; the limit is ${MAX_HISTORY_LENGTH}`);
+  if (size > MAX_HISTORY_LENGTH)
+    throw new UsageError(`${file} is ${size} bytes; the limit is ${MAX_HISTORY_LENGTH}`);
   const bytes = tryTo(`read ${file}`, () => readFileSync(file === "-" ? 0 : file));
   const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
   return String(
     isGzip
-      ? tryTo(`decompress ${file}`, () => gunzipSync(bytes, { maxOutputLength: MAX_HISTORY_LENGTH }))
+      ? tryTo(`decompress ${file}`, () =>
+          gunzipSync(bytes, { maxOutputLength: MAX_HISTORY_LENGTH }),
+        )
       : bytes,
   );
 }

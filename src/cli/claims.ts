@@ -47,7 +47,11 @@ export async function claimsCommand(paths: readonly string[]): Promise<CommandRe
 function checkFile(file: string, text: string, scenario: LessonScenario): CheckedClaim[] {
   const recording = file.replace(/\.txt$/, ".jsonl");
   if (recording === file || !existsSync(recording)) return checkClaims(scenario, text);
-  return checkCounterpart(text, scenario, playable(readRecording(readScriptFile(recording, MAX_FILE_LENGTH))));
+  return checkCounterpart(
+    text,
+    scenario,
+    playable(readRecording(readScriptFile(recording, MAX_FILE_LENGTH))),
+  );
 }
 
 function claimToJson(checked: CheckedClaim): ClaimJson {

@@ -2,7 +2,12 @@
 import type { NodeId } from "../sim/behavior.ts";
 import type { Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { formatEvent, formatTime, summarizeWorld, type WorldSummary } from "../sdk/view/run-text.ts";
+import {
+  formatEvent,
+  formatTime,
+  summarizeWorld,
+  type WorldSummary,
+} from "../sdk/view/run-text.ts";
 import { formatDuration, type Micros } from "../sim/time.ts";
 import type { EventId, TraceEventType } from "../sim/trace.ts";
 import type { DetailOptions } from "./options.ts";

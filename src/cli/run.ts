@@ -6,7 +6,7 @@ import { formatStep } from "../sim/script-text.ts";
 import { SECOND } from "../sim/time.ts";
 import { scriptSchemaOf, type ScriptSchema } from "../sim/script-schema.ts";
 import { unknownWord } from "../sim/suggest.ts";
-import { playsRecording } from "../recordings/kinds.ts";
+import { playsRecording } from "../recordings/detect-format.ts";
 import { openRecording } from "../recordings/open.ts";
 import { MAX_FILE_LENGTH } from "../recordings/read.ts";
 import { recordingOfTrace } from "../recordings/traces.ts";

@@ -66,9 +66,7 @@ test.each(Object.values(lessons).map((scenario) => [scenario.id, scenario] as co
     expect(answerOf(scenario, 1, 0), "before any request").toBe("yes");
     for (let seed = 1; seed <= 3; seed++)
       if (WITHOUT_MODEL.includes(id)) {
-        expect(() => answerOf(scenario, seed, END)).toThrow(
-          /no model supports .*; the models are/,
-        );
+        expect(() => answerOf(scenario, seed, END)).toThrow(/no model supports .*; the models are/);
       } else if (!NOT_LINEARIZABLE.includes(id)) {
         expect(answerOf(scenario, seed, END), `seed ${seed}`).toBe("yes");
         const faults = randomFaults(scenario, seed, END);

@@ -55,7 +55,9 @@ describe.each(names)("%s", (name) => {
     const script = parseScript(readCounterpart(counterpartText).script);
     expect(faultsOf(script)).toEqual(faultsOf(recording.script));
     const lesson = await scenarios[`./${script.scenario}/scenario.ts`]!();
-    expect(checkCounterpart(counterpartText, lesson, recording).filter(({ holds }) => !holds)).toEqual([]);
+    expect(
+      checkCounterpart(counterpartText, lesson, recording).filter(({ holds }) => !holds),
+    ).toEqual([]);
   });
 
   test("appears in docs/recordings.md with its table and verdict", () => {

@@ -5,7 +5,7 @@ import type { Fault } from "../checker/operation.ts";
 import type { ParseOptions } from "../checker/parse-options.ts";
 import { listFaults } from "./faults.ts";
 import { initialOf } from "./initial.ts";
-import { isRecordingFile } from "./kinds.ts";
+import { isRecordingFile } from "./detect-format.ts";
 import { readRecording } from "./read.ts";
 import { RecordingError, type Recording } from "./recording.ts";
 

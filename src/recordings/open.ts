@@ -13,7 +13,7 @@
 import { ScriptError } from "../sim/script.ts";
 import { parseDuration, formatDuration, type Micros } from "../sim/time.ts";
 import { unknownWord } from "../sim/suggest.ts";
-import { isRecordingFile } from "./kinds.ts";
+import { isRecordingFile } from "./detect-format.ts";
 import { readRecording } from "./read.ts";
 import { RecordingError } from "./recording.ts";
 import { playable, type Playable } from "./scenario.ts";

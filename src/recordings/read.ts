@@ -103,7 +103,10 @@ export function readRecording(text: string): Recording {
 /** @throws RecordingError if the text is too long to parse. */
 export function checkSize(text: string): void {
   if (text.length > MAX_FILE_LENGTH)
-    throw new RecordingError(0, `the file has ${text.length} characters; the limit is ${MAX_FILE_LENGTH}`);
+    throw new RecordingError(
+      0,
+      `the file has ${text.length} characters; the limit is ${MAX_FILE_LENGTH}`,
+    );
 }
 
 function splitLines(text: string): string[] {

@@ -1,6 +1,6 @@
 /** Converts other programs' traces to recordings. */
 import { formatDuration } from "../sim/time.ts";
-import { isOtlp } from "./kinds.ts";
+import { isOtlp } from "./detect-format.ts";
 import { checkSize, MAX_LINES, readRecording } from "./read.ts";
 import { RecordingError } from "./recording.ts";
 import { fromOtlp } from "./traces/otlp.ts";

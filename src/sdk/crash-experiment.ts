@@ -71,7 +71,10 @@ export function tally({ counts }: Trials) {
  * @param expected - Maps a message loss rate to the expected fraction of trials in which only the second command
  * survives. Both are from 0 to 1.
  */
-export function crashExperimentMetric(protocol: string, expected: (loss: number, world: World) => number) {
+export function crashExperimentMetric(
+  protocol: string,
+  expected: (loss: number, world: World) => number,
+) {
   const percent = (share: number) => ({ text: `${(100 * share).toFixed(1)} %` });
   return defineChecks<typeof crashExperimentLogEvents>().defineMetric<Trials>({
     id: "drill",

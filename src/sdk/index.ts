@@ -92,7 +92,12 @@ export {
   type NextOperation,
   type ThinkTime,
 } from "./clients/client-parts.ts";
-export { clientRenderer, clientStyle, describeLastOutcome, workloadLabel } from "./clients/client-view.ts";
+export {
+  clientRenderer,
+  clientStyle,
+  describeLastOutcome,
+  workloadLabel,
+} from "./clients/client-view.ts";
 export {
   defineClient,
   type ClientConfig,
@@ -247,7 +252,7 @@ export type {
   NodeView,
   Tone,
 } from "./view/view.ts";
-export type { VisualMetric } from "./view/visual-meter.ts";
+export type { VisualMetric } from "./view/visual-metric.ts";
 export { numeral, plural } from "../sim/text/plural.ts";
 
 // Data structures
@@ -293,7 +298,12 @@ export {
 export { lwwRegister, type LWWWrite, type LWWRegister } from "./structures/lww-register.ts";
 export { orSetElements, orSet, type ORSet, type SetOperation } from "./structures/or-set.ts";
 export { kStaleness, type QuorumSizes } from "./structures/partial-quorum.ts";
-export { pnCounterValue, pnCounter, type PNCounterOperation, type PNCounter } from "./structures/pn-counter.ts";
+export {
+  pnCounterValue,
+  pnCounter,
+  type PNCounterOperation,
+  type PNCounter,
+} from "./structures/pn-counter.ts";
 export { majority } from "./structures/quorum.ts";
 export { rendezvous } from "./structures/rendezvous-hash.ts";
 export type { ReplicatedType } from "./structures/replicated-type.ts";

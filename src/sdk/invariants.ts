@@ -13,7 +13,7 @@ import { assuming, type Assumption } from "../sim/assumptions.ts";
 import type { Message, NodeId } from "../sim/behavior.ts";
 import type { Figure } from "./view/figure.ts";
 import { HOLDS, type CheckResult, type Monitor, type StepView } from "../sim/monitor.ts";
-import type { VisualMetric } from "./view/visual-meter.ts";
+import type { VisualMetric } from "./view/visual-metric.ts";
 import type { EventId, TraceData, TraceEvent, TraceEventOf, TraceEventType } from "../sim/trace.ts";
 import type { World } from "../sim/world.ts";
 import type { LogDataOf, LogEvents } from "./logs.ts";
@@ -231,7 +231,10 @@ export function defineChecks<
  * Creates a metric that only draws the current world. Its state is the ID of the last event, because a figure is
  * redrawn only when its metric's state changes.
  */
-export function figureMetric(id: string, draw: (world: World) => Figure | null): VisualMetric<EventId> {
+export function figureMetric(
+  id: string,
+  draw: (world: World) => Figure | null,
+): VisualMetric<EventId> {
   return {
     id,
     start: () => 0,

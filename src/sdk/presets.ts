@@ -14,11 +14,13 @@ export function definePresets<Id extends string>(
   texts: Readonly<Record<Id, PresetText>>,
   scripts: Readonly<Record<NoInfer<Id>, FaultPreset["script"] | SetupPreset["opens"]>>,
 ): readonly Preset[] {
-  return Object.entries<FaultPreset["script"] | SetupPreset["opens"]>(scripts).map(([id, script]) => ({
-    id,
-    ...texts[id as Id],
-    ...(typeof script === "function" ? { script } : { opens: script }),
-  }));
+  return Object.entries<FaultPreset["script"] | SetupPreset["opens"]>(scripts).map(
+    ([id, script]) => ({
+      id,
+      ...texts[id as Id],
+      ...(typeof script === "function" ? { script } : { opens: script }),
+    }),
+  );
 }
 
 /** Returns a script line that schedules `line` exactly `ms` simulated milliseconds from now. */

@@ -1,7 +1,12 @@
 /** Rendering for the queueing server in `request-queue.ts` and for its requests, regardless of who sends them. */
 import type { Field, NodeView } from "./view/view.ts";
 import { inMemory, onDisk, type MessageStyle, type MessageStyles, type Row } from "./styles.ts";
-import { outstandingRequests, type QueueContext, type Request, type Response } from "./request-queue.ts";
+import {
+  outstandingRequests,
+  type QueueContext,
+  type Request,
+  type Response,
+} from "./request-queue.ts";
 
 /** Returns the sequence number in a request ID. For example, `c1.17` (the 17th request from c1) becomes `17`. */
 export function shortId(id: string): string {
@@ -42,7 +47,11 @@ export function queueDecorations(
       ? {}
       : { badge: { text: `${speed}%`, title: `running at ${speed}% of full speed` } }),
     caption:
-      outstandingRequests(context) === 0 ? "idle" : queue.length === 0 ? "busy" : `${queue.length} waiting`,
+      outstandingRequests(context) === 0
+        ? "idle"
+        : queue.length === 0
+          ? "busy"
+          : `${queue.length} waiting`,
   };
 }
 

@@ -66,7 +66,8 @@ export function replay(
     const what = resolveMessageRef(play.world, step);
     if (
       !what ||
-      (what.type === "set" && !areSettingsValid(play.scenario, applySetting(play.world.settings, what)))
+      (what.type === "set" &&
+        !areSettingsValid(play.scenario, applySetting(play.world.settings, what)))
     )
       continue;
     checkpoints.push({ world: play.world.copy(), steps: play.steps.slice() });

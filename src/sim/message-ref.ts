@@ -32,7 +32,9 @@ export function resolveMessageRef(world: World, { what, messageRef }: Step): Int
   const meant = world.packets.get(what.message);
   const alike = [meant, ...world.packets.values()].find(
     (packet) =>
-      packet?.from === messageRef.from && packet.to === messageRef.to && packet.message.type === messageRef.type,
+      packet?.from === messageRef.from &&
+      packet.to === messageRef.to &&
+      packet.message.type === messageRef.type,
   );
   return alike ? { ...what, message: alike.id } : null;
 }

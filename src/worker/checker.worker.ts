@@ -1,6 +1,6 @@
 /** The checker's worker. A check is synchronous, so the page cancels one by terminating and replacing the worker. */
 import type { CheckerRequest } from "./messages/checking.ts";
-import { answer } from "./checking.ts";
+import { answer } from "./checker-host.ts";
 
 /** The minimum time between progress messages, in wall ms. */
 const PROGRESS_INTERVAL = 120;

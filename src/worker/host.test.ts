@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { randomFaults } from "../sim/random-faults.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { formatScript, formatStep } from "../sim/script-text.ts";
-import type { VisualMetric } from "../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../sdk/view/visual-metric.ts";
 import type { Plot } from "../sdk/view/plot.ts";
 import { chatterLesson, chosenLesson } from "../sdk/testing/chatter-lesson.ts";
 import { SECOND } from "../sim/time.ts";

@@ -14,7 +14,7 @@ import { scriptSchemaOf, type ScriptSchema } from "../sim/script-schema.ts";
 import { unknownWord } from "../sim/suggest.ts";
 import { nextFault } from "../sim/live-faults.ts";
 import { historyIn } from "../checker/run-operations.ts";
-import { playsRecording } from "../recordings/kinds.ts";
+import { playsRecording } from "../recordings/detect-format.ts";
 import type { Progress, Reply, Request, ScriptChanges, ChaosLevel } from "./messages/index.ts";
 import { applyChanges, withoutEnd } from "./change-script.ts";
 import { Frames } from "./frames.ts";

@@ -2,7 +2,7 @@ import { isLargeCluster } from "../sim/large-cluster.ts";
 import { topicInfos } from "../sim/byzantine.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { USAGE } from "../sim/script.ts";
-import { searchRecords } from "../sdk/teaching/record.ts";
+import { searchRecords } from "../sdk/teaching/search-record.ts";
 import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
 import type { Chart, Manifest } from "./messages/manifest.ts";
 

@@ -1,7 +1,7 @@
 /** A search worker. It yields between time slices so that it can receive a stop request. */
 import type { SearchCall, SearchReply } from "./messages/searching.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
-import { runSearch, explain, defaultBudget } from "./searching.ts";
+import { runSearch, explain, defaultBudget } from "./search-host.ts";
 
 const library = { ids: scenarioIds, load: loadScenario };
 const send = (reply: SearchReply): void => self.postMessage(reply);

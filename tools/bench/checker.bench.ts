@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { check } from "../../src/checker/offline/check.ts";
 import { readHistory } from "../../src/checker/formats/read-history.ts";
 import type { ParseOptions } from "../../src/checker/parse-options.ts";
-import { report } from "./figures.ts";
+import { report } from "./report.ts";
 import { historyText, type Workload } from "./histories.ts";
 
 /** The time limit per history, in CPU seconds. */

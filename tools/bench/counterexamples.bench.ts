@@ -10,7 +10,7 @@ import { isMainThread, parentPort, Worker, workerData } from "node:worker_thread
 import { listLessons, scenarioNamed } from "../../src/cli/lessons.ts";
 import { emptyScript } from "../../src/sim/intervention.ts";
 import { search } from "../../src/search/search.ts";
-import { report } from "./figures.ts";
+import { report } from "./report.ts";
 
 const WORKERS = 2;
 /** A search that takes this many seconds counts as a miss. */

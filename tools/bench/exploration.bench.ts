@@ -5,7 +5,7 @@
  */
 import { exploreAll } from "../../src/search/breadth-first.ts";
 import { twoPhaseCommit } from "../../src/search/testing/commit-models.ts";
-import { bestRate, report } from "./figures.ts";
+import { bestRate, report } from "./report.ts";
 
 report(
   "TwoPhase, 6 resource managers",

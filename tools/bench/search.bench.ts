@@ -10,7 +10,7 @@ import { scenario as cap } from "../../src/lessons/cap/scenario.ts";
 import { scenario as election } from "../../src/lessons/raft-election/scenario.ts";
 import { scenario as reads } from "../../src/lessons/raft-reads/scenario.ts";
 import { scenario as replication } from "../../src/lessons/raft-replication/scenario.ts";
-import { report } from "./figures.ts";
+import { report } from "./report.ts";
 
 /** How long to search each lesson, in wall ms. */
 const SPAN = 4_000;

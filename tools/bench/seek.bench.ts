@@ -1,7 +1,7 @@
 /** Measures seeking in a run of 100,000 events (goal: a median under 50 ms), and memory use per simulated minute. */
 import { Run } from "../../src/sim/run.ts";
 import { SECOND } from "../../src/sim/time.ts";
-import { report } from "./figures.ts";
+import { report } from "./report.ts";
 import { script, steady } from "./steady-raft.ts";
 
 const EVENTS = 100_000;

@@ -5,7 +5,7 @@ import type { LessonScenario } from "../../src/sdk/lesson-scenario.ts";
 import { startingSettings } from "../../src/sim/settings.ts";
 import type { Micros } from "../../src/sim/time.ts";
 import { scenarioAt } from "../../src/sim/variant.ts";
-import { bestRate, report } from "./figures.ts";
+import { bestRate, report } from "./report.ts";
 
 /**
  * Reports messages delivered per wall second while simulating `span` µs, first for the bare engine and then for a full

@@ -40,7 +40,7 @@ import type {
   Exercise,
 } from "../../src/sdk/teaching/scenes.ts";
 import { parseDuration, formatDuration, type Micros } from "../../src/sim/time.ts";
-import { rehypeMath } from "./maths.ts";
+import { rehypeMath } from "./math.ts";
 
 /** The fields of a Markdown (mdast) node that this parser uses. */
 interface Node {

@@ -10,8 +10,8 @@ import remarkMath from "remark-math";
 import remarkMdxFrontmatter from "remark-mdx-frontmatter";
 import type { Plugin } from "vite";
 import { lessons } from "./lessons.ts";
-import { deepLinks } from "./moment-links.ts";
-import { rehypeMath } from "./maths.ts";
+import { deepLinks } from "./deep-links.ts";
+import { rehypeMath } from "./math.ts";
 import { recordingInfos } from "./recordings.ts";
 
 import { termUses } from "./terms.ts";

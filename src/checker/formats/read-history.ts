@@ -45,7 +45,10 @@ export const FORMATS =
  */
 export function readHistory(text: string, options: ParseOptions = {}): ReadHistory {
   if (text.length > MAX_HISTORY_LENGTH)
-    throw new HistoryError(0, `the history has ${text.length} characters; the limit is ${MAX_HISTORY_LENGTH}`);
+    throw new HistoryError(
+      0,
+      `the history has ${text.length} characters; the limit is ${MAX_HISTORY_LENGTH}`,
+    );
   if (text.trim() === "")
     throw new HistoryError(0, `the history is empty; supported formats are ${FORMATS}`);
   const lines = text.split("\n");

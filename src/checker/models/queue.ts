@@ -43,7 +43,8 @@ export const queue: Model<Waiting> = {
     rank(certain) {
       const takers = takersOf(certain);
       return (op) =>
-        (op.f === "enqueue" ? takers.get(canonicalString(op.input))?.returned : op.returned) ?? Infinity;
+        (op.f === "enqueue" ? takers.get(canonicalString(op.input))?.returned : op.returned) ??
+        Infinity;
     },
     precedence(certain, optional) {
       const all = [...certain, ...optional];
@@ -51,7 +52,10 @@ export const queue: Model<Waiting> = {
       const takers = takersOf(certain);
       const othersTake = optional.some((op) => op.f !== "enqueue");
       const passages = all
-        .filter((op) => op.f === "enqueue" && (op.outcome === "ok" || takers.has(canonicalString(op.input))))
+        .filter(
+          (op) =>
+            op.f === "enqueue" && (op.outcome === "ok" || takers.has(canonicalString(op.input))),
+        )
         .map((enqueue) => ({ enqueue, taker: takers.get(canonicalString(enqueue.input)) }))
         .sort((a, b) => a.enqueue.called - b.enqueue.called);
       return precedenceOf(passages, othersTake);
@@ -67,7 +71,9 @@ export const queue: Model<Waiting> = {
 
 /** Returns true if no value is enqueued twice. With duplicates, there is no way to tell which copy a dequeue took. */
 function areDifferent(operations: readonly HistoryOperation[]): boolean {
-  const values = operations.filter((op) => op.f === "enqueue").map((op) => canonicalString(op.input));
+  const values = operations
+    .filter((op) => op.f === "enqueue")
+    .map((op) => canonicalString(op.input));
   return new Set(values).size === values.length;
 }
 

@@ -72,7 +72,8 @@ function firstValues({ operations }: History): ReadonlyMap<string, unknown> {
   for (const op of operations.toReversed())
     for (const [f, key, value] of accessesOf(op)) {
       if (f === "append") return first;
-      if (f === "w" && op.outcome !== "fail") writtenAt.set(canonicalString([key, value]), op.called);
+      if (f === "w" && op.outcome !== "fail")
+        writtenAt.set(canonicalString([key, value]), op.called);
     }
   // A value that a process reads after its own write doesn't indicate an initial value.
   const overwritten = new Set<string>();

@@ -34,9 +34,7 @@ interface QuietPeriod {
 
 /** Creates a monitor that checks that the replicas agree after faults and writes stop. */
 export function convergence(options: ConvergenceOptions): Monitor<QuietPeriod> {
-  const faultless = healthyWhen(
-    (slowest) => slowest <= options.within / (options.trips ?? TRIPS),
-  );
+  const faultless = healthyWhen((slowest) => slowest <= options.within / (options.trips ?? TRIPS));
   return {
     id: "eventual",
     title: "Eventual consistency",

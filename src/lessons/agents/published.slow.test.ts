@@ -5,7 +5,7 @@ import { drawAgain } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { steps as stepTable, tally, type Tally } from "../../protocols/agents/metrics.ts";
 import { scenario } from "./scenario.ts";
 import { qualityProbabilities, qualityOf, takeStep } from "../../protocols/agents/steps.ts";

@@ -11,7 +11,9 @@ testLesson(scenario, {
     disks: seed % 2 === 0 ? "failing" : "sound",
     replicas: seed % 3 === 0 ? "2" : "3",
   }),
-  interventions: () => [{ at: 15 * SECOND, what: { type: "set", parameter: "disks", value: "sound" } }],
+  interventions: () => [
+    { at: 15 * SECOND, what: { type: "set", parameter: "disks", value: "sound" } },
+  ],
   recovered({ world }, seed) {
     for (const id of replicas.names(world))
       expect(rowsAt(world, id), `seed ${seed}`).toEqual(rowsAt(world, "n1"));

@@ -1,6 +1,6 @@
 /** The share of nine million rows that one repair ships, against 1 − (1 − p)^r with p = 0.001. */
 import { expect, test } from "vitest";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { traffic, type Traffic } from "../../protocols/anti-entropy/metrics.ts";
 import { rowsAt } from "../../protocols/anti-entropy/invariants.ts";
 import { scenario as whole } from "./scenario.ts";

@@ -7,7 +7,7 @@ import type { Run } from "../../sim/run.ts";
 import { formatStep } from "../../sim/script-text.ts";
 import { parseActions } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const read = (line: string) => parseActions(line, scriptSchemaOf(scenario), 0)[0]!;

@@ -13,7 +13,11 @@ export interface LinkablePreset {
  * Expands a link's semicolon-separated lines into a full script for the given lesson.
  * @throws If a `preset` line names a preset that doesn't exist or doesn't start a new run.
  */
-export function expandDeepLink(lesson: string, link: string, presets: readonly LinkablePreset[]): string {
+export function expandDeepLink(
+  lesson: string,
+  link: string,
+  presets: readonly LinkablePreset[],
+): string {
   const lines = link.split(";").map((line) => line.trim());
   const expanded = lines.flatMap((line) => {
     const [, id] = /^preset (\S+)$/.exec(line) ?? [];

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { logEventMatcher, type LessonScenario, type TraceEvent } from "#sdk";
 import type { Run } from "../../sim/run.ts";
-import { figureOf, play } from "../testing/played.ts";
+import { figureOf, play } from "../testing/play.ts";
 import type { logEvents } from "../../protocols/causal-broadcast/text.ts";
 import { isSame } from "../../protocols/causal-broadcast/post.ts";
 import { scenario } from "./scenario.ts";

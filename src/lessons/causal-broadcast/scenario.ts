@@ -1,5 +1,14 @@
 /** A group chat without a server: each message goes to each member by itself, and takes its own time. */
-import { afterMs, nodeGroup, circleLayout, lesson, MILLISECOND, definePresets, SECOND, DEFAULT_FAULTS } from "#sdk";
+import {
+  afterMs,
+  nodeGroup,
+  circleLayout,
+  lesson,
+  MILLISECOND,
+  definePresets,
+  SECOND,
+  DEFAULT_FAULTS,
+} from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { NAMES, parameters, rules } from "../../protocols/causal-broadcast/text.ts";
 import { presetTexts } from "./text.ts";
@@ -11,7 +20,10 @@ import { legend, renderer } from "../../protocols/causal-broadcast/view.ts";
 
 function groupOf(size: number) {
   const names = NAMES.slice(0, size);
-  return { nodes: nodeGroup(names, { kind: MEMBER, behavior: memberNode }), layout: circleLayout(names) };
+  return {
+    nodes: nodeGroup(names, { kind: MEMBER, behavior: memberNode }),
+    layout: circleLayout(names),
+  };
 }
 
 const latency = { type: "exponential", floor: 100 * MILLISECOND, mean: 200 * MILLISECOND } as const;
@@ -30,7 +42,11 @@ export const scenario = lesson({
   timers: ["nextQuestion", "thinking", "nextStatus"],
   presets: definePresets(presetTexts, {
     slow: () => ["latency ann>cat 1500ms", "fire ann nextQuestion"],
-    lost: (world) => ["cut ann>cat", "fire ann nextQuestion", afterMs(world, 1_000, "heal ann>cat")],
+    lost: (world) => [
+      "cut ann>cat",
+      "fire ann nextQuestion",
+      afterMs(world, 1_000, "heal ann>cat"),
+    ],
     race: ["set members 5", "set thinking 0", "latency all 0ms+100ms"],
   }),
   renderers: { [MEMBER]: renderer },

@@ -1,7 +1,7 @@
 /** A write takes n + 1 network delays and a read 2; the chain answers as many reads as its tail. */
 import { expect, test } from "vitest";
 import { MILLISECOND } from "#sdk";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { throughput } from "../../protocols/chain-replication/metrics.ts";
 import { scenario } from "./scenario.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { testLesson } from "../testing/lesson.ts";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 import { peers } from "../../protocols/consensus-impossibility/scheduler.ts";
 

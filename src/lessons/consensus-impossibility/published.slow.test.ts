@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import type { Run } from "../../sim/run.ts";
-import { figureOf, play } from "../testing/played.ts";
+import { figureOf, play } from "../testing/play.ts";
 import {
   lengths,
   summaryOf,

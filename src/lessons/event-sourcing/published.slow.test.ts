@@ -1,6 +1,6 @@
 /** How long the projection takes to catch up, against outage / (speed − 1). */
 import { expect, test } from "vitest";
-import { figureOf, play } from "../testing/played.ts";
+import { figureOf, play } from "../testing/play.ts";
 import { lag, outageOf, type Lag } from "../../protocols/event-sourcing/metrics.ts";
 import { scenario } from "./scenario.ts";
 import { lagOf } from "../../protocols/event-sourcing/selectors.ts";

@@ -1,6 +1,6 @@
 /** Snapshots as they are taken here, counted against the formula and against what the lesson says of them. */
 import { expect, test } from "vitest";
-import { figureOf, play } from "../testing/played.ts";
+import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 /** The lesson's table after so many simulated seconds, as shares: of states that never were, and of wrong sums. */

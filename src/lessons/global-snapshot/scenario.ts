@@ -1,5 +1,14 @@
 /** Banks that keep paying each other while their money is counted. */
-import { afterMs, nodeGroup, circleLayout, lesson, definePresets, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
+import {
+  afterMs,
+  nodeGroup,
+  circleLayout,
+  lesson,
+  definePresets,
+  SECOND,
+  uniformMs,
+  DEFAULT_FAULTS,
+} from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
 import { presetTexts } from "./text.ts";

@@ -4,7 +4,7 @@ import { MILLISECOND, parseDuration, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { STRATEGY, HIGH, LOW, SERVICE_TIME } from "./moments.ts";
+import { STRATEGY, HIGH, LOW, SERVICE_TIME } from "./preset-scripts.ts";
 import { scenario } from "./scenario.ts";
 
 test("7 messages, 5 disk writes, 6d + 2s + w + l", () => {

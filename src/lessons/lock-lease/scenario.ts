@@ -24,7 +24,7 @@ import * as view from "../../protocols/lease-lock/view.ts";
 import { HOLDER, LOCK, STORAGE } from "../../protocols/lease-lock/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import * as presetScripts from "./moments.ts";
+import * as presetScripts from "./preset-scripts.ts";
 import { lab } from "./lab.ts";
 
 const CLIENTS = ["alice", "bob", "carol"];

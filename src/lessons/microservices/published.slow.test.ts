@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { drawAt, exponentialTime, type Response, type Settings } from "#sdk";
 import type { TimerParams } from "../../sim/behavior.ts";
 import { startingSettings } from "../../sim/settings.ts";
-import { figureOf, play } from "../testing/played.ts";
+import { figureOf, play } from "../testing/play.ts";
 import { availability, goodput, outcomes } from "../../protocols/microservices/metrics.ts";
 import { scenario } from "./scenario.ts";
 import { disciplineOf, service, SERVICE_TIME } from "../../protocols/microservices/services.ts";

@@ -1,6 +1,6 @@
 /** Conflicts a second against N (N − 1) w² d / rows. The runs have 100 rows, so that short ones have some hundred conflicts. */
 import { expect, test } from "vitest";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { conflicts, rateOf, type Conflicts } from "../../protocols/multi-leader/metrics.ts";
 import { scenario as whole } from "./scenario.ts";
 

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { tally, type Trials } from "../../sdk/crash-experiment.ts";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { crashExperiment, gap, type Progress } from "../../protocols/multi-paxos/metrics.ts";
 import { scenario as whole } from "./scenario.ts";
 

@@ -51,7 +51,11 @@ function cluster(size: number) {
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   return {
     nodes: [...nodeGroup(ids, { kind: "server", behavior: serverNode }), ...clients],
-    layout: { ...circleLayout(ids, { rx: 0.3 }), c1: { x: 0.08, y: 0.16 }, c2: { x: 0.92, y: 0.88 } },
+    layout: {
+      ...circleLayout(ids, { rx: 0.3 }),
+      c1: { x: 0.08, y: 0.16 },
+      c2: { x: 0.92, y: 0.88 },
+    },
     faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) / 2 },
   };
 }
@@ -82,7 +86,8 @@ export const scenario = lesson({
   links: serviceLinks([80_000, 120_000], [50_000, 80_000]),
   parameters,
   rules,
-  validateSettings: (settings) => (isCrashExperimentOn(settings) && jobRate(settings) > 0 ? NOT_BOTH : null),
+  validateSettings: (settings) =>
+    isCrashExperimentOn(settings) && jobRate(settings) > 0 ? NOT_BOTH : null,
   monitors,
   metrics,
   dashboard: ["logs", "gap", "drill"],

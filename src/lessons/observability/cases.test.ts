@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND, type LessonScenario, type Table, type Waterfall } 
 import type { Log } from "../../sdk/view/figure.ts";
 import { formatEvent } from "../../sdk/view/run-text.ts";
 import type { Run } from "../../sim/run.ts";
-import { figureOf, play } from "../testing/played.ts";
+import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 import { faultOf, SERVICES } from "../../protocols/observability/shop.ts";
 import { renderers } from "../../protocols/observability/view.ts";

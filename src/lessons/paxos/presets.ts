@@ -2,7 +2,7 @@
 import { afterMs, majority, definePresets, type NodeId, type World } from "#sdk";
 import { acceptors, proposers } from "../../protocols/paxos/selectors.ts";
 import { presetTexts } from "./text.ts";
-import { NOBODY_KNOWS, ONE_ACCEPTS, OVERTAKES, roundOfP1 } from "./moments.ts";
+import { NOBODY_KNOWS, ONE_ACCEPTS, OVERTAKES, roundOfP1 } from "./preset-scripts.ts";
 
 /** Has a proposer begin a round now, if it waits for the time to; nothing while it is in one. */
 export function startRound(world: World, id: NodeId): readonly string[] {

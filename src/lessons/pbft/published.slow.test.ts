@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Run } from "../../sim/run.ts";
 import { perSecond, throughput, type Throughput } from "../../protocols/pbft/throughput.ts";
-import { figureOf, play } from "../testing/played.ts";
+import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const measuredIn = ({ world, scenario: { metrics } }: Run) =>

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";
 import type { Run } from "../../sim/run.ts";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { progress } from "../../protocols/peer-to-peer/metrics.ts";
 import { scenario as whole } from "./scenario.ts";
 

@@ -29,9 +29,10 @@ test(`turning the knob in the midst of it breaks no promise in ${SEEDS} seeds`, 
       at: Math.round((FAULT_DURATION * (i + 1)) / 9),
       what: { type: "set", parameter: "replication", value: WAYS[(seed + i) % 3]! },
     }));
-    expect(violatedInvariant(faulty(seed, {}, settingChanges), FAULT_DURATION), `seed ${seed}`).toBe(
-      null,
-    );
+    expect(
+      violatedInvariant(faulty(seed, {}, settingChanges), FAULT_DURATION),
+      `seed ${seed}`,
+    ).toBe(null);
   }
 });
 

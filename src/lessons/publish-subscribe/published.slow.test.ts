@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import type { Run } from "../../sim/run.ts";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { lagIn, MAIL, topicIn } from "../../protocols/publish-subscribe/metrics.ts";
 import { scenario } from "./scenario.ts";
 import { rebalanceDowntime } from "../../protocols/publish-subscribe/rebalance-downtime.ts";

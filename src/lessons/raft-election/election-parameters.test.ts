@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { violatedInvariant, FAULT_DURATION, runWithFaults } from "../../sim/testing/faulty-run.ts";
 import { raftOf } from "../../protocols/raft/selectors.ts";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const terms = (script: string) => raftOf(play(scenario, script, 60).world.node("n1"))!.currentTerm;

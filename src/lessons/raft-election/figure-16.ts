@@ -42,7 +42,11 @@ export function downtimes(high: number, latency = uniformMs(7, 8)): readonly num
   };
   const cluster = lesson({
     id: "figure-16",
-    nodes: nodeGroup(["n1", "n2", "n3", "n4", "n5"], { kind: SERVER, behavior: raftServer, config }),
+    nodes: nodeGroup(["n1", "n2", "n3", "n4", "n5"], {
+      kind: SERVER,
+      behavior: raftServer,
+      config,
+    }),
     links: () => ({ latency }),
     ...{ renderers: {}, monitors: [], layout: {}, legend: [] },
   });

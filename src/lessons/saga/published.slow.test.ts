@@ -1,7 +1,7 @@
 /** Trips as they run here, counted against the formula and against what the lesson says of them. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
-import { figureOf, play } from "../testing/played.ts";
+import { figureOf, play } from "../testing/play.ts";
 import { outcomeProbabilities, tally, type Tally } from "../../protocols/saga/metrics.ts";
 import { scenario } from "./scenario.ts";
 

@@ -4,7 +4,7 @@ import { SECOND, type LessonScenario } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { Attempt } from "../../sdk/teaching/attempt.ts";
-import { searchRecords } from "../../sdk/teaching/record.ts";
+import { searchRecords } from "../../sdk/teaching/search-record.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
 /** The invariant must be violated within this much simulated time. */

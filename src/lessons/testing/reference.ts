@@ -6,7 +6,7 @@ import { readLesson, runsBeside } from "../../../tools/vite/lessons.ts";
 import { expandDeepLink } from "../catalog/deep-link.ts";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
-import { searchRecords } from "../../sdk/teaching/record.ts";
+import { searchRecords } from "../../sdk/teaching/search-record.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
 /** Returns the position of every beat in a lesson, in the `scene.beat` form that links use: `2.3`. */

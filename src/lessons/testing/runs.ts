@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";
 import { checkClaims } from "../../sdk/teaching/claims.ts";
-import { scenarioNamedIn } from "./named.ts";
+import { scenarioNamedIn } from "./load-scenario.ts";
 
 /** Checks each script in the lesson's folder `runs`, if there is one. */
 export function testRuns(scenario: LessonScenario): void {

@@ -9,7 +9,7 @@ import { Attempt } from "../../sdk/teaching/attempt.ts";
 import { FIGURES, type SceneLesson, type Task } from "../../sdk/teaching/scenes.ts";
 import { findStopTimes, splitIntoSegments, type StopEvent } from "../../sdk/teaching/stops.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { scenarioNamedIn } from "./named.ts";
+import { scenarioNamedIn } from "./load-scenario.ts";
 
 /** The maximum caption length, in characters, that fits on two lines under the canvas. */
 const MAX_CAPTION_LENGTH = 110;

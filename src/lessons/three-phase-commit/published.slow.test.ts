@@ -5,7 +5,7 @@ import { emptyScript } from "../../sim/intervention.ts";
 import { randomFaults } from "../../sim/random-faults.ts";
 import { Run } from "../../sim/run.ts";
 import { participantIn, preparedOf } from "../../protocols/two-phase-commit/selectors.ts";
-import { figureOf, play } from "../testing/played.ts";
+import { figureOf, play } from "../testing/play.ts";
 import { outcome } from "../../protocols/three-phase-commit/metrics.ts";
 import { scenario } from "./scenario.ts";
 

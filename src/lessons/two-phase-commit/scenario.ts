@@ -31,7 +31,7 @@ import { participant } from "../../protocols/two-phase-commit/participant.ts";
 import { commitLegend } from "../../protocols/two-phase-commit/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { bookingFrom, PREPARED, type Booking } from "./moments.ts";
+import { bookingFrom, PREPARED, type Booking } from "./preset-scripts.ts";
 import { lab } from "./lab.ts";
 
 const DAYS = ["mon", "tue", "wed"];

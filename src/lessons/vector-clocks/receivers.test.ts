@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { formatIntervention } from "../../sim/script-text.ts";
 import { parseActions } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { play } from "../testing/played.ts";
+import { play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const read = (line: string) => parseActions(line, scriptSchemaOf(scenario), 0)[0]!.what;

@@ -6,8 +6,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { tally, type Trials } from "../../sdk/crash-experiment.ts";
-import { scenarioNamedIn } from "../testing/named.ts";
-import { play } from "../testing/played.ts";
+import { scenarioNamedIn } from "../testing/load-scenario.ts";
+import { play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const CRASHES = Number(process.env["NETSPLIT_SAMPLE"] ?? 400);

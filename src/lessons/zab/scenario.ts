@@ -31,7 +31,11 @@ function ensemble(size: number) {
       ...nodeGroup(ids, { kind: "server", behavior: serverNode }),
       ...nodeGroup(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
     ],
-    layout: { ...circleLayout(ids, { rx: 0.3 }), c1: { x: 0.08, y: 0.16 }, c2: { x: 0.92, y: 0.88 } },
+    layout: {
+      ...circleLayout(ids, { rx: 0.3 }),
+      c1: { x: 0.08, y: 0.16 },
+      c2: { x: 0.92, y: 0.88 },
+    },
     faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) / 2 },
   };
 }

@@ -46,7 +46,9 @@ export const oneFinalState = defineInvariant<ReadonlyMap<string, { state: TaskSt
           const key = `${node} ${taskId}`;
           const first = ends.get(key);
           if (!first)
-            return isTerminal(state) ? withBoundedEntry(ends, key, { state, id }, REMEMBERED) : ends;
+            return isTerminal(state)
+              ? withBoundedEntry(ends, key, { state, id }, REMEMBERED)
+              : ends;
           if (first.state === state) return ends;
           return violated({
             eli5: `${node} tells you two different endings of one order.`,

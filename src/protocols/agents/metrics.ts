@@ -118,7 +118,9 @@ export const tally = defineMetric<Tally | null>({
       (_, n) => [n, percent(qualityProbabilities({ ...count, steps: n }).right)] as const,
     );
     const series = [
-      measuredSeries("run", "counted", "points", [[count.steps, percent(count.right / count.jobs)]]),
+      measuredSeries("run", "counted", "points", [
+        [count.steps, percent(count.right / count.jobs)],
+      ]),
       publishedSeries("formula", "computed", "line", curve),
     ];
     const y = axis("right", { unit: "%", from: 0, to: 100 });

@@ -35,7 +35,11 @@ interface Deletes {
   readonly result: CheckResult;
 }
 
-function afterStoring(state: Deletes, row: Keyed, { node, id, time }: ObservedEvent<"log">): Deletes {
+function afterStoring(
+  state: Deletes,
+  row: Keyed,
+  { node, id, time }: ObservedEvent<"log">,
+): Deletes {
   const name = `${node} ${row.key}`;
   const tombstone = state.had[name];
   if (row.value === null && row.at > (tombstone?.at ?? -Infinity))

@@ -72,7 +72,10 @@ export const renderers = {
     stateStyles: { idle: service, busy: service },
     logEvents,
     message,
-    view: (node) => ({ ...queueDecorations(node, 1), fields: inMemory({ waiting: node.queue.length }) }),
+    view: (node) => ({
+      ...queueDecorations(node, 1),
+      fields: inMemory({ waiting: node.queue.length }),
+    }),
   }),
 };
 

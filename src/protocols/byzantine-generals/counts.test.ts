@@ -4,7 +4,7 @@ import { SECOND } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
 import { maxTraitors, messagesOf } from "./counts.ts";
-import { generalsCluster } from "./testing/camp.ts";
+import { generalsCluster } from "./testing/cluster.ts";
 import fixture from "./counts.fixture.json";
 
 const published = fixture.rows as [n: number, m: number, count: number][];

@@ -16,7 +16,7 @@ import {
   advanceOutcome,
   resultOf,
   type OrderOutcome,
-} from "./trial.ts";
+} from "./order-outcome.ts";
 import { commanders } from "./selectors.ts";
 
 const { defineMonitor } = defineChecks();

@@ -4,7 +4,7 @@ import { messagesOf } from "./counts.ts";
 import { depthOf } from "./lieutenant-state.ts";
 import type { GeneralsMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { BEFORE_THE_FIRST, advanceOutcome, type OrderOutcome } from "./trial.ts";
+import { BEFORE_THE_FIRST, advanceOutcome, type OrderOutcome } from "./order-outcome.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, GeneralsMessage>();
 

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { generalsCluster } from "./testing/camp.ts";
+import { generalsCluster } from "./testing/cluster.ts";
 
 /** Orders at 1 s and 2 s; messages take 10 ms, a round 100 ms. */
 test.each<[string, number, readonly string[], number]>([

@@ -1,5 +1,12 @@
 /** How members and their messages show. */
-import { inMemory, createLegend, createMessageRenderer, onDisk, createRenderer, type MessageStyles } from "#sdk";
+import {
+  inMemory,
+  createLegend,
+  createMessageRenderer,
+  onDisk,
+  createRenderer,
+  type MessageStyles,
+} from "#sdk";
 import { help, logEvents } from "./text.ts";
 import { formatStamp, type Post } from "./post.ts";
 import type { ChatMessage, Member, MemberDisk } from "./machine.ts";

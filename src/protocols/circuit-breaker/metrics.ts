@@ -120,7 +120,13 @@ export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<re
         asked === 0 ? null : attempts / asked,
         badAbove(1.3),
       ),
-      percentValue("wasted", "of the server’s work wasted", wasted, answered + wasted, badAbove(49)),
+      percentValue(
+        "wasted",
+        "of the server’s work wasted",
+        wasted,
+        answered + wasted,
+        badAbove(49),
+      ),
       percentValue("needless", "refused beside a free server", needless, ended, {
         tone: needless > 0.1 * ended ? "bad" : "plain",
       }),

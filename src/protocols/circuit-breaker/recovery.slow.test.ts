@@ -7,7 +7,7 @@ import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { expectedAttempts, loadAndGoodput, type Tally } from "./metrics.ts";
-import { callerLesson } from "./testing/calling.ts";
+import { callerLesson } from "./testing/cluster.ts";
 
 const RULES = ["breaker", "jitter", "retry-budget"];
 const RESUMED = 11;

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { callerLesson } from "./testing/calling.ts";
+import { callerLesson } from "./testing/cluster.ts";
 
 const QUIET = ["seed 3", "set workload off"];
 

@@ -21,7 +21,11 @@ type Decisions = ReadonlyMap<
   { readonly node: NodeId; readonly value: Bit; readonly id: EventId }
 >;
 
-function agrees(first: Decisions, { instance, value }: RoundData, { node, id }: ObservedEvent<"log">) {
+function agrees(
+  first: Decisions,
+  { instance, value }: RoundData,
+  { node, id }: ObservedEvent<"log">,
+) {
   const earlier = first.get(instance);
   if (!earlier) return withBoundedEntry(first, instance, { node, value, id }, KEPT);
   if (earlier.value === value) return first;

@@ -259,5 +259,8 @@ export const styles: Readonly<Record<Store, Shown>> = {
     renderers: gossip,
     legend: createLegend([gossipStyle.stateStyles, { client }], gossipStyle.messages),
   },
-  weak: { renderers: gossip, legend: createLegend([gossipStyle.stateStyles, { client }], { Update }) },
+  weak: {
+    renderers: gossip,
+    legend: createLegend([gossipStyle.stateStyles, { client }], { Update }),
+  },
 };

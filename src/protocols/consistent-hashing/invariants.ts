@@ -97,7 +97,11 @@ export const lookupsFind = defineInvariant<Lookups>({
   },
 });
 
-function returned(state: Lookups, event: ObservedEvent<"return">, world: World): Lookups | Violation {
+function returned(
+  state: Lookups,
+  event: ObservedEvent<"return">,
+  world: World,
+): Lookups | Violation {
   const { id, node: who, time, data } = event;
   const { key, f } = data.operation;
   const number = Number(key?.slice(1));
@@ -191,7 +195,11 @@ export const monotone = defineMonitor<Moves>({
   check: ({ result }) => result,
 });
 
-function transferred(state: Moves, { change, keys }: Transfer, event: ObservedEvent<"send">): Moves {
+function transferred(
+  state: Moves,
+  { change, keys }: Transfer,
+  event: ObservedEvent<"send">,
+): Moves {
   const { epoch, placement } = change.now;
   // What the placement before has begun goes on after another one was chosen.
   if (keys.length === 0 || placement !== state.placement || epoch < state.epoch) return state;

@@ -41,7 +41,10 @@ export function answer(context: DynamoContext): TypedEffectParams<DynamoMessage>
 }
 
 /** Too few have answered. A read has had no effect; a write may be on some disk, and a hint will spread it. */
-export function rejection(context: DynamoContext, reason: string): TypedEffectParams<DynamoMessage>["send"] {
+export function rejection(
+  context: DynamoContext,
+  reason: string,
+): TypedEffectParams<DynamoMessage>["send"] {
   const { client, op, f } = context.current!;
   const message: ClientReply = {
     type: "ClientReply",
@@ -60,7 +63,11 @@ export function staleOf({ home, answers, version }: Operation): readonly NodeId[
   return home.filter((node) => node in answers && isNewer(tagOf(version), answers[node]!));
 }
 
-function repair(to: NodeId, key: string, version: Version): TypedEffectParams<DynamoMessage>["send"] {
+function repair(
+  to: NodeId,
+  key: string,
+  version: Version,
+): TypedEffectParams<DynamoMessage>["send"] {
   const message: ReadRepair = { type: "ReadRepair", key, version };
   return { to, message: message satisfies Message };
 }

@@ -188,7 +188,12 @@ function spreadOf(curve: Spread["curve"], world: World): Plot {
     x: axis("rounds", { from: 0, to: rounds }),
     y: axis("have heard", { unit: "%", from: 0, to: 100 }),
     series: [
-      measuredSeries("measured", "this run", "points", byRound(curve.map((known) => known / setting.n))),
+      measuredSeries(
+        "measured",
+        "this run",
+        "points",
+        byRound(curve.map((known) => known / setting.n)),
+      ),
       publishedSeries(
         "model",
         "expected, if nobody loses interest",

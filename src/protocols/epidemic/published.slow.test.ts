@@ -18,7 +18,7 @@ import {
   susceptibleAfter,
 } from "./published.ts";
 import type { Mode } from "./state.ts";
-import { gossipCluster } from "./testing/town.ts";
+import { gossipCluster } from "./testing/cluster.ts";
 import serf from "./serf.fixture.json";
 
 describe("formulas", () => {

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { MILLISECOND } from "#sdk";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { DEFAULT_CONFIG } from "./nodes.ts";
-import { gossipCluster } from "./testing/town.ts";
+import { gossipCluster } from "./testing/cluster.ts";
 
 const scenario = gossipCluster(4, { ...DEFAULT_CONFIG, start: 600 * MILLISECOND, night: 8 });
 

@@ -165,4 +165,7 @@ export const renderers: Readonly<Record<string, NodeRenderer>> = {
   client: clientRenderer(message),
 };
 
-export const legend = createLegend([{ app, log, broker, reader, clientLook: clientStyle }], messages);
+export const legend = createLegend(
+  [{ app, log, broker, reader, clientLook: clientStyle }],
+  messages,
+);

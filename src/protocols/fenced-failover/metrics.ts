@@ -1,5 +1,12 @@
 /** How many believe to be primary, how long there was none, what fencing has kept out, and what was lost. */
-import { defineChecks, errorCount, metricValue, durationValue, type Micros, type NodeId } from "#sdk";
+import {
+  defineChecks,
+  errorCount,
+  metricValue,
+  durationValue,
+  type Micros,
+  type NodeId,
+} from "#sdk";
 import type { logEvents } from "./text.ts";
 import { believers, SERVER } from "./selectors.ts";
 

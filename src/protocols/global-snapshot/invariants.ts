@@ -42,7 +42,10 @@ export const consistentCut = defineInvariant<Cuts>({
     log: {
       paid(cuts, { to, number }, { node, id }) {
         const sending = { after: cuts.recorded[node] ?? 0, event: id };
-        return { ...cuts, sent: withBoundedEntry(cuts.sent, `${node}>${to} ${number}`, sending, WATCHED) };
+        return {
+          ...cuts,
+          sent: withBoundedEntry(cuts.sent, `${node}>${to} ${number}`, sending, WATCHED),
+        };
       },
       credited(cuts, { from, number, amount }, { node, id }) {
         const key = `${from}>${node} ${number}`;

@@ -1,5 +1,11 @@
 /** How banks and their messages show. */
-import { createLegend, createMessageRenderer, onDisk, createRenderer, type MessageStyles } from "#sdk";
+import {
+  createLegend,
+  createMessageRenderer,
+  onDisk,
+  createRenderer,
+  type MessageStyles,
+} from "#sdk";
 import { help, logEvents } from "./text.ts";
 import { payeeOf, rateOf } from "./machine.ts";
 import { CAPITAL, inChannels, type Bank, type BankDisk, type BankMessage } from "./state.ts";

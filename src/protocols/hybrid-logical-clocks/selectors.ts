@@ -1,12 +1,21 @@
 /** What onlookers (judges, meters, set-ups) may see of replicas. */
-import { nodeSelectors, readClock, type Micros, type NodeId, type NodeState, type World } from "#sdk";
+import {
+  nodeSelectors,
+  readClock,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type World,
+} from "#sdk";
 import { roamingTarget, type ClientConfig } from "./client.ts";
 import type { ReplicaContext, ReplicaDisk } from "./state.ts";
 
 /** The kind of a replica’s node. */
 export const REPLICA = "replica";
 
-export const { all: replicasOf, knownTo } = nodeSelectors<ReplicaContext, Partial<ReplicaDisk>>(REPLICA);
+export const { all: replicasOf, knownTo } = nodeSelectors<ReplicaContext, Partial<ReplicaDisk>>(
+  REPLICA,
+);
 
 /** What each replica’s own clock shows now, in µs. */
 export function readingsOf(world: World): readonly Micros[] {

@@ -1,7 +1,11 @@
 /** The clock and the order that it makes: Lamport's own claims, on random runs of abstract processes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { processEvents, stamp, type ProcessEvent } from "../../sdk/structures/testing/random-events.ts";
+import {
+  processEvents,
+  stamp,
+  type ProcessEvent,
+} from "../../sdk/structures/testing/random-events.ts";
 import { compare, merge, nameOf, tick } from "./clock.ts";
 
 const play = (all: readonly ProcessEvent[]) =>

@@ -161,7 +161,11 @@ function requestsLostWith(world: World, server: NodeId): string[] {
     .map(({ id }) => id);
 }
 
-function afterCrash(answers: Answers, event: ObservedEvent<"crash" | "error">, world: World): Answers {
+function afterCrash(
+  answers: Answers,
+  event: ObservedEvent<"crash" | "error">,
+  world: World,
+): Answers {
   const { node } = event;
   // A node that forgets everything has promised nothing.
   if (node === balancerIn(world).spec.id) return { ...answers, lost: new Map() };

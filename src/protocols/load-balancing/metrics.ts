@@ -310,7 +310,12 @@ export const queueLengths = defineMetric<Queues>({
         y: axis("× service", { from: 0, to: 20 }),
         series: [
           publishedSeries("published", "1 / (1 − load)", "line", TIME_BY_LOAD),
-          measuredSeries("measured", "this run", "points", time === null ? [] : [[100 * load, time]]),
+          measuredSeries(
+            "measured",
+            "this run",
+            "points",
+            time === null ? [] : [[100 * load, time]],
+          ),
         ],
       },
       {

@@ -70,7 +70,10 @@ export const keepsGoodput = defineMonitor<Ends>({
       events: lost.map(({ id }) => id),
     });
     if (lost.filter(({ how }) => how === "crowded").length > lost.length / 2) return result;
-    return outOfModel(result, "But checkout itself is overloaded or broken. Nothing was guaranteed.");
+    return outOfModel(
+      result,
+      "But checkout itself is overloaded or broken. Nothing was guaranteed.",
+    );
   },
 });
 

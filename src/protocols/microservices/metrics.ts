@@ -35,7 +35,12 @@ export const outcomes = defineMetric<typeof NONE>({
   },
   read: ({ paid, order, recommendations, bestsellers, page }) => [
     percentValue("paid", "orders completed", paid, paid + order),
-    percentValue("fallback", "pages with fallback", bestsellers, recommendations + bestsellers + page),
+    percentValue(
+      "fallback",
+      "pages with fallback",
+      bestsellers,
+      recommendations + bestsellers + page,
+    ),
   ],
   figure: ({ paid, order, recommendations, bestsellers, page }) => ({
     type: "table",

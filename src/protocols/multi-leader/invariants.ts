@@ -43,7 +43,11 @@ const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
       const gone = unseen([...rowAt(before.table, key), ...arriving], kept);
       if (!gone) continue;
       const nodes = [...new Set([after.id, gone.tag.by, kept[0]!.tag.by])];
-      return violated({ ...lost(after.id, key, gone, kept[0]!), nodes, events: [firstEventId(step)] });
+      return violated({
+        ...lost(after.id, key, gone, kept[0]!),
+        nodes,
+        events: [firstEventId(step)],
+      });
     }
     return null;
   },

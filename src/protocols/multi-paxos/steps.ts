@@ -1,5 +1,11 @@
 /** What a server does as acceptor, as learner and as leader. */
-import { describeOperation, isCrashExperimentOn, nextBallot, ruleOn, type ProtocolNode } from "#sdk";
+import {
+  describeOperation,
+  isCrashExperimentOn,
+  nextBallot,
+  ruleOn,
+  type ProtocolNode,
+} from "#sdk";
 import type { logEvents } from "./text.ts";
 import {
   applyChosen,

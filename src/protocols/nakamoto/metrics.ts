@@ -298,8 +298,18 @@ export const attackMetric = defineMetric<Attacks>({
         y: axis("attacks that succeed", { unit: "%", from: 0, to: 100 }),
         series: [
           measuredSeries("measured", "this run", "points", succeeded),
-          publishedSeries("whitepaper", "Nakamoto 2008", "line", probabilityBy(whitepaperProbability)),
-          publishedSeries("rosenfeld", "Rosenfeld 2014", "points", probabilityBy(rosenfeldProbability)),
+          publishedSeries(
+            "whitepaper",
+            "Nakamoto 2008",
+            "line",
+            probabilityBy(whitepaperProbability),
+          ),
+          publishedSeries(
+            "rosenfeld",
+            "Rosenfeld 2014",
+            "points",
+            probabilityBy(rosenfeldProbability),
+          ),
         ],
       },
       ...(share === COUNTED_SHARE ? [MEASURED_PROBABILITIES] : []),

@@ -98,4 +98,7 @@ export const renderers = {
   }),
 };
 
-export const legend = createLegend([{ clientLook: clientStyle, service }, collectorStyles], messages);
+export const legend = createLegend(
+  [{ clientLook: clientStyle, service }, collectorStyles],
+  messages,
+);

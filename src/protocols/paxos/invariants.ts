@@ -131,7 +131,11 @@ const learnedOnlyIfChosen = defineInvariant<Votes>({
     const learned = learnedIn(step);
     if (!learned || isChosen(votes, learned.value)) return votes;
     const { id } = step.node!.spec;
-    return violated({ ...verdicts.notChosen(id, learned), nodes: [id], events: [firstEventId(step)] });
+    return violated({
+      ...verdicts.notChosen(id, learned),
+      nodes: [id],
+      events: [firstEventId(step)],
+    });
   },
 });
 

@@ -185,7 +185,9 @@ export const renderers = {
     message,
     view(client, stateName) {
       const caption =
-        stateName === "busy" ? `${describeOperation(client.operation!)} …` : describeLastOutcome(client);
+        stateName === "busy"
+          ? `${describeOperation(client.operation!)} …`
+          : describeLastOutcome(client);
       const replies = Object.entries(client.results).map(
         ([id, result]) => `${id}: ${formatValue(result)}`,
       );

@@ -50,7 +50,8 @@ export const reciprocation = defineInvariant<ReadonlyMap<NodeId, EventId>>({
           !declined.includes(giver) && hasMore(have, peers.knownTo(world.node(giver)).have);
         const passed = givers.includes(peer) ? undefined : givers.find(waits);
         const before = passing.get(node);
-        if (passed === undefined) return before === undefined ? passing : withoutEntry(passing, node);
+        if (passed === undefined)
+          return before === undefined ? passing : withoutEntry(passing, node);
         if (before === undefined) return new Map(passing).set(node, id);
         return violated({
           ...verdicts.passedOver(node, passed, peer),

@@ -107,7 +107,12 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     const { done, took, bound } = summarize(state, world);
     return [
       metricValue("done", "peers with the file", done),
-      percentValue("server", "chunks from the server", state.fromServer, state.sharers + state.riders),
+      percentValue(
+        "server",
+        "chunks from the server",
+        state.fromServer,
+        state.sharers + state.riders,
+      ),
       metricValue("took", `${unitOf(world)} for all`, took),
       metricValue("bound", "computed: at least", bound),
     ];

@@ -105,7 +105,11 @@ export const writeLatency = defineMetric<Durations>({
   },
   read: (durations) => [
     durationValue("write-asynchronous", "async write", median(durations["asynchronous"])),
-    durationValue("write-semi-synchronous", "semi-sync write", median(durations["semi-synchronous"])),
+    durationValue(
+      "write-semi-synchronous",
+      "semi-sync write",
+      median(durations["semi-synchronous"]),
+    ),
     durationValue("write-synchronous", "sync write", median(durations["synchronous"])),
   ],
 });

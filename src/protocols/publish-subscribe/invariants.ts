@@ -14,7 +14,12 @@ const offsetIn = (offsets: Offsets, at: InGroup) => offsets[keyOf(at)] ?? 0;
 const advance = (next: Offsets, at: InGroup): Offsets =>
   at.offset === offsetIn(next, at) ? { ...next, [keyOf(at)]: at.offset + 1 } : next;
 
-const broken = (how: keyof typeof proofs, known: Offsets, at: InGroup, event: ObservedEvent<"log">) =>
+const broken = (
+  how: keyof typeof proofs,
+  known: Offsets,
+  at: InGroup,
+  event: ObservedEvent<"log">,
+) =>
   violated({
     ...proofs[how](event.node, at, offsetIn(known, at)),
     nodes: [event.node],

@@ -20,7 +20,7 @@ import * as merging from "./merging.ts";
 import type { Conflict } from "./merging.ts";
 import type { ForwardReply, Replicate, Result, Sync } from "./messages.ts";
 import * as site from "./one-site.ts";
-import { dropHint, handOff, replicateMessage, writeLocally } from "./own-copy.ts";
+import { dropHint, handOff, replicateMessage, writeLocally } from "./local-copy.ts";
 import * as register from "./register.ts";
 import * as requests from "./requests.ts";
 import type { IncomingRequest } from "./requests.ts";

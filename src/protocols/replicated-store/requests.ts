@@ -1,5 +1,12 @@
 /** Operations as they are taken, coordinated one at a time, and answered. */
-import { newest, causalContext, type NodeId, type Outcome, type Received, type Siblings } from "#sdk";
+import {
+  newest,
+  causalContext,
+  type NodeId,
+  type Outcome,
+  type Received,
+  type Siblings,
+} from "#sdk";
 import type { ClientMessage, Forward, Result, StoreMessage } from "./messages.ts";
 import type { Request, Coordination, ReplicaContext, Change } from "./state.ts";
 

@@ -4,7 +4,7 @@ import { changesLocalCopy, conflictBetween, conflictsBetween } from "./merging.t
 import type { StoreMessage, SyncReply } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { givesUp, primaryOf, storedByView, syncSettled, viewAnsweredSync } from "./one-site.ts";
-import { owed, settlesHint } from "./own-copy.ts";
+import { owed, settlesHint } from "./local-copy.ts";
 import { behind, isForCurrentRequest, queryAnswered, storedByMajority } from "./register.ts";
 import { isCopy, requestOf, type IncomingRequest } from "./requests.ts";
 import { switchesTo, type Changed } from "./settings.ts";

@@ -1,7 +1,7 @@
 /** The text that this protocol shows to learners. */
 import type { LogEvents, NodeId, Outcome, Tag } from "#sdk";
 import type { Conflict } from "./merging.ts";
-import { owed } from "./own-copy.ts";
+import { owed } from "./local-copy.ts";
 import type { ReplicaContext } from "./state.ts";
 
 // Each note of a replica or a client as a sentence: to a child (five friends each keep a copy of the class's notice board; the hallway door between them can be shut), and to an expert with the paper's section.

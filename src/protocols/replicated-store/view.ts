@@ -26,7 +26,7 @@ import {
 import type { StoreClientContext } from "./client.ts";
 import { help, logEvents, rowHelp } from "./text.ts";
 import type { Copies, ForwardReply, Mode, Reply, StoreMessage } from "./messages.ts";
-import { owed } from "./own-copy.ts";
+import { owed } from "./local-copy.ts";
 import { primaryOf } from "./one-site.ts";
 import type { Coordination, ReplicaContext, Request } from "./state.ts";
 

@@ -104,7 +104,9 @@ const isolation = defineInvariant<ReadonlyMap<string, Booking>>({
   on: {
     log: {
       refused: (away, { trip, holder }, { node, id }) =>
-        holder === null ? away : withBoundedEntry(away, holder, { trip, node, event: id }, REMEMBERED),
+        holder === null
+          ? away
+          : withBoundedEntry(away, holder, { trip, node, event: id }, REMEMBERED),
       completed: (away, { trip }) => (away.has(trip) ? withoutEntry(away, trip) : away),
       cancelled(away, { trip }, { node, id }) {
         const other = away.get(trip);

@@ -70,7 +70,11 @@ interface Texts {
   readonly title: string;
   readonly eli5: string;
   /** What `client` had met of `key` before, `server` lacks. */
-  readonly broken: (client: NodeId, key: string, server: NodeId) => Pick<ViolationEvidence, "eli5" | "expert">;
+  readonly broken: (
+    client: NodeId,
+    key: string,
+    server: NodeId,
+  ) => Pick<ViolationEvidence, "eli5" | "expert">;
 }
 
 export const guaranteeTexts: Readonly<Record<string, Texts>> = {

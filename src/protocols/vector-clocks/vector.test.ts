@@ -1,7 +1,11 @@
 /** The clocks and what they say of order, on random runs of abstract processes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { processEvents, stamp, type ProcessEvent } from "../../sdk/structures/testing/random-events.ts";
+import {
+  processEvents,
+  stamp,
+  type ProcessEvent,
+} from "../../sdk/structures/testing/random-events.ts";
 import { isLess, next, zero, type Vector } from "./vector.ts";
 
 const PROCESSES = ["p", "q", "r"];

@@ -1,5 +1,12 @@
 /** The properties of primary order broadcast (Junqueira et al. 2011), judged at each delivery. */
-import { defineChecks, disksSurvive, withBoundedEntry, violated, type EventId, type NodeId } from "#sdk";
+import {
+  defineChecks,
+  disksSurvive,
+  withBoundedEntry,
+  violated,
+  type EventId,
+  type NodeId,
+} from "#sdk";
 import { invariantInfo, results, type Change, type logEvents } from "./text.ts";
 import { compare, follows } from "./history.ts";
 

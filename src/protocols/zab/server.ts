@@ -3,7 +3,15 @@
  * majority store it (synchronisation), and only then proposes new transactions (broadcast). The paper leaves the election open: here
  * the first server whose timer rings asks those that have no leader.
  */
-import { between, isCrashExperimentOn, MILLISECOND, protocol, RESTART_DELAY, ruleOn, SECOND } from "#sdk";
+import {
+  between,
+  isCrashExperimentOn,
+  MILLISECOND,
+  protocol,
+  RESTART_DELAY,
+  ruleOn,
+  SECOND,
+} from "#sdk";
 import type { logEvents } from "./text.ts";
 import * as follower from "./follower.ts";
 import { compare, follows, lastZxid } from "./history.ts";

@@ -27,7 +27,10 @@ export function thinkTime(
   }: { readonly config: ThinkTime; readonly parameters?: Readonly<Record<string, string>> },
   random: RandomValue,
 ): Micros {
-  return scaleByWorkload(between(random, config.thinkLow, config.thinkHigh), parameters?.["workload"]);
+  return scaleByWorkload(
+    between(random, config.thinkLow, config.thinkHigh),
+    parameters?.["workload"],
+  );
 }
 
 /** The result of a finished operation. */

@@ -151,7 +151,8 @@ function clientMachine<C extends ClientConfig, M extends object>(
   const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
     assign((client, event: E) => {
       const { via, ...operation } = next(client, event);
-      const target = via ?? strategy.firstTarget?.(client, operation, event.random) ?? client.target;
+      const target =
+        via ?? strategy.firstTarget?.(client, operation, event.random) ?? client.target;
       return { op: client.op + 1, operation, attempts: 0, refused: false, target };
     }),
     builders.call(({ op, operation }) => ({ op, operation: operation! })),

@@ -35,7 +35,9 @@ export interface TypedEffectParams<M extends Message> extends Omit<
 
 /** One action creator per simulator effect. The action does nothing if `params` returns null. */
 type Calls<C, M extends Message> = {
-  readonly [K in keyof EffectParams]: <E>(params: On<C, TypedEffectParams<M>[K] | null, E>) => Action<E>;
+  readonly [K in keyof EffectParams]: <E>(
+    params: On<C, TypedEffectParams<M>[K] | null, E>,
+  ) => Action<E>;
 };
 
 /**

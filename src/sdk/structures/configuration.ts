@@ -144,7 +144,11 @@ export function jointConfiguration(
 }
 
 /** Returns the configuration that follows a joint one. It doesn't check that its argument is joint. */
-export function finalConfiguration({ voters, learners, learnersNext }: Configuration): Configuration {
+export function finalConfiguration({
+  voters,
+  learners,
+  learnersNext,
+}: Configuration): Configuration {
   return { ...votersOnly(voters), learners: sortedUnique([...learners, ...learnersNext]) };
 }
 

@@ -15,7 +15,9 @@ describe("PN-Counter", () => {
             const operation = pnCounter.prepare(state, amount, by);
             return operation === null ? state : pnCounter.effect(state, operation);
           }, pnCounter.initial);
-          expect(pnCounterValue(counter)).toBe(updates.reduce((sum, [, amount]) => sum + amount, 0));
+          expect(pnCounterValue(counter)).toBe(
+            updates.reduce((sum, [, amount]) => sum + amount, 0),
+          );
         },
       ),
     );

@@ -12,7 +12,7 @@ import type { EventId, TraceEvent } from "../../sim/trace.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { unknownWord } from "../../sim/suggest.ts";
 import { violatesInvariant, type Goal, type GoalObserver } from "./goal.ts";
-import { searchRecords } from "./record.ts";
+import { searchRecords } from "./search-record.ts";
 import type { Task } from "./scenes.ts";
 import { goalOf } from "./task.ts";
 

@@ -1,6 +1,6 @@
 import type { LabGuide } from "./lab-guide.ts";
 import type { Preset } from "./preset.ts";
-import type { Counterexample } from "./record.ts";
+import type { Counterexample } from "./search-record.ts";
 
 /** The part of a scenario that guides a learner through its lab. */
 export interface ScenarioTeaching {

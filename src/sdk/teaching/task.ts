@@ -27,7 +27,9 @@ export function goalOf(
         if (event.type === "intervention" && event.data.what.type === "set")
           parameters = { ...parameters, [event.data.what.parameter]: event.data.what.value };
         const text = formatEvent(event, scenario);
-        failed = never.some(({ after, events }) => event.time >= after && matchesClaim(text, events[0]!));
+        failed = never.some(
+          ({ after, events }) => event.time >= after && matchesClaim(text, events[0]!),
+        );
         reached = goals.map(({ after, events }, i) => {
           const next = events[reached[i]!];
           const counts = next !== undefined && event.time >= after && matchesClaim(text, next);

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../sim/behavior.ts";
 import type { LegendEntry, NodeRenderer } from "./view.ts";
-import type { VisualMetric } from "./visual-meter.ts";
+import type { VisualMetric } from "./visual-metric.ts";
 
 /** A node's position on the canvas, as fractions of the canvas's width and height. */
 export interface Position {

@@ -8,9 +8,9 @@ import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import type { Page } from "../store/page.ts";
 import { LoadError, LazyBoundary } from "../components/LazyBoundary.tsx";
 import styles from "./App.module.css";
-import { DesktopLayout } from "./DeskLayout.tsx";
+import { DesktopLayout } from "./DesktopLayout.tsx";
 import { Overlays } from "./Overlays.tsx";
-import { Canvases } from "./Stages.tsx";
+import { Canvases } from "./Canvases.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
 
 const EmbedLayout = lazy(() =>
@@ -39,7 +39,7 @@ const ReferencePage = lazy(() =>
   import("./pages/ReferencePage.tsx").then((file) => ({ default: file.ReferencePage })),
 );
 const TeachingNotesPage = lazy(() =>
-  import("./pages/SheetPage.tsx").then((file) => ({ default: file.TeachingNotesPage })),
+  import("./pages/TeachingNotesPage.tsx").then((file) => ({ default: file.TeachingNotesPage })),
 );
 
 /** The root component. */

@@ -5,7 +5,7 @@ import { Button } from "../components/Button.tsx";
 import { Splitter } from "../components/Splitter.tsx";
 import { Tabs } from "../components/Tabs.tsx";
 import styles from "./App.module.css";
-import { DrawerContent } from "./instruments.tsx";
+import { DrawerContent } from "./lazy-panels.tsx";
 import { RunButtons } from "./RunButtons.tsx";
 import { useViews } from "../features/view-list.ts";
 

@@ -47,7 +47,10 @@ export function Overlays() {
   const lab = useLab();
   const overlay = usePage((page) => page.overlay);
   return (
-    <LazyBoundary key={overlay} failure={<LoadError onClose={() => lab.overlays.setOverlay(null)} />}>
+    <LazyBoundary
+      key={overlay}
+      failure={<LoadError onClose={() => lab.overlays.setOverlay(null)} />}
+    >
       {overlay === "lessons" && <LessonsDrawer />}
       {overlay === "palette" && <Palette />}
       {overlay === "keys" && <KeysDialog />}

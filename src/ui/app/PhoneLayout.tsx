@@ -14,9 +14,9 @@ import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import { useViews } from "../features/view-list.ts";
 import type { Sheet } from "../store/slices/panels.ts";
 import styles from "./App.module.css";
-import { ChallengeDock, DrawerContent, PanelContent } from "./instruments.tsx";
+import { ChallengeDock, DrawerContent, PanelContent } from "./lazy-panels.tsx";
 import { RunBar } from "./RunBar.tsx";
-import { Canvases } from "./Stages.tsx";
+import { Canvases } from "./Canvases.tsx";
 
 const PhoneTools = lazy(() =>
   import("./PhoneTools.tsx").then((file) => ({ default: file.PhoneTools })),

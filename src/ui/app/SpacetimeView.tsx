@@ -1,4 +1,8 @@
-import { Spacetime, type Diagram, type DiagramListeners } from "../features/spacetime/Spacetime.tsx";
+import {
+  Spacetime,
+  type Diagram,
+  type DiagramListeners,
+} from "../features/spacetime/Spacetime.tsx";
 import { mountSpacetime } from "../canvas/spacetime/mount.ts";
 import type { SpacetimeScene } from "../canvas/spacetime/view.ts";
 import { sampleNodes } from "../store/sample-nodes.ts";
@@ -66,7 +70,11 @@ let shown: { readonly of: Manifest; readonly nodes: string; readonly manifest: M
   null;
 
 function partOf(manifest: Manifest, selected: Target | null): Manifest {
-  const few = sampleNodes(manifest.nodes, MAX_NODES, selected?.type === "node" ? selected.id : null);
+  const few = sampleNodes(
+    manifest.nodes,
+    MAX_NODES,
+    selected?.type === "node" ? selected.id : null,
+  );
   if (few === manifest.nodes) return manifest;
   const nodes = few.map(({ id }) => id).join(" ");
   if (shown?.of !== manifest || shown.nodes !== nodes)

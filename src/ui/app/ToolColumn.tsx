@@ -5,7 +5,7 @@ import { Button } from "../components/Button.tsx";
 import { Tabs } from "../components/Tabs.tsx";
 import { VerdictsLabel } from "../features/verdicts/VerdictsLabel.tsx";
 import styles from "./App.module.css";
-import { PanelContent } from "./instruments.tsx";
+import { PanelContent } from "./lazy-panels.tsx";
 
 /** The column beside the canvas: every panel while “More tools” is open, and otherwise only the one that was asked for. */
 export function ToolColumn() {

@@ -1,7 +1,7 @@
 /** The promise-based counterexample search behind `window.netsplit.search`. This module loads on first use. */
 import type { StoreApi } from "zustand/vanilla";
 import type { Lab } from "../store/lab.ts";
-import { getSearch, type SearchChoices } from "../store/searching.ts";
+import { getSearch, type SearchChoices } from "../store/counterexample-search.ts";
 
 /** The search options. Any that are omitted keep their current values, initially the lesson's defaults. */
 export type SearchOptions = Partial<SearchChoices>;

@@ -2,7 +2,7 @@
 import type { CutTarget } from "./cut-target.ts";
 import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import { DUPLICATE_RADIUS, type DragState, type DragIntent } from "./grab.ts";
+import { DUPLICATE_RADIUS, type DragState, type DragIntent } from "./message-drag.ts";
 import { drawMessages, glyphSize, type Mark } from "./messages.ts";
 import type { Point } from "./geometry.ts";
 import { headingOn, pointOn } from "./link-paths.ts";

@@ -20,7 +20,7 @@ import {
 } from "./link-paths.ts";
 import { pathOfTarget, type Plan } from "./plan.ts";
 import type { Scene, Target } from "./scene.ts";
-import styles from "./stage.module.css";
+import styles from "./canvas.module.css";
 
 export interface Handle {
   readonly target: Target;

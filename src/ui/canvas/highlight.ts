@@ -18,7 +18,11 @@ export function isNodeHighlighted(highlight: Highlight | null, node: string): bo
 }
 
 /** Returns whether a direction is highlighted, either because it's listed or because both of its nodes are. */
-export function isDirectionHighlighted(highlight: Highlight | null, from: string, to: string): boolean {
+export function isDirectionHighlighted(
+  highlight: Highlight | null,
+  from: string,
+  to: string,
+): boolean {
   return (
     highlight === null ||
     highlight.ways.has(`${from}>${to}`) ||

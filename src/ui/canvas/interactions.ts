@@ -3,7 +3,7 @@ import { isInReach, type PacketFrame } from "../../worker/messages/frame.ts";
 import { cutTargetAt, sameCutTarget, type CutTarget } from "./cut-target.ts";
 import { cutOrHeal, partitionLine, linksToCut } from "./gesture-lines.ts";
 import type { Box, Point } from "./geometry.ts";
-import { createDragState, dragIntentAt, type DragState, type DragIntent } from "./grab.ts";
+import { createDragState, dragIntentAt, type DragState, type DragIntent } from "./message-drag.ts";
 import { progressAt } from "./messages.ts";
 import { scriptName } from "./link-paths.ts";
 import type { RenderFrame, Stroke } from "./renderer.ts";

@@ -13,7 +13,7 @@ import type { Zoom } from "./renderer.ts";
 import { headingOn, nearestOn, pointOn } from "./link-paths.ts";
 import { pathOfTarget, Planner, type Plan } from "./plan.ts";
 import type { Scene, CanvasView, CanvasHandlers, Taps, Target } from "./scene.ts";
-import styles from "./stage.module.css";
+import styles from "./canvas.module.css";
 import { Tooltip, type Anchor } from "./tooltip.ts";
 import type { Zooming } from "./zooming.ts";
 
@@ -35,7 +35,11 @@ const MIN_FONT_SIZE = 10;
 const LEGIBLE = 0.025;
 
 /** Mounts a canvas that fills the element. */
-export function mountCanvas(element: HTMLElement, handlers: CanvasHandlers, taps: Taps): CanvasView {
+export function mountCanvas(
+  element: HTMLElement,
+  handlers: CanvasHandlers,
+  taps: Taps,
+): CanvasView {
   return new MountedCanvas(element, handlers, taps);
 }
 

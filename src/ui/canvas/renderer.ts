@@ -32,7 +32,7 @@ import {
 import { drawArrows } from "./arrows.ts";
 import { drawOutlines, placeOutlineLabels } from "./outlines.ts";
 import { cutOrHeal } from "./gesture-lines.ts";
-import { DUPLICATE_RADIUS } from "./grab.ts";
+import { DUPLICATE_RADIUS } from "./message-drag.ts";
 import {
   cutPreviewPoint,
   cutPreviewText,
@@ -224,7 +224,9 @@ export class Renderer {
     if (plan.boundary)
       drawBoundary(ctx, palette, plan.layout, { ...plan.boundary, label: null }, stalled);
     const { highlight, outlines } = scene;
-    const highlighted = plan.shown.filter(({ pair }) => isPairHighlighted(highlight, pair.a, pair.b));
+    const highlighted = plan.shown.filter(({ pair }) =>
+      isPairHighlighted(highlight, pair.a, pair.b),
+    );
     if (highlight !== null) {
       const rest = plan.shown.filter((path) => !highlighted.includes(path));
       drawLinks(ctx, dimPalette(palette), plan.layout.r, rest, plan.states);
@@ -493,7 +495,8 @@ function collectTags({
   for (const target of [scene.pointed, scene.selected])
     if (target?.type === "message") chosen.add(target.id);
   const readable = (!scene.playing || scene.speed <= 0.3) && marks.length <= 60;
-  const isOnHighlightedLink = ({ from, to }: Mark) => isDirectionHighlighted(scene.highlight, from, to);
+  const isOnHighlightedLink = ({ from, to }: Mark) =>
+    isDirectionHighlighted(scene.highlight, from, to);
   const tags = plan.layout.largeCluster
     ? []
     : queueTags(marks.filter(isOnHighlightedLink), scene.packets.values(), scene.network, time);

@@ -2,7 +2,7 @@
 import { distance, type Point } from "./geometry.ts";
 import { sameTarget } from "./hits.ts";
 import type { Target } from "./scene.ts";
-import styles from "./stage.module.css";
+import styles from "./canvas.module.css";
 
 /** Where the tooltip points: at a point on the canvas, from a distance, along a unit vector. In the root's pixels. */
 export interface Anchor {

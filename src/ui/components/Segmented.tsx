@@ -1,5 +1,5 @@
 import { useId, type ReactNode } from "react";
-import { useOptimisticValue } from "./use-eager.ts";
+import { useOptimisticValue } from "./use-optimistic-value.ts";
 import styles from "./Segmented.module.css";
 
 interface Choice<T extends string> {

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { useOptimisticValue } from "./use-eager.ts";
+import { useOptimisticValue } from "./use-optimistic-value.ts";
 import styles from "./Switch.module.css";
 
 interface SwitchProps {

@@ -9,7 +9,8 @@ const RECORDING = `scenario cap\nversion 1\nseed 3\nuntil 5s\nhash v2-0123456789
 const header = (more: object = {}): string =>
   JSON.stringify({ netsplit: "trace", version: 1, scenario: "cap", script: RECORDING, ...more });
 
-const open = async (text: string): Promise<string> => (await extractScript(new Blob([text]))).script;
+const open = async (text: string): Promise<string> =>
+  (await extractScript(new Blob([text]))).script;
 
 describe("opening a file", () => {
   test("accepts a script or a recording, even after a byte order mark or comments", async () => {

@@ -2,7 +2,7 @@
  * Opens files that the user provides: scripts, recordings, traces, and text that contains a link. The files are
  * untrusted, so each one's size is checked before it is read, and its contents are only ever treated as data.
  */
-import { isOtlp, isRecordingFile } from "../../recordings/kinds.ts";
+import { isOtlp, isRecordingFile } from "../../recordings/detect-format.ts";
 import { readAddress } from "./routes.ts";
 import { LinkError, unpack } from "./link.ts";
 import { freshScript } from "./scripts.ts";

@@ -9,7 +9,11 @@ import {
   type ScenePart,
 } from "../../lessons/catalog/lesson-scenes.ts";
 import type { AttemptStatus } from "../../worker/messages/frame.ts";
-import { findStopTimes, splitIntoSegments, type SceneSegment } from "../../worker/messages/stops.ts";
+import {
+  findStopTimes,
+  splitIntoSegments,
+  type SceneSegment,
+} from "../../worker/messages/stops.ts";
 import { linkToScene } from "./routes.ts";
 import type { Attempts } from "./attempts.ts";
 import type { Interventions } from "./interventions.ts";
@@ -26,7 +30,7 @@ import type { Captions, PresenterSlice } from "./slices/presenter.ts";
 import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { ToolActions, ToolsSlice } from "./slices/tools.ts";
-import type { PlaybackSlice } from "./slices/transport.ts";
+import type { PlaybackSlice } from "./slices/playback.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 
 /** How long a beat's `halt` move pauses, in wall ms. */
@@ -96,7 +100,10 @@ export interface LessonPlayerDependencies {
   readonly interventions: Pick<Interventions, "tryIntervene">;
   readonly loader: Pick<RunLoader, "open" | "address">;
   readonly tools: Pick<ToolActions, "setTool">;
-  readonly playbackControls: Pick<PlaybackControls, "play" | "playTo" | "pause" | "seek" | "toggle">;
+  readonly playbackControls: Pick<
+    PlaybackControls,
+    "play" | "playTo" | "pause" | "seek" | "toggle"
+  >;
 }
 
 export class LessonPlayer {
@@ -152,7 +159,10 @@ export class LessonPlayer {
   link(audience: "lecturer" | "class"): string {
     const { id, lesson, scene, part, playList, captions } = this.state.getState();
     if (id === null || !lesson) return this.lab.loader.address;
-    const hash = linkToScene(id, scene + part === 0 ? null : formatPosition(lesson, { scene, part }));
+    const hash = linkToScene(
+      id,
+      scene + part === 0 ? null : formatPosition(lesson, { scene, part }),
+    );
     if (audience === "class") return hash;
     const { presenter: present, level } = this.lab.page.getState();
     return withPresentation(hash, { present, playList, captions, level: present ? level : null });
@@ -330,7 +340,8 @@ export class LessonPlayer {
     const { lesson, scene } = this.state.getState();
     const { solution = [] } = lesson?.scenes[scene]?.turn ?? {};
     await this.startExercise();
-    if (await this.lab.interventions.tryIntervene(solution.join("; "))) this.lab.playbackControls.play();
+    if (await this.lab.interventions.tryIntervene(solution.join("; ")))
+      this.lab.playbackControls.play();
   }
 
   /** Stops playback and ends any exercise in progress. */
@@ -348,7 +359,13 @@ export class LessonPlayer {
     const scene = lesson?.scenes[position.scene];
     if (this.state.getState().exercise) await this.lab.attempts.follow(null);
     this.lab.tools.setTool("point");
-    this.state.setState({ ...position, answer: null, exercise: null, moving: false, settled: false });
+    this.state.setState({
+      ...position,
+      answer: null,
+      exercise: null,
+      moving: false,
+      settled: false,
+    });
     if (generation !== this.#generation) return;
     const last = lesson?.scenes.at(-1);
     if (scene) await this.#play(scene, position.part, how);

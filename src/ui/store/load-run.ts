@@ -21,7 +21,7 @@ import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { SessionSlice } from "./slices/session.ts";
 import type { ToolsSlice } from "./slices/tools.ts";
-import type { PlaybackSlice } from "./slices/transport.ts";
+import type { PlaybackSlice } from "./slices/playback.ts";
 import { nearestSpeed } from "./speed.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 

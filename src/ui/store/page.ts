@@ -17,7 +17,7 @@ import { initialScene, type SceneSlice } from "./slices/scene.ts";
 import { initialSelection, type SelectionSlice } from "./slices/selection.ts";
 import { initialSession, type SessionSlice } from "./slices/session.ts";
 import { initialTools, type ToolsSlice } from "./slices/tools.ts";
-import { initialPlayback, type PlaybackSlice } from "./slices/transport.ts";
+import { initialPlayback, type PlaybackSlice } from "./slices/playback.ts";
 
 /** Everything that the page's panels show. It changes a few times a second at most. */
 export type Page = AppearanceSlice &

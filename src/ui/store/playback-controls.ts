@@ -2,7 +2,7 @@ import type { StoreApi } from "zustand/vanilla";
 import type { Simulation } from "./simulation.ts";
 import type { SelectionActions } from "./slices/selection.ts";
 import type { SessionSlice } from "./slices/session.ts";
-import type { PlaybackSlice } from "./slices/transport.ts";
+import type { PlaybackSlice } from "./slices/playback.ts";
 import { nearestSpeed, nextSpeed } from "./speed.ts";
 
 /** A pending `playTo` call: where to pause, and the callback that settles its promise. */

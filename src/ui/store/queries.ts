@@ -30,7 +30,9 @@ export function createQueries(simulation: Simulation, page: StoreApi<State>) {
     const reply = await simulation.request(request);
     if (reply.type === is) return reply as ReplyOf<K>;
     const rejection = getRejection(reply);
-    throw new Error(rejection ? formatRejection(rejection) : "The simulation sent an unexpected response.");
+    throw new Error(
+      rejection ? formatRejection(rejection) : "The simulation sent an unexpected response.",
+    );
   };
 
   /**

@@ -1,6 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { PoolListener } from "../../worker/messages/search-pool.ts";
-import type { Explored, SearchCall, SearchReply, DescribedCounterexample } from "../../worker/messages/searching.ts";
+import type {
+  Explored,
+  SearchCall,
+  SearchReply,
+  DescribedCounterexample,
+} from "../../worker/messages/searching.ts";
 import type { WorkerLike } from "./port.ts";
 import { createSearchPool } from "./search-pool.ts";
 

@@ -4,11 +4,18 @@ import {
   type PoolListener,
   type WorkerEvent,
 } from "../../worker/messages/search-pool.ts";
-import type { SearchCall, SearchReply, DescribedCounterexample } from "../../worker/messages/searching.ts";
+import type {
+  SearchCall,
+  SearchReply,
+  DescribedCounterexample,
+} from "../../worker/messages/searching.ts";
 import type { WorkerLike } from "./port.ts";
 
 /** A search pool whose workers are Web Workers. */
-export type WebSearchPool = SearchPool<Extract<SearchCall, { type: "search" }>, DescribedCounterexample>;
+export type WebSearchPool = SearchPool<
+  Extract<SearchCall, { type: "search" }>,
+  DescribedCounterexample
+>;
 
 /** Creates a pool that calls `createWorker` once per request. */
 export function createSearchPool(

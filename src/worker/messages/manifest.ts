@@ -5,11 +5,11 @@ import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { OperationSpec } from "../../sim/scenario.ts";
 import type { Parameter, Rule } from "../../sim/settings.ts";
 import type { LabGuide } from "../../sdk/teaching/lab-guide.ts";
-import type { SearchRecord } from "../../sdk/teaching/record.ts";
+import type { SearchRecord } from "../../sdk/teaching/search-record.ts";
 import type { LegendEntry, StyledChart } from "../../sdk/view/view.ts";
 
 export type { LabGuide } from "../../sdk/teaching/lab-guide.ts";
-export type { SearchRecord } from "../../sdk/teaching/record.ts";
+export type { SearchRecord } from "../../sdk/teaching/search-record.ts";
 export type { Chart, ChartState } from "../../sim/chart.ts";
 
 export { claimOf } from "../../sim/byzantine.ts";

@@ -139,7 +139,8 @@ function writes(op: HistoryOperation): boolean {
 /** Returns a predicate that is true if a read returned its register's initial value. */
 export function readsInitial({ initially = [] }: History): (read: HistoryOperation) => boolean {
   const values = new Map(initially.filter(writes).map((op) => [op.key, valueOf(op)]));
-  return (read) => valueOf(read) === (values.get(read.key) ?? canonicalString(FUNCTIONS[read.f]!.nothing));
+  return (read) =>
+    valueOf(read) === (values.get(read.key) ?? canonicalString(FUNCTIONS[read.f]!.nothing));
 }
 
 /** Returns the value written or read, as a canonical string. */

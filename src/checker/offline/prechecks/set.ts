@@ -26,7 +26,9 @@ export const unexpectedElement: Precheck = (operations, initial) => {
       };
     const unexpected = elements.find((element) => !adds.has(element) && !atFirst.has(element));
     if (unexpected === undefined) continue;
-    const failed = operations.find((op) => op.f === "add" && canonicalString(op.input) === unexpected);
+    const failed = operations.find(
+      (op) => op.f === "add" && canonicalString(op.input) === unexpected,
+    );
     return fromNowhere(
       offender,
       failed ? `although the add of ${unexpected} failed` : `but nobody added ${unexpected}`,
@@ -140,7 +142,8 @@ function arrange(operations: readonly HistoryOperation[]): number[] | Anomaly {
     for (const element of fresh) raise(adds.get(element)![0]!, read);
     if (!place(read)) {
       const { op } = floor!;
-      if (op.f === "add") return misordered(read, [op], `before anybody added ${canonicalString(op.input)}`);
+      if (op.f === "add")
+        return misordered(read, [op], `before anybody added ${canonicalString(op.input)}`);
       const later = new Set(elementsOf(op.output));
       const lost = [...elements].find((element) => !later.has(element))!;
       return misordered(

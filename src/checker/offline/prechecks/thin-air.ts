@@ -27,7 +27,8 @@ export function fromNowhere(
 
 export const valueFromNowhere: Precheck = (operations, initial) => {
   const written = new Set([canonicalString(initial)]);
-  for (const op of operations) if (op.outcome !== "fail") written.add(canonicalString(writtenBy(op)));
+  for (const op of operations)
+    if (op.outcome !== "fail") written.add(canonicalString(writtenBy(op)));
   const offender = operations.find(
     (op) => seenBy(op) !== undefined && !written.has(canonicalString(seenBy(op))),
   );
@@ -44,7 +45,11 @@ export const valueFromNowhere: Precheck = (operations, initial) => {
       offender,
       `which nobody wrote: ${canonicalString(seen)} and ${lookalike} differ in type`,
     );
-  if (Array.isArray(seen) && seen.length > 1 && seen.every((item) => written.has(canonicalString(item))))
+  if (
+    Array.isArray(seen) &&
+    seen.length > 1 &&
+    seen.every((item) => written.has(canonicalString(item)))
+  )
     return fromNowhere(offender, "several values at once, but a register holds only one");
   return fromNowhere(
     offender,

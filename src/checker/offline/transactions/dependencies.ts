@@ -135,7 +135,9 @@ function ofList(
   const shown = new Set(texts);
   const hasAppended = (index: number) => transactions.list[index]!.writes.get(key)!;
   const unseen = by
-    ? writers.filter((index) => !hasAppended(index).some((element) => shown.has(canonicalString(element))))
+    ? writers.filter(
+        (index) => !hasAppended(index).some((element) => shown.has(canonicalString(element))),
+      )
     : [];
   /** `next[i + 1]` is the index of the first element after `i` that has a known writer, or -1 if there is none. */
   const next: number[] = [];

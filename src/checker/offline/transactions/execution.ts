@@ -114,7 +114,11 @@ export class Execution {
     let held = this.#held.get(key);
     if (!held) {
       const list = this.#lists.has(key);
-      held = { since: [0], versions: [list ? 0 : canonicalString(this.#initialOf(key))], elements: [] };
+      held = {
+        since: [0],
+        versions: [list ? 0 : canonicalString(this.#initialOf(key))],
+        elements: [],
+      };
       this.#held.set(key, held);
     }
     return held;

@@ -8,7 +8,7 @@ import { Notice } from "../../features/overlays/Notice.tsx";
 import { PlaybackBar } from "../../features/playback/PlaybackBar.tsx";
 import { linkTo } from "../../store/routes.ts";
 import { Overlays } from "../Overlays.tsx";
-import { CanvasBox } from "../StageBox.tsx";
+import { CanvasBox } from "../CanvasBox.tsx";
 import styles from "./Embed.module.css";
 
 /** The layout for an iframe: only the canvas, the caption, and the playback bar, sized to fill the frame. */

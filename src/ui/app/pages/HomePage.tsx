@@ -1,4 +1,4 @@
-import { PageHeader } from "../../features/header/BesideHeader.tsx";
+import { PageHeader } from "../../features/header/PageHeader.tsx";
 import { Home } from "../../features/home/Home.tsx";
 import { useMedia } from "../use-media.ts";
 import { LiveCluster } from "./LiveCluster.tsx";

@@ -4,7 +4,7 @@ import { LabContext, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import type { Lab } from "../../store/lab.ts";
 import type { SceneView } from "../../store/slices/scene.ts";
-import { CanvasView } from "../StageView.tsx";
+import { CanvasView } from "../CanvasView.tsx";
 import styles from "./LiveCluster.module.css";
 
 /** Five Raft servers with n3 as the leader and no client requests. */

@@ -1,4 +1,4 @@
-import { PageHeader } from "../../features/header/BesideHeader.tsx";
+import { PageHeader } from "../../features/header/PageHeader.tsx";
 import { Reference } from "../../features/reference/Reference.tsx";
 
 interface ReferencePageProps {

@@ -6,7 +6,7 @@ import { Notice } from "../../features/overlays/Notice.tsx";
 import { Button } from "../../components/Button.tsx";
 import { PlaybackBar } from "../../features/playback/PlaybackBar.tsx";
 import { Overlays } from "../Overlays.tsx";
-import { Canvases } from "../Stages.tsx";
+import { Canvases } from "../Canvases.tsx";
 import { Clicker } from "./clicker.ts";
 import styles from "./Presenter.module.css";
 import { PresenterTools } from "./PresenterTools.tsx";

@@ -48,7 +48,8 @@ export class Clicker {
   next(): void {
     this.#press(async () => {
       const skips =
-        (this.#heading && this.lab.playbackControls.playing) || this.lab.page.getState().reducedMotion;
+        (this.#heading && this.lab.playbackControls.playing) ||
+        this.lab.page.getState().reducedMotion;
       if ((skips && (await this.#skip())) || !this.#watching) return;
       this.lab.playbackControls.play();
       this.#from = this.#time;
@@ -65,7 +66,9 @@ export class Clicker {
   }
 
   get #runs(): readonly Run[] {
-    return [this.lab, this.lab.comparison.comparisonRun].flatMap((side) => side?.live.getState() ?? []);
+    return [this.lab, this.lab.comparison.comparisonRun].flatMap(
+      (side) => side?.live.getState() ?? [],
+    );
   }
 
   get #stops(): readonly number[] {

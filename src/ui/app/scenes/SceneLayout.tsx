@@ -10,7 +10,7 @@ import type { Route } from "../../store/routes.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { useLecture } from "../presenter/use-lecture.tsx";
 import { listenToSceneKeys } from "./keys.ts";
-import { SceneCanvas } from "./SceneStage.tsx";
+import { SceneCanvas } from "./SceneCanvas.tsx";
 
 interface SceneLayoutProps {
   readonly route: Extract<Route, { type: "scenes" }>;

@@ -2,7 +2,7 @@ import { useWording } from "../../components/lab-context.ts";
 import type { HistoryOperation, LatticeResult } from "../../../worker/messages/checking.ts";
 import { provenBy, ANSWER_ICONS, answerLabel } from "./answers.ts";
 import styles from "./Answer.module.css";
-import { Evidence } from "./Witness.tsx";
+import { Evidence } from "./Evidence.tsx";
 
 interface AnswerProps {
   readonly result: LatticeResult;

@@ -5,7 +5,7 @@ import { selectedResult, proofOf, answerLabel } from "./answers.ts";
 import styles from "./HistoryView.module.css";
 import { OperationBars } from "./OperationBars.tsx";
 import bars from "./OperationBars.module.css";
-import { TriedOrders } from "./Tried.tsx";
+import { TriedOrders } from "./TriedOrders.tsx";
 import { useRunChecker } from "./use-run-checker.ts";
 
 /**

@@ -1,7 +1,7 @@
 import type { Consistency, LatticeResult } from "../../../worker/messages/checking.ts";
 import { ANSWER_ICONS, answerLabel } from "./answers.ts";
 import styles from "./Lattice.module.css";
-import { COLUMNS, latticeHeight, implicationEdges, boxPosition } from "./places.ts";
+import { COLUMNS, latticeHeight, implicationEdges, boxPosition } from "./lattice-layout.ts";
 
 interface LatticeProps {
   readonly lattice: readonly LatticeResult[];

@@ -10,7 +10,7 @@ import type { Fault, HistoryOperation, Verdict } from "../../../worker/messages/
 import { seconds } from "../times.ts";
 import { layOutFaultBands, layOutBars, type Bar } from "./bars.ts";
 import styles from "./OperationBars.module.css";
-import { operationText, outcomeText, sourceLine, processName } from "./words.ts";
+import { operationText, outcomeText, sourceLine, processName } from "./labels.ts";
 
 interface OperationBarsProps {
   readonly operations: readonly HistoryOperation[];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { HistoryOperation } from "../../../worker/messages/checking.ts";
 import { layOutBars } from "./bars.ts";
-import { operationText, outcomeText } from "./words.ts";
+import { operationText, outcomeText } from "./labels.ts";
 
 function op(
   id: number,

@@ -4,10 +4,10 @@ import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Switch } from "../../components/Switch.tsx";
-import { ChaosMode } from "./Chaos.tsx";
+import { ChaosMode } from "./ChaosMode.tsx";
 import { OverTcp } from "./OverTcp.tsx";
 import { Presets } from "./Presets.tsx";
-import { PartitionPresets } from "./Splits.tsx";
+import { PartitionPresets } from "./PartitionPresets.tsx";
 import styles from "./Controls.module.css";
 
 /** Every way to inject faults other than a click on the canvas. @param onDone called after a fault was injected. */

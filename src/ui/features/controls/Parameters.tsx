@@ -39,7 +39,8 @@ function ParameterControl({
   const lab = useLab();
   const now =
     useRun((run) => run.settings.parameters[parameter.id]) ?? parameter.values[0]?.value ?? "";
-  const set = (value: string): void => void lab.interventions.tryIntervene(`set ${parameter.id} ${value}`);
+  const set = (value: string): void =>
+    void lab.interventions.tryIntervene(`set ${parameter.id} ${value}`);
   const choice = parameter.values.find((value) => value.value === now);
   const help = choice?.help ?? parameter.help;
   const isSwitch =

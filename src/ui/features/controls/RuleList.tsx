@@ -16,7 +16,9 @@ export function RuleList() {
           <Switch
             guards
             on={settings[rule.id] !== false}
-            onChange={(on) => void lab.interventions.tryIntervene(`rule ${rule.id} ${on ? "on" : "off"}`)}
+            onChange={(on) =>
+              void lab.interventions.tryIntervene(`rule ${rule.id} ${on ? "on" : "off"}`)
+            }
           >
             {rule.label}
           </Switch>

@@ -53,7 +53,10 @@ export function ShareDialog() {
               value={address}
               onFocus={(event) => event.target.select()}
             />
-            <Button variant="act" onClick={() => void copyText(address, LINK_COPIED).then(setStatus)}>
+            <Button
+              variant="act"
+              onClick={() => void copyText(address, LINK_COPIED).then(setStatus)}
+            >
               <Copy aria-hidden="true" />
               Copy link
             </Button>

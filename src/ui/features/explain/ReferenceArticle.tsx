@@ -1,5 +1,5 @@
 import { createElement, use } from "react";
-import { referenceLoader, type LessonText } from "../../../lessons/catalog/texts.ts";
+import { referenceLoader, type LessonText } from "../../../lessons/catalog/references.ts";
 import { linkToReference } from "../../store/routes.ts";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import styles from "./Explain.module.css";

@@ -2,7 +2,7 @@ import type { AnchorHTMLAttributes, ElementType, ReactNode, TableHTMLAttributes 
 import { linkToScene } from "../../store/routes.ts";
 import { usePage } from "../../components/lab-context.ts";
 import styles from "./Explain.module.css";
-import { lessonAt, DeepLink, CounterexampleLink } from "./MomentLink.tsx";
+import { lessonAt, DeepLink, CounterexampleLink } from "./DeepLink.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { TermLink } from "./TermLink.tsx";
 

@@ -5,7 +5,7 @@ import type { Lab } from "../../store/lab.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { captionOf } from "../caption/Caption.tsx";
 import { Mark } from "../../components/Mark.tsx";
-import { systemOf } from "../recording/words.ts";
+import { systemOf } from "../recording/labels.ts";
 import styles from "./Export.module.css";
 import { pngFile, svgFile } from "./svg-file.ts";
 import { wordingFor } from "../../../worker/messages/level.ts";

@@ -32,5 +32,9 @@ export function urlOf(hash: string): string {
 
 /** Copies a link that isn't shown anywhere else, so the message includes the link if copying is blocked. */
 export function copyLinkText(hash: Promise<string>, done: string): Promise<string> {
-  return copyText(hash.then(urlOf), done, (url) => `Your browser blocked copying. The link: ${url}`);
+  return copyText(
+    hash.then(urlOf),
+    done,
+    (url) => `Your browser blocked copying. The link: ${url}`,
+  );
 }

@@ -13,7 +13,8 @@ export async function openFile(lab: Lab, file: File): Promise<void> {
     if (rejection === null) {
       lab.notifications.toast(`Opened ${file.name}.`);
       if (note !== null) lab.page.setState({ notice: note });
-    } else lab.notifications.toast(`Couldn’t open ${file.name}. ${formatRejection(rejection)}`, "wrong");
+    } else
+      lab.notifications.toast(`Couldn’t open ${file.name}. ${formatRejection(rejection)}`, "wrong");
   } catch (error) {
     const why = error instanceof FileError ? error.message : "Couldn’t read this file.";
     lab.notifications.toast(why, "wrong");

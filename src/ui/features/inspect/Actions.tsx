@@ -19,7 +19,12 @@ export function Actions({
       {actions.map(({ type, label, line, help }) => {
         const Icon = ACTION_ICONS[type];
         return (
-          <Button key={line} small title={help} onClick={() => void lab.interventions.tryIntervene(line)}>
+          <Button
+            key={line}
+            small
+            title={help}
+            onClick={() => void lab.interventions.tryIntervene(line)}
+          >
             <Icon aria-hidden="true" />
             {label}
           </Button>

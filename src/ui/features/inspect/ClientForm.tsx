@@ -37,7 +37,8 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
   const takes = (name: "key" | "value"): boolean => operation.arguments.includes(name);
   const send = async (): Promise<void> => {
     const value = request.value.trim();
-    if (!(await lab.interventions.tryIntervene(clientLine({ ...request, value }, operation)))) return;
+    if (!(await lab.interventions.tryIntervene(clientLine({ ...request, value }, operation))))
+      return;
     const [suggested, ...rest] = next;
     setNext(rest);
     if (suggested) setRequest(suggested);

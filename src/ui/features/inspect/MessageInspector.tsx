@@ -44,7 +44,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
           <dd>
             {waits === null
               ? `${seconds(packet.arrives)} (in ${brief(Math.max(0, packet.arrives - time))})`
-              : { hand: "you to deliver it", node: to, retransmission: "a retransmission" }[waits]}
+              : { user: "you to deliver it", node: to, retransmission: "a retransmission" }[waits]}
           </dd>
         </div>
       </dl>
@@ -55,7 +55,9 @@ export function MessageInspector({ id }: { readonly id: number }) {
             text={`${percent}%`}
             hint="40%"
             onText={(text) =>
-              void lab.interventions.tryIntervene(`move m${id} ${text.endsWith("%") ? text : `${text}%`}`)
+              void lab.interventions.tryIntervene(
+                `move m${id} ${text.endsWith("%") ? text : `${text}%`}`,
+              )
             }
             min={0}
             max={100}

@@ -28,7 +28,9 @@ export function ClockOffset({ node, label }: ClockControlProps) {
       text={signed(off)}
       hint="+50ms"
       onText={(text) =>
-        void lab.interventions.tryIntervene(`clock ${node.id} ${/^\d/.test(text) ? "+" : ""}${text}`)
+        void lab.interventions.tryIntervene(
+          `clock ${node.id} ${/^\d/.test(text) ? "+" : ""}${text}`,
+        )
       }
       {...OFFSET}
       value={Math.max(OFFSET.min, Math.min(OFFSET.max, off))}

@@ -29,7 +29,9 @@ export function Timers({ node }: { readonly node: NodeFrame }) {
                 small
                 aria-label={`Fire ${name} now`}
                 title="Fire now"
-                onClick={() => void lab.interventions.tryIntervene(`fire ${node.id} ${timer.label}`)}
+                onClick={() =>
+                  void lab.interventions.tryIntervene(`fire ${node.id} ${timer.label}`)
+                }
               >
                 <BellRing aria-hidden="true" />
               </Button>

@@ -1,5 +1,5 @@
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
-import { useOptimisticValue } from "../../components/use-eager.ts";
+import { useOptimisticValue } from "../../components/use-optimistic-value.ts";
 import styles from "./LabActions.module.css";
 
 /** Sets how much traffic the system gets. Labs without a traffic setting don't show it. */

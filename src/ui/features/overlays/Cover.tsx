@@ -4,7 +4,7 @@ import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { LoadError, LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { seconds } from "../times.ts";
-import styles from "./OverStage.module.css";
+import styles from "./Overlays.module.css";
 
 const LessonsList = lazy(() =>
   import("../header/LessonsDrawer.tsx").then((file) => ({ default: file.LessonsList })),

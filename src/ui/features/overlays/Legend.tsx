@@ -1,7 +1,7 @@
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import { usePage } from "../../components/lab-context.ts";
 import { Mark } from "../../components/Mark.tsx";
-import styles from "./OverStage.module.css";
+import styles from "./Overlays.module.css";
 
 /** Explains the lesson's node shapes and message glyphs. */
 export function Legend() {

@@ -1,6 +1,6 @@
 import type { Run } from "../../store/run.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
-import styles from "./OverStage.module.css";
+import styles from "./Overlays.module.css";
 
 /** The number of metrics that fit in the corner without covering a node. */
 const MAX_IN_CORNER = 3;

@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
-import styles from "./OverStage.module.css";
+import styles from "./Overlays.module.css";
 
 /** Shows a notice about the run that was just opened, until the user dismisses it. */
 export function Notice() {

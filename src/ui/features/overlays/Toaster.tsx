@@ -2,7 +2,7 @@ import { X } from "lucide-react";
 import { useEffect } from "react";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
-import styles from "./OverStage.module.css";
+import styles from "./Overlays.module.css";
 
 /** Returns how long a toast stays, in wall ms. Longer text stays longer. */
 const toastDuration = (text: string): number => 4_000 + text.length * 60;

@@ -16,7 +16,7 @@ import { shareRun } from "../files/share.ts";
 import { install } from "../offline/install.ts";
 import { panelsFor } from "../panel-list.ts";
 import { viewsFor } from "../view-list.ts";
-import { chaosLevels } from "../controls/levels.ts";
+import { chaosLevels } from "../controls/chaos-levels.ts";
 
 /** A command in the palette. */
 export interface PaletteCommand {

@@ -21,7 +21,7 @@ import type { LucideIcon } from "lucide-react";
 import { useLab } from "../../components/lab-context.ts";
 import { seconds } from "../times.ts";
 import type { InterventionGroup } from "./span.ts";
-import styles from "./TimeLine.module.css";
+import styles from "./Timeline.module.css";
 
 const ICONS: Readonly<Record<string, LucideIcon>> = {
   crash: Zap,
@@ -84,7 +84,9 @@ export function InterventionMark({ group, left, isButton }: Props) {
       aria-label={`${texts.join("; ")}, at ${seconds(group.at)}`}
       title={`${seconds(group.at)}\n${texts.join("\n")}`}
       onClick={() =>
-        void (last.event === null ? lab.playbackControls.seek(last.at) : lab.playbackControls.visit(last.event))
+        void (last.event === null
+          ? lab.playbackControls.seek(last.at)
+          : lab.playbackControls.visit(last.event))
       }
     >
       {face}

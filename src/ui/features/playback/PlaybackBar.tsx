@@ -6,7 +6,7 @@ import { BranchesButton } from "../branches/BranchesButton.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Select } from "../../components/Select.tsx";
 import { Clock } from "./Clock.tsx";
-import { Timeline } from "./TimeLine.tsx";
+import { Timeline } from "./Timeline.tsx";
 import styles from "./PlaybackBar.module.css";
 
 interface PlaybackBarProps {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import type { Plot } from "../../../worker/messages/plots.ts";
 import { useLab, useRun } from "../../components/lab-context.ts";
-import { ChartPanel } from "./Curves.tsx";
+import { ChartPanel } from "./ChartPanel.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Plots.module.css";
 

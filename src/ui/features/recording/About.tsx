@@ -4,7 +4,7 @@ import { usePage } from "../../components/lab-context.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { OnRealSystem } from "./OnRealSystem.tsx";
 import styles from "./Recording.module.css";
-import { systemOf, describeTiming } from "./words.ts";
+import { systemOf, describeTiming } from "./labels.ts";
 
 /** Describes a recording: what was recorded, what was expected and observed, and how the simulation differs. */
 export function About({ recording }: { readonly recording: RecordingFacts }) {

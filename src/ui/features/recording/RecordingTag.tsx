@@ -1,6 +1,6 @@
 import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
 import styles from "./RecordingTag.module.css";
-import { isStretched, formatDuration, systemOf } from "./words.ts";
+import { isStretched, formatDuration, systemOf } from "./labels.ts";
 
 /** Labels the canvas as a recording. It appears in every layout. */
 export function RecordingTag({ recording }: { readonly recording: RecordingFacts }) {

@@ -1,8 +1,8 @@
 import { createElement, use, useEffect, useState, type ElementType, type ReactNode } from "react";
 import { findLesson } from "../../../lessons/catalog/lessons.ts";
-import { referenceLoader, type LessonText } from "../../../lessons/catalog/texts.ts";
+import { referenceLoader, type LessonText } from "../../../lessons/catalog/references.ts";
 import { linkTo, linkToLab, linkToReference } from "../../store/routes.ts";
-import { lessonAt } from "../explain/MomentLink.tsx";
+import { lessonAt } from "../explain/DeepLink.tsx";
 import { textParts } from "../explain/text-parts.tsx";
 import { usePage } from "../../components/lab-context.ts";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";

@@ -11,7 +11,7 @@ import { Parameters } from "../controls/Parameters.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
-import { useLessonPlayer } from "./use-reading.ts";
+import { useLessonPlayer } from "./use-lesson-player.ts";
 import { clickWord } from "./click-word.ts";
 
 const Dials = lazy(() => import("./Dials.tsx").then((file) => ({ default: file.Dials })));
@@ -132,7 +132,9 @@ function Tools({ exercise: { tools, solution } }: { readonly exercise: Exercise 
             key={id}
             guards
             on={rules[id] !== false}
-            onChange={(on) => void lab.interventions.tryIntervene(`rule ${id} ${on ? "on" : "off"}`)}
+            onChange={(on) =>
+              void lab.interventions.tryIntervene(`rule ${id} ${on ? "on" : "off"}`)
+            }
           >
             {label}
           </Switch>

@@ -3,7 +3,7 @@ import { useEffect, type ReactNode } from "react";
 import { useStore } from "zustand";
 import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 import styles from "./SceneCaption.module.css";
-import { useLessonPlayer } from "./use-reading.ts";
+import { useLessonPlayer } from "./use-lesson-player.ts";
 import { clickWord } from "./click-word.ts";
 import { Text } from "./Text.tsx";
 
@@ -125,7 +125,11 @@ function ExerciseControls() {
             Show solution
           </button>
         ) : (
-          <button type="button" className={styles.again} onClick={() => void player.startExercise()}>
+          <button
+            type="button"
+            className={styles.again}
+            onClick={() => void player.startExercise()}
+          >
             <RotateCcw aria-hidden="true" />
             Try again
           </button>
@@ -140,7 +144,11 @@ function ExerciseControls() {
             {acted ? "Rewind" : "Try again"}
           </button>
         ) : (
-          <button type="button" className={styles.next} onClick={() => lab.playbackControls.toggle()}>
+          <button
+            type="button"
+            className={styles.next}
+            onClick={() => lab.playbackControls.toggle()}
+          >
             {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
             {playing ? "Pause" : "Play"}
           </button>

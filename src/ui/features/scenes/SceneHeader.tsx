@@ -6,7 +6,7 @@ import { Logo } from "../header/Logo.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { LEVEL_LABELS, LevelSwitch } from "../explain/LevelSwitch.tsx";
 import styles from "./SceneHeader.module.css";
-import { useLessonPlayer } from "./use-reading.ts";
+import { useLessonPlayer } from "./use-lesson-player.ts";
 
 /** Shows the lesson's progress, the explanation level, and a button for the lab. On a phone, the controls are in a menu. */
 export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {

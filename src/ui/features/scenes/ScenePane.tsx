@@ -9,7 +9,7 @@ import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
 import { ExerciseCard } from "./ExerciseCard.tsx";
 import { useFit } from "./use-fit.ts";
-import { useLessonPlayer } from "./use-reading.ts";
+import { useLessonPlayer } from "./use-lesson-player.ts";
 import type { Level } from "../../../worker/messages/level.ts";
 import { usePage } from "../../components/lab-context.ts";
 

@@ -1,6 +1,6 @@
 import { Search as SearchIcon, Square } from "lucide-react";
 import { useId, useState, type FormEvent } from "react";
-import type { SearchState } from "../../store/searching.ts";
+import type { SearchState } from "../../store/counterexample-search.ts";
 import type { FaultBudget, Method } from "../../../worker/messages/searching.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { numeral, plural } from "../../../sim/text/plural.ts";
-import type { SearchState } from "../../store/searching.ts";
+import type { SearchState } from "../../store/counterexample-search.ts";
 import { describeFaultBudget } from "./fault-budgets.ts";
 import styles from "./Search.module.css";
 

@@ -52,7 +52,9 @@ export function Settings() {
               small
               pressed={!isOn}
               title={isOn ? "Turn off" : "Turn on"}
-              onClick={() => void lab.interventions.tryIntervene(`rule ${rule.id} ${isOn ? "off" : "on"}`)}
+              onClick={() =>
+                void lab.interventions.tryIntervene(`rule ${rule.id} ${isOn ? "off" : "on"}`)
+              }
             >
               {rule.label}
             </Button>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { SearchChoices } from "../../store/searching.ts";
+import type { SearchChoices } from "../../store/counterexample-search.ts";
 import { FAULT_BUDGETS, describeFaultBudget } from "./fault-budgets.ts";
 import { readNumbers } from "./numbers.ts";
 

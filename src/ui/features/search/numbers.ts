@@ -1,5 +1,5 @@
 /** Parses the number fields of the search form. */
-import type { SearchChoices } from "../../store/searching.ts";
+import type { SearchChoices } from "../../store/counterexample-search.ts";
 import type { FaultBudget } from "../../../worker/messages/searching.ts";
 import { FAULT_BUDGETS } from "./fault-budgets.ts";
 

@@ -1,6 +1,10 @@
 import { useEffect } from "react";
 import { useStore } from "zustand";
-import { getSearch, type CounterexampleSearch, type SearchState } from "../../store/searching.ts";
+import {
+  getSearch,
+  type CounterexampleSearch,
+  type SearchState,
+} from "../../store/counterexample-search.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 
 /** Returns the lab's counterexample search. */

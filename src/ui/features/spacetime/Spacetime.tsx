@@ -7,7 +7,7 @@ import { sampleNodes } from "../../store/sample-nodes.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { NodeSample } from "../NodeSample.tsx";
 import { Button } from "../../components/Button.tsx";
-import { CausalSummary, type ConeCounts } from "./ConeSentence.tsx";
+import { CausalSummary, type ConeCounts } from "./CausalSummary.tsx";
 import styles from "./Spacetime.module.css";
 
 /** The methods of the diagram that its toolbar uses. */
@@ -103,7 +103,12 @@ export function Spacetime({ mount, maxNodes }: SpacetimeProps) {
         </div>
         <CausalSummary counts={cone} />
         <NodeSample shown={sampleNodes(nodeInfos, maxNodes, null).length} all={nodeInfos.length} />
-        <Button small variant="plain" className={styles.save ?? ""} onClick={() => void exportSvg()}>
+        <Button
+          small
+          variant="plain"
+          className={styles.save ?? ""}
+          onClick={() => void exportSvg()}
+        >
           <Download aria-hidden="true" />
           Export SVG
         </Button>

@@ -13,7 +13,7 @@ import {
   type Table,
 } from "./tables.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
-import { usePreviousNodes } from "./use-before.ts";
+import { usePreviousNodes } from "./use-previous-nodes.ts";
 import { timerName } from "../../../sim/text/timer-name.ts";
 
 /** Shows every node's state side by side, and highlights what the last step changed. */

@@ -12,7 +12,7 @@ import styles from "./Statechart.module.css";
 import { timerName } from "../../../sim/text/timer-name.ts";
 
 const MachineTester = lazy(() =>
-  import("./TryMachine.tsx").then((file) => ({ default: file.MachineTester })),
+  import("./MachineTester.tsx").then((file) => ({ default: file.MachineTester })),
 );
 
 /** Shows the selected node's state machine with its current state highlighted, and offers to test it in isolation. */
@@ -118,7 +118,11 @@ function LastTransition({ node }: { readonly node: string }) {
   );
   if (!last) return null;
   return (
-    <button type="button" className={styles.last} onClick={() => void lab.playbackControls.visit(last.id)}>
+    <button
+      type="button"
+      className={styles.last}
+      onClick={() => void lab.playbackControls.visit(last.id)}
+    >
       {`last change at ${seconds(last.time)}: ${last[wording] || last.label}`}
     </button>
   );

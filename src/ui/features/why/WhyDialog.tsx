@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { explainViolation } from "../../store/explaining.ts";
+import { explainViolation } from "../../store/explain-violation.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { violatedInvariant } from "../overlays/highlighted.ts";
 import { Button } from "../../components/Button.tsx";

@@ -2,7 +2,15 @@
  * A weather station numbers its bulletins and broadcasts them to every board. Each board shows the newest bulletin
  * that it has received and ignores any that arrive late. Lost bulletins aren't resent.
  */
-import { between, protocol, ruleOn, SECOND, type NodeId, type Settings, type BootEvent } from "#sdk";
+import {
+  between,
+  protocol,
+  ruleOn,
+  SECOND,
+  type NodeId,
+  type Settings,
+  type BootEvent,
+} from "#sdk";
 import type { logEvents } from "./text.ts";
 
 export interface Bulletin {
@@ -71,10 +79,7 @@ export const station = machine({
     board: {
       always: { guard: "sends bulletins", target: "sender" },
       on: {
-        Bulletin: [
-          { guard: "is newer", actions: show },
-          { actions: ignore },
-        ],
+        Bulletin: [{ guard: "is newer", actions: show }, { actions: ignore }],
       },
     },
     sender: { after: { nextBulletin: { actions: sendBulletin } } },

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { HistoryCheck } from "../../../store/checking.ts";
+import { HistoryCheck } from "../../../store/history-check.ts";
 import { useLab } from "../../../components/lab-context.ts";
 
 import styles from "./Check.module.css";

@@ -1,7 +1,7 @@
 import { Download } from "lucide-react";
 import { useState } from "react";
 import { numeral } from "../../../../sim/text/plural.ts";
-import type { HistoryCheckState } from "../../../store/checking.ts";
+import type { HistoryCheckState } from "../../../store/history-check.ts";
 import type {
   Consistency,
   HistoryOperation,
@@ -13,11 +13,11 @@ import { useWording } from "../../../components/lab-context.ts";
 import { Button } from "../../../components/Button.tsx";
 import { Answer } from "../Answer.tsx";
 import { selectedResult, proofOf, ANSWER_ICONS } from "../answers.ts";
-import { Evidence } from "../Witness.tsx";
+import { Evidence } from "../Evidence.tsx";
 import { Lattice } from "../Lattice.tsx";
 import { OperationBars } from "../OperationBars.tsx";
-import { TriedOrders } from "../Tried.tsx";
-import { consistencyName, sourceLine } from "../words.ts";
+import { TriedOrders } from "../TriedOrders.tsx";
+import { consistencyName, sourceLine } from "../labels.ts";
 import styles from "./Check.module.css";
 import { Cycle } from "./Cycle.tsx";
 

@@ -1,8 +1,8 @@
 import { plural } from "../../../../sim/text/plural.ts";
-import type { HistoryCheckState, HistoryCheck } from "../../../store/checking.ts";
+import type { HistoryCheckState, HistoryCheck } from "../../../store/history-check.ts";
 import type { Consistency } from "../../../../worker/messages/checking.ts";
 import { Button } from "../../../components/Button.tsx";
-import { consistencyName } from "../words.ts";
+import { consistencyName } from "../labels.ts";
 import styles from "./Check.module.css";
 
 interface ChoicesProps {

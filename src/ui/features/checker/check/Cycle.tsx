@@ -1,5 +1,5 @@
 import type { HistoryOperation, Verdict } from "../../../../worker/messages/checking.ts";
-import { processName, operationText } from "../words.ts";
+import { processName, operationText } from "../labels.ts";
 import styles from "./Cycle.module.css";
 
 interface CycleProps {

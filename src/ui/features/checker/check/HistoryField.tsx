@@ -1,6 +1,10 @@
 import { FileText, FolderOpen, X } from "lucide-react";
 import type { RefObject } from "react";
-import { isShowable, type HistoryCheckState, type HistoryCheck } from "../../../store/checking.ts";
+import {
+  isShowable,
+  type HistoryCheckState,
+  type HistoryCheck,
+} from "../../../store/history-check.ts";
 import { Button } from "../../../components/Button.tsx";
 
 import styles from "./Check.module.css";

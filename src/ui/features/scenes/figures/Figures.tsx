@@ -1,6 +1,6 @@
 import type { Figure } from "../../../../worker/messages/frame.ts";
 import { usePage } from "../../../components/lab-context.ts";
-import { getFigure } from "./any-figure.ts";
+import { getFigure } from "./built-in-figures.ts";
 import { Branches } from "./Branches.tsx";
 import { Cells } from "./Cells.tsx";
 import { Curve } from "./Curve.tsx";

@@ -2,7 +2,7 @@ import { useId, useState } from "react";
 import type { Ring } from "../../../../worker/messages/frame.ts";
 import { colors } from "./colors.ts";
 import styles from "./HashRing.module.css";
-import { arcPath, clockwise, assignRows, SIZE, pointAt } from "./ring-places.ts";
+import { arcPath, clockwise, assignRows, SIZE, pointAt } from "./ring-layout.ts";
 import { RingMessages } from "./RingMessages.tsx";
 
 /**

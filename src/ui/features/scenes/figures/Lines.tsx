@@ -4,7 +4,7 @@ import { useRun } from "../../../components/lab-context.ts";
 import { seconds } from "../../times.ts";
 import { colors } from "./colors.ts";
 import styles from "./Lines.module.css";
-import { placeLabels } from "./words.ts";
+import { placeLabels } from "./span-labels.ts";
 
 /** Draws a timeline for each label, with spans that show how long things lasted. */
 export function Lines({ figure: { from, to, lines } }: { readonly figure: Timelines }) {

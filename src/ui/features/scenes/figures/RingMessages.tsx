@@ -3,7 +3,7 @@ import type { Ring } from "../../../../worker/messages/frame.ts";
 import { useLab, usePage } from "../../../components/lab-context.ts";
 import { colors } from "./colors.ts";
 import styles from "./HashRing.module.css";
-import { SIZE, pointAt, type Point } from "./ring-places.ts";
+import { SIZE, pointAt, type Point } from "./ring-layout.ts";
 
 interface RingMessagesProps {
   /** The nodes on the ring that messages travel between. */

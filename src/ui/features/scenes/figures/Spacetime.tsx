@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState } from "react";
 import type { Spacetime as Diagram } from "../../../../worker/messages/frame.ts";
 import { useRun } from "../../../components/lab-context.ts";
 import { seconds } from "../../times.ts";
-import { layOutSpacetime } from "./places.ts";
+import { layOutSpacetime } from "./spacetime-layout.ts";
 import styles from "./Spacetime.module.css";
 
 /** Draws a textbook-style space-time diagram of the run up to the current time. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { emptyRun } from "../../../store/run.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
-import { layOutSpacetime } from "./places.ts";
+import { layOutSpacetime } from "./spacetime-layout.ts";
 import { spacetime } from "./spacetime.ts";
 
 const manifest = { nodes: ["p", "q", "r"].map((id) => ({ id })) };

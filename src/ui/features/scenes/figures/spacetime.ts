@@ -4,7 +4,7 @@ import type { SceneView } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { Spacetime, TraceRow } from "../../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../../worker/messages/manifest.ts";
-import { sceneNodes, rowsSoFar } from "./cast.ts";
+import { sceneNodes, rowsSoFar } from "./selectors.ts";
 
 type Event = { -readonly [K in keyof Spacetime["events"][number]]: Spacetime["events"][number][K] };
 type Message = Spacetime["messages"][number];

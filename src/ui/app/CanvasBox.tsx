@@ -1,0 +1,76 @@
+import { GestureHint } from "../features/lab/GestureHint.tsx";
+import { MainSetting } from "../features/lab/MainSetting.tsx";
+import { MetricCards } from "../features/lab/MetricCards.tsx";
+import { useInPhase, usePage, useRecording } from "../components/lab-context.ts";
+import { BreakBanner } from "../features/overlays/BreakBanner.tsx";
+import { Cover } from "../features/overlays/Cover.tsx";
+import { Legend } from "../features/overlays/Legend.tsx";
+import { Metrics } from "../features/overlays/Metrics.tsx";
+import { Toaster } from "../features/overlays/Toaster.tsx";
+import { RecordingTag } from "../features/recording/RecordingTag.tsx";
+import { CutToolBar } from "../features/controls/CutToolBar.tsx";
+import { MANY_LINKS } from "../canvas/link-paths.ts";
+import styles from "./App.module.css";
+import { LazyCanvasMenu } from "./LazyCanvasMenu.tsx";
+import { CanvasView } from "./CanvasView.tsx";
+import { PHONE, useMedia } from "./use-media.ts";
+import { useRoomyCanvas } from "./use-roomy-canvas.ts";
+
+/** The room that {@link LabOverlay} takes at the canvas's edges, in CSS pixels. */
+const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 74, bottom: 44 } };
+
+/** The canvas and its overlays. */
+export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
+  const loading = useInPhase("loading");
+  const recording = useRecording();
+  const roomy = useRoomyCanvas();
+  // A presentation reports a violation in its caption, and shows the metrics of two runs under their canvases.
+  const presenter = usePage((page) => page.presenter);
+  const compared = usePage((page) => page.compared !== null);
+  const embedded = usePage((page) => page.embed !== null);
+  const isLab = !presenter && !compared && !embedded && !recording;
+  const insets = isLab ? INSETS[roomy ? "roomy" : "compact"] : undefined;
+  return (
+    <>
+      {!presenter && <BreakBanner />}
+      <div
+        id="stage"
+        aria-busy={loading}
+        tabIndex={-1}
+        className={styles.canvasBox}
+        style={{ "--inset-bottom": `${insets?.bottom ?? 0}px` } as React.CSSProperties}
+      >
+        {!isLab && !(presenter && compared) && <Metrics />}
+        {recording && <RecordingTag recording={recording} />}
+        {isLab && <LabOverlay legend={roomy} />}
+        <CanvasView insets={insets} />
+        <CutToolBar />
+        {!isLab && legend && <Legend />}
+        <Cover />
+        <Toaster />
+        <LazyCanvasMenu />
+      </div>
+    </>
+  );
+}
+
+/** The main setting and the headline metrics along the top of the canvas, and the hint and the legend along the bottom. */
+function LabOverlay({ legend }: { readonly legend: boolean }) {
+  const phone = useMedia(PHONE);
+  const touch = useMedia("(pointer: coarse)");
+  const links = usePage((page) => page.manifest?.links);
+  if (links === undefined) return null;
+  return (
+    <div className={styles.overlay}>
+      <div className={styles.overlayTop}>
+        <MainSetting narrow={phone} />
+        <MetricCards />
+      </div>
+      <div className={styles.overlayBottom}>
+        {/* The manifest lists each link once per direction. */}
+        <GestureHint touch={touch} showsLinks={links !== "all" && links.length <= 2 * MANY_LINKS} />
+        {legend && <Legend />}
+      </div>
+    </div>
+  );
+}

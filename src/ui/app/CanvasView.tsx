@@ -1,0 +1,62 @@
+import { useEffect, useRef } from "react";
+import { useLab, usePage } from "../components/lab-context.ts";
+import type { Insets } from "../canvas/scene.ts";
+import { clickAction } from "../store/clicks.ts";
+import { recordGesture } from "../store/gestures-used.ts";
+import type { Target } from "../store/target.ts";
+import styles from "./App.module.css";
+import { showCanvas } from "./show-canvas.ts";
+
+/**
+ * Mounts the canvas. The store sends it every frame, so React only provides its element.
+ *
+ * @param insets room to keep free of nodes.
+ */
+export function CanvasView({ insets }: { readonly insets?: Insets | undefined }) {
+  const lab = useLab();
+  const hasInspector = usePage(
+    ({ route, presenter, embed }) => route.type === "lesson" && !presenter && embed === null,
+  );
+  const container = useRef<HTMLDivElement>(null);
+  const mounted = useRef({ insets, redraw: (): void => undefined });
+  useEffect(() => {
+    mounted.current.insets = insets;
+    mounted.current.redraw();
+  }, [insets]);
+  useEffect(() => {
+    const element = container.current;
+    if (!element) return;
+    const { stage, redraw, unmount } = showCanvas(
+      element,
+      lab,
+      {
+        live: lab.live,
+        manifest: () => lab.page.getState().manifest,
+        insets: () => mounted.current.insets,
+      },
+      {
+        act: (line) =>
+          void lab.interventions
+            .tryIntervene(line)
+            .then((done) => done && hasInspector && recordGesture(line)),
+        clickAction(target) {
+          const { manifest, overTcp } = lab.page.getState();
+          return manifest && clickAction(target, lab.live.getState(), manifest, overTcp);
+        },
+        select: (target) =>
+          target && hasInspector ? lab.selection.inspect(target) : lab.selection.select(target),
+        ...(hasInspector && { inspect: (target: Target) => lab.selection.inspect(target) }),
+        point: (target) => lab.selection.point(target),
+        hold: () => lab.playbackControls.hold(),
+        menu: (target, at) => lab.selection.openMenu(target, at),
+      },
+    );
+    mounted.current.redraw = redraw;
+    const unregister = lab.registerCanvasImage(stage);
+    return () => {
+      unregister();
+      unmount();
+    };
+  }, [lab, hasInspector]);
+  return <div ref={container} className={styles.canvas} />;
+}

@@ -1,0 +1,41 @@
+import { useEffect, useRef } from "react";
+import { useLab } from "../components/lab-context.ts";
+import type { ComparisonRun } from "../store/comparison-run.ts";
+import type { Target } from "../store/target.ts";
+import styles from "./App.module.css";
+import { showCanvas } from "./show-canvas.ts";
+
+/** The comparison run's canvas. It is read-only, because that run follows the main run's script. */
+export function ComparisonCanvas({ comparisonRun }: { readonly comparisonRun: ComparisonRun }) {
+  const lab = useLab();
+  const container = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const element = container.current;
+    if (!element) return;
+    const reject = (): void =>
+      lab.notifications.toast(
+        lab.page.getState().manifest?.recording
+          ? "To act on this run, choose “Open in the lab.”"
+          : "This run follows the other one. Make your changes there.",
+      );
+    const { unmount } = showCanvas(
+      element,
+      lab,
+      { live: comparisonRun.live, manifest: () => comparisonRun.manifest },
+      {
+        act: reject,
+        select: (target) => lab.selection.select(inBoth(target)),
+        point: (target) => lab.selection.point(inBoth(target)),
+        hold: () => lab.playbackControls.hold(),
+        menu: reject,
+      },
+    );
+    return unmount;
+  }, [lab, comparisonRun]);
+  return <div ref={container} className={styles.canvas} />;
+}
+
+/** Keeps only the targets that both runs share. Nodes and links are the same, but message and event IDs differ. */
+function inBoth(target: Target | null): Target | null {
+  return target?.type === "node" || target?.type === "link" ? target : null;
+}

@@ -1,0 +1,50 @@
+import { useStore } from "zustand";
+import { CompareTable } from "../features/compare/CompareTable.tsx";
+import { KeyMetrics } from "../features/compare/KeyMetrics.tsx";
+import { usePage, useRun, useRecording } from "../components/lab-context.ts";
+import { Legend, LegendList } from "../features/overlays/Legend.tsx";
+import { MetricList } from "../features/overlays/Metrics.tsx";
+import type { ComparisonRun } from "../store/comparison-run.ts";
+import type { Compared } from "../store/slices/comparison.ts";
+import styles from "./App.module.css";
+import { ComparisonCanvas } from "./ComparisonCanvas.tsx";
+import { CanvasBox } from "./CanvasBox.tsx";
+
+/** Shows two runs side by side, with a few large metrics in a presentation and the full table otherwise. */
+export function SideBySide({
+  compared,
+  comparisonRun,
+}: {
+  readonly compared: Compared;
+  readonly comparisonRun: ComparisonRun;
+}) {
+  const presenter = usePage((page) => page.presenter);
+  // A recording has its own legend, and its metrics differ from those of its simulated counterpart.
+  const recording = useRecording();
+  const left = useRun((run) => run);
+  const right = useStore(comparisonRun.shown);
+  return (
+    <>
+      <div className={styles.beside}>
+        <section aria-label={compared.left} className={styles.side}>
+          <h2>{compared.left}</h2>
+          <CanvasBox legend={recording !== undefined} />
+          {presenter && !recording && <KeyMetrics run={left} />}
+        </section>
+        <section aria-label={compared.right} className={styles.side}>
+          <h2>{compared.right}</h2>
+          <div className={styles.canvasBox}>
+            {!presenter && <MetricList metricValues={right.metricValues} />}
+            <ComparisonCanvas comparisonRun={comparisonRun} />
+            {recording && <LegendList legend={comparisonRun.manifest?.legend ?? []} />}
+          </div>
+          {presenter && !recording && <KeyMetrics run={right} />}
+        </section>
+      </div>
+      {!presenter && !recording && <Legend />}
+      {!presenter && !recording && (
+        <CompareTable compared={compared} comparisonRun={comparisonRun} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import { emptyRun, type Run } from "../store/run.ts";
+import { Rows } from "../store/rows.ts";
+import type { TraceRow } from "../../worker/messages/frame.ts";
+import { droppedSince } from "./dropped-messages.ts";
+
+function row(id: number, more: Partial<TraceRow>): TraceRow {
+  return {
+    ...{ id, time: 100 * id, type: "drop", node: "a", peer: "b", message: id, cause: 0 },
+    ...{ label: "ask lost", eli5: "", expert: "", weight: "detail" },
+    ...{ glyph: "circle", tone: "plain", at: 0.5 },
+    ...more,
+  };
+}
+
+function runOf(rows: readonly TraceRow[], event = rows.length): Run {
+  const kept = new Rows();
+  kept.replace(1, rows);
+  return { ...emptyRun(), rows: kept, revision: kept.revision, event };
+}
+
+const messages = (run: Run, since: number) =>
+  droppedSince(run, since).map(({ packet, at }) => [packet.id, at]);
+
+test("returns only the messages dropped between the start of the beat and the playhead", () => {
+  const rows = [row(1, {}), row(2, { at: 0.3 }), row(3, { type: "deliver" }), row(4, {})];
+  expect(messages(runOf(rows, 3), 100)).toEqual([[2, 0.3]]);
+  expect(messages(runOf(rows), 100)).toEqual([
+    [2, 0.3],
+    [4, 0.5],
+  ]);
+});
+
+test("omits messages that reached a crashed node, and shows none if there are too many", () => {
+  expect(messages(runOf([row(1, { at: 1 }), row(2, {})]), 0)).toEqual([[2, 0.5]]);
+  const many = Array.from({ length: 7 }, (_, i) => row(i + 1, {}));
+  expect(messages(runOf(many), 0)).toEqual([]);
+});

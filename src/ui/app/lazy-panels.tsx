@@ -1,0 +1,112 @@
+import { lazy } from "react";
+import { usePage } from "../components/lab-context.ts";
+import type { DrawerTab, Panel } from "../store/slices/panels.ts";
+import { lazyAhead } from "../components/lazy-ahead.tsx";
+import { LazyBoundary } from "../components/LazyBoundary.tsx";
+import styles from "./App.module.css";
+import { StageMenu } from "./LazyCanvasMenu.tsx";
+
+/** Prefetches the context menu and the most used panels, so that they open without a delay. */
+export const prefetchPanels = async (): Promise<void> => {
+  await Promise.allSettled([StageMenu, ToolColumn, Faults, Inspect].map((part) => part.fetch()));
+};
+
+export const ToolColumn = lazyAhead(async () => (await import("./ToolColumn.tsx")).ToolColumn);
+const Faults = lazyAhead(
+  async () => (await import("../features/controls/FaultsPanel.tsx")).FaultsPanel,
+);
+const Settings = lazyAhead(
+  async () => (await import("../features/controls/SettingsPanel.tsx")).SettingsPanel,
+);
+const Inspect = lazyAhead(async () => (await import("../features/inspect/Inspect.tsx")).Inspect);
+const Verdicts = lazyAhead(
+  async () => (await import("../features/verdicts/Verdicts.tsx")).Verdicts,
+);
+
+const FindBadRun = lazy(() =>
+  import("../features/search/CounterexampleSearchPanel.tsx").then((file) => ({
+    default: file.CounterexampleSearchPanel,
+  })),
+);
+
+const Challenges = lazy(() =>
+  import("../features/challenges/Challenges.tsx").then((file) => ({ default: file.Challenges })),
+);
+const AttemptCard = lazy(() =>
+  import("../features/challenges/AttemptCard.tsx").then((file) => ({ default: file.AttemptCard })),
+);
+const EventLog = lazy(() =>
+  import("../features/events/EventLog.tsx").then((file) => ({ default: file.EventLog })),
+);
+const Statechart = lazy(() =>
+  import("../features/statechart/Statechart.tsx").then((file) => ({ default: file.Statechart })),
+);
+const Spacetime = lazy(() =>
+  import("./SpacetimeView.tsx").then((file) => ({ default: file.SpacetimeView })),
+);
+const StateTables = lazy(() =>
+  import("../features/state/StateTables.tsx").then((file) => ({ default: file.StateTables })),
+);
+const Sequence = lazy(() =>
+  import("../features/sequence/Sequence.tsx").then((file) => ({ default: file.Sequence })),
+);
+
+const HistoryView = lazy(() =>
+  import("../features/checker/HistoryView.tsx").then((file) => ({ default: file.HistoryView })),
+);
+
+const Plots = lazy(() =>
+  import("../features/plots/Plots.tsx").then((file) => ({ default: file.Plots })),
+);
+
+const Dashboard = lazy(() =>
+  import("../features/plots/Dashboard.tsx").then((file) => ({ default: file.Dashboard })),
+);
+
+/** The contents of a panel, which load when it's first opened. */
+export function PanelContent({ panel }: { readonly panel: Panel }) {
+  return (
+    <LazyBoundary key={panel}>
+      {panel === "faults" && <Faults />}
+      {panel === "settings" && <Settings />}
+      {panel === "inspect" && <Inspect />}
+      {panel === "verdicts" && <Verdicts />}
+      {panel === "challenges" && <Challenges />}
+      {panel === "search" && <FindBadRun />}
+    </LazyBoundary>
+  );
+}
+
+/** The card of a challenge while one is under way. */
+export function ChallengeDock() {
+  const attempts = usePage((page) => page.attempt !== null);
+  return (
+    attempts && (
+      <LazyBoundary>
+        <AttemptCard />
+      </LazyBoundary>
+    )
+  );
+}
+
+/** What a tab of the drawer shows; the diagrams come when they are first opened. */
+export function DrawerContent({ tab }: { readonly tab: DrawerTab }) {
+  if (tab === "events") {
+    return (
+      <LazyBoundary>
+        <EventLog />
+      </LazyBoundary>
+    );
+  }
+  return (
+    <LazyBoundary key={tab} fallback={<p className={styles.wait}>Loading…</p>}>
+      {tab === "spacetime" && <Spacetime />}
+      {tab === "history" && <HistoryView />}
+      {tab === "dashboard" && <Dashboard />}
+      {tab === "plots" && <Plots />}
+      {tab === "state" && <StateTables />}
+      {tab === "chart" && <Statechart />}
+      {tab === "sequence" && <Sequence />}
+    </LazyBoundary>
+  );
+}

@@ -1,0 +1,159 @@
+import type { StoreApi } from "zustand/vanilla";
+import { highlightedNodes } from "../features/overlays/highlighted.ts";
+import { mountCanvas } from "../canvas/mount.ts";
+import type { Highlight } from "../canvas/highlight.ts";
+import type { Insets, Scene, CanvasView, CanvasHandlers } from "../canvas/scene.ts";
+import { toCanvasTarget } from "../store/linked-selection.ts";
+import type { Lab } from "../store/lab.ts";
+import type { SceneView } from "../store/slices/scene.ts";
+import type { Run } from "../store/run.ts";
+import type { Manifest } from "../../worker/messages/manifest.ts";
+import { droppedSince } from "./dropped-messages.ts";
+import { SceneFilter } from "./scene-filter.ts";
+
+/** The run that a canvas shows. */
+export interface CanvasSource {
+  readonly live: StoreApi<Run>;
+  manifest(): Manifest | null;
+  /** Returns the margins to keep free of nodes, to leave room for overlays. */
+  insets?(): Insets | undefined;
+}
+
+/** The parts of the page's state that the canvas shows. */
+const SHOWN = [
+  "manifest",
+  "selected",
+  "pointed",
+  "tool",
+  "divide",
+  "overTcp",
+  "speed",
+  "dark",
+  "reducedMotion",
+  "presenter",
+  "staged",
+] as const;
+
+/**
+ * Mounts a canvas that follows a run frame by frame, bypassing React. Returns the canvas with functions to redraw and
+ * unmount it.
+ */
+export function showCanvas(
+  element: HTMLElement,
+  lab: Lab,
+  shown: CanvasSource,
+  handlers: CanvasHandlers,
+): { readonly stage: CanvasView; readonly redraw: () => void; readonly unmount: () => void } {
+  const { taps } = lab;
+  const canvas = mountCanvas(element, handlers, taps);
+  const sceneFilter = new SceneFilter();
+  let mounted = true;
+  const update = (): void => {
+    const scene = mounted && sceneOf(lab, shown, sceneFilter);
+    if (scene) canvas.update(scene);
+  };
+  const draw = (): void => taps.after(update);
+  draw();
+  const subscriptions = [
+    shown.live.subscribe(draw),
+    lab.page.subscribe((page, before) => {
+      if (page.route !== before.route || SHOWN.some((key) => page[key] !== before[key])) draw();
+    }),
+  ];
+  const playing = lab.playback.store.subscribe(draw);
+  return {
+    stage: canvas,
+    redraw: draw,
+    unmount() {
+      mounted = false;
+      for (const unsubscribe of subscriptions) unsubscribe();
+      playing();
+      canvas.destroy();
+    },
+  };
+}
+
+function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene | null {
+  const page = lab.page.getState();
+  const run = shown.live.getState();
+  const manifest = shown.manifest();
+  if (!manifest || run.number === 0) return null;
+  const inLesson = page.route.type === "scenes";
+  // The scene's run is still loading.
+  if (inLesson && page.staged === null) return null;
+  const staged = inLesson ? page.staged : null;
+  const since = staged?.since ?? null;
+  // An event that is selected in another view is highlighted here too, but it doesn't become the target of actions.
+  const highlighted = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
+  const insets = shown.insets?.();
+  const actsDirectly = !inLesson && shown.live === lab.live && !manifest.recording;
+  return {
+    manifest,
+    nodes: run.nodes,
+    network: run.network,
+    ...(staged ? sceneFilter.of(staged, manifest, run) : {}),
+    highlight: toHighlight(staged?.light ?? null),
+    rings: staged?.rings ?? "all",
+    ...canvasFigures(run, staged),
+    time: run.time,
+    packets: run.packets,
+    dropped:
+      since === null || lab.playbackControls.playing ? run.dropped : droppedSince(run, since),
+    caption: run.caption,
+    selected: page.selected,
+    pointed: shown.live === lab.live ? toCanvasTarget(run, highlighted) : highlighted,
+    highlighted: staged ? NONE : highlightedNodes(run),
+    tool: page.tool === "point" && actsDirectly ? "direct" : page.tool,
+    embedded: page.embed !== null,
+    divide: page.divide,
+    overTcp: page.overTcp,
+    speed: page.speed,
+    playing: lab.playbackControls.playing,
+    dark: page.dark,
+    reducedMotion: page.reducedMotion,
+    presenter: page.presenter || staged !== null,
+    projected: page.presenter,
+    ...(insets && { insets }),
+    ...(staged ? { insets: page.presenter ? PROJECTED_INSETS : SCENE_INSETS, exact: true } : {}),
+  };
+}
+
+/** Outlines and their labels need room above the topmost node. */
+const SCENE_INSETS = { top: 44, bottom: 0 };
+const PROJECTED_INSETS = { top: 16, bottom: 0 };
+
+const NONE: readonly never[] = [];
+/** The parts of a scene's figures that are drawn on the canvas itself. */
+type CanvasFigures = Pick<Scene, "outlines" | "arrows">;
+
+const NOTHING: CanvasFigures = { outlines: NONE, arrows: NONE };
+/** Caches the shapes while the run's figures are unchanged, to avoid redrawing. */
+const drawn = new WeakMap<Run["figures"], Map<readonly string[], CanvasFigures>>();
+
+function canvasFigures({ figures }: Run, staged: SceneView | null): CanvasFigures {
+  if (!staged) return NOTHING;
+  const known = drawn.get(figures) ?? new Map<readonly string[], CanvasFigures>();
+  drawn.set(figures, known);
+  const named = staged.figures.map((name) => figures[name]);
+  const made = known.get(staged.figures) ?? {
+    outlines: named.flatMap((figure) => (figure?.type === "outlines" ? figure.outlines : [])),
+    arrows: named.flatMap((figure) => (figure?.type === "arrows" ? figure.arrows : [])),
+  };
+  known.set(staged.figures, made);
+  return made;
+}
+
+const highlightCache = new WeakMap<object, Highlight>();
+
+function toHighlight(light: SceneView["light"]): Highlight | null {
+  if (light === null) return null;
+  const known = highlightCache.get(light);
+  if (known) return known;
+  const made: Highlight = {
+    nodes: new Set(light.nodes),
+    ways: new Set(light.ways),
+    only: light.only,
+  };
+  highlightCache.set(light, made);
+  return made;
+}

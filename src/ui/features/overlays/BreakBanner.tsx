@@ -1,0 +1,70 @@
+import { OctagonAlert, TriangleAlert } from "lucide-react";
+import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { highlightedNodes, violatedInvariant } from "./highlighted.ts";
+import styles from "./Overlays.module.css";
+
+/**
+ * Explains why the run stopped (a violated invariant or an error in a node), and offers to explain, rewind, or
+ * continue.
+ */
+export function BreakBanner() {
+  const lab = useLab();
+  const breakReason = useRun((run) => run.breakReason);
+  const run = usePage((page) => page.shown);
+  const wording = useWording();
+  const invariants = usePage((page) => page.manifest?.invariants) ?? [];
+  const isEmbedded = usePage((page) => page.embed !== null);
+  if (!breakReason) return null;
+  const violated = violatedInvariant(run);
+  const title = invariants.find((invariant) => invariant.id === violated?.id)?.title;
+  const involved = highlightedNodes(run);
+  const violation = breakReason.type === "violation";
+  const Icon = violation ? OctagonAlert : TriangleAlert;
+  const head = violation
+    ? title === undefined
+      ? "Guarantee violated."
+      : `Guarantee violated: ${title}.`
+    : "A node’s program threw an error.";
+  // The log text starts by naming the invariant. Strip that prefix, because the heading already shows it.
+  const message = breakReason[wording].startsWith(`${head} `)
+    ? breakReason[wording].slice(head.length + 1)
+    : breakReason[wording];
+  return (
+    <section role="alert" aria-label="The run has stopped" className={styles.banner}>
+      <Icon aria-hidden="true" />
+      <p>
+        <strong>{head}</strong> {message}{" "}
+        {involved.length > 0 && (
+          <span className={styles.involved}>{`See ${involved.join(", ")}.`}</span>
+        )}
+      </p>
+      <div className={styles.buttons}>
+        {!isEmbedded && (
+          <Button
+            variant="act"
+            small
+            onClick={() =>
+              violated
+                ? lab.explanations.explainInvariant(violated.id)
+                : lab.explanations.showCauses(breakReason.event)
+            }
+          >
+            Why?
+          </Button>
+        )}
+        {!isEmbedded && violated?.id === "linearizable" && (
+          <Button small onClick={() => lab.explanations.showProof("linearizable")}>
+            Show evidence
+          </Button>
+        )}
+        <Button small onClick={() => void lab.playbackControls.step(-1)}>
+          Rewind
+        </Button>
+        <Button small onClick={() => lab.playbackControls.play()}>
+          Continue
+        </Button>
+      </div>
+    </section>
+  );
+}

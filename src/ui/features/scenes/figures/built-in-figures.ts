@@ -1,0 +1,139 @@
+/** The built-in figures. They are derived from data that every run has, so they need no support from the protocol. */
+import type { SceneView } from "../../../store/slices/scene.ts";
+import type { Run } from "../../../store/run.ts";
+import type { Figure, Table, Timelines } from "../../../../worker/messages/frame.ts";
+import type { Manifest } from "../../../../worker/messages/manifest.ts";
+import type { TraceRow } from "../../../../worker/messages/frame.ts";
+import { sceneNodes, rowsSoFar } from "./selectors.ts";
+import { clocks, events, spacetime } from "./spacetime.ts";
+
+type FigureBuilder = (run: Run, manifest: Manifest, staged: SceneView) => Figure;
+
+/** The built-in figures, keyed by the names that scenes use for them. */
+const BUILDERS: Readonly<Record<string, FigureBuilder>> = {
+  contents,
+  roles,
+  operations,
+  spacetime,
+  events,
+  clocks,
+};
+
+/**
+ * Returns the named figure for the run's current state. Returns null if there is nothing to draw yet, and undefined
+ * if the name refers to a plot.
+ */
+export function getFigure(
+  name: string,
+  run: Run,
+  manifest: Manifest,
+  staged: SceneView,
+): Figure | null | undefined {
+  const make = Object.hasOwn(BUILDERS, name) ? BUILDERS[name] : undefined;
+  return make ? make(run, manifest, staged) : run.figures[name];
+}
+
+/** Builds a table of each node's data, with logs aligned by index and stores by key. */
+function contents(run: Run, manifest: Manifest, staged: SceneView): Table {
+  const members = sceneNodes(manifest, staged).flatMap(({ id, kind }) => {
+    const node = run.nodes.get(id);
+    return node ? [{ ...node, kind }] : [];
+  });
+  const holds = ({ view }: (typeof members)[number]): boolean =>
+    view.cells.some(({ column }) => column !== undefined);
+  // Include an empty node if others of its kind have data, because its emptiness is what the figure should show.
+  const kinds = new Set(members.filter(holds).map(({ kind }) => kind));
+  const holding = members.filter(({ kind }) => kinds.has(kind));
+  const found = new Set(
+    holding.flatMap(({ view }) => view.cells.flatMap(({ column }) => column ?? [])),
+  );
+  const columns = [...found].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  return {
+    type: "table",
+    title: "Node state",
+    columns,
+    rows: holding.map(({ id, status, view }) => ({
+      label: id,
+      cells: columns.map((column) => {
+        const cell = view.cells.find((candidate) => candidate.column === column);
+        return cell
+          ? {
+              text:
+                cell.value === undefined
+                  ? cell.text.replace(/^\S+[= ](?=\S)/, "")
+                  : `${cell.text} ${cell.value}`,
+              ...(cell.epoch === undefined ? {} : { epoch: cell.epoch }),
+              ...(cell.settled ? {} : { state: "open" as const }),
+            }
+          : null;
+      }),
+      ...(status === "crashed" ? { note: "down" } : {}),
+    })),
+  };
+}
+
+/** Builds a timeline of each node's roles. */
+function roles(run: Run, manifest: Manifest, staged: SceneView): Timelines {
+  const nodes = sceneNodes(manifest, staged).filter(({ kind }) => kind !== "client");
+  const { from, to } = staged.span;
+  return {
+    type: "times",
+    title: "Roles over time",
+    from,
+    to,
+    lines: nodes.map(({ id, kind }) => {
+      const states = manifest.charts[kind]?.states ?? [];
+      const transitions = rowsSoFar(run).filter(
+        (row) => row.node === id && (row.type === "stateName" || row.type === "crash"),
+      );
+      return {
+        label: id,
+        spans: transitions.flatMap((row, i) => {
+          const end = transitions[i + 1]?.time ?? null;
+          if (row.type === "crash" || (end ?? run.time) <= from || row.time >= to) return [];
+          const tone = states.find((state) => state.id === row.stateName!.to)?.tone ?? "plain";
+          const text = row.stateName!.to.split(".").at(-1)!;
+          return [{ from: row.time, to: end, tone, text }];
+        }),
+      };
+    }),
+  };
+}
+
+/** Builds a timeline of each client's operations, from request to response. */
+function operations(run: Run, manifest: Manifest, staged: SceneView): Timelines {
+  const clients = sceneNodes(manifest, staged).filter(({ kind }) => kind === "client");
+  const { from, to } = staged.span;
+  const rows = rowsSoFar(run);
+  return {
+    type: "times",
+    title: "Request timeline",
+    from,
+    to,
+    lines: clients.map(({ id }) => {
+      const own = rows.filter(
+        (row) => row.node === id && (row.type === "call" || row.type === "return"),
+      );
+      return {
+        label: id,
+        spans: own.flatMap((call, i) => {
+          if (call.type !== "call") return [];
+          const end = own.slice(i + 1).find(({ type }) => type === "return");
+          if ((end?.time ?? run.time) <= from || call.time >= to) return [];
+          return [spanOf(call, end)];
+        }),
+      };
+    }),
+  };
+}
+
+function spanOf(call: TraceRow, end: TraceRow | undefined): Timelines["lines"][number]["spans"][0] {
+  const failed = end !== undefined && end.outcome !== "ok";
+  return {
+    from: call.time,
+    to: end?.time ?? null,
+    text: (end ?? call).label.replace(/^requests /, ""),
+    tone: failed ? "traitor" : "client",
+    ...(end ? {} : { state: "open" as const }),
+  };
+}
