@@ -9,7 +9,7 @@
  *     ### c2 asks n3, the only replica that still has Rome.
  *     `to c2>n3 arrives` `light c2 n3`
  *
- * An error fails the build and reports its line number. CONTRIBUTING.md describes the full notation.
+ * An error fails the build and reports its line number. docs/writing-lessons.md describes the full notation.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
