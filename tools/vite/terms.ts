@@ -1,5 +1,5 @@
 /**
- * Importing `./expert.mdx?terms` yields the glossary terms that the file links to, without its text. This lets the page
+ * Importing `./reference.mdx?terms` yields the glossary terms that the file links to, without its text. This lets the page
  * show which lessons use a term without downloading every lesson.
  */
 import { readFileSync } from "node:fs";

@@ -57,7 +57,7 @@ const lesson: SceneLesson = {
 };
 
 vi.mock("../../lessons/catalog/lesson-scenes.ts", () => ({
-  scenesOf: (id: string) => (id === "split-brain" ? () => Promise.resolve(lesson) : null),
+  scenesLoader: (id: string) => (id === "split-brain" ? () => Promise.resolve(lesson) : null),
 }));
 
 /** A fake worker that tracks only the open script and the playhead. */
