@@ -108,7 +108,8 @@ describe("an invariant with an assumption", () => {
     expect(resultAt(6, [...briefly, "at 5s crash n1"], timersFire(2 * SECOND)).verdict).toBe(
       "violated",
     );
-    // A violation that began while the invariant wasn't guaranteed doesn't count against the system later.
+    // If a violation begins while an assumption is broken, it isn't blamed on the protocol after the assumption holds
+    // again.
     const long = [...held, "at 2s release timers"];
     expect(resultAt(6, long, timersFire(2 * SECOND)).verdict).toBe("unknown");
   });

@@ -16,14 +16,15 @@ import { SECOND, formatSeconds, type Micros } from "./time.ts";
 import type { TraceEvent } from "./trace.ts";
 import type { World } from "./world.ts";
 
-/** A record of an assumption that no longer holds. */
+/** Describes an event that broke one of a protocol's assumptions, such as a disk being wiped. */
 export interface AssumptionViolation {
   /** What happened, as a clause in the past tense: `n2’s disk was wiped at 1.20 s`. */
   readonly what: string;
   /** What the invariant assumes, as a clause: `this holds only while disks survive`. */
   readonly needs: string;
   /**
-   * The last time at which this can explain a violated invariant, in simulated µs. Infinity means the rest of the run.
+   * The last time at which a violated invariant can be blamed on this broken assumption, in simulated µs. Infinity
+   * means the rest of the run.
    */
   readonly until: Micros;
   /** Rewrites an intervention so that it respects the assumption. Returns null to remove the intervention. */
@@ -82,7 +83,10 @@ export const clocksAgree: Assumption = (violations, event) => {
   ];
 };
 
-/** Assumes that no clock drifts more than a lease allows for. `bound` is a fraction of the true rate. */
+/**
+ * Assumes that no clock drifts more than a lease allows for. For example, a `bound` of 0.1 lets a clock run up to 10%
+ * fast or slow.
+ */
 export function driftWithin(bound: number): Assumption {
   return (violations, event) => {
     if (event.type !== "intervention" || event.data.what.type !== "drift") return violations;
@@ -132,25 +136,37 @@ export function timersFire(settles: Micros): Assumption {
   };
 }
 
-/** The state of an invariant that is violated only because an assumption was violated. */
+/**
+ * What is tracked while an invariant is violated only because an assumption was broken. Such a violation is “out of
+ * model.”
+ */
 interface OutOfModel<M> {
   readonly result: CheckResult;
-  /** The state of a second copy of the monitor, started at the out-of-model violation to detect later, unrelated ones. */
+  /**
+   * The state of a second copy of the monitor, which starts fresh after the excused violation so that it can detect
+   * later, unrelated violations.
+   */
   readonly restarted: M;
-  /** The earliest time of the next recheck, and the current backoff interval. Each recheck replays the whole run. */
+  /**
+   * The earliest time at which `recheck` can replay the run again. Replays are expensive, so the interval between them
+   * (`wait`) doubles each time.
+   */
   readonly next: Micros;
   readonly wait: Micros;
 }
 
 interface Assumed<M> {
   readonly inner: M;
-  /** One list per assumption. */
+  /** The recorded violations of the assumptions, with one list per assumption. */
   readonly violations: readonly (readonly AssumptionViolation[])[];
   readonly result: CheckResult;
   readonly outOfModel: OutOfModel<M> | null;
 }
 
-/** How much longer a replay waits for the invariant to be violated, because amending a run shifts its timing a little. */
+/**
+ * How far past the current time a replay keeps looking for the invariant violation. Changing a run's interventions
+ * shifts its timing a little, so the violation can come later.
+ */
 const REPLAY_MARGIN = SECOND;
 
 /**
@@ -190,7 +206,7 @@ export function assuming<M>(
       const result = monitor.check(inner, world);
       const next = { inner, violations, result, outOfModel: null };
       const began = result.verdict === "violated" && state.result.verdict !== "violated";
-      // An invariant that these settings don't guarantee needs no explanation.
+      // If the current settings don't guarantee the invariant anyway, there's no need to look for a broken assumption.
       if (!began || !isGuaranteed(monitor, result, world.settings)) return next;
       const active = violations.flat().filter(({ until }) => world.time <= until);
       const blamed = active.length === 0 ? [] : blamedFor(monitor.id, active, step.replay);
@@ -208,7 +224,10 @@ export function assuming<M>(
   };
 }
 
-/** After an out-of-model violation, checks whether the invariant is also violated in a run where all assumptions hold. */
+/**
+ * Called after an invariant violation was blamed on a broken assumption. If the invariant is violated again, replays
+ * the run with all assumptions intact to see whether the protocol itself is at fault.
+ */
 function recheck<M>(
   monitor: Monitor<M>,
   outOfModel: OutOfModel<M>,
@@ -250,8 +269,8 @@ function amendedBy(violations: readonly AssumptionViolation[]) {
 }
 
 /**
- * Returns a minimal set of assumption violations that explains why the invariant was violated. The result is empty if
- * the invariant is also violated in a replay without them.
+ * Returns a minimal set of broken assumptions that explains why the invariant was violated. Returns an empty list if
+ * the invariant is still violated in a replay that breaks none of them.
  */
 function blamedFor(
   monitor: string,

@@ -7,8 +7,8 @@ import type { Chart } from "./chart.ts";
 export type NodeId = string;
 
 /**
- * A message between nodes: plain, immutable data. `type` is the name that the protocol's paper uses. The other fields
- * are reserved, because the simulator adds them on delivery.
+ * A message between nodes, as plain, immutable data. `type` is the message's name in the protocol's paper. A message
+ * can't use the other field names listed here, because the simulator adds those fields on delivery.
  */
 export interface Message {
   readonly type: string;
@@ -19,8 +19,8 @@ export interface Message {
 }
 
 /**
- * An input to a node, as a flat object that a state machine can use as its event. It is a message's fields plus `from`,
- * a timer's event, a client command (`type: "command"`), or a settings change (`type: "settings"`).
+ * An input to a node, as a flat object that a state machine can use as its event. There are four kinds: a message (with
+ * `from` added), a timer's event, a client command (`type: "command"`), and a settings change (`type: "settings"`).
  */
 export interface NodeEvent {
   readonly type: string;
@@ -88,14 +88,14 @@ export interface EffectParams {
   /** Starts a timer, replacing one with the same id. `delay` is in the node's local µs. */
   setTimer: TimerParams;
   /**
-   * Restarts the running or currently firing timer that has this label, with a new delay. Does nothing if there is
-   * none.
+   * Restarts the timer that has this label with a new delay. Does nothing unless that timer is running or is firing
+   * right now.
    */
   restartTimer: { readonly label: string; readonly delay: Micros };
   cancelTimer: { readonly id: string };
   /** Writes these values to disk, durably, before anything later in the same step happens. */
   persist: Disk;
-  /** Starts a client operation. `op` is unique per client. */
+  /** Starts a client operation. `op` is a number that identifies it among that client's operations. */
   call: { readonly op: number; readonly operation: Operation };
   /** Completes a client operation. `value` is its result. Details such as `stale` and `reason` go in `data`. */
   return: ReturnParams;
@@ -105,7 +105,7 @@ export interface EffectParams {
 
 export interface TimerParams {
   readonly id: string;
-  /** The delay's name, as shown in the inspector and used by `fire`. */
+  /** The timer's name, such as `electionTimeout`. The inspector shows it, and the `fire` command refers to it. */
   readonly label: string;
   readonly delay: Micros;
   readonly event: { readonly type: string };
@@ -136,13 +136,15 @@ export interface Step<S> {
 export interface Behavior<S = unknown> {
   boot(input: Boot): Step<S>;
   react(state: S, event: NodeEvent): Step<S>;
-  /** Returns the name of the current state, such as `follower`. Every change of name becomes a trace event. */
+  /**
+   * Returns the name of the current state, such as `follower`. The trace records an event whenever this name changes.
+   */
   stateName(state: S): string;
   /** Returns the state as plain data, for hashing and inspection. */
   data(state: S): unknown;
   /**
-   * Returns the servers that `via` can name for operation `f`, as in `client c1 read x via n2`. If omitted, the client
-   * always chooses.
+   * Returns the servers that the user can tell this client to contact for operation `f`, such as n2 in `client c1 read
+   * x via n2`. If this method is omitted, the client always chooses the server.
    */
   servers?(f: string, node: Pick<Boot, "config" | "members">): readonly NodeId[];
   /** Returns the statechart, if the behavior is defined by one. */

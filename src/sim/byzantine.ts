@@ -1,30 +1,33 @@
 /**
- * Lies that the user scripts for a Byzantine node: `lie g0>g1 order retreat`. Each lesson lists the topics and the
- * possible false claims, so a node can forge only what the fault model allows. A lie stays in effect until it is
- * withdrawn. The sender's identity can't be forged.
+ * Lets the user choose the lies that a Byzantine node tells. For example, `lie g0>g1 order retreat` makes g0 tell g1
+ * that its order is “retreat.” Each lesson lists the topics and the possible false claims, so a node can forge only
+ * what the fault model allows. A lie stays in effect until it is withdrawn. The sender's identity can't be forged.
  */
 import type { Message, NodeId } from "./behavior.ts";
 import type { Scenario, ByzantineBehavior } from "./scenario.ts";
 import { unknownWord } from "./suggest.ts";
 
-/** The ID of the Byzantine behavior of a node whose lies the user has scripted. */
+/** The Byzantine behavior ID that a node has when the user chooses its lies with `lie` commands. */
 export const MANUAL = "by-hand";
-/** The claim that withdraws a lie. */
+/** The special claim in a `lie` command that makes the node tell the truth again. */
 export const TRUTH = "truth";
-/** The claim that suppresses the message. It is available for every topic. */
+/** The special claim in a `lie` command that makes the node send no message at all. It is available for every topic. */
 export const NOTHING = "nothing";
 
 /** Something that a Byzantine node can lie about. */
 export interface Topic {
-  /** The ID used in scripts: `order`. */
+  /** The topic's ID in scripts, such as `order`. */
   readonly id: string;
-  /** A phrase that can follow the word “about”: `its order`. */
+  /** The topic's name in the UI, worded to follow “about,” such as `its order`. */
   readonly label: string;
   /** The kinds of node that send and receive messages on this topic. */
   readonly from: string;
   readonly to: string;
   covers(message: Message): boolean;
-  /** The possible false claims. Each label is a phrase that can follow “tells g1”: `“retreat”`. */
+  /**
+   * The false claims that a node can make about this topic. Each claim's label, such as `“retreat”`, completes a
+   * sentence like “g0 tells g1 …”.
+   */
   readonly claims: readonly Pick<ByzantineBehavior, "id" | "label" | "says">[];
 }
 
@@ -74,7 +77,10 @@ export function validateLie(infos: readonly TopicInfo[], from: NodeId, lie: Lie)
     : unknownWord(`lie about “${lie.topic}” called`, lie.claim, claims);
 }
 
-/** Returns the ID of the claim that `to` receives about a topic, which is {@link TRUTH} if there is no lie. */
+/**
+ * Returns the ID of the claim that a Byzantine node makes to node `to` about a topic, or {@link TRUTH} if it isn't
+ * lying.
+ */
 export function claimOf(lies: readonly Lie[], to: NodeId, topic: string): string {
   return lies.find((lie) => lie.to === to && lie.topic === topic)?.claim ?? TRUTH;
 }

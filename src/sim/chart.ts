@@ -14,9 +14,9 @@ export interface ChartState {
 
 export interface ChartTransition {
   readonly from: string;
-  /** Equals `from` if the transition stays in the same state. */
+  /** The ID of the target state. It equals `from` if the transition stays in the same state. */
   readonly to: string;
-  /** A message's name, or `after electionTimeout`. */
+  /** What triggers the transition: a message's name, or a timer, written like `after electionTimeout`. */
   readonly event: string;
   readonly guard: string | null;
   /** True if the transition neither exits nor enters a state. */

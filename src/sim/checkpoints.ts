@@ -5,16 +5,16 @@ import type { World } from "./world.ts";
 export interface Checkpoint {
   readonly step: number;
   readonly time: Micros;
-  /** Copy this world before you advance it. */
+  /** The saved simulation state. Copy it before advancing it, so that the checkpoint stays unchanged. */
   readonly world: World;
-  /** How many of the branch's interventions had been applied. */
+  /** How many of the branch's interventions had been applied when the checkpoint was taken. */
   readonly applied: number;
 }
 
 /**
- * Saved worlds to replay from when the playhead jumps. A checkpoint is taken every `spacing` steps. When there are too
- * many, every other one is discarded and the spacing doubles. This bounds memory and keeps every step within `spacing`
- * steps of a checkpoint.
+ * Snapshots of the simulation state, so that a jump in time can replay from a nearby snapshot instead of from the
+ * start. A checkpoint is taken every `spacing` steps. When there are too many, every other one is discarded and the
+ * spacing doubles. This bounds memory and keeps every step within `spacing` steps of a checkpoint.
  */
 export class Checkpoints {
   private constructor(
@@ -23,7 +23,10 @@ export class Checkpoints {
     private readonly maxCount: number,
   ) {}
 
-  /** Creates a list with one checkpoint. Copying a world takes time per node, so large clusters get a wider spacing. */
+  /**
+   * Creates a list with one checkpoint. A checkpoint copies every node, so large clusters take checkpoints less often
+   * by default.
+   */
   static starting(
     first: Checkpoint,
     spacing = Math.max(256, 4 * first.world.nodes.length),

@@ -4,15 +4,15 @@ import type { Micros } from "./time.ts";
 export const TRUE_RATE = 1_000_000;
 
 /**
- * A node's local clock. It showed `local` at simulated time `since` and has run at `rate` (parts per million of true
- * time) since then. Setting the clock changes only the wall time. Timers and the monotonic clock depend only on the
- * rate.
+ * A node's local clock. At simulated time `since`, it showed the time `local`. It has run at `rate` ever since, where
+ * 1,000,000 is the true rate. Setting the clock changes only the wall time. Timers and the monotonic clock depend only
+ * on the rate.
  */
 export interface Clock {
   readonly local: Micros;
   readonly since: Micros;
   readonly rate: number;
-  /** The sum of all adjustments so far. Positive means that the clock was set forward. */
+  /** The total amount by which the clock has been set forward (positive) or back (negative). */
   readonly set: Micros;
 }
 

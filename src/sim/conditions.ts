@@ -5,7 +5,9 @@ import { parseDuration, formatDuration, type Micros } from "./time.ts";
 export type Latency =
   | { readonly type: "fixed"; readonly value: Micros }
   | { readonly type: "uniform"; readonly low: Micros; readonly high: Micros }
-  /** A floor, plus an exponential tail with the given mean: the shape of a busy network. */
+  /**
+   * A minimum delay (`floor`) plus an exponentially distributed extra delay with the given mean. Models a busy network.
+   */
   | { readonly type: "exponential"; readonly floor: Micros; readonly mean: Micros };
 
 /** The delay, loss, duplication, and ordering of one direction of a link. The defaults are {@link NEUTRAL}. */
@@ -50,7 +52,10 @@ export function maxLatency(latency: Latency): Micros {
   }
 }
 
-/** Parses `80ms`, `20ms..40ms`, or `20ms+10ms` (the floor and the mean of the tail). Returns null for anything else. */
+/**
+ * Parses a fixed latency (`80ms`), a range (`20ms..40ms`), or a minimum plus the mean of an exponentially distributed
+ * extra delay (`20ms+10ms`). Returns null for anything else.
+ */
 export function parseLatency(text: string): Latency | null {
   const range = text.split("..");
   if (range.length === 2) {

@@ -34,17 +34,17 @@ export interface Reaction {
 
 /**
  * The discrete-event loop. Each step takes the earliest queue entry (or an intervention), lets the affected node react,
- * and turns its effects into new queue entries and trace events. The engine holds one world; `run.ts` adds history. The
- * same scenario, seed, settings, and interventions always produce the same trace.
+ * and turns its effects into new queue entries and trace events. The engine holds only the current state; `run.ts` adds
+ * rewinding and branching. The same scenario, seed, settings, and interventions always produce the same trace.
  */
 export class Engine {
   world: World;
   /** Set when a step violates an invariant or a node throws. The caller clears it. */
   breakReason: BreakReason | null = null;
 
-  /** Counts the reactions of nodes. */
+  /** How many times any node has booted or handled an event. Each of these counts as one reaction. */
   reaction = 0;
-  /** Called for every reaction, before its effects are performed. */
+  /** Called each time a node handles an event, before the resulting effects are performed. */
   onReaction: ((reaction: Reaction) => void) | null = null;
   /** Writes a trace event. */
   readonly emit: Emit;
@@ -52,9 +52,15 @@ export class Engine {
   private readonly journal: Journal;
   private readonly transport: MessageTransport;
   private readonly members: Readonly<Record<string, readonly NodeId[]>>;
-  /** Caches the fingerprints of message and timer types, which salt their random draws. */
+  /**
+   * Caches the hash of each message or timer type's name. The hash is used as a salt, so that different types get
+   * different random values.
+   */
   private readonly salts = new Map<string, number>();
-  /** The timer whose event is being handled. It has left the node's list, but `restartTimer` can still restart it. */
+  /**
+   * The timer that is firing right now. It is no longer in the node's `timers` list, but `restartTimer` can still
+   * restart it.
+   */
   private firing: Timer | null = null;
 
   constructor(
@@ -173,7 +179,9 @@ export class Engine {
     } else this.fire(timer, timer.cause);
   }
 
-  /** Reserves a slow node's next processing slot and returns the time at which that slot ends. */
+  /**
+   * Adds one message or timer to a slow node's workload. Returns the time at which the node will finish processing it.
+   */
   reserveSlot(node: NodeState): Micros {
     node.busyUntil = Math.max(this.world.time, node.busyUntil) + node.slow;
     return node.busyUntil;
@@ -419,8 +427,8 @@ export class Engine {
   }
 
   /**
-   * Replays the run in a separate engine with amended interventions, so that a monitor can find the cause of a
-   * violation.
+   * Replays the run in a separate engine with some interventions changed or removed, so that a monitor can find out
+   * which ones caused a violation.
    */
   private readonly replay: Replay = (monitor, amend, spare) => {
     const { time, past } = this.world;
@@ -627,7 +635,10 @@ export class Engine {
     }
   }
 
-  /** Adds the node's clocks and a random value to an event that isn't a message. */
+  /**
+   * Adds the node's clock readings and a random value to a timer, command, or settings event. `deliver` does this for
+   * messages.
+   */
   private event<T extends { type: string }>(node: NodeState, event: T): T & NodeEvent {
     const random = drawAt(node.stream, this.world.time, this.salt(event.type));
     const { now, monotonic } = this.clocks(node);
@@ -641,7 +652,10 @@ export class Engine {
     return { now: readClock(clock, time), monotonic: readMonotonic(clock, time) };
   }
 
-  /** Ends a step: updates the monitors and metrics, then passes the step's events to the trace sink. */
+  /**
+   * Ends a simulation step: updates the monitors and metrics, then passes the step's trace events to the `sink`
+   * callback.
+   */
   conclude(node: NodeState | null, before: unknown): void {
     this.journal.conclude(node, before);
   }
@@ -651,7 +665,9 @@ export class Engine {
     return runHash(this.world);
   }
 
-  /** Returns the salt for the random draws of a message or timer type. */
+  /**
+   * Returns a hash of a message or timer type's name. It salts random draws, so that each type gets different values.
+   */
   salt(type: string): number {
     let salt = this.salts.get(type);
     if (salt === undefined) this.salts.set(type, (salt = fingerprint(type)));

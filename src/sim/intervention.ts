@@ -14,7 +14,7 @@ export interface LinkRef {
 export type MessageId = number;
 
 /**
- * Everything that the user can do to a run. Links, the CLI, lesson scenes, and the UI's buttons all change a run
+ * Everything that the user can do to a run. Shared URLs, the CLI, lesson scenes, and the UI's buttons all change a run
  * through this type, and they share one text format (`script.ts`).
  */
 export type Intervention =
@@ -37,8 +37,8 @@ export type Intervention =
   /** Blocks messages between groups, replacing any earlier partition. Nodes in no group are unaffected. */
   | { readonly type: "partition"; readonly groups: readonly (readonly NodeId[])[] }
   /**
-   * A held link delivers a message only when the user does so (`deliver`); `null` means every link. Likewise, a held
-   * timer fires only when the user fires it (`fire`).
+   * Puts a link or the timers under manual control (`hold`), or ends that control (`release`). Messages on a held link
+   * wait for the user's `deliver` command, and held timers wait for `fire`. A `link` of `null` means every link.
    */
   | { readonly type: "hold" | "release"; readonly link: LinkRef | "timers" | null }
   /**
@@ -58,15 +58,18 @@ export type Intervention =
   | { readonly type: "order"; readonly link: LinkRef | null; readonly order: "any" | "fifo" }
   | { readonly type: "drop" | "duplicate" | "deliver"; readonly message: MessageId }
   | { readonly type: "delay"; readonly message: MessageId; readonly by: Micros }
-  /** Moves a message to this fraction of its link, from 0 to 1. It continues from there at the same speed. */
+  /**
+   * Moves a message to a position along its link, from 0 (the sender) to 1 (the receiver). It continues from there at
+   * the same speed.
+   */
   | { readonly type: "move"; readonly message: MessageId; readonly to: number }
-  /** Sets the clock's offset against simulated time. */
+  /** Sets the node's wall clock to be `offset` µs ahead of simulated time, or behind it if `offset` is negative. */
   | { readonly type: "clock"; readonly node: NodeId; readonly offset: Micros }
   /** Sets the clock's rate in parts per million of true time. An accurate clock has 1,000,000. */
   | { readonly type: "drift"; readonly node: NodeId; readonly rate: number }
   /**
-   * Fires a running timer now. If `timer` is null, fires the one that is due next. `to` overrides the node's choice of
-   * recipient.
+   * Fires a running timer now. If `timer` is null, fires the one that is due next. If the timer makes the node send a
+   * message, `to` can choose the recipient in place of the node.
    */
   | {
       readonly type: "fire";
@@ -84,8 +87,9 @@ export interface TimedIntervention {
 }
 
 /**
- * A complete description of a run: the scenario, seed, initial settings, and interventions in time order. A recorded
- * script also has `until`, the time that it was played to, and `hash`, the run hash at that time.
+ * A complete description of a run: the scenario, seed, initial settings, and interventions in time order. A script
+ * saved from a played run also has `until`, the time at which it stopped, and `hash`, which lets a replay check that it
+ * behaved the same way.
  */
 export interface Script {
   readonly scenario: string;

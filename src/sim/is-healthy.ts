@@ -9,13 +9,13 @@ import type { World } from "./world.ts";
  * Returns a predicate that is true when every node is up, honest, and at full speed, every clock is within 10% of the
  * true rate, no timers are held, and every link delivers its messages in time.
  *
- * @param inTime - Returns whether a link direction with this worst-case delay is fast enough for the protocol's
- * timeouts. It can also check the other conditions, for example if duplicates are harmful.
+ * @param inTime - Given a link's worst-case delay in one direction, returns whether that is fast enough for the
+ * protocol's timeouts. It can also check the link's other conditions, for example to reject duplication.
  */
 export function healthyWhen(
   inTime: (slowest: Micros, world: World, conditions: LinkConditions) => boolean,
 ): (world: World) => boolean {
-  // Cache the result per network, which is immutable and rarely replaced.
+  // Cache the result for each `Network` object, because those are immutable and rarely replaced.
   const cache = new WeakMap<Network, boolean>();
   const isNetworkHealthy = (world: World): boolean => {
     for (const [from, to] of world.network.directions()) {

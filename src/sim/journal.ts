@@ -14,15 +14,22 @@ import type { NodeState, World } from "./world.ts";
 
 const { send: SEND, deliver: DELIVER } = EVENT_TYPE_CODE;
 
-/** Options that turn off work for speed. A run that is displayed or checked uses all of the features. */
+/**
+ * Options for speeding up a run by skipping some of its bookkeeping. A run that is displayed or checked skips nothing.
+ */
 export interface JournalOptions {
   /** Receives every trace event in order. Without a sink, events are allocated only if a monitor or metric needs them. */
   readonly sink?: (event: TraceEvent) => void;
   /** Whether to update monitors and metrics. Defaults to true. */
   readonly monitored?: boolean;
-  /** Whether to update metrics. Without them, there are no annotation events, so event IDs differ. Defaults to true. */
+  /**
+   * Whether to update metrics. Defaults to true. Metrics can add events to the trace, so turning them off changes event
+   * IDs.
+   */
   readonly metered?: boolean;
-  /** Whether a monitor can replay the run with amended interventions. Defaults to true. */
+  /**
+   * Whether a monitor can replay the run with different interventions to find a violation's cause. Defaults to true.
+   */
   readonly replays?: boolean;
 }
 
@@ -106,13 +113,16 @@ export class Journal {
     return id;
   };
 
-  /** Ends a step: updates the monitors and metrics, then passes the step's events to the sink. */
+  /**
+   * Ends a simulation step: updates the monitors and metrics, then passes the step's trace events to the `sink`
+   * callback.
+   */
   conclude(node: NodeState | null, before: unknown): void {
     if (!this.observed) return;
     const events = this.events;
     if (this.monitored) this.fold(node, before, events);
     if (this.sink) for (const event of events) this.sink(event);
-    // Setting the length to 0 would call into the V8 runtime and release the array's storage.
+    // Empty the array with `pop`, because `length = 0` would call into the V8 runtime and release the array's storage.
     while (events.length > 0) events.pop();
   }
 
@@ -141,7 +151,8 @@ export class Journal {
       const last = world.results[i]!;
       let result = monitor.check(state, world);
       if (result.verdict === "violated" && result.guaranteed === undefined) {
-        // Whether a violated invariant was guaranteed is fixed when it is detected, even if the settings change later.
+        // Record whether the invariant was guaranteed when the violation began. Later settings changes don't alter
+        // that.
         const known = last.verdict === "violated" ? last : result;
         result = { ...result, guaranteed: isGuaranteed(monitor, known, world.settings) };
       }

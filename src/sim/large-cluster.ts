@@ -1,6 +1,6 @@
 /**
- * The node count above which a scenario is a large cluster. A thousand nodes have a million link directions, too many
- * to list, so a large cluster must be fully connected and its links are looked up one at a time.
+ * A scenario with more nodes than this counts as a large cluster. A thousand nodes have a million one-way links, which
+ * is too many to list. A large cluster must therefore be fully connected, and its links are looked up one at a time.
  */
 export const LARGE_CLUSTER = 150;
 

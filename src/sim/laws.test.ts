@@ -1,4 +1,7 @@
-/** Property tests of the simulator's protocol-independent guarantees, using random scripts of the chatter scenario. */
+/**
+ * Property tests of the guarantees that the simulator gives for every protocol. They run random scripts on `chatter`, a
+ * test scenario whose nodes send messages at random.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { propertyRuns } from "../../tools/vite/test-tiers.ts";
@@ -201,7 +204,8 @@ describe("history", () => {
         const again = new Run(scenario, recording);
         again.seek(recording.until!);
         expect(again.hash()).toBe(recording.hash);
-        // Finishing the instant gives the same state too, unless it applies an action that the recording doesn't have.
+        // Process the remaining events at the current time. The state must then match the replay's, unless this applied
+        // an intervention that isn't in the recording.
         run.seek(run.time);
         if (run.record().steps.length === recording.steps.length)
           expect(stateHash(again.world)).toBe(stateHash(run.world));
@@ -479,8 +483,8 @@ function cutDirections(world: World): Set<string> {
 }
 
 /**
- * Returns whether a delivery coincides with its node resuming. A paused node's backlog is delivered even over a cut
- * link.
+ * Returns whether a message was delivered at the moment its receiver resumed. Messages that arrived during a pause are
+ * delivered then, even if the link has since been cut.
  */
 function resumed(run: Run, event: TraceEvent): boolean {
   return run
@@ -490,7 +494,10 @@ function resumed(run: Run, event: TraceEvent): boolean {
     );
 }
 
-/** Returns whether the script slows this node. Its queue can hold messages that arrived before the cut. */
+/**
+ * Returns whether the script slows this node down. A slow node can still process messages after their link is cut,
+ * because they were already in its queue.
+ */
 function slowed(script: Script, node: string | null): boolean {
   return [...(script.initially ?? []), ...script.steps.map(({ what }) => what)].some(
     (what) => what.type === "slow" && what.node === node,

@@ -14,10 +14,13 @@ import type { Scenario } from "./scenario.ts";
 import { MILLISECOND, type Micros } from "./time.ts";
 import type { World } from "./world.ts";
 
-/** The chaos level: 1 is low, 2 is medium, and 3 is high. */
+/** How often chaos mode injects random faults: 1 is low, 2 is medium, and 3 is high. */
 export type Rate = 1 | 2 | 3;
 
-/** The length of the intervals at each chaos level. One fault occurs at a random time in each interval. */
+/**
+ * For each chaos level, the length of the intervals that time is divided into. One fault occurs at a random time in
+ * each interval.
+ */
 const INTERVAL: Readonly<Record<Rate, Micros>> = {
   1: 5_000 * MILLISECOND,
   2: 2_000 * MILLISECOND,
@@ -29,14 +32,18 @@ const REPAIR_PROBABILITY: Readonly<Record<Rate, number>> = { 1: 0.6, 2: 0.5, 3: 
 /** An upcoming random fault or repair. */
 export interface UpcomingFault {
   readonly at: Micros;
-  /** Chooses the interventions for the world at time `at`. Returns none if nothing is possible. */
+  /**
+   * Chooses the interventions to apply, given the simulation state at time `at`. Returns an empty list if no fault or
+   * repair is possible.
+   */
   what(world: World): readonly Intervention[];
 }
 
 /**
- * Returns the next chaos mode fault after the time `after` (simulated µs), within the scenario's fault model. Unlike
- * `randomFaults`, which plans a whole run in advance, it inspects the current world, because the user can intervene
- * too. All draws depend only on the seed, so the same run at the same chaos level gets the same faults.
+ * Returns the next fault that chaos mode injects after the time `after` (simulated µs). The fault stays within the
+ * scenario's fault model. Unlike `randomFaults`, which plans a whole run in advance, this chooses each fault from the
+ * current state, because the user can intervene too. The random choices depend only on the seed, so the same run at the
+ * same chaos level gets the same faults.
  */
 export function nextFault(
   scenario: Scenario,
@@ -58,7 +65,7 @@ export function nextFault(
   };
 }
 
-/** Chooses one random fault or repair for a given world. */
+/** Chooses one random fault or repair that is possible in the given simulation state. */
 class FaultChooser {
   private draws = 0;
   private readonly servers: readonly NodeId[];
@@ -151,8 +158,8 @@ class FaultChooser {
   }
 
   /**
-   * Lists every pair of an honest node and a Byzantine behavior for its kind. Empty once the fault model's limit is
-   * reached.
+   * Lists the ways to make an honest node Byzantine, as pairs of a node ID and a behavior ID. Returns an empty list if
+   * the fault model allows no more Byzantine nodes.
    */
   private byzantineChoices(): readonly (readonly [NodeId, string])[] {
     const { faults, byzantineBehaviors = [] } = this.scenario;

@@ -2,8 +2,8 @@ import type { Intervention, TimedIntervention } from "./intervention.ts";
 import type { World } from "./world.ts";
 
 /**
- * Identifies a message by sender, receiver, and type. Message IDs are sequential, so they shift when a run is replayed
- * with an intervention removed.
+ * Identifies a message by its sender, receiver, and type. A message ID alone isn't reliable, because IDs are sequential
+ * and shift when a run is replayed with an intervention removed.
  */
 export interface MessageRef {
   readonly from: number;
@@ -24,8 +24,8 @@ export function withMessageRef(world: World, { at, what }: TimedIntervention): S
 }
 
 /**
- * Returns the step's intervention with its message ID updated for this world, or null if no matching message is in
- * flight.
+ * Finds the message that an intervention targets in a replay, where its ID may be different. Returns the intervention
+ * with the updated ID, or null if no matching message is in flight.
  */
 export function resolveMessageRef(world: World, { what, messageRef }: Step): Intervention | null {
   if (!("message" in what) || !messageRef) return what;

@@ -17,11 +17,16 @@ export interface TransportHost {
   readonly world: World;
   readonly emit: Emit;
   conclude(node: NodeState | null, before: unknown): void;
-  /** Counts node reactions, so that several messages to one receiver in the same reaction get different random values. */
+  /**
+   * A counter that increases each time a node handles an event. The transport uses it to notice several messages sent
+   * to one receiver in the same step, and gives them different random values.
+   */
   readonly reaction: number;
-  /** Returns the salt for the random draws of a message type. */
+  /** Returns a hash of a message type's name. It salts random draws, so that each type gets different values. */
   salt(type: string): number;
-  /** Reserves a slow node's next processing slot and returns the time at which that slot ends. */
+  /**
+   * Adds one message or timer to a slow node's workload. Returns the time at which the node will finish processing it.
+   */
   reserveSlot(node: NodeState): Micros;
   /** Delivers a message to a running node. */
   deliver(node: NodeState, packet: InFlightMessage, from: NodeId, event: EventId): void;
@@ -35,7 +40,7 @@ export interface TransportHost {
 export class MessageTransport {
   readonly stalls: Stalls;
   private readonly index: ReadonlyMap<NodeId, number>;
-  /** How many messages this reaction has sent to each node. */
+  /** For each receiver, how many messages the sending node has sent it while handling the current event. */
   private readonly ordinals: Int32Array;
   private readonly ordinalStep: Float64Array;
   private lastMeasured: Message | null = null;
@@ -51,7 +56,7 @@ export class MessageTransport {
     this.ordinalStep = new Float64Array(scenario.nodes.length);
   }
 
-  /** Sends a message, and immediately draws its delay and whether it will be lost or duplicated. */
+  /** Sends a message. Its random delay, and whether it will be lost or duplicated, are decided right away. */
   send(node: NodeState, to: NodeId, message: Message, cause: EventId): void {
     const world = this.host.world;
     const target = this.index.get(to);
@@ -159,7 +164,10 @@ export class MessageTransport {
     world.queue.push(packet);
   }
 
-  /** Handles a message whose queue entry is due. It is dropped, held, delayed by the scheduler, or received. */
+  /**
+   * Handles a message that has reached its receiver or the point where it gets lost. The message is dropped, held for
+   * the user, delayed by the scenario's scheduler, or received.
+   */
   arrive(packet: InFlightMessage): void {
     if (packet.waits === "turn") {
       this.handOver(packet, packet.cause);
@@ -240,7 +248,7 @@ export class MessageTransport {
     this.host.deliver(node, packet, from, event);
   }
 
-  /** Drops a message at its current position. */
+  /** Drops a message and records in the trace how far along its link it got. */
   drop(packet: InFlightMessage, reason: DropReason, cause: EventId): void {
     const world = this.host.world;
     world.packets.delete(packet.id);
@@ -255,7 +263,10 @@ export class MessageTransport {
     });
   }
 
-  /** Switches to a new network. Messages on newly cut links are dropped, and messages on released links continue. */
+  /**
+   * Applies a change to the network. Messages on newly cut links are dropped, and messages on links that are no longer
+   * held continue to their receivers.
+   */
   rewire(network: Network, event: EventId): void {
     const world = this.host.world;
     const old = world.network;
@@ -293,7 +304,10 @@ export class MessageTransport {
     world.tails.set(direction, Math.max(tail, world.tails.get(direction) ?? 0));
   }
 
-  /** Moves a message to the fraction `to` of its link. It continues from there at the same speed. */
+  /**
+   * Moves a message to position `to` along its link, from 0 (the sender) to 1 (the receiver). It continues from there
+   * at the same speed.
+   */
   move(packet: InFlightMessage, to: number): void {
     const { time } = this.host.world;
     const left = packet.progress < 1 ? 1 - packet.progress : 0;
@@ -311,7 +325,10 @@ export class MessageTransport {
     });
   }
 
-  /** Requeues a message for its new arrival time. It continues from the position `from`, or else from where it is now. */
+  /**
+   * Requeues a message for its new arrival time. `from` is the position along the link (0 to 1) that it continues from,
+   * and defaults to its current position.
+   */
   private reschedule(packet: InFlightMessage, from?: number): void {
     const world = this.host.world;
     const progress = from ?? progressAt(world.packets.get(packet.id) ?? packet, world.time);
@@ -383,9 +400,9 @@ function isLost({ conditions: { loss } }: Link, random: RandomValue): boolean {
 }
 
 /**
- * Returns a function that predicts whether a link will lose a message of this type sent at `time` (simulated µs).
- * Random draws are stateless, so no run is needed. The prediction applies only to the first message that a reaction
- * sends on the link.
+ * Returns a function that predicts whether a link will lose a message of this type sent at `time` (simulated µs). It
+ * doesn't need to run the simulation, because random draws are stateless. If a node sends several messages on the link
+ * in one step, the prediction applies only to the first.
  */
 export function willLose(type: string): (link: Link, time: Micros) => boolean {
   const salt = fingerprint(type);

@@ -8,10 +8,13 @@ import type { NodeState, World } from "./world.ts";
 /** A monitor's verdict on the run so far, with its evidence. */
 export interface CheckResult {
   readonly verdict: "holds" | "violated" | "unknown";
-  /** An optional one-sentence explanation for each reading level. */
+  /** An optional one-sentence explanation of the verdict, written for a child (`eli5`) and for an expert (`expert`). */
   readonly eli5?: string;
   readonly expert?: string;
-  /** For a violation, whether the invariant was guaranteed. If omitted, the settings at the time of detection decide. */
+  /**
+   * For a violation, whether the protocol was supposed to guarantee the invariant. If omitted, this is determined from
+   * the settings at the time the violation is detected.
+   */
   readonly guaranteed?: boolean;
   /** The nodes and trace events that serve as evidence. */
   readonly nodes?: readonly NodeId[];
@@ -20,21 +23,23 @@ export interface CheckResult {
 
 export const HOLDS: CheckResult = { verdict: "holds" };
 
-/** What one step of the simulation did. Valid only during the call. */
+/**
+ * Describes one simulation step to a monitor or metric. It is valid only during the `observe` call that receives it.
+ */
 export interface StepView {
-  /** The node that reacted, after its step; null when only the network changed. */
+  /** The node that handled an event in this step, as it is afterward. Null if only the network changed. */
   readonly node: NodeState | null;
-  /** Its state before the step; undefined when it had none (boot). */
+  /** The node's state before the step, or undefined if the node just booted. */
   readonly before: unknown;
   /** The trace events of this step, in order. */
   readonly events: readonly TraceEvent[];
-  /** Null if this run is itself a replay. */
+  /** Replays the run with different interventions. Null if this run is itself a replay. */
   readonly replay: Replay | null;
 }
 
 /**
- * Replays the run with amended interventions and returns one monitor's result. Interventions scheduled after the
- * current time are ignored. This costs a whole run, so call it rarely.
+ * Replays the run with some interventions changed or removed, and returns one monitor's result. Interventions scheduled
+ * after the current time are ignored. This simulates the whole run again, so call it rarely.
  *
  * @param monitor - The monitor's ID.
  * @param amend - Returns the replacement for an intervention, or null to remove it.
@@ -69,8 +74,8 @@ export interface Monitor<M = unknown> {
 }
 
 /**
- * Returns whether an invariant is guaranteed. A violation keeps the answer from when it was detected; otherwise, the
- * current settings decide.
+ * Returns whether the protocol is supposed to guarantee an invariant. If the invariant is already violated, this uses
+ * the settings from when the violation was detected. Otherwise, it uses the current settings.
  */
 export function isGuaranteed(
   monitor: Pick<Monitor, "guaranteed">,

@@ -14,14 +14,14 @@ const LINUX_TIMEOUT: Micros = 924_600 * MILLISECOND;
 /** The current state of one direction of a link. */
 export interface Link {
   readonly conditions: LinkConditions;
-  /** The conditions at the start of the run. */
+  /** The link's conditions (latency, loss, and so on) at the start of the run. */
   readonly usual: LinkConditions;
   /** True if the direction is cut or stalled. */
   readonly cut: boolean;
-  /** The retransmission timeout in simulated µs if the direction is stalled, otherwise null. */
+  /** If this direction is stalled, how long a sender retransmits before giving up, in simulated µs. Otherwise null. */
   readonly stall: Micros | null;
   readonly held: boolean;
-  /** The random stream for this direction's delays and losses. */
+  /** The key of the random number stream that determines this direction's delays and losses. */
   readonly stream: number;
 }
 
@@ -34,13 +34,17 @@ const NONE: Overrides = { all: {}, links: new Map() };
 
 /**
  * The connectivity and conditions of all links. A network is immutable: interventions create new ones, and checkpoints
- * share them. Nodes are indexed in the scenario's order, and a direction's key is `from * size + to`.
+ * share them. Nodes are numbered in the scenario's order, and the link direction from node `from` to node `to` is
+ * stored under the key `from * size + to`.
  */
 export class Network {
   readonly size: number;
-  /** Whether any direction is stalled. */
+  /** Whether any link is stalled, which means that it is cut but its messages wait for TCP retransmission. */
   readonly stalls: boolean;
-  /** Filled on demand: a network of a thousand nodes uses few of its million directions. */
+  /**
+   * The link directions looked up so far. They are computed on demand, because a thousand nodes use few of their
+   * million directions.
+   */
   private readonly cache = new Map<number, Link | null>();
 
   private constructor(
@@ -50,13 +54,16 @@ export class Network {
     private readonly overrides: Overrides,
     /** The overrides that were in effect at the start of the run. */
     private readonly usual: Overrides,
-    /** The cut directions. The value is the timeout for a stall, or null for a plain cut. */
+    /**
+     * The link directions that are cut. The value is the connection's timeout if messages wait for retransmission (a
+     * stall), or null if they are simply dropped.
+     */
     private readonly cuts: ReadonlyMap<number, Micros | null>,
     private readonly holds: ReadonlySet<number>,
     readonly holdAll: boolean,
     /** The groups of the current partition, or null if there is none. */
     readonly partition: readonly (readonly NodeId[])[] | null,
-    /** The partition's timeout if it is a stall, otherwise null. */
+    /** The connection timeout if messages across the partition wait for retransmission (a stall), otherwise null. */
     readonly partitionStall: Micros | null,
     private readonly bridges: ReadonlySet<number>,
   ) {
@@ -81,12 +88,12 @@ export class Network {
     );
   }
 
-  /** Returns this network with its current conditions recorded as the run's baseline. */
+  /** Returns this network with its current link conditions saved as the starting conditions (`Link.usual`). */
   asBaseline(): Network {
     return this.overrides === this.usual ? this : this.with({ usual: this.overrides });
   }
 
-  /** Returns the direction between two node indexes, or null if the scenario has no such link. */
+  /** Returns the one-way link from node index `from` to node index `to`, or null if the scenario has no such link. */
   link(from: number, to: number): Link | null {
     const direction = from * this.size + to;
     const known = this.cache.get(direction);
@@ -125,14 +132,17 @@ export class Network {
     return groupOfA >= 0 && groupOfB >= 0 && groupOfA !== groupOfB;
   }
 
-  /** Yields every direction that exists, as a pair of node indexes. */
+  /** Yields the sender and receiver indexes of every one-way link in the network. */
   *directions(): Generator<readonly [number, number]> {
     for (let from = 0; from < this.size; from++) {
       for (let to = 0; to < this.size; to++) if (this.link(from, to)) yield [from, to];
     }
   }
 
-  /** Yields the directions that were individually cut, held, or changed, as pairs of node indexes. */
+  /**
+   * Yields the sender and receiver indexes of every one-way link that was individually cut, held, or given new
+   * conditions.
+   */
   *touched(): Generator<readonly [number, number]> {
     const numbers = new Set([...this.cuts.keys(), ...this.holds, ...this.overrides.links.keys()]);
     for (const direction of numbers)

@@ -59,7 +59,10 @@ class FaultInjector {
   private readonly down = new Set<NodeId>();
   private readonly paused = new Set<NodeId>();
   private readonly byzantine = new Set<NodeId>();
-  /** Empty in a large cluster, which is fully connected. */
+  /**
+   * The pairs of linked nodes. Left empty for a large cluster, where every pair is linked and there are too many to
+   * list.
+   */
   private readonly links: readonly (readonly [NodeId, NodeId])[];
 
   constructor(
@@ -110,7 +113,10 @@ class FaultInjector {
     return this.steps;
   }
 
-  /** Returns the fault types for this seed, each repeated according to its weight. */
+  /**
+   * Returns the list that this seed's fault types are picked from. Each type gets a random weight and appears that many
+   * times.
+   */
   private swarm(): Kind[] {
     const { faults } = this.scenario;
     const possible: Kind[][] = [

@@ -25,7 +25,7 @@ test("a draw depends only on the seed, stream, time, and salt", () => {
 test("draws are uniform across ten buckets", () => {
   const counts = Array.from({ length: 10 }, () => 0);
   for (const draw of draws("n1>n2", 100_000)) counts[Math.floor(fraction(draw) * 10)]!++;
-  // Six standard deviations of a binomial with p = 1/10.
+  // Each count is binomial with p = 1/10, so allow it to be six standard deviations from the mean.
   for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(6 * Math.sqrt(9_000));
 });
 

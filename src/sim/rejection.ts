@@ -6,7 +6,9 @@ import { applySetting } from "./settings.ts";
 import { formatDuration } from "./time.ts";
 import type { NodeState, World } from "./world.ts";
 
-/** Returns a one-sentence reason if the intervention would have no effect on this world, otherwise null. */
+/**
+ * Returns a sentence that explains why the intervention would have no effect right now, or null if it would have one.
+ */
 export function rejectionReason(
   world: World,
   what: Intervention,

@@ -10,10 +10,13 @@ import type { Operation, Outcome } from "./behavior.ts";
 import { fingerprint, mix } from "./random.ts";
 import type { World } from "./world.ts";
 
-/** Marks the hash format. Hashes without this prefix come from an earlier format that also covered node memory. */
+/**
+ * The prefix that identifies the current hash format. Hashes without it use an earlier format that also covered node
+ * memory.
+ */
 export const RUN_HASH_PREFIX = "v2-";
 
-/** Fixed codes, so that the hash doesn't depend on how an outcome is spelled. */
+/** The number that is hashed for each operation outcome, so that renaming an outcome doesn't change the hash. */
 const OUTCOME_CODE: Readonly<Record<Outcome, number>> = { ok: 1, fail: 2, unknown: 3 };
 
 /** Returns the hash of the run so far: {@link RUN_HASH_PREFIX} and 16 hexadecimal digits. Takes constant time. */
@@ -43,7 +46,10 @@ function add(world: World, a: number, b: number): void {
   world.hashB = Math.imul(world.hashB ^ b, 0x85ebca6b);
 }
 
-/** Hashes plain data to 32 bits. An object counts as the list of its defined values in order, without their keys. */
+/**
+ * Hashes plain data to 32 bits. For an object, it hashes the values in order and ignores the keys and any undefined
+ * values.
+ */
 function hashValue(value: unknown): number {
   switch (typeof value) {
     case "string":

@@ -17,12 +17,14 @@ import type { World } from "./world.ts";
 export interface Branch {
   readonly id: number;
   readonly parent: number | null;
-  /** The time at which it forked from its parent, and the last trace event that they share. */
+  /** The time at which this branch forked from its parent. `fromEvent` is the last trace event that the two share. */
   readonly from: Micros;
   readonly fromEvent: EventId;
   /** The user action that created the branch (`crash n1`, `undo crash n1`). Null for the first branch. */
   readonly startedBy: string | null;
-  /** The user action that last forked another branch from this one, or null. */
+  /**
+   * The most recent user action that forked a new branch off this one, such as `crash n1`, or null if there was none.
+   */
   leftFor: string | null;
   /** The name that the user gave the branch, or null. */
   name: string | null;
@@ -32,7 +34,7 @@ export interface Branch {
   steps: readonly TimedIntervention[];
   readonly checkpoints: Checkpoints;
   readonly trace: TraceLog;
-  /** How far it has been played. */
+  /** The latest simulated time that this branch has been played to. */
   end: Micros;
   endStep: number;
 }
@@ -66,8 +68,8 @@ const TRACE_BUDGET = 400_000;
 const MAX_BRANCHES = 40;
 
 /**
- * Takes one step if one is due at or before `limit`. Queue entries run before interventions with the same time. Returns
- * the new count of applied interventions, or null if no step was due.
+ * Runs the next simulation step if it is due at or before `limit`. At equal times, messages and timers go before
+ * interventions. Returns how many interventions have now been applied, or null if no step was due.
  */
 function stepOnce(
   engine: Driver,
@@ -84,19 +86,24 @@ function stepOnce(
 
 /**
  * A simulation with history. It can play forward, seek to any time, fork when the user intervenes in the past, and
- * switch between branches. Its state depends only on the script and the playhead.
+ * switch between branches. Its state depends only on the script and the current position in time (the playhead).
  */
 export class Run<S extends Scenario = Scenario> {
-  /** The scenario's variant for the script's initial settings and seed. */
+  /**
+   * The scenario as configured by the script's initial settings and seed, which can change its nodes (see
+   * `variant.ts`).
+   */
   readonly scenario: S;
   readonly branches: Branch[];
   branch: Branch;
   private readonly engine: Driver;
   private readonly initial: Settings;
-  /** How many of the branch's interventions have been applied at the playhead. */
+  /** How many of the current branch's interventions have been applied up to the playhead. */
   private applied = 0;
   private branchCount = 1;
-  /** Suppresses trace events while `record` plays ahead to compute the hash. */
+  /**
+   * While true, trace events are discarded. `record` sets it when it runs a copy of the simulation to compute the hash.
+   */
   private muted = false;
 
   /** @param script - A script that has already been validated against the scenario's schema. */
@@ -147,7 +154,7 @@ export class Run<S extends Scenario = Scenario> {
   /** Directs new trace events to a branch's log. */
   private readonly follow: (branch: Branch) => void;
 
-  /** The world at the playhead. Read only. */
+  /** The simulation state at the playhead. Don't modify it. */
   get world(): World {
     return this.engine.world;
   }
@@ -168,8 +175,8 @@ export class Run<S extends Scenario = Scenario> {
   // ── Moving ──────────────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * Plays forward to `to` (simulated µs). Stops early and returns the reason after a step that violates an invariant or
-   * throws. Also stops if `enough`, which is called every 64 steps, returns true.
+   * Plays forward to the time `to` (simulated µs). If a step violates an invariant or throws, stops there and returns
+   * the reason. The `enough` callback is called every 64 steps and can return true to stop early.
    */
   advance(to: Micros, enough?: () => boolean): BreakReason | null {
     this.engine.breakReason = null;
@@ -183,8 +190,9 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   /**
-   * Moves the playhead to any time, including all events due at that time, without stopping for violations. Returns
-   * false if `enough`, which is called every 64 steps, interrupted it. Call it again to continue.
+   * Moves the playhead to any time, including all events due at that time, without stopping for violations. The
+   * `enough` callback is called every 64 steps and can return true to stop early. In that case, `seek` returns false,
+   * and you can call it again to continue.
    */
   seek(to: Micros, enough?: () => boolean): boolean {
     const checkpoint = this.branch.checkpoints.beforeTime(to);
@@ -196,8 +204,8 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   /**
-   * Processes one queue entry or intervention. Returns its break reason or null, or false if nothing is left to
-   * process.
+   * Runs one simulation step. Returns the reason to pause if the step violated an invariant or threw, null after a
+   * normal step, or false if there was no step left to run.
    */
   stepForward(): BreakReason | null | false {
     this.engine.breakReason = null;
@@ -300,8 +308,8 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   /**
-   * Processes one step that is due at the current time, since those come before a new intervention. Returns false if
-   * there is none.
+   * Runs one pending step that is due at the current time, or returns false if there is none. All such steps must run
+   * before a new intervention is applied.
    */
   private settleInstant(): boolean {
     const next = this.branch.steps[this.applied];
@@ -362,8 +370,8 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   /**
-   * Switches to another branch, at the current time or at its end if that is earlier.
-   * @throws ActionError if it doesn't exist.
+   * Switches to another branch and keeps the current time. If that branch hasn't been played that far, goes to its end.
+   * @throws ActionError if the branch doesn't exist.
    */
   switchBranch(id: number): void {
     const branch = this.getBranch(id);
@@ -386,8 +394,9 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   /**
-   * Switches to the branch with exactly these interventions. If there is none, forks the current branch at the first
-   * difference. A branch created this way is discarded when `adopt` leaves it, unless the user intervened in it.
+   * Switches to the branch that has exactly these interventions, for undo and redo. If there is none, creates one by
+   * forking the current branch where the interventions first differ. That new branch is temporary: unless the user
+   * intervenes in it, it is discarded when a later `adopt` call switches away from it.
    *
    * @param steps - The interventions, in time order.
    * @param because - The user's action, for the branch labels.
@@ -464,7 +473,10 @@ export class Run<S extends Scenario = Scenario> {
     return found;
   }
 
-  /** Returns the world one step before the playhead without moving it, or null at the start. Don't modify the result. */
+  /**
+   * Returns the simulation state as it was one step ago, or null at the start of the run. Doesn't move the playhead.
+   * Don't modify the result.
+   */
   before(): World | null {
     const target = this.world.steps - 1;
     if (target < 0) return null;
@@ -506,7 +518,10 @@ export class Run<S extends Scenario = Scenario> {
     };
   }
 
-  /** Returns the branch's name, or else a label based on the action that forked from it or created it. */
+  /**
+   * Returns the name that the user gave the branch, or else a generated label such as `before you crash n1` or `after
+   * you crash n1`.
+   */
   labelOf(branch: Branch): string {
     if (branch.name !== null) return branch.name;
     if (branch !== this.branch && branch.leftFor !== null) return `before you ${branch.leftFor}`;

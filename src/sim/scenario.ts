@@ -29,13 +29,19 @@ export function membersOf(nodes: readonly NodeSpec[]): Readonly<Record<string, r
   return members;
 }
 
-/** The faults that can be injected at random. A fault outside this model doesn't count against the protocol. */
+/**
+ * The faults that the protocol is expected to tolerate. Random faults stay within these limits, and a fault beyond them
+ * doesn't count against the protocol.
+ */
 export interface FaultModel {
   readonly crash: boolean;
   /** Whether links can be cut, in one or both directions. */
   readonly cut: boolean;
   readonly partition: boolean;
-  /** Whether cuts and partitions can also be stalls (`stall.ts`). Set it if real implementations use TCP. */
+  /**
+   * Whether cuts and partitions can also be stalls, in which messages wait for retransmission instead of being lost
+   * (`stall.ts`). Set it if real implementations use TCP.
+   */
   readonly stall?: boolean;
   readonly pause: boolean;
   /** The maximum loss rate, from 0 to 1. */
@@ -51,7 +57,7 @@ export interface FaultModel {
 
 /** A predefined way for a Byzantine node to alter its outgoing messages. */
 export interface ByzantineBehavior {
-  /** The ID used in scripts: `lies`. */
+  /** The behavior's ID in scripts, such as `lies`. */
   readonly id: string;
   readonly label: string;
   readonly help: string;
@@ -79,7 +85,10 @@ export interface SharedObject {
   asModeled?(this: void, operation: Operation, client: NodeId): Operation;
 }
 
-/** The parts of a scenario that its initial settings can override. The ID, parameters, and rules are fixed. */
+/**
+ * The parts of a scenario that can differ depending on its initial settings. The ID, parameters, and rules never
+ * differ.
+ */
 export type Variant<S extends Scenario = Scenario> = Partial<
   Omit<
     S,
@@ -94,8 +103,8 @@ export interface Scenario {
   readonly version: number;
   readonly nodes: readonly NodeSpec[];
   /**
-   * Returns the conditions of a link direction that differ from the defaults, or null if there is no link. It must
-   * never return null in a large cluster (`large-cluster.ts`).
+   * Returns the non-default conditions (latency, loss, and so on) of the link from one node to another, or null if they
+   * aren't linked. It must never return null in a large cluster (`large-cluster.ts`).
    */
   links(from: NodeSpec, to: NodeSpec): Partial<LinkConditions> | null;
   /**
@@ -105,9 +114,9 @@ export interface Scenario {
   scheduler?(packet: InFlightMessage, world: World): Micros;
   readonly parameters: readonly Parameter[];
   /**
-   * Returns the overrides for these values of the `atStart` parameters. `choices` has a value for each of them. With
-   * the default values, the result must match the base scenario. `seed` is the run's seed if `variantUsesSeed` is set,
-   * and 1 otherwise. It must be pure.
+   * Returns the parts of the scenario, such as its nodes, that depend on the parameters chosen before the run starts
+   * (those marked `atStart`). `choices` has a value for each such parameter. With the default values, the result must
+   * match the base scenario. `seed` is the run's seed if `variantUsesSeed` is set, and 1 otherwise. It must be pure.
    */
   variant?(choices: Choices, seed: number): Variant;
   /** Set this if `variant` depends on the seed, for example to choose a hidden fault. Variants are then cached per seed. */
@@ -126,19 +135,26 @@ export interface Scenario {
   /** The topics that the user can make a Byzantine node lie about. None by default. */
   readonly topics?: readonly Topic[];
   readonly operations: readonly OperationSpec[];
-  /** If omitted, the object starts empty and client operations already match the checker's models. */
+  /**
+   * Describes the object that clients operate on, for the history checkers. If omitted, the object starts empty and
+   * client operations are checked without translation.
+   */
   readonly object?: SharedObject;
   /** The keys that the user and the workload operate on. */
   readonly keys: readonly string[];
-  /** The labels of timers that `fire` may name. */
+  /** The labels of the timers that the user can trigger with the `fire` command. */
   readonly timers: readonly string[];
   /**
-   * The timers that accept a recipient, and the valid recipients of each: `fire p nextLetter to q`. The timer's event
-   * then has a `to` field. A node can't be its own recipient.
+   * Lists the timers for which the user can choose a message's recipient, as in `fire p nextLetter to q`. Maps each
+   * timer's label to its valid recipients. The node receives the choice in the `to` field of the timer's event. A node
+   * can't be its own recipient.
    */
   readonly receivers?: Readonly<Record<string, readonly string[]>>;
   /** How long the system has to recover after the last fault, in simulated µs. */
   readonly recovery: Micros;
-  /** Creates a driver that replaces the engine, to play back a fixed run. Such a run rejects interventions. */
+  /**
+   * Creates a replacement for the simulation engine that plays back a recording. The user can't intervene in such a
+   * run.
+   */
   player?(options: JournalOptions): Driver;
 }

@@ -13,28 +13,37 @@ export interface ScriptSchema {
   readonly atStart: readonly string[];
   readonly rules: readonly string[];
   readonly timers: readonly string[];
-  /** The valid recipients after `to`, by timer. */
+  /** Maps a timer's label to the recipients that are valid in `fire <node> <timer> to <recipient>`. */
   readonly receivers: ReadonlyMap<string, readonly string[]>;
   /** The arguments of each client operation. */
   readonly operations: Readonly<Record<string, readonly ("key" | "value")[]>>;
   readonly keys: readonly string[];
-  /** Returns the servers that `via` can name for an operation. Empty if the client always chooses its own. */
+  /**
+   * Returns the servers that are valid in `client … via <server>` for operation `f`. Empty if the client always chooses
+   * the server itself.
+   */
   servers(client: NodeId, f: string): readonly NodeId[];
   /** The nodes that can have each Byzantine behavior, by behavior ID. */
   readonly byzantineBehaviors: Readonly<Record<string, readonly NodeId[]>>;
   /** The topics that a Byzantine node can lie about. */
   readonly topics: readonly TopicInfo[];
-  /** Whether a direction exists. */
+  /** Returns whether there is a link from node `from` to node `to`. */
   linked(from: NodeId, to: NodeId): boolean;
   /** Returns the initial settings: the given ones, plus defaults for the rest. */
   start(given: Partial<Settings>): Settings;
   /** Returns a one-sentence error if the settings are invalid, otherwise null. */
   validateSettings(settings: Settings): string | null;
-  /** Returns the schema of the variant for these choices and this seed. */
+  /**
+   * Returns the schema for a run that starts with these parameter values and this seed, which can change which nodes
+   * exist.
+   */
   under(choices: Choices, seed?: number): ScriptSchema;
 }
 
-/** Builds the script schema of a scenario. Use its `under` method to get the schema of a variant. */
+/**
+ * Builds the script schema of a scenario. Call the result's `under` method to get the schema for particular initial
+ * settings.
+ */
 export function scriptSchemaOf(scenario: Scenario): ScriptSchema {
   const specs = new Map(scenario.nodes.map((node) => [node.id, node]));
   const schema: ScriptSchema = {

@@ -49,7 +49,10 @@ export function parseScript(text: string, schema?: ScriptSchema): Script {
   const initially: Intervention[] = [];
   const steps: TimedIntervention[] = [];
   let chosen: ScriptSchema | undefined;
-  /** The settings after the lines parsed so far, and the last line that changed the initial settings. */
+  /**
+   * The settings after the lines parsed so far. `settled` is the number of the last line that changed the initial
+   * settings.
+   */
   let settings: Settings | undefined;
   let settled = 0;
   /** Initial conditions. They are parsed after the initial settings, which can determine which nodes exist. */
@@ -155,7 +158,7 @@ export const INITIAL: readonly Intervention["type"][] = [
   "crash",
 ];
 
-/** The other keywords that can start a line. */
+/** The keywords that can start a script line, other than the interventions in `INITIAL`. */
 const HEAD = ["scenario", "version", "seed", "set", "rule", "at", "until", "hash"];
 
 function tooLate(verb: string): string {
@@ -229,7 +232,9 @@ function readStep(
   return { at, what: readAction(rest, schema) };
 }
 
-/** Parses an intervention for a run in progress, where `atStart` parameters can no longer be set. */
+/**
+ * Parses an intervention for a run in progress. Rejects changes to parameters that can be set only before a run starts.
+ */
 function readAction(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
   const what = readIntervention(words, schema);
   if (what.type === "set" && schema?.atStart.includes(what.parameter))
@@ -500,8 +505,8 @@ function currentRuleId(id: string, schema: ScriptSchema | undefined): string {
 }
 
 /**
- * Reads the argument of a `hash` line. Returns null for the earlier format, which has no prefix: such a hash can't be compared with
- * a run hash, so the script plays as if it had none.
+ * Reads the argument of a `hash` line. Returns null if the hash is in the old format, which has no prefix. An old hash
+ * can't be compared with a current one, so the script plays as if it had no hash.
  */
 function readHash(words: readonly string[]): string | null {
   const hash = one(words, `hash ${RUN_HASH_PREFIX}0123456789abcdef`);

@@ -17,11 +17,17 @@ export interface Parameter {
   readonly help: string;
   /** The allowed values. The first is the default. */
   readonly values: readonly ParameterValue[];
-  /** The parameter can be set only before a run starts, because the scenario's `variant` depends on it. */
+  /**
+   * If set, the parameter can be changed only before a run starts, because it determines the scenario's structure, such
+   * as the number of nodes (see `variant.ts`).
+   */
   readonly atStart?: true;
-  /** The parameter stores the learner's answer about this run, so a new run resets it. */
+  /**
+   * If set, the parameter holds the learner's answer to a question about the current run, and starting a new run resets
+   * it.
+   */
   readonly answer?: true;
-  /** The search never changes this setting. */
+  /** If set, the automated search for counterexamples never changes this parameter. */
   readonly excludeFromSearch?: true;
 }
 
@@ -30,12 +36,16 @@ export interface ParameterValue {
   readonly label: string;
   readonly help?: string;
   /**
-   * Runs with this value take seconds, as with a large cluster. The search never picks it, and tests use shorter runs.
+   * Marks a value that makes runs take seconds to simulate, such as a large cluster size. The automated search for
+   * counterexamples never picks it, and tests use shorter runs for it.
    */
   readonly costly?: true;
 }
 
-/** A part of the protocol that the user can turn off. Guards check whether it is on. */
+/**
+ * A part of the protocol that the user can turn off to see what breaks. The protocol's statechart guards check whether
+ * it is on.
+ */
 export interface Rule {
   readonly id: string;
   readonly label: string;
@@ -44,7 +54,7 @@ export interface Rule {
   readonly expert: string;
   /** The citation for the rule. */
   readonly source: string;
-  /** Real systems that follow the rule or lacked it, and the consequences, with sources. */
+  /** Text about real systems that follow this rule or that lacked it, including the consequences and sources. */
   readonly realWorld?: string;
 }
 

@@ -21,7 +21,7 @@ function played(lines: string, until: Micros, seed = 1): Run {
   return run;
 }
 
-/** Returns the events of one type for the messages that `sender` sends. */
+/** Returns the trace events of one type, such as `drop`, that concern messages sent by `sender`. */
 function of<K extends TraceEventType>(run: Run, kind: K, sender = "n1"): TraceEventOf<K>[] {
   return run
     .events(1, run.trace.last)

@@ -1,14 +1,15 @@
 /**
- * Models a cut link under TCP. A message sent over a stalled link isn't lost. It waits at the sender, which retransmits
- * with exponential backoff (RFC 6298, §5.5). After the link heals, the next retransmission delivers all waiting
- * messages in order, and new messages queue behind them. They are dropped only if the connection times out or either
- * end crashes.
+ * Models a stall, which is what a cut link looks like under TCP. A message sent over a stalled link isn't lost. It
+ * waits at the sender, which retransmits with exponential backoff (RFC 6298, §5.5). After the link heals, the next
+ * retransmission delivers all waiting messages in order, and new messages queue behind them. Messages are dropped only
+ * if the connection times out or either end crashes.
  *
  * Stalling one direction also blocks the reverse direction, whose acknowledgments can't get through. The reverse
  * direction keeps delivering only until its first retransmission is due.
  *
- * The model omits the round-trip time in the first interval, buffer and window limits, and notifying a node that its
- * connection closed. Each direction is a separate connection, and the next message opens a new one.
+ * The model is simplified. The first retransmission interval ignores the round-trip time, buffers and windows are
+ * unlimited, and a node isn't notified when its connection closes. Each direction is a separate connection. After a
+ * connection closes, the next message opens a new one.
  */
 import { drawAt } from "./random.ts";
 import { sampleLatency } from "./conditions.ts";
@@ -33,11 +34,14 @@ export class Stalls {
     private readonly drop: (packet: InFlightMessage, reason: DropReason, cause: EventId) => void,
   ) {}
 
-  /** Takes over a message if a stall blocks or delays it. Returns false if the message should travel normally. */
+  /**
+   * If a stall blocks or delays this message, holds it at the sender or reschedules it, and returns true. Returns false
+   * if the message should travel normally.
+   */
   intercept(packet: InFlightMessage): boolean {
     const { world } = this.host;
     const link = world.network.link(packet.from, packet.to)!;
-    // A crashed node doesn't retransmit, and there are no retransmissions over a plain cut.
+    // The message doesn't wait for retransmission if its sender has crashed or if the link is cut rather than stalled.
     if (world.nodes[packet.from]!.status === "crashed" || (link.cut && link.stall === null))
       return false;
     const known = world.connections.get(this.direction(packet));
@@ -54,8 +58,8 @@ export class Stalls {
   }
 
   /**
-   * Handles a network change. Messages on a stalled direction return to their sender, and a plain cut closes the
-   * connection.
+   * Handles a change to the network. Messages in flight on a stalled link go back to waiting at their sender. If a link
+   * is now cut rather than stalled, its connection closes.
    */
   rewire(event: EventId): void {
     const { world } = this.host;
@@ -76,7 +80,10 @@ export class Stalls {
         this.close(connection, "reset", event);
   }
 
-  /** Handles a connection's timer. The connection retransmits, times out, or finishes draining. */
+  /**
+   * Handles a stalled connection's timer. The connection retransmits or times out. If all of its resent messages have
+   * arrived, it is no longer tracked.
+   */
   handleTimer(connection: Connection): void {
     const { world, emit } = this.host;
     const { from, to, state, givesUp, cause } = connection;
@@ -177,13 +184,13 @@ export class Stalls {
       this.drop(packet, reason, reason === "timeout" ? packet.cause : cause);
   }
 
-  /** Returns the timeout of the stall on this direction or its reverse, or null if neither is stalled. */
+  /** Returns the connection timeout if the link between two nodes is stalled in either direction, otherwise null. */
   private timeoutOf({ from, to }: Ends): Micros | null {
     const { network } = this.host.world;
     return network.link(from, to)!.stall ?? network.link(to, from)?.stall ?? null;
   }
 
-  /** Returns the messages that are waiting for retransmission on a direction, in the order sent. */
+  /** Returns the messages from one node to another that are waiting for retransmission, in the order sent. */
   private waiting({ from, to }: Ends): InFlightMessage[] {
     return [...this.host.world.packets.values()].filter(
       (packet) => packet.waits === "retransmission" && packet.from === from && packet.to === to,

@@ -37,13 +37,19 @@ export function formatDuration(time: Micros): string {
   return `${time}us`;
 }
 
-/** Returns the time `seconds` after `time` in script syntax, rounded up to a half second. */
+/**
+ * Adds `seconds` to `time`, rounds up to a multiple of half a second, and formats the result for a script, such as
+ * `2.5s`.
+ */
 export function later({ time }: { readonly time: Micros }, seconds: number): string {
   const half = SECOND / 2;
   return formatDuration(Math.ceil((time + seconds * SECOND) / half) * half);
 }
 
-/** Returns a script line that is scheduled `wait` ms after `time`, rounded up to a multiple of 50 ms. */
+/**
+ * Prefixes a script line with a time, as in `at 1.25s crash n1`. The time is `wait` ms after `time`, rounded up to a
+ * multiple of 50 ms.
+ */
 export function soon({ time }: { readonly time: Micros }, wait: number, line: string): string {
   const grid = 50 * MILLISECOND;
   return `at ${formatDuration(Math.ceil((time + wait * MILLISECOND) / grid) * grid)} ${line}`;
@@ -61,7 +67,10 @@ export function formatSpan(span: Micros): string {
     : `${(Math.round(span / 100_000) / 10).toFixed(1)} s`;
 }
 
-/** `value / 10^places` without passing through floating point, trailing zeros dropped. */
+/**
+ * Formats `value / 10^places` as a decimal without trailing zeros. It works on the digits to avoid floating-point
+ * error.
+ */
 function decimal(value: number, places: number): string {
   const digits = String(value).padStart(places + 1, "0");
   const fraction = digits.slice(-places).replace(/0+$/, "");

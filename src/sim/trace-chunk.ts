@@ -5,14 +5,17 @@ import { TraceRecord, type EventId, type TraceEvent, type TraceEventType } from 
 export const CHUNK = 512;
 
 /**
- * Consecutive trace events, packed into flat arrays. Stored as objects, every message would leave four of them for the
- * garbage collector to move and mark, which costs more than all monitors combined.
+ * Stores consecutive trace events in flat arrays instead of as objects. Otherwise, every message would leave four
+ * objects for the garbage collector to move and mark, which takes more time than all monitors combined.
  */
 export class TraceChunk {
   length = 0;
   /** Four slots per event: the time, message ID, cause, and (for a send) arrival time. */
   private readonly numbers = new Float64Array(4 * CHUNK);
-  /** Four slots per event: the type, node, peer, and data. A send or delivery stores only the message as its data. */
+  /**
+   * Four slots per event: the type, node, peer, and data. For `send` and `deliver` events, the data slot holds just the
+   * message.
+   */
   private readonly values = Array<unknown>(4 * CHUNK);
 
   /** @param first - The ID of the chunk's first event. */

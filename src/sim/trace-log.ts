@@ -1,7 +1,9 @@
 import { CHUNK, TraceChunk } from "./trace-chunk.ts";
 import type { EventId, TraceEvent } from "./trace.ts";
 
-/** The maximum number of calls and returns to keep: about a day at two operations per second. */
+/**
+ * The maximum number of client `call` and `return` events to keep: about a day's worth at two operations per second.
+ */
 const MAX_HISTORY = 400_000;
 
 export function isClientEvent({ type }: TraceEvent): boolean {
@@ -9,8 +11,9 @@ export function isClientEvent({ type }: TraceEvent): boolean {
 }
 
 /**
- * The trace of one branch, in chunks. Full chunks are immutable, so a branch shares them with its forks. Old chunks are
- * evicted when the log exceeds its budget, because the run can regenerate them.
+ * Stores the trace events of one branch of a run, in fixed-size chunks. Full chunks are immutable, so a branch shares
+ * them with its forks. When the log holds too many events, the oldest chunks are evicted; the run can regenerate them
+ * by replaying.
  */
 export class TraceLog {
   private constructor(
@@ -19,10 +22,11 @@ export class TraceLog {
     /** The maximum number of events to keep, rounded up to whole chunks. */
     private readonly budget: number,
     /**
-     * The calls and returns since the start. They aren't evicted, because a checker needs the whole history. Read only.
+     * The clients' `call` and `return` events since the run began. They aren't evicted, because consistency checkers
+     * need the whole history. Read only.
      */
     readonly history: TraceEvent[] = [],
-    /** The events of the script's interventions, in order. Read only. */
+    /** The IDs of the trace events that record the script's interventions, in order. Read only. */
     readonly interventions: EventId[] = [],
   ) {}
 
@@ -50,7 +54,7 @@ export class TraceLog {
     if (excess > 0) this.chunks[excess - 1] = null;
   }
 
-  /** Whether `history` is complete up to an event. */
+  /** Returns whether `history` contains every client `call` and `return` event up to the event with ID `upTo`. */
   hasHistory(upTo: EventId): boolean {
     return this.history.length < MAX_HISTORY || upTo <= this.history.at(-1)!.id;
   }

@@ -28,13 +28,13 @@ export interface TraceData {
   /** The network or the user duplicated a message. `of` is the ID of the original. */
   duplicate: { readonly message: Message; readonly arrives: Micros; readonly of: MessageId };
   deliver: { readonly message: Message };
-  /** `at`: how far along the link it got, 0 to 1. */
+  /** A message was dropped. `at` is how far along the link it got, from 0 to 1. */
   drop: { readonly message: Message; readonly reason: DropReason; readonly at: number };
   /** A message reached the end of a held link and is waiting for the user to deliver it. */
   held: { readonly message: Message };
   /**
-   * A message is waiting at its sender. Its link or the reverse direction is stalled, or the next retransmission isn't
-   * due yet.
+   * A message is waiting at its sender for a TCP retransmission. `by` gives the reason: its link is stalled, its
+   * acknowledgments can't get back, or the next retransmission isn't due yet.
    */
   stalled: { readonly message: Message; readonly by: "link" | "acknowledgements" | "backoff" };
   /**
@@ -58,18 +58,18 @@ export interface TraceData {
     readonly outcome: Outcome;
     readonly value?: unknown;
     readonly data?: Readonly<Record<string, unknown>>;
-    /** The `call` event. */
+    /** The ID of the `call` event that started this operation. */
     readonly call: EventId;
     readonly began: Micros;
   };
   log: { readonly name: string; readonly data?: Readonly<Record<string, unknown>> };
   /** `initially` marks an initial condition of the run, as opposed to a user action. */
   intervention: { readonly what: Intervention; readonly initially?: true };
-  /** `guaranteed` says whether the settings at that time guarantee the invariant. */
+  /** A monitor's verdict changed. `guaranteed` says whether the settings at that time guarantee the invariant. */
   verdict: { readonly monitor: string; readonly result: CheckResult; readonly guaranteed: boolean };
-  /** A metric annotated the node. */
+  /** A metric attached a one-word annotation, such as `stale`, to the node. */
   remark: { readonly word: string; readonly eli5: string; readonly expert: string };
-  /** A protocol machine threw. */
+  /** A node's protocol code threw an exception. */
   error: { readonly error: string };
 }
 
@@ -81,7 +81,10 @@ interface Common<K extends TraceEventType> {
   readonly type: K;
   /** The node where the event happened, or the sender for an in-flight message. Null for interventions and verdicts. */
   readonly node: NodeId | null;
-  /** The other end: the receiver of what is sent, duplicated, held or dropped, the sender of what is delivered. */
+  /**
+   * The other node involved in a message event. It is the sender for a `deliver` event, and the receiver for events
+   * such as `send`, `duplicate`, `held`, and `drop`.
+   */
   readonly peer: NodeId | null;
   /** The message ID, or 0 if there is no message. */
   readonly message: MessageId;
@@ -94,7 +97,8 @@ export type TraceEvent = { [K in TraceEventType]: Common<K> }[TraceEventType];
 export type TraceEventOf<K extends TraceEventType> = Common<K>;
 
 /**
- * A trace event. All types share this class, and so one V8 hidden class, because every message creates several events.
+ * A trace event. Every message creates several events, so for speed, all event types use this one class and therefore
+ * share one V8 hidden class.
  */
 export class TraceRecord {
   constructor(
@@ -109,7 +113,10 @@ export class TraceRecord {
   ) {}
 }
 
-/** The run hash uses these codes instead of the names. A kind may be renamed, but its code must never change. */
+/**
+ * The number that stands for each event type in the run hash. An event type can be renamed, but its number must never
+ * change.
+ */
 export const EVENT_TYPE_CODE: Readonly<Record<TraceEventType, number>> = {
   boot: 1,
   send: 2,

@@ -21,11 +21,14 @@ const MAX_UNDO_STEPS = 500;
 
 /**
  * Undo and redo for the user's actions on a run. Undoing loses nothing: it switches to a branch without the change, and
- * the run keeps the original branch. A change can be undone whenever the current branch is the one that it produced,
- * even after the user has visited other branches.
+ * the run keeps the original branch. If the user visits other branches and then returns to the one that a change
+ * produced, that change can still be undone.
  */
 export class UndoHistory {
-  /** Includes undone changes, because the user can switch back to their branches. */
+  /**
+   * Every recorded change, oldest first. Undone changes stay in the list, because the user can switch back to their
+   * branches.
+   */
   private readonly done: Change[] = [];
   private readonly undone: Change[] = [];
 

@@ -14,7 +14,9 @@ interface Family<S extends Scenario> {
   readonly variants: Map<string, S>;
 }
 
-/** The family of every scenario and variant that `scenarioAt` has seen. */
+/**
+ * Maps each scenario and variant that `scenarioAt` has seen to its base scenario and that scenario's cached variants.
+ */
 const families = new WeakMap<Scenario, Family<Scenario>>();
 
 /** Returns the value of every `atStart` parameter. Those missing from `parameters` get their default. */
@@ -29,7 +31,10 @@ export function choicesAt(scenario: Scenario, parameters: Choices): Choices {
   );
 }
 
-/** The maximum number of cached variants. A search tries thousands of seeds, and each can have its own variant. */
+/**
+ * The maximum number of cached variants. The search for counterexamples tries thousands of seeds, and each can have its
+ * own variant.
+ */
 const MAX_CACHED_VARIANTS = 500;
 
 /**
@@ -53,7 +58,7 @@ export function scenarioAt<S extends Scenario>(scenario: S, parameters: Choices,
 }
 
 function familyOf<S extends Scenario>(scenario: S): Family<S> {
-  // All members of a family have the same type, which the type of a WeakMap can't express.
+  // The cast is safe because a scenario and its variants have the same type, which the WeakMap's type can't express.
   let family = families.get(scenario) as Family<S> | undefined;
   if (!family) families.set(scenario, (family = { origin: scenario, variants: new Map() }));
   return family;

@@ -11,7 +11,7 @@ import type { Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
 import type { EventId } from "./trace.ts";
 
-/** An entry in the event queue. Entries with the same time run in `sequence` order, so the order is total. */
+/** An entry in the event queue. Entries run in order of `time`, and `sequence` breaks ties. */
 interface Queued {
   readonly time: Micros;
   readonly sequence: number;
@@ -31,14 +31,14 @@ export interface InFlightMessage extends Queued {
   readonly arrives: Micros;
   readonly fate: "arrives" | "lost" | "cut";
   /**
-   * The message moves at constant speed from `progress` (a fraction of the link) at time `since` to the end at
-   * `arrives`.
+   * The time at which the message was at position `progress` along its link (0 to 1). From there, it moves at constant
+   * speed and reaches the receiver at `arrives`.
    */
   readonly since: Micros;
   readonly progress: number;
   /**
-   * What the message is waiting for, if anything. At the receiver, it can wait for the user to deliver it (`hand`), for
-   * a paused node (`node`), or in a slow node's queue (`turn`). At the sender, it can wait for a successful
+   * What the message is waiting for, if anything. At the receiver, it can wait for the user to deliver it (`user`), for
+   * a paused node to resume (`node`), or in a slow node's queue (`turn`). At the sender, it can wait for a successful
    * `retransmission`.
    */
   readonly waits: "user" | "node" | "turn" | "retransmission" | null;
@@ -54,21 +54,23 @@ export interface Timer extends Queued {
   /** When the timer was started, and the event that started it. */
   readonly set: Micros;
   readonly cause: EventId;
-  /** What an expired timer is waiting for: the user to fire it (`hand`), or its turn in a slow node's queue (`turn`). */
+  /**
+   * What an expired timer is waiting for: the user to fire it (`user`), or its turn in a slow node's queue (`turn`).
+   */
   readonly waits: "user" | "turn" | null;
 }
 
 /**
- * A link direction whose messages aren't acknowledged because of a stall (`stall.ts`). `time` is its next
- * retransmission or its end.
+ * A one-way TCP connection whose messages aren't being acknowledged because its link is stalled (`stall.ts`). `time` is
+ * when it next retransmits, times out, or finishes delivering its resent messages.
  */
 export interface Connection extends Queued {
   readonly type: "connection";
   readonly from: number;
   readonly to: number;
   /**
-   * Messages still arrive while `unacknowledged`, wait at the sender while `stuck`, and are being resent while
-   * `draining`.
+   * The connection's phase. In `unacknowledged`, messages still arrive but their acknowledgments don't. In `stuck`,
+   * messages wait at the sender. In `draining`, the waiting messages have been resent and are in flight.
    */
   readonly state: "unacknowledged" | "stuck" | "draining";
   /** The start time and length of the current retransmission interval. */
@@ -179,7 +181,10 @@ export class World {
   queue: TinyQueue<Entry> = new TinyQueue<Entry>([], soonest);
   /** The arrival time of the latest message on each FIFO link direction. */
   tails = new Map<number, Micros>();
-  /** The stalled connections, by direction key. Immutable, and empty in a run without stalls. */
+  /**
+   * The stalled connections, keyed by `from * network.size + to`. The map is immutable, and empty in a run without
+   * stalls.
+   */
   connections = NO_CONNECTIONS;
   monitorStates: unknown[] = [];
   results: CheckResult[] = [];

@@ -1,4 +1,6 @@
-/** The chapter titles in display order, most popular first. Chapters that aren't listed come last. */
+/**
+ * Defines the order in which chapters are displayed, most popular first. Chapters missing from `CHAPTERS` come last.
+ */
 import type { LessonMeta } from "./lesson-meta.ts";
 
 const CHAPTERS: readonly string[] = [

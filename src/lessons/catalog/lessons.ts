@@ -9,7 +9,10 @@ const found = import.meta.glob<LessonMeta>("/src/lessons/*/meta.ts", {
   import: "default",
 });
 
-/** All lessons, each after its prerequisites. At the same depth, those that more lessons depend on come first. */
+/**
+ * All lessons, sorted by the length of their chain of prerequisites, so each comes after its prerequisites. Ties go to
+ * the lesson that more lessons depend on.
+ */
 export const lessons: readonly LessonMeta[] = sortByPrerequisites(Object.values(found));
 
 export function findLesson(id: string): LessonMeta | null {

@@ -1,4 +1,7 @@
-/** Loads each lesson's deep dive (`reference.mdx`). Every one is a separate chunk, fetched on demand. */
+/**
+ * Loads each lesson's in-depth article, called its deep dive (`reference.mdx`). Each article is bundled separately and
+ * fetched on demand.
+ */
 import type { ComponentType, ElementType } from "react";
 
 /**
@@ -13,7 +16,9 @@ export interface LessonText {
 
 const found = import.meta.glob<LessonText>("/src/lessons/*/reference.mdx");
 
-/** Returns a function that loads the lesson's deep dive, or null if there is no such lesson. */
+/**
+ * Returns a function that loads the lesson's in-depth article (`reference.mdx`), or null if there is no such lesson.
+ */
 export function referenceLoader(lesson: string): (() => Promise<LessonText>) | null {
   return found[`/src/lessons/${lesson}/reference.mdx`] ?? null;
 }

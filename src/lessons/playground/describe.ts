@@ -1,4 +1,4 @@
-/** Describes a node's effects in words. */
+/** Describes what a node does (its effects, such as sending a message or setting a timer) in words. */
 import type { Effect, EffectParams, Message, NodeId } from "../../sim/behavior.ts";
 import { describeOperation, formatValue } from "../../sim/operation.ts";
 import type { NodeSpec } from "../../sim/scenario.ts";
@@ -6,10 +6,16 @@ import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { formatSpan } from "../../sim/time.ts";
 import { timerName } from "../../sim/text/timer-name.ts";
 
-/** The longest value to show, in characters. For longer values, only the field name is shown. */
+/**
+ * The maximum length, in characters, of a value shown in a “writes to disk” line. If a value is longer, only its field
+ * name is shown.
+ */
 const MAX_VALUE_LENGTH = 24;
 
-/** Returns one line per effect, such as `sends “RequestVote 1” to n2, n3`. Log events are left to `describeLogEvents`. */
+/**
+ * Returns one line of text per effect, such as `sends “RequestVote 1” to n2, n3`. Skips log events, which
+ * `describeLogEvents` handles.
+ */
 export function describeEffects(
   effects: readonly Effect[],
   { kind }: NodeSpec,
@@ -46,7 +52,7 @@ export function describeEffects(
   });
 }
 
-/** Returns the lesson's expert-level sentence for each log event among the effects. */
+/** Returns a sentence for each event that the node logged, taken from the lesson's narration for expert readers. */
 export function describeLogEvents(
   effects: readonly Effect[],
   { id, kind }: NodeSpec,
@@ -59,7 +65,7 @@ export function describeLogEvents(
   });
 }
 
-/** Describes a `sendEach` effect, with one line for all receivers of messages that have the same label. */
+/** Describes a `sendEach` effect. Messages with the same label share one line, such as `sends “Ping” to n2, n3`. */
 function describeEach(
   all: EffectParams["sendEach"],
   nameOf: (message: Message) => string,

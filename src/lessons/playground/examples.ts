@@ -13,16 +13,18 @@ interface Example {
 }
 
 export interface Examples {
-  /** The messages in order of arrival, keyed by the receiver's kind and the message type. */
+  /**
+   * The sample messages, grouped by the receiver's node kind and the message type. Each list is in order of arrival.
+   */
   readonly messages: ReadonlyMap<string, readonly Example[]>;
-  /** One sample client operation per function name. */
+  /** One sample of each kind of client operation, keyed by its name, such as `read` or `write`. */
   readonly requests: ReadonlyMap<string, Operation>;
 }
 
-/** The length of each sample run. The first run has no faults. */
+/** How long to simulate each run that sample messages are collected from. The first of these runs has no faults. */
 const LENGTH = 12 * SECOND;
 const SEEDS = [1, 2, 3];
-/** The maximum number of messages to keep per type, receiver kind, and run. */
+/** The maximum number of samples to keep from one run for each combination of message type and receiver kind. */
 const MAX_PER_TYPE = 12;
 
 /** Collects sample messages and client operations from a few short runs of the lesson with these settings. */
@@ -53,14 +55,17 @@ export function examplesOf(scenario: LessonScenario, settings: Settings): Exampl
   return { messages, requests };
 }
 
-/** Returns the key in {@link Examples} for a receiver kind and a message type. */
+/** Returns the key under which {@link Examples} stores messages of this type that were sent to this kind of node. */
 export function examplesKey(kind: string, type: string): string {
   return `${kind} ${type}`;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Returns a copy of `message` whose number and string fields, such as the term, come from the same fields of `other`. */
+/**
+ * Returns a copy of `message` in which each number or string field, such as `term`, takes the value of the field with
+ * the same name in `other`, if there is one.
+ */
 function withFieldsFrom(message: Message, other: unknown): Message {
   if (typeof other !== "object" || other === null) return message;
   const own = message as unknown as Fields;
@@ -75,8 +80,8 @@ function withFieldsFrom(message: Message, other: unknown): Message {
 }
 
 /**
- * Adapts a sample message to the node's current state. Returns three versions: one that matches the last message that
- * the node sent, one that matches its context (such as its term), and the original.
+ * Adapts a sample message to the node's current state. Returns three versions: one with field values copied from the
+ * last message that the node sent, one with values copied from the node's context (such as its term), and the original.
  */
 export function adaptExample(
   message: Message,

@@ -37,7 +37,7 @@ export interface Offer {
 /** An input and the node's response to it. */
 export interface Reaction {
   readonly cause: string;
-  /** The lesson's sentences for the events that the node logged. */
+  /** One sentence of narration for each event that the node logged in response to the input. */
   readonly notes: readonly string[];
   readonly effects: readonly string[];
 }
@@ -50,11 +50,11 @@ interface Timer {
 }
 
 export interface PlaygroundState {
-  /** The state's name, as in the chart. */
+  /** The name of the node's current state in its statechart, such as `up.follower`. */
   readonly stateName: string;
   /** A short summary of the node's context: `term 2, 2 of 5 votes`. */
   readonly knows: string;
-  /** All reactions so far, oldest first. */
+  /** Every input so far with the node's response to it, oldest first. */
   readonly reactions: readonly Reaction[];
   readonly offers: readonly Offer[];
   readonly snapshot: NodeSnapshot;
@@ -65,15 +65,18 @@ interface NodeSnapshot {
   readonly disk: Disk;
   readonly timers: readonly Timer[];
   readonly time: Micros;
-  /** The last message that the node sent. Sample replies copy its field values. */
+  /**
+   * The last message that the node sent. Its field values are copied into sample messages so that they look like
+   * replies.
+   */
   readonly sent: Message | null;
 }
 
-/** The simulated time between the previous step and a message or request. */
+/** How far simulated time advances each time the user gives the node a message or a client request. */
 const PAUSE = 20 * MILLISECOND;
 /** The longest message field value to show, in characters. */
 const MAX_VALUE_LENGTH = 16;
-/** The maximum number of samples to offer per message type. */
+/** The maximum number of sample messages of one type that the user can choose from. */
 const MAX_PER_TYPE = 3;
 
 /** Lets the user step through one node's state machine with the given settings. */
@@ -171,7 +174,10 @@ export class MachinePlayground {
     };
   }
 
-  /** Lists the possible inputs: the running timers, plus sample messages and requests that the active states handle. */
+  /**
+   * Lists the inputs that the user can give the node next: its running timers, plus the sample messages and client
+   * requests that it handles in its current state.
+   */
   private offersAt(snapshot: NodeSnapshot): readonly Offer[] {
     const { value } = this.dataOf(snapshot.state);
     const here = new Set(["", ...pathsIn(value)]);
@@ -194,7 +200,10 @@ export class MachinePlayground {
     return [...messages, ...timers, ...(known.has("command") ? this.requests() : [])];
   }
 
-  /** Returns samples of one message type that differ in their labels or in how the node responds. */
+  /**
+   * Returns a few sample messages of one type for the user to choose from. Leaves out any sample that has the same
+   * label and gets the same response as an earlier one.
+   */
   private messagesAt(snapshot: NodeSnapshot, type: string): readonly Offer[] {
     const { context } = this.dataOf(snapshot.state);
     const found = new Map<string, Offer>();
@@ -266,7 +275,10 @@ export class MachinePlayground {
   }
 }
 
-/** Returns the paths of a machine's active states and their ancestors: `up`, `up.leader`. */
+/**
+ * Returns the paths of a state machine's active states and their ancestors. For example, `{ up: "leader" }` gives `up`
+ * and `up.leader`.
+ */
 function pathsIn(value: unknown, above = ""): readonly string[] {
   if (typeof value === "string") return [`${above}${value}`];
   return Object.entries(value as object).flatMap(([name, inner]) => [

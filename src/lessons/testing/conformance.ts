@@ -20,19 +20,25 @@ import { checkedByXState } from "../../sim/statechart/testing/oracle.ts";
 const PAGE_KEYS = ["C", "X", "P", "H", "G", "E", "F", "B"];
 
 /**
- * Matches a year, a version, or a proper name (a capital that doesn't start a sentence, or a known lowercase product).
+ * Matches text that contains a year, a version number, or a proper name. A name is recognized by a capital letter that
+ * doesn't start a sentence; `etcd` and `nginx` are special cases.
  */
 const NAME_OR_YEAR = /\d{4}|\d\.\d|[^.?!] [“(]?[A-Z]|\w[A-Z]|[A-Z]\w+’s|\b(etcd|nginx)\b/;
 
-/** How many steps of each run are compared with XState. */
+/**
+ * How many steps of each run are repeated on XState's interpreter to check that the compiled statecharts agree with it.
+ */
 const ORACLE_STEPS = Number(process.env["NETSPLIT_ORACLE_STEPS"] ?? testSize(100, 500));
 
-/** Returns the scenario's error for these parameters, or null if they are valid. */
+/** Returns the reason why the scenario rejects these parameter values, or null if they are valid. */
 function settingsError(scenario: LessonScenario, parameters: Choices): string | null {
   return scenario.validateSettings?.(startingSettings(scenario, { parameters })) ?? null;
 }
 
-/** Returns the default parameters, plus every valid change of a single parameter. */
+/**
+ * Returns the parameter settings to test: the defaults, plus every valid setting that differs from them in one
+ * parameter.
+ */
 function settingsOf(scenario: LessonScenario): Choices[] {
   const single = scenario.parameters.flatMap(({ id, values }) =>
     values.slice(1).map(({ value }) => ({ [id]: value })),
@@ -40,7 +46,10 @@ function settingsOf(scenario: LessonScenario): Choices[] {
   return [{}, ...single.filter((parameters) => settingsError(scenario, parameters) === null)];
 }
 
-/** Returns runs with random faults: one in the fast tier, and at least one per setting in the slow tier. */
+/**
+ * Returns runs that have been played with random faults. The fast test tier gets one run, and the slow tier gets at
+ * least one for each parameter setting.
+ */
 function faulty(scenario: LessonScenario, seconds: number): Run<LessonScenario>[] {
   const settings = testSize([{}], settingsOf(scenario));
   return settings.flatMap((parameters, i) => {
@@ -61,7 +70,7 @@ function faulty(scenario: LessonScenario, seconds: number): Run<LessonScenario>[
   });
 }
 
-/** Registers the tests that check a lesson against what the UI, scripts, and readers expect. */
+/** Registers the tests that check that a lesson provides what the UI, scripts, and readers expect. */
 export function testConformance(scenario: LessonScenario): void {
   const folder = scenario.id;
   const schema = scriptSchemaOf(scenario);
@@ -222,7 +231,7 @@ export function testConformance(scenario: LessonScenario): void {
       .flatMap((variant) => variant.nodes)
       .flatMap((node) => node.behavior.chart?.().transitions ?? [])
       .map((transition) => transition.event.replace("after ", ""));
-    // Only the slow tier has enough runs to fire every timer.
+    // Skip this check in the fast test tier, which has too few runs for every timer to fire.
     for (const label of IS_SLOW_TIER ? timers : [])
       expect(fired.has(label) || charted.includes(label), label).toBe(true);
   });

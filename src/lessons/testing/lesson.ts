@@ -20,7 +20,7 @@ export function testLesson(scenario: LessonScenario, faults?: FaultOptions): voi
   describe("random faults", () => {
     testSeeds(scenario, faults);
   });
-  // The remaining tests have only one size, so the slow tier doesn't repeat them.
+  // The remaining tests are the same in the fast and slow test tiers, so only the fast tier runs them.
   if (IS_SLOW_TIER) return;
   describe("rules", () => {
     testRules(scenario);

@@ -6,8 +6,8 @@ import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
 /**
- * Plays a script for `seconds` of simulated time. `script` is a file in the lesson's `runs` folder (`2-slow.txt`) or
- * lines separated by “; ”.
+ * Plays a script for `seconds` of simulated time. `script` is either the name of a file in the lesson's `runs` folder,
+ * such as `2-slow.txt`, or the script's lines joined with “; ”.
  */
 export function play(
   scenario: LessonScenario,
@@ -22,7 +22,7 @@ export function play(
   return run;
 }
 
-/** Returns the figure that the metric with this ID draws at the playhead. */
+/** Returns the figure that the metric with this ID draws at the run's current time. */
 export function figureOf(
   { scenario: { metrics }, world }: Run<LessonScenario>,
   id: string,

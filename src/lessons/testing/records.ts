@@ -1,4 +1,7 @@
-/** Tests that a user can match each rule's best known counterexample by repeating the search's interventions. */
+/**
+ * Tests the challenges in which a user turns off a protocol rule and tries to violate an invariant in few actions.
+ * Repeating the best counterexample that the automated search found must solve each challenge.
+ */
 import { expect, test } from "vitest";
 import { SECOND, type LessonScenario } from "#sdk";
 import { Run } from "../../sim/run.ts";

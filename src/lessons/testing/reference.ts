@@ -9,7 +9,9 @@ import { parseScript } from "../../sim/script.ts";
 import { searchRecords } from "../../sdk/teaching/search-record.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 
-/** Returns the position of every beat in a lesson, in the `scene.beat` form that links use: `2.3`. */
+/**
+ * Returns the position of every step (beat) in a lesson, as links write it. For example, `2.3` is beat 3 of scene 2.
+ */
 function beatPositions(scenario: string): readonly string[] {
   const file = new URL(`../${scenario}/lesson.md`, import.meta.url);
   const { scenes } = readLesson(readFileSync(file, "utf8"), runsBeside(file.pathname));

@@ -1,4 +1,7 @@
-/** Tests the claims in the comments of a lesson's prepared runs. */
+/**
+ * Tests the scripts in a lesson's `runs` folder. Their comments make claims about what happens, and each claim must
+ * hold.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";

@@ -1,4 +1,7 @@
-/** Plays a lesson's scenes to test that every beat ends and that every exercise is solvable but requires an action. */
+/**
+ * Plays a lesson's scenes to test that every step (beat) ends, and that every exercise can be solved but isn't solved
+ * by doing nothing.
+ */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { SECOND, type Intervention, type LessonScenario } from "#sdk";

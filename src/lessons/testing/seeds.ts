@@ -1,7 +1,9 @@
 /**
- * Tests that with all rules on, random faults violate no invariant and the system recovers. Also tests that each rule's
- * counterexample violates its invariant with the rule off, and none with the rule on. NETSPLIT_SEEDS sets the number of
- * seeds.
+ * Tests that when all of a protocol's rules are on, random faults violate no invariant and the system recovers. The
+ * environment variable NETSPLIT_SEEDS sets the number of seeds.
+ *
+ * Also tests each rule's counterexample. It must violate an invariant when the rule is off, and no invariant when the
+ * rule is on.
  */
 import { describe, expect, test } from "vitest";
 import type { LessonScenario, Micros, Settings } from "#sdk";
@@ -23,7 +25,10 @@ const STALLED_SEEDS = Math.ceil(SEEDS / 10);
 export interface FaultOptions {
   /** How long faults are injected, in simulated µs. Defaults to 30 s. */
   readonly lasts?: Micros;
-  /** Returns the parameters for a seed, so that the seeds cover every value. Defaults to the lesson's own settings. */
+  /**
+   * Returns the parameter values to use with a seed, so that different seeds can test different values. If omitted,
+   * every seed uses the lesson's default settings.
+   */
   settings?(seed: number): Settings["parameters"];
   /** Returns interventions to apply in addition to the random faults. */
   interventions?(seed: number): readonly TimedIntervention[];
@@ -72,7 +77,8 @@ export function testSeeds(scenario: LessonScenario, faults: FaultOptions = {}): 
 }
 
 /**
- * Tests that every rule is necessary: its counterexample violates an invariant with the rule off, and none with it on.
+ * Tests that every protocol rule is necessary. The rule's counterexample must violate an invariant when the rule is
+ * off, and no invariant when it is on.
  */
 export function testRules(scenario: LessonScenario): void {
   const { counterexamples = [] } = scenario;

@@ -38,7 +38,7 @@ interface Shape {
   reenters(id: string): boolean;
 }
 const NESTED: Shape = { targets: () => STATES, reenters: (id) => id !== "root" };
-/** The root's children are regions, and no transition leaves its region. */
+/** The constraints for a parallel chart. The root's children are its regions, and no transition leaves its region. */
 const PARALLEL: Shape = {
   targets: (id) => STATES.filter((candidate) => candidate.length > 1 && candidate[0] === id[0]),
   reenters: (id) => id !== "root" && id.length > 1,
@@ -49,7 +49,8 @@ const transitions = (shape: Shape, id: string, actions: readonly unknown[]) =>
     fc.record({
       target: fc.constantFrom(undefined, ...shape.targets(id).map((target) => `#${target}`)),
       reenter: shape.reenters(id) ? fc.boolean() : fc.constant(false),
-      // No guard passes on an odd count. Eventless transitions make the count odd, so they can't loop forever.
+      // Every guard fails when `count` is odd. Eventless transitions make `count` odd, which keeps them from looping
+      // forever.
       guard: fc
         .constantFrom(2, 4, 6)
         .map((every) => (args: Args) => args.context.count % every === 0),
@@ -112,7 +113,7 @@ test("a step that changes nothing returns the same state object", () => {
   expect(node.react(before, { type: "X", ...CLOCKS }).state).toBe(before);
 });
 
-/** Parallel regions, each a ring of states with an event of its own. */
+/** Returns a chart with parallel regions. Each region is a cycle of `size` states and advances on its own event. */
 function rings(regions: number, size: number): object {
   const numbers = (count: number) => Array.from({ length: count }, (_, i) => i);
   const ring = (event: string) => ({

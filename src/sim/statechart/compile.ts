@@ -4,8 +4,8 @@
  * computes it once.
  *
  * It supports nested states, parallel regions at the root, guards, `always`, `after`, `reenter`, `raise`, `assign` with
- * a function, sequential actions, and the simulator's effects. Every lesson's tests send the same events to the
- * compiled machine and to XState, then compare the states and effects.
+ * a function, actions written as plain functions (`sdk/protocol/action.ts`), and the simulator's effects. Every
+ * lesson's tests send the same events to the compiled machine and to XState, then compare the states and effects.
  */
 import type { AnyStateMachine, AnyStateNode, EventObject, StateValue } from "xstate";
 import type { Effect, Step } from "../behavior.ts";
@@ -19,7 +19,10 @@ import {
 } from "./microsteps.ts";
 import { effects, stateNameOf, timerLabel, type Snapshot, type Stepper } from "./stepper.ts";
 
-/** The step in progress. Guards and actions receive it instead of XState's `{ context, event }`. */
+/**
+ * The mutable working state while a machine handles one event. Guards and actions receive it instead of XState's `{
+ * context, event }`.
+ */
 interface Frame {
   context: object;
   readonly draft: Draft;
@@ -38,7 +41,10 @@ interface Transition {
   readonly target: Leaf;
 }
 
-/** An atomic state (one per region in a parallel chart) and its transitions. Its own come before its ancestors'. */
+/**
+ * One row of the transition table: an atomic state (one per region in a parallel chart) and the transitions out of it.
+ * The state's own transitions are listed before those inherited from its ancestors.
+ */
 interface Leaf {
   readonly value: StateValue;
   readonly stateName: string;
@@ -46,7 +52,7 @@ interface Leaf {
   readonly always: Transition[];
 }
 
-/** Leaf and draft are private, so that a snapshot compares and prints as plain data. */
+/** A snapshot of a compiled machine. `#leaf` and `#draft` are private, so that it compares and prints as plain data. */
 class Compiled implements Snapshot {
   readonly value: StateValue;
   readonly context: object;
@@ -73,8 +79,8 @@ class Compiled implements Snapshot {
 const MAX_LEAVES = 200;
 
 /**
- * Compiles a machine, or returns null if it uses an unsupported feature, such as final states. Errors from guards and
- * actions propagate to the stepper's caller.
+ * Compiles a machine, or returns null if it uses an unsupported feature, such as final states. The compiled machine
+ * doesn't catch errors thrown by guards and actions.
  */
 export function compile(machine: AnyStateMachine): Stepper | null {
   let start: Transition;
@@ -134,7 +140,10 @@ function settle(frame: Frame, before: Compiled | null): Step<Snapshot> {
   }
 }
 
-/** Returns the machine's initial transition. Every compiled state is reachable from its target. @throws NotCovered */
+/**
+ * Compiles every reachable state of the machine and returns the initial transition, which leads to all of them.
+ * @throws UnsupportedChartError
+ */
 function compileChart(machine: AnyStateMachine): Transition {
   const leaves = new Map<string, Leaf>();
 
@@ -166,15 +175,20 @@ function compileChart(machine: AnyStateMachine): Transition {
 
 function compileGuard(machine: AnyStateMachine, guard: unknown): Expression<boolean> {
   const test: unknown = typeof guard === "string" ? machine.implementations.guards[guard] : guard;
-  // XState's `and`, `or`, `not`, and `stateIn` guards are implemented in a `check` property, which isn't supported.
+  // Reject XState's `and`, `or`, `not`, and `stateIn` guards, which can be recognized by their `check` property.
   if (typeof test !== "function" || "check" in test) throw new UnsupportedChartError();
   return test as Expression<boolean>;
 }
 
-/** The fields of XState's built-in actions, sequential actions, and effects. Each action has only some of them. */
+/**
+ * The fields that the compiler reads from an action: a built-in XState action, a protocol's action function, or a
+ * simulator effect. Each kind has only some of the fields.
+ */
 interface Action {
   readonly type: string;
-  /** A sequential action, which works directly on the frame. */
+  /**
+   * Present if the action was written as a plain function (`sdk/protocol/action.ts`). It modifies the `Frame` directly.
+   */
   readonly run?: Expression<void>;
   readonly params?: unknown;
   readonly assignment?: unknown;
@@ -184,7 +198,7 @@ interface Action {
   readonly sendId?: unknown;
 }
 
-/** XState takes most parameters as a value or as a function. */
+/** Converts an XState parameter, which can be either a value or a function, into a function. */
 function expression<T, A = Frame>(given: unknown): (args: A) => T {
   return typeof given === "function" ? (given as (args: A) => T) : () => given as T;
 }

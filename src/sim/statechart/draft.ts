@@ -1,11 +1,15 @@
 /**
- * A faster `{ ...context, ...change }` for one node. In Node 20, V8 gives a copy of a copy a new hidden class and soon
- * falls back to copying field by field, whereas repeated copies of the same object are block copies. This class
- * therefore applies changes to one mutable draft and copies each new context from it.
+ * A faster way to compute `{ ...context, ...change }` for one node. In Node 20, repeatedly copying the previous copy is
+ * slow, because V8 gives each copy a new hidden class and soon falls back to copying field by field. Copying the same
+ * object many times stays fast. This class therefore applies changes to one mutable draft object and copies each new
+ * context from that.
  */
 export class Draft {
   private fields: object = {};
-  /** The context that the draft currently equals. After a seek, the node continues from a different context. */
+  /**
+   * The context that `change` last returned. If a different one is passed in, as after a jump in time, the draft is
+   * rebuilt from it.
+   */
   private latest: object | null = null;
 
   change<C extends object>(context: C, change: object): C {

@@ -1,10 +1,10 @@
 /**
  * Runs a statechart with XState's interpreter. It is the fallback for charts that `compile.ts` doesn't support, and the
- * oracle in that module's tests.
+ * reference that compiled charts are tested against.
  *
- * The simulator controls time, so no actor is ever started, and machines can't invoke or spawn actors. Instead, the
- * machine's pure `transition` method is called with one inert scope. (XState's exported `transition()` creates an actor
- * for every call and is four to seven times slower.)
+ * The simulator controls time, so no actor is ever started, and machines can't invoke or spawn actors. Instead, this
+ * module calls the machine's pure `transition` method and reuses one stub actor scope for every call. (XState's
+ * exported `transition()` creates an actor for every call and is four to seven times slower.)
  */
 import { createActor, type AnyMachineSnapshot, type AnyStateMachine } from "xstate";
 import type { Boot, Effect, EffectParams, Step } from "../behavior.ts";
@@ -19,7 +19,7 @@ function effectOf({ type, params }: { type: string; params: unknown }): Effect |
     return { type: "cancelTimer", params: { id: (params as { sendId: string }).sendId } };
   if (type === "xstate.raise") {
     const { event, id = event.type, delay } = params as Raised;
-    // XState has already handled an undelayed event within this step.
+    // An event raised without a delay needs no timer, because XState has already handled it within this step.
     if (delay === undefined) return null;
     return { type: "setTimer", params: { id, label: timerLabel(id), delay, event } };
   }
@@ -27,7 +27,10 @@ function effectOf({ type, params }: { type: string; params: unknown }): Effect |
   return params === null ? null : ({ type, params } as Effect);
 }
 
-/** Returns a stepper backed by XState. Errors from guards and actions propagate to the stepper's caller. */
+/**
+ * Returns a `Stepper` that runs the machine on XState's interpreter. Errors thrown by guards and actions reach its
+ * caller.
+ */
 export function interpret(machine: AnyStateMachine): Stepper {
   let collected: Effect[] = [];
   let scope: Scope | null = null;

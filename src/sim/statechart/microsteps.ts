@@ -10,7 +10,7 @@ import type { AnyStateNode, AnyTransitionDefinition, StateValue } from "xstate";
 /** Thrown when a chart uses a feature that the compiler doesn't support. The chart then runs on XState's interpreter. */
 export class UnsupportedChartError extends Error {}
 
-/** Transitions that are taken together when all their guards hold, at most one in each region. */
+/** A set of transitions, at most one per parallel region, that are taken together if all of their guards pass. */
 export interface Microstep {
   readonly guards: readonly unknown[];
   /** The exit actions, transition actions, and entry actions, in that order. */
@@ -19,7 +19,7 @@ export interface Microstep {
   readonly targets: readonly AnyStateNode[];
 }
 
-/** One region's part of a microstep. If `definition` is missing, the region takes no transition. */
+/** What one parallel region does in a {@link Microstep}. If `definition` is missing, the region takes no transition. */
 interface Part {
   readonly definition?: AnyTransitionDefinition;
   readonly exits: readonly AnyStateNode[];
@@ -28,12 +28,12 @@ interface Part {
 }
 
 /**
- * The maximum number of parallel regions, because their combinations grow exponentially. Larger charts fall back to
- * XState.
+ * The maximum number of parallel regions to compile, because the number of state combinations grows exponentially.
+ * Charts with more regions run on XState's interpreter.
  */
 const MAX_REGIONS = 4;
 
-/** The microstep that starts a chart. @throws NotCovered */
+/** Returns the microstep that enters a chart's initial states. @throws UnsupportedChartError */
 export function firstMicrostep(root: AnyStateNode): Microstep {
   const targets = (root.type === "parallel" ? Object.values(root.states) : [root]).map(initialLeaf);
   if (targets.length === 0 || targets.length > MAX_REGIONS) throw new UnsupportedChartError();
@@ -42,8 +42,9 @@ export function firstMicrostep(root: AnyStateNode): Microstep {
 }
 
 /**
- * Lists the microsteps from these atomic states, both by event and eventless. The first one whose guards hold is taken.
- * @throws NotCovered
+ * Lists the microsteps that are possible when these atomic states are active: `on` has them by event type, and `always`
+ * has the eventless ones. At run time, the first microstep in a list whose guards pass is taken.
+ * @throws UnsupportedChartError
  */
 export function microstepsFrom(root: AnyStateNode, states: readonly AnyStateNode[]) {
   const parallel = root.type === "parallel" ? root : undefined;
@@ -66,7 +67,8 @@ export function microstepsFrom(root: AnyStateNode, states: readonly AnyStateNode
       const parts = [...moves.map((definition) => partOf(state, definition)), staying(state)];
       choices = choices.flatMap((chosen) => parts.map((part) => [...chosen, part]));
     }
-    // In the last choice, no region takes a transition. Only then do a parallel root's own transitions apply.
+    // The last entry of `choices` is the case in which no region takes a transition. Replace it with the parallel
+    // root's own transitions, which apply only in that case.
     const ofRoot = (parallel ? listed(parallel) : []).map((definition) => {
       if (definition.target?.length) throw new UnsupportedChartError();
       return states.map((state, i) => ({ ...staying(state), ...(i === 0 && { definition }) }));

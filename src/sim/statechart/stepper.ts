@@ -9,7 +9,10 @@ export interface Snapshot<C = unknown> {
   readonly context: C;
 }
 
-/** The step in progress, as a sequential action sees it. The action replaces `context` and appends to `effects`. */
+/**
+ * The working state that a protocol's action function receives while the node handles an event. The action replaces
+ * `context` and appends to `effects`.
+ */
 export interface ActionFrame<C = object> {
   context: C;
   readonly event: AnyEventObject;

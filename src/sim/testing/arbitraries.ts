@@ -117,7 +117,7 @@ const conditions = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
-/** Generates complete scripts for the chatter scenario. */
+/** Generates complete scripts for the test scenario in `chatter.ts`. */
 export function scripts(span: Micros, max = 20): fc.Arbitrary<Script> {
   const all = {
     scenario: fc.constant("chatter"),

@@ -122,8 +122,8 @@ export function chatterScenario(count = 4, last: NodeId | null = null): Scenario
 }
 
 /**
- * Returns a chatter scenario with two `atStart` parameters. `talkers` is the node count (3, 2, or 5), and setting
- * `disk` to `notes` starts n1 with a message counter of 10.
+ * Returns a chatter scenario with two parameters that can be set only before the run starts. `talkers` is the number of
+ * nodes (3, 2, or 5). If `disk` is set to `notes`, n1 starts with a message counter of 10.
  */
 export function chosenScenario(): Scenario {
   const values = (...all: string[]) => all.map((value) => ({ value, label: value }));

@@ -20,7 +20,10 @@ export function runWithFaults<S extends Scenario>(
   return new Run(scenario, { ...emptyScript(scenario.id, seed), parameters, rules, steps });
 }
 
-/** Converts cuts and partitions to TCP stalls. A stall at every third position in the list gets a short timeout. */
+/**
+ * Converts cuts and partitions to TCP stalls, in which messages wait instead of being lost. To test timeouts too,
+ * stalls at every third index of `steps` get a short timeout.
+ */
 export function overTcp(steps: readonly TimedIntervention[]): TimedIntervention[] {
   return steps.map(({ at, what }, i) => {
     if (what.type !== "cut" && what.type !== "partition") return { at, what };

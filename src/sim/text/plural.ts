@@ -1,6 +1,8 @@
 /** Formats counts in English sentences. */
 
-/** Created lazily, because that takes 10 ms, which is as long as checking a short history. */
+/**
+ * Created on first use, because creating an `Intl.NumberFormat` takes 10 ms, about as long as checking a short history.
+ */
 let format: Intl.NumberFormat | undefined;
 
 /** Formats a number with thousands separators: 12,000. */

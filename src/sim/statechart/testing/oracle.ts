@@ -1,11 +1,14 @@
-/** XState's interpreter as the oracle of compiled statecharts. */
+/** Checks compiled statecharts in tests by comparing them with XState's interpreter. */
 import { expect } from "vitest";
 import type { AnyStateMachine } from "xstate";
 import type { Step } from "../../behavior.ts";
 import { interpret } from "../interpret.ts";
 import type { Snapshot, Stepper } from "../stepper.ts";
 
-/** Wraps a stepper so that XState also takes every step. A step throws if the states, contexts, or effects differ. */
+/**
+ * Wraps a compiled machine so that every step also runs on XState's interpreter. A step throws if the two produce
+ * different states, contexts, or effects.
+ */
 export function checkedByXState(stepper: Stepper, machine: AnyStateMachine): Stepper {
   const oracle = interpret(machine);
   const oracleStates = new WeakMap<Snapshot, Snapshot>();
