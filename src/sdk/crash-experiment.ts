@@ -11,7 +11,10 @@ import type { StateStyle } from "./styles.ts";
 import type { LogEvents } from "./logs.ts";
 import { metricValue } from "./metrics.ts";
 
-/** One of a trial's two commands. A trial is identified by its leader's ballot or epoch. */
+/**
+ * One of the two commands that a leader sends before it stops. `trial` identifies that round of the experiment by the
+ * leader's ballot or epoch number.
+ */
 export interface CrashExperimentCommand {
   readonly trial: number;
   readonly nth: 1 | 2;
@@ -48,19 +51,30 @@ export const crashExperimentLogEvents = {
   }),
 } satisfies LogEvents;
 
-/** The outcome labels, indexed by the sum of the surviving commands' `nth` values. */
+/**
+ * Labels for which of a leader's two commands survived. The index is a bit mask: 1 for the first command and 2 for the
+ * second.
+ */
 const OUTCOMES = ["neither", "first only", "second only", "both"];
 const SECOND_ONLY = 2;
 
 export interface Trials {
-  /** The current trial, or null before the first. `survivors` is the sum of the `nth` values of its applied commands. */
+  /**
+   * The ID of the current trial (one leader crash), or null before the first. `survivors` is a bit mask of the trial's
+   * commands that have been applied: 1 for the first and 2 for the second.
+   */
   readonly trial: number | null;
   readonly survivors: number;
-  /** The number of finished trials with each outcome. A trial finishes when the next one starts. */
+  /**
+   * How many finished trials had each outcome, in the order of `OUTCOMES`. A trial finishes when the next one starts.
+   */
   readonly counts: readonly number[];
 }
 
-/** Counts the finished trials, and those in which only the second command survived. */
+/**
+ * Returns the number of finished trials (leader crashes), and in how many of them only the leader's second command
+ * survived.
+ */
 export function tally({ counts }: Trials) {
   return { crashes: counts.reduce((sum, count) => sum + count), secondOnly: counts[SECOND_ONLY]! };
 }

@@ -31,8 +31,8 @@ const granted = (token: number) => traceEvent("log", { name: "granted", data: { 
 const sent = (message: TestMessage) => traceEvent("send", { message });
 
 /**
- * Feeds each list of events to a monitor or metric as one step. Returns the initial state and the state after each
- * step.
+ * Runs a monitor or metric over `steps`, where each step is a list of trace events. Returns the initial state, followed
+ * by the state after each step.
  */
 function statesAfter<M>(fold: Monitor<M> | Metric<M>, ...steps: readonly TraceEvent[][]): M[] {
   const states = [fold.start(world)];

@@ -24,8 +24,8 @@ export class Violation {
 }
 
 /**
- * Downgrades a violation to `unknown` because the run broke the protocol's assumptions, and appends `reason` to its
- * text.
+ * Changes a violation's verdict to `unknown`, for a run that broke the protocol's assumptions. Appends `reason` to the
+ * violation's explanations.
  */
 export function outOfModel(result: CheckResult, reason: string): CheckResult {
   return {
@@ -37,8 +37,8 @@ export function outOfModel(result: CheckResult, reason: string): CheckResult {
 }
 
 /**
- * The evidence for a violation: an explanation at each level, plus the nodes and trace events involved. Event ID 0 is
- * ignored.
+ * The evidence for a violation: a simple explanation (`eli5`), a technical one (`expert`), and the nodes and trace
+ * events involved. An event ID of 0 stands for no event and is ignored.
  */
 export type ViolationEvidence = Required<Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">>;
 
@@ -51,7 +51,7 @@ export function violated(proof: ViolationEvidence): Violation {
   });
 }
 
-/** Returns the ID of the event that started a step, or 0 if the step recorded no events. */
+/** Returns the ID of the first trace event in a simulation step, or 0 if the step recorded no events. */
 export function firstEventId({ events }: StepView): EventId {
   return events[0]?.id ?? 0;
 }
@@ -104,8 +104,8 @@ type MessageHandlers<M, R, K extends TraceEventType, S extends Message> = {
 };
 
 /**
- * Handlers by trace event type. Log handlers are keyed by event name, and message handlers can be keyed by message
- * type.
+ * A check's event handlers, keyed by trace event type. Under `log`, there is one handler per log event name. A message
+ * event such as `send` takes either a single handler or one per message type.
  */
 type Handlers<M, R, N extends LogEvents, S extends Message> = {
   readonly [K in Exclude<TraceEventType, "log" | MessageEventType>]?: EventHandler<M, R, K>;
@@ -115,11 +115,14 @@ type Handlers<M, R, N extends LogEvents, S extends Message> = {
   readonly log?: { readonly [K in keyof N]?: DataHandler<M, R, "log", LogDataOf<N[K]>> };
 };
 
-/** A reducer over the run. If nothing changed, a handler should return the same state object, which avoids extra work. */
+/**
+ * A reducer that computes a check's state from a run's trace events. If nothing changed, a handler should return the
+ * same state object, which avoids extra work.
+ */
 interface Fold<M, R, N extends LogEvents, S extends Message> {
   readonly start: (world: World) => M;
   readonly on?: Handlers<M, R, N, S>;
-  /** Runs once per step, after the handlers for the step's events. */
+  /** Runs once per simulation step, after the handlers in `on` have processed that step's events. */
   readonly step?: (state: M, step: StepView, world: World) => R;
 }
 
@@ -157,7 +160,7 @@ export type InvariantInfo = Omit<Monitor, "start" | "observe" | "check"> & {
   readonly assumes?: readonly Assumption[];
 };
 
-/** An invariant's own state, together with its current result. */
+/** The state that an invariant's handlers maintain, together with whether the invariant has been violated so far. */
 interface Checked<M> {
   readonly state: M;
   readonly result: CheckResult;
@@ -173,7 +176,10 @@ export function defineChecks<
   N extends LogEvents = Record<never, never>,
   S extends Message = never,
 >() {
-  /** Defines an invariant with the state `M`. A violation is excused if the run broke one of the assumptions in `assumes`. */
+  /**
+   * Defines an invariant whose handlers maintain a state of type `M`. A violation doesn't count against the protocol if
+   * the run broke one of the assumptions listed in `assumes`.
+   */
   function defineInvariant<M>({
     start,
     on = {},
@@ -208,8 +214,8 @@ export function defineChecks<
   }
 
   /**
-   * Defines a monitor whose `check` computes the result. Use it if the property can hold again or a violation can be
-   * excused.
+   * Defines a monitor, which computes its result from its state with a `check` function. Use it instead of
+   * `defineInvariant` if the property can recover after a violation, or if some violations shouldn't count.
    */
   function defineMonitor<M>({
     on = {},
@@ -219,7 +225,10 @@ export function defineChecks<
     return { ...monitor, observe: toReducer<M>(on as never, step) as Monitor<M>["observe"] };
   }
 
-  /** Turns handlers into a per-step reducer, for state that several checks track in the same way. */
+  /**
+   * Combines event handlers into one function that updates a state after each simulation step. Use it to share that
+   * logic among several checks.
+   */
   function defineReducer<M>(on: Handlers<M, M, N, S>): Monitor<M>["observe"] {
     return toReducer<M>(on as never, undefined) as Monitor<M>["observe"];
   }
@@ -228,8 +237,8 @@ export function defineChecks<
 }
 
 /**
- * Creates a metric that only draws the current world. Its state is the ID of the last event, because a figure is
- * redrawn only when its metric's state changes.
+ * Creates a metric that measures nothing and only draws a figure of the simulation's current state. A figure is redrawn
+ * only when its metric's state changes, so this metric uses the ID of the latest event as its state.
  */
 export function figureMetric(
   id: string,

@@ -5,8 +5,8 @@ import type { ScenarioTeaching } from "./teaching/scenario-teaching.ts";
 import type { ScenarioView } from "./view/scenario-view.ts";
 
 /**
- * What a lesson exports: a scenario to simulate, plus how to draw it and teach it, in one flat object. `scenarioAt` and `Run`
- * preserve this type, so a `Run<LessonScenario>` still has the renderers and the layout of its variant.
+ * What a lesson exports: a scenario to simulate, plus how to draw it and teach it, in one flat object. `scenarioAt` and
+ * `Run` preserve this type, so the renderers and layout are still available from a `Run<LessonScenario>`.
  */
 export interface LessonScenario
   extends Scenario, ScenarioView, ScenarioTeaching, ScenarioRecording {
@@ -15,5 +15,8 @@ export interface LessonScenario
   variant?(choices: Choices, seed: number): LessonVariant;
 }
 
-/** The fields of a lesson's scenario that a variant overrides. */
+/**
+ * The fields of a lesson's scenario that are overridden for a particular choice of settings, such as the nodes for a
+ * different cluster size.
+ */
 export type LessonVariant = Variant<LessonScenario>;

@@ -23,8 +23,8 @@ export const DEFAULT_FAULTS: FaultModel = {
 type RequiredField = "id" | "nodes" | "links" | "renderers" | "monitors" | "layout" | "legend";
 
 /**
- * Creates a lesson's scenario, filling in defaults for the optional fields. `timers` (the timers that the user can
- * fire) defaults to the `after` timers in the nodes' statecharts, computed separately for each variant.
+ * Creates a lesson's scenario, filling in defaults for the optional fields. `timers` lists the timers that the user can
+ * fire. It defaults to all `after` timers in the nodes' statecharts, and is recomputed if `variant` replaces the nodes.
  */
 export function lesson(
   fields: Pick<LessonScenario, RequiredField> & Partial<LessonScenario>,
@@ -47,7 +47,9 @@ export function lesson(
   };
 }
 
-/** Adds timer names to each variant that has its own nodes. */
+/**
+ * Wraps a scenario's `variant` function so that whenever it replaces the nodes, it also lists the new nodes' timers.
+ */
 function withTimers(
   variant: NonNullable<LessonScenario["variant"]>,
 ): NonNullable<LessonScenario["variant"]> {
@@ -68,8 +70,8 @@ function timersOf(nodes: readonly NodeSpec[]): readonly string[] {
 }
 
 /**
- * An ellipse's center and radii, as fractions of the canvas. `offset` rotates the nodes clockwise by that many
- * positions.
+ * The center and radii of the ellipse that nodes are placed on, as fractions of the canvas size. `offset` rotates the
+ * layout clockwise: 1 moves each node to its neighbor's position.
  */
 type Ellipse = Readonly<Record<"x" | "y" | "rx" | "ry" | "offset", number>>;
 

@@ -6,7 +6,7 @@ import type { NodeId } from "../sim/behavior.ts";
 import type { TraceEvent } from "../sim/trace.ts";
 import type { Narration, NodeRenderer } from "./view/view.ts";
 
-/** The text for one log event. `weight` defaults to `event`. */
+/** The text that describes one log event. `weight`, the event's importance, defaults to `"event"`. */
 export type LogText = Omit<Narration, "weight"> & Partial<Pick<Narration, "weight">>;
 
 /** Describes a log event, given the node that logged it and the event's data `A`. */
@@ -22,7 +22,10 @@ export type LoggedEvent<N extends LogEvents> = {
     : { readonly name: K; readonly data: LogDataOf<N[K]> };
 }[keyof N];
 
-/** Creates a renderer's `narrate` function from a table of log events. That function returns null for an unknown name. */
+/**
+ * Creates a renderer's `narrate` function, which looks up a log event by name in `logEvents` and returns its text, or
+ * null if the name is unknown.
+ */
 export function createNarrator(logEvents: LogEvents): NodeRenderer["narrate"] {
   return (name, data, node) => {
     const text = logEvents[name]?.(node, data as never);
@@ -31,8 +34,8 @@ export function createNarrator(logEvents: LogEvents): NodeRenderer["narrate"] {
 }
 
 /**
- * Creates a typed matcher for the log events in `N`. Given a trace event and a name, the matcher returns the node and
- * the data, or null if the trace event is anything else.
+ * Creates a function that tests whether a trace event is the log event with a given name from the table `N`. That
+ * function returns the logging node and the typed data on a match, and null otherwise.
  */
 export function logEventMatcher<N extends LogEvents>() {
   return <K extends keyof N & string>(

@@ -1,4 +1,7 @@
-/** Helpers for a lesson's presets. The button text goes in the lesson's `text.ts`, separate from the scripts. */
+/**
+ * Helpers for a lesson's presets, which are buttons that run a prepared script. The button text goes in the lesson's
+ * `text.ts`, separate from the scripts.
+ */
 import type { Preset, SetupPreset, FaultPreset } from "./teaching/preset.ts";
 import { MILLISECOND, formatDuration } from "../sim/time.ts";
 import type { World } from "../sim/world.ts";
@@ -7,8 +10,9 @@ import type { World } from "../sim/world.ts";
 type PresetText = Pick<Preset, "label" | "key" | "help">;
 
 /**
- * Pairs each script with its text by ID, in the order of `scripts`. A function returns script lines to apply to the
- * current run. An array of lines starts a new run instead.
+ * Builds a lesson's presets by pairing each script with the button text that has the same ID, in the order of
+ * `scripts`. If a script is a function, the lines that it returns are applied to the current run. If it is an array of
+ * lines, it starts a new run.
  */
 export function definePresets<Id extends string>(
   texts: Readonly<Record<Id, PresetText>>,
@@ -29,8 +33,8 @@ export function afterMs({ time }: Pick<World, "time">, ms: number, line: string)
 }
 
 /**
- * Creates a preset script for a target that may not exist, such as a leader. The script is empty if `find` returns
- * null.
+ * Creates a preset script that acts on something that may not exist, such as the current leader. `find` looks for it,
+ * and `lines` builds the script. The script is empty if `find` returns null.
  */
 export function ifFound<T>(
   find: (world: World) => T | null,

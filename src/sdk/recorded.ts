@@ -14,7 +14,10 @@ export interface RecordingInfo {
   readonly seen: string;
   readonly capture: string;
   readonly thinned: string;
-  /** The ID of the checker's data model, or `none` if the operations aren't a history of a shared object. */
+  /**
+   * The ID of the data model that the consistency checker uses for this recording, or `none` if the recorded operations
+   * don't act on a shared object.
+   */
   readonly model: string;
   /** False if the timestamps give only the order of events, not real durations. */
   readonly timed: boolean;
@@ -42,21 +45,24 @@ export interface RecordingFacts extends RecordingInfo {
   readonly duration: Micros;
   /** The minimum time for which the canvas shows a message in flight. Faster messages are slowed down to this. */
   readonly stretch: Micros;
-  /** The median latency of the messages that were faster than that minimum, or null if there were none. */
+  /** The median real latency of the messages that the canvas slows down (see `stretch`), or null if there are none. */
   readonly usual: Micros | null;
   readonly disturbances: readonly RecordedFault[];
-  /** Null if the recording has no simulated counterpart. */
+  /** How the real system differs from the simulated version, or null if there is no simulated version. */
   readonly differences: Differences | null;
 }
 
 export interface Recorded {
   readonly facts: RecordingFacts;
-  /** The interventions that were applied to the real system. They make up the recording's only script. */
+  /**
+   * The interventions, such as crashes, that were applied to the real system. A recording can't be played with any
+   * others.
+   */
   readonly steps: readonly TimedIntervention[];
 }
 
 /** The part of a scenario that describes a recording of a real system. */
 export interface ScenarioRecording {
-  /** What the real system did. Present exactly when the scenario has a `player`. */
+  /** What the real system did. It is set if and only if the scenario replays a recording (that is, has a `player`). */
   readonly recorded?: Recorded;
 }

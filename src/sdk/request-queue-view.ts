@@ -1,4 +1,4 @@
-/** Rendering for the queueing server in `request-queue.ts` and for its requests, regardless of who sends them. */
+/** Rendering for the queueing server in `request-queue.ts` and for the requests that any kind of node sends to it. */
 import type { Field, NodeView } from "./view/view.ts";
 import { inMemory, onDisk, type MessageStyle, type MessageStyles, type Row } from "./styles.ts";
 import {
@@ -35,7 +35,10 @@ export function retryStyle(legend: string): MessageStyle<Request> {
   return { ...requestStyles.Request, tone: "candidate", legend };
 }
 
-/** Returns a server's caption (its queue length) and a badge if `share`, its fraction of full speed, isn't 100%. */
+/**
+ * Returns a server's caption, such as `3 waiting`, and a badge with its speed unless that is 100%. `share` is the
+ * server's speed as a fraction of full speed.
+ */
 export function queueDecorations(
   context: QueueContext,
   share: number,

@@ -18,7 +18,7 @@ export interface Request {
   readonly type: "Request";
   /** Identifies the request. Duplicates and retries have the same ID. */
   readonly id: string;
-  /** 1 for the first attempt. */
+  /** Which attempt at the request this is, starting at 1. */
   readonly attempt: number;
 }
 
@@ -77,7 +77,7 @@ export interface QueueContext {
   readonly id: NodeId;
   readonly config: QueueConfig;
   readonly parameters: Readonly<Record<string, string>>;
-  /** Present only if the server has a {@link QueueDiscipline}. */
+  /** Whether each protocol rule is on or off. Present only if the server has a {@link QueueDiscipline}. */
   readonly rules?: Readonly<Record<string, boolean>>;
   /** The waiting requests, oldest first. */
   readonly queue: readonly Job[];
@@ -87,7 +87,10 @@ export interface QueueContext {
   readonly start: number;
 }
 
-/** Returns the fraction of full speed (above 0) at which the server will serve the request that it is starting. */
+/**
+ * Returns how fast the server will process the request that it is about to start, as a fraction of full speed. The
+ * result must be above 0.
+ */
 type Pace = (context: QueueContext) => number;
 
 /** How a server manages its queue. */
@@ -97,8 +100,8 @@ export interface QueueDiscipline {
   /** The maximum queue length. When it is exceeded, the request that would be served last is rejected. */
   readonly limit: number;
   /**
-   * When a worker becomes free, it silently drops requests that have waited longer than this, in µs on the server's
-   * clock.
+   * The longest time that a request may wait in the queue, in µs on the server's clock. Older requests are silently
+   * dropped when a worker becomes free.
    */
   readonly maxWait: Micros;
 }
@@ -131,7 +134,10 @@ function toJob({ from, id, attempt }: Received<Request>): Job {
   return { from, id, attempt };
 }
 
-/** Creates a server that works at the given pace. Its node's `config` is a `QueueConfig`. */
+/**
+ * Creates a server that queues requests and serves them at the speed that `pace` returns. The node's `config` must be a
+ * `QueueConfig`.
+ */
 export function defineQueueServer(
   pace: Pace,
   discipline?: (context: QueueContext) => QueueDiscipline,
@@ -147,7 +153,8 @@ export function defineQueueServer(
 
   function startService(node: QueueNode, worker: number, job: Job): void {
     const { config, served } = node.context;
-    // Two workers that become free at the same instant share a random value, so each derives its own.
+    // Derive a separate random value for each worker. Otherwise, two workers that become free at the same instant would
+    // get the same one.
     const random = drawAgain(node.random, worker);
     const delay = exponentialTime(random, config.service / pace(node.context));
     const done: Done = { type: "done", worker };
@@ -183,7 +190,9 @@ export function defineQueueServer(
     },
   });
 
-  /** Counts this boot. After a restart, it also tells callers that their requests are gone. */
+  /**
+   * Increments the server's boot count. After a restart, it also tells callers that their pending requests were lost.
+   */
   const boot = action((node, { input }: BootEvent) => {
     const { config, start } = node.context;
     node.assign({ start: start + 1 });
@@ -228,7 +237,10 @@ export function defineQueueServer(
     node.assign({ queue: next === 0 ? queue.slice(1) : queue.slice(0, -1) });
   });
 
-  /** Frees the worker. Any requests still in the queue have expired. */
+  /**
+   * Marks the worker as idle and clears the queue. This runs only when the queue is empty or all of its requests have
+   * expired.
+   */
   const rest = action((node, { worker }: Done) =>
     node.assign({ served: node.context.served.with(worker, null), queue: [] }),
   );

@@ -16,10 +16,13 @@ export function nodeSelectors<C, D = Partial<C>>(kind: string) {
     is,
     all,
     memoryOf: readContext,
-    /** Returns the context that the step's node had before the step, or null if it had none or is of another kind. */
+    /**
+     * Returns the context that a node had before it ran this simulation step. Returns null if it had no context or is
+     * of another kind.
+     */
     contextBefore: ({ node, before }: StepView): C | null =>
       is(node) ? contextOf<C>({ state: before }) : null,
-    /** Returns a node's context or, while the node is down, its disk. */
+    /** Returns a node's context or, while the node is down, the contents of its disk. */
     knownTo: (node: NodeState): C | D => readContext(node) ?? (node.disk as D),
     names: (world: World): readonly NodeId[] => all(world).map(({ spec }) => spec.id),
     /** Returns the node of this kind. Use it only if there is exactly one. */
@@ -28,8 +31,9 @@ export function nodeSelectors<C, D = Partial<C>>(kind: string) {
 }
 
 /**
- * Returns the latency that the scenario or a single intervention set on all links, or null if the links differ. It
- * visits every link, so don't use it on a large cluster.
+ * Returns the latency that all links share, or null if they differ. Latencies are compared by identity, so they match
+ * only if the scenario or a single intervention set them all. This visits every link, so don't use it on a large
+ * cluster.
  */
 export function commonLatency(network: Network): Latency | null {
   const [first, ...others] = [...network.directions()].map(
@@ -38,7 +42,10 @@ export function commonLatency(network: Network): Latency | null {
   return first && others.every((other) => other === first) ? first : null;
 }
 
-/** Creates a collector of each key's distinct values, in insertion order. A missing value counts as null. */
+/**
+ * Creates a multimap: `add(key, value)` records a value, and `found` maps each key to its distinct values in insertion
+ * order. An undefined value is recorded as null.
+ */
 export function valuesByKey() {
   const found = new Map<string, unknown[]>();
   const add = (key: string, value: unknown = null): void => {

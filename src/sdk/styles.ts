@@ -14,7 +14,10 @@ import type { ClientReply, ClientRequest } from "./clients/client.ts";
 import { stateNameOf, type Snapshot } from "./protocol/machine.ts";
 import { createNarrator, type LogEvents } from "./logs.ts";
 
-/** How a node is drawn in one state. `legend` is its legend text, which you can omit if another entry covers it. */
+/**
+ * How a node is drawn in one state. `legend` is the text for this style in the canvas legend. Omit it if another entry
+ * already explains the style.
+ */
 export type StateStyle = Pick<NodeView, "role" | "tone" | "shape" | "ring" | "isLeader"> & {
   readonly legend?: string;
 };
@@ -25,7 +28,7 @@ export interface MessageStyle<M> {
   readonly tone: Tone;
   readonly label: string | ((message: M) => string);
   readonly legend?: string;
-  /** Returns overrides that depend on the contents of an individual message. */
+  /** Returns the parts of the style to override for a particular message, based on its contents. */
   readonly varies?: (message: M) => Partial<MessageView>;
 }
 
@@ -42,7 +45,10 @@ export type MessageStyles<M extends Message> = {
 /** The value of an inspector row. Null hides the row. */
 type Value = string | number | boolean | null;
 
-/** One inspector row. Include `help` if the help text varies. Otherwise, put it in `NodeStyle.help`. */
+/**
+ * One row in the inspector panel. Include `help` only if the row's help text changes with the node's state. Fixed help
+ * text goes in `NodeStyle.help`.
+ */
 export type Row = readonly [name: string, value: Value, help?: string];
 
 /** Inspector rows, keyed by name. Their help text comes from `NodeStyle.help`. */
@@ -139,8 +145,8 @@ export interface NodeStyle<C, D> {
   /** Returns the parts of the view that depend on the context, such as the badge, caption, cells, and fields. */
   view(context: C, stateName: string): Partial<NodeView>;
   /**
-   * Returns additional inspector rows. Put expensive rows here, because the search calls `view` often but never calls
-   * this.
+   * Returns additional inspector rows. Put rows that are expensive to compute here, because the automated search for
+   * invariant violations calls `view` often but never calls this method.
    */
   fields?(context: C, stateName: string): readonly Field[];
   /** Returns what to show while the node is down, based on its disk. Defaults to nothing. */

@@ -11,15 +11,21 @@ export interface ThinkTime {
   readonly thinkHigh: Micros;
 }
 
-/** How the `workload` setting scales a client's pauses. */
+/** The factor by which each value of the `workload` setting multiplies a client's pause between requests. */
 const PAUSE_FACTORS: Readonly<Record<string, number>> = { light: 3, busy: 0.25 };
 
-/** Scales a pause between two requests by the `workload` setting. Both times are in local µs. */
+/**
+ * Scales a pause between two requests by the `workload` setting. `pause` and the result are in µs on the client's
+ * clock.
+ */
 export function scaleByWorkload(pause: Micros, workload = "on"): Micros {
   return Math.round(pause * (PAUSE_FACTORS[workload] ?? 1));
 }
 
-/** A delay: the pause before a client's next request, drawn uniformly and scaled by the `workload` setting. */
+/**
+ * Returns how long a client pauses before its next request, for use as a statechart delay. The pause is drawn uniformly
+ * from the configured range and then scaled by the `workload` setting.
+ */
 export function thinkTime(
   {
     config,
@@ -52,8 +58,9 @@ export interface ClosedLoop<L = CompletedOperation> {
 }
 
 /**
- * Returns the last operation number for a booting client. If the disk has none, it uses the monotonic clock, so that
- * a client with a wiped disk doesn't reuse a number.
+ * Returns the operation number that a booting client continues counting from, which is normally the one saved on its
+ * disk. If none is saved, it returns the monotonic clock's value, so that a client with a wiped disk doesn't reuse a
+ * number.
  */
 export function lastOpNumber({ disk, monotonic }: Pick<Boot, "disk" | "monotonic">): number {
   return (disk["op"] as number | undefined) ?? monotonic;
@@ -62,7 +69,10 @@ export function lastOpNumber({ disk, monotonic }: Pick<Boot, "disk" | "monotonic
 /** The maximum number of user-requested operations that a client queues. */
 export const MAX_QUEUED_OPERATIONS = 8;
 
-/** A context update that queues the user's request on a busy client. The request is dropped if the queue is full. */
+/**
+ * Returns the context update that queues an operation that the user requested while the client was busy. The operation
+ * is dropped if the queue is full.
+ */
 export function enqueue({ queue }: Pick<ClosedLoop, "queue">, { operation }: ManualRequest) {
   return { queue: [...queue, operation].slice(0, MAX_QUEUED_OPERATIONS) };
 }
@@ -79,10 +89,12 @@ export function timeoutOutcome({ operation }: ClosedLoop): Outcome {
 export type NextOperation<C, E = NodeEvent> = (client: C, event: E) => Command;
 
 /**
- * Builds a client's `idle` state. The client moves to `target` and runs the actions from `begin` when it has a queued
- * operation, when the user requests one, or when the `thinkTime` delay expires (`think` then picks the operation).
+ * Builds the `idle` state of a client's statechart. The client starts an operation when one is queued, when the user
+ * requests one, or when the `thinkTime` delay expires. In the last case, `think` picks the operation. To start it, the
+ * client moves to the state `target` and runs the actions that `begin` returns.
  *
- * The protocol must define the guards "has something to ask" and "working".
+ * The protocol must define two guards: "has something to ask" (an operation is queued) and "working" (automatic
+ * requests are on).
  */
 export function idleState<C extends ClosedLoop, A>(
   builders: { readonly assign: (f: (client: ClosedLoop) => Pick<ClosedLoop, "queue">) => A },

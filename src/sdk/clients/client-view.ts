@@ -43,7 +43,10 @@ export function clientRenderer(message: (message: Message) => MessageView): Node
   });
 }
 
-/** Describes a client's workload in the inspector: off, light, on, or heavy. It's on in lessons without that setting. */
+/**
+ * Returns the inspector's label for a client's `workload` setting: off, light, on, or heavy. The label is “on” in
+ * lessons that don't have that setting.
+ */
 export function workloadLabel({ workload = "on" }: ClientContext["parameters"]): string {
   return workload === "busy" ? "heavy" : workload;
 }

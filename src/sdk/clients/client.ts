@@ -34,7 +34,10 @@ export interface ClientRequest {
 export interface ClientReply {
   readonly type: "ClientReply";
   readonly op: number;
-  /** False if this request didn't take effect and never will. Without a `reason`, another server may still accept it. */
+  /**
+   * False if this request didn't take effect and never will. If the reply gives no `reason`, the client retries the
+   * request at another server.
+   */
   readonly ok: boolean;
   readonly value: unknown;
   /** The key that `value` was read from. Set it to show the key and value in the reply's label. */
@@ -45,7 +48,10 @@ export interface ClientReply {
   readonly reason?: string;
   /** Set along with `reason` if the operation may still have taken effect, or may take effect later. */
   readonly unknown?: true;
-  /** Extra data for the checker, such as the version that was read or the number of replicas that acknowledged. */
+  /**
+   * Extra data for the consistency checker, such as the version that was read or how many replicas acknowledged a
+   * write.
+   */
   readonly about?: Readonly<Record<string, unknown>>;
 }
 
@@ -79,11 +85,17 @@ export interface ClientStrategy<C extends ClientConfig, M extends object> {
   initialState(boot: Boot, config: C, servers: readonly NodeId[]): M;
   /** Returns the servers that the client can use, in order. Defaults to every node of the kind `config.servers`. */
   servers?(config: C): readonly NodeId[];
-  /** Returns the next automatic operation, whose number will be `context.op + 1`. */
+  /**
+   * Returns the next operation that the client sends on its own, without the user asking. Its operation number will be
+   * `context.op + 1`.
+   */
   nextOperation(context: ClientContext<C> & M, random: RandomValue): Operation;
-  /** Returns the server for an operation's first attempt. Defaults to the client's current target. */
+  /** Returns the server to send a new operation to first. Defaults to `context.target`, the client's current server. */
   firstTarget?(context: ClientContext<C> & M, operation: Operation, random: RandomValue): NodeId;
-  /** Returns the servers that the user can pick for the operation type `f`. Defaults to all of the client's servers. */
+  /**
+   * Returns the servers that the user can send an operation to, given its type `f` (such as `read`). Defaults to all of
+   * the client's servers.
+   */
   selectableServers?(f: string, members: Boot["members"]): readonly NodeId[];
   /** Returns the server to try after an attempt times out. Defaults to the next server. */
   retryTarget?(context: ClientContext<C> & M): NodeId | null;
@@ -117,7 +129,7 @@ function refusedOutcome({ unknown }: ClientReply): Outcome {
   return unknown ? "unknown" : "fail";
 }
 
-/** Returns the server after the current target, wrapping around. */
+/** Returns the server that follows `target` in the client's list of servers, wrapping around at the end. */
 function nextServer({ servers, target }: ClientContext): NodeId {
   return servers[(servers.indexOf(target) + 1) % servers.length] ?? target;
 }
@@ -147,7 +159,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
 ): Behavior {
   const strategy = own as unknown as ClientStrategy<ClientConfig, object>;
 
-  /** Returns the actions that start an operation and record its call in the history. */
+  /** Returns the actions that start an operation and record its invocation in the history of client operations. */
   const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
     assign((client, event: E) => {
       const { via, ...operation } = next(client, event);

@@ -45,13 +45,16 @@ export const workloadParameter: Parameter = {
   ],
 };
 
-/** The lab's traffic slider for lessons that use {@link workloadParameter}. */
+/**
+ * Configures the lab's traffic slider, which sets how often clients send requests, for lessons that use {@link
+ * workloadParameter}.
+ */
 export const workloadTraffic: Traffic = {
   parameter: "workload",
   values: ["off", "light", "on", "busy"],
 };
 
-/** Returns the requests that clicking a client sends in turn: a write to `key`, then a read of it. */
+/** Returns a lab's `requests` setting, in which clicks on any client alternate between writing `key` and reading it. */
 export function writeThenRead(key: string): NonNullable<LabGuide["requests"]> {
   return { "*": [`write ${key} {value}`, `read ${key}`] };
 }
@@ -60,8 +63,9 @@ export function writeThenRead(key: string): NonNullable<LabGuide["requests"]> {
 export const clientTimers: readonly string[] = ["thinkTime", "attempt", "patience", "retryDelay"];
 
 /**
- * Returns a scenario's `links` function, with one uniform latency range between servers and another between clients
- * and servers, in simulated µs. Clients have no links to each other.
+ * Returns a scenario's `links` function for a system of clients and servers. `servers` is the latency range between two
+ * servers, and `clients` is the range between a client and a server. Latencies are uniformly distributed, in simulated
+ * µs. Clients have no links to each other.
  */
 export function serviceLinks(
   servers: readonly [low: Micros, high: Micros],
@@ -74,7 +78,7 @@ export function serviceLinks(
   };
 }
 
-/** The series for a latency metric that reports reads and writes separately. */
+/** Splits a latency metric into two data series, one for reads and one for writes. */
 export const readWriteSeries = ["read", "write"].map((f) => ({
   id: f,
   label: f,

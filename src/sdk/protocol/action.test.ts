@@ -1,4 +1,7 @@
-/** The effects that an action produces. Every step runs on the compiled chart and is checked against XState's interpreter. */
+/**
+ * Tests the effects that an action produces. Every step runs on the compiled statechart, and the result is compared
+ * with that of XState's interpreter.
+ */
 import { expect, expectTypeOf, test } from "vitest";
 import type { Boot } from "../../sim/behavior.ts";
 import type { MachineBehavior } from "./machine.ts";

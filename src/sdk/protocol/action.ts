@@ -1,4 +1,7 @@
-/** Turns a sequential function into a statechart action, and writes durable fields to disk ahead of its messages. */
+/**
+ * Turns an ordinary function into a statechart action. Any durable fields that the function changes are written to disk
+ * before its messages are sent.
+ */
 import { enqueueActions } from "xstate";
 import type { Effect, Message, NodeId, Operation, ReturnParams } from "../../sim/behavior.ts";
 import type { RandomValue } from "../../sim/random.ts";
@@ -14,7 +17,7 @@ import { currentEvent, evaluateDelay, type Delays } from "./setup.ts";
 /** The parts of a protocol's definition that its actions need. */
 export interface ActionConfig<C> {
   readonly durable: readonly (keyof C & string)[];
-  /** Whether assigning a durable field writes it even if the value is the same. */
+  /** Whether assigning to a durable field causes a disk write even if the value hasn't changed. */
   readonly writeUnchanged: boolean;
   readonly delays: Delays<C>;
 }
@@ -23,16 +26,24 @@ export interface ActionConfig<C> {
 interface Write<C> {
   readonly fields: readonly (keyof C & string)[];
   readonly values: Record<string, unknown>;
-  /** Whether the write comes before everything that the action reveals to other nodes or to the history. */
+  /**
+   * Whether the write was requested before the action sent any message or recorded a client operation's start or end.
+   */
   readonly isAhead: boolean;
 }
 
-/** The `node` of one action. It applies each call directly to the statechart's frame. */
+/**
+ * The `node` object that an action receives. Its methods directly update the context and the list of effects of the
+ * statechart step in progress.
+ */
 class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, C> {
   readonly #frame: ActionFrame<C>;
   readonly #config: ActionConfig<C>;
   readonly #firstEffect: number;
-  /** The context that needs no write: as the action found it, plus the changes that opted out of persistence. */
+  /**
+   * The baseline for deciding which fields must be written to disk. It is the context at the start of the action, plus
+   * any changes made with `persist: false`.
+   */
   #clean: C;
   #hasSent = false;
   #writes: Write<C>[] | null = null;
@@ -67,7 +78,8 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
     const before = frame.context;
     frame.context = frame.draft.change(before, changes);
     if (options?.persist === false) {
-      // A field that an earlier `assign` modified still has to be written.
+      // Exempt each field from the disk write, unless an earlier `assign` in this action made a change that must be
+      // saved.
       for (const field in changes)
         if (before[field] === this.#clean[field])
           this.#clean = { ...this.#clean, [field]: changes[field] };
@@ -133,8 +145,9 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
   }
 
   /**
-   * Completes the action's disk writes. Modified durable fields that `persist` didn't write ahead of
-   * the first message go into one more write, which is inserted before the action's first effect.
+   * Completes the action's disk writes. It fills in the values for each `persist` call, then inserts one more write
+   * before the action's first effect. That write holds every modified durable field that `persist` didn't already save
+   * before the first message.
    */
   commit(): void {
     const clean = this.#clean;
@@ -161,7 +174,10 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
   }
 }
 
-/** Creates an action that runs `body` under both the statechart compiler and XState's interpreter. */
+/**
+ * Creates a statechart action that runs `body`. The action works both in compiled statecharts and in XState's
+ * interpreter.
+ */
 export function createAction<C extends object, E>(
   config: ActionConfig<C>,
   body: (node: ProtocolNode<Message, LogEvents, C>, event: E) => void,

@@ -1,7 +1,7 @@
 /**
- * Types for a node's XState chart that check each transition against its message. Under `on: { Vote: … }`, guards and
- * actions receive a `Vote`, and one that expects another message is a type error. Their event annotations aren't
- * checked where any event can occur (`entry`, `exit`, and `always`) or for custom event names.
+ * Types for a node's XState chart, which ensure that guards and actions match the message that triggers them. For
+ * example, under `on: { Vote: … }`, an action that expects anything but a `Vote` is a type error. The event type isn't
+ * checked for custom event names, or in `entry`, `exit`, and `always`, where any event can occur.
  */
 import type { Boot, Command, Message, NodeEvent } from "../../sim/behavior.ts";
 import type { Received } from "./machine.ts";

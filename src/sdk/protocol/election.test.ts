@@ -89,7 +89,7 @@ function electedTerms(run: Run): number[] {
 
 const hasDuplicates = (terms: readonly number[]) => new Set(terms).size < terms.length;
 
-/** Restarts one node after another, each a millisecond after it crashed. */
+/** A schedule that crashes the nodes one after another and restarts each one a millisecond after its crash. */
 const restarts = Array.from({ length: 60 }, (_, i): TimedIntervention[] => {
   const [at, node] = [(i + 1) * 40 * MILLISECOND, IDS[i % IDS.length]!];
   return [

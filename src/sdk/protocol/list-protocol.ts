@@ -23,7 +23,9 @@ import type { LogDataOf, LogEvents } from "../logs.ts";
 /** A function of the context and the event `E` that computes a guard, a context update, or an effect's parameters. */
 type On<C, R, E = never> = (context: C, message: E) => R;
 
-/** The parameters of each effect, with outgoing messages restricted to `M`. */
+/**
+ * The parameter type of each simulator effect (such as sending a message), where only messages of type `M` can be sent.
+ */
 export interface TypedEffectParams<M extends Message> extends Omit<
   EffectParams,
   "send" | "sendEach" | "broadcast"
@@ -33,7 +35,10 @@ export interface TypedEffectParams<M extends Message> extends Omit<
   broadcast: { readonly to: readonly NodeId[]; readonly message: M };
 }
 
-/** One action creator per simulator effect. The action does nothing if `params` returns null. */
+/**
+ * For each simulator effect, such as `send`, a function that creates an action with that effect. The action does
+ * nothing if its `params` callback returns null.
+ */
 type Calls<C, M extends Message> = {
   readonly [K in keyof EffectParams]: <E>(
     params: On<C, TypedEffectParams<M>[K] | null, E>,
@@ -41,8 +46,9 @@ type Calls<C, M extends Message> = {
 };
 
 /**
- * Returns the action creators for one kind of node. Learners see the guard names in the statechart. Delays return
- * simulated µs on the node's clock. Context fields named `rules`, `parameters`, or `settings` are kept up to date.
+ * Returns the functions that build the statechart and actions for one kind of node. Learners see the guard names in the
+ * statechart. Delays return simulated µs on the node's clock. Context fields named `rules`, `parameters`, or `settings`
+ * are updated when the user changes a setting.
  *
  * @typeParam C - The node's context.
  * @typeParam N - The table of events that the node can log.

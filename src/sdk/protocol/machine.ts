@@ -24,7 +24,10 @@ export type StepInput = Pick<NodeEvent, "now" | "monotonic" | "random">;
  */
 export type Received<M> = M & StepInput & { readonly from: string };
 
-/** The event for a fired timer. If the scenario has `receivers`, `to` is the recipient that the user picked. */
+/**
+ * The event that a node receives when a timer fires. If the scenario's `receivers` field lets the user pick a recipient
+ * when firing this timer, `to` is that recipient.
+ */
 export type TimerEvent = StepInput & { readonly to?: string };
 
 /** Events that any protocol can receive. Only clients receive `command`. */
@@ -32,7 +35,7 @@ export type CommonEvent =
   | (StepInput & { readonly type: "settings"; readonly settings: Settings })
   | (StepInput & { readonly type: "command"; readonly operation: Command });
 
-/** Returns the random value of the event's step. Also works for the boot event. */
+/** Returns the random value that the simulator attached to an event, including the boot event. */
 export function randomOf(event: EventObject): RandomValue {
   const source = event as EventObject & { random?: RandomValue; input?: Boot };
   return source.random ?? source.input?.random ?? 0;

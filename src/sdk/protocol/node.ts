@@ -4,7 +4,10 @@ import type { RandomValue } from "../../sim/random.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { LogDataOf, LogEvents } from "../logs.ts";
 
-/** The arguments of `log` after the event's name. An event whose text takes no data needs none. */
+/**
+ * The arguments that follow the event name in a call to `node.log`. The data argument is optional if the event's text
+ * doesn't use any data.
+ */
 export type LogData<T> = unknown extends LogDataOf<T> ? [data?: object] : [data: LogDataOf<T>];
 
 /** Optional settings for {@link ProtocolNode.setTimer}. */
@@ -97,10 +100,16 @@ export interface ProtocolNode<
    */
   restartTimer(name: Delay, delay?: Micros): void;
 
-  /** Records in the history that a client has started an operation. `op` must be unique for that client. */
+  /**
+   * Records the start of a client operation in the history, the list of all operations in the run. The operation number
+   * `op` must be unique for that client.
+   */
   call(op: number, operation: Operation): void;
 
-  /** Records in the history how an operation ended. The node crashes with an error if `result.op` is not in progress. */
+  /**
+   * Records how a client operation ended in the history of operations. The node crashes with an error if `result.op` is
+   * not in progress.
+   */
   return(result: ReturnParams): void;
 
   /**

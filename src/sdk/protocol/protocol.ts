@@ -7,14 +7,17 @@ import { createAction } from "./action.ts";
 import type { ProtocolNode } from "./node.ts";
 import { setupMachine, type Delays, type Guards } from "./setup.ts";
 
-/** The fields that a context gets in addition to `durable` and `volatile`. The settings are kept up to date. */
+/**
+ * The fields that are added to a node's context automatically, besides its `durable` and `volatile` fields. The
+ * settings among them are updated when the user changes a setting.
+ */
 export interface BaseContext extends Settings {
   readonly id: NodeId;
   /** The other nodes of the same kind. */
   readonly peers: readonly NodeId[];
 }
 
-/** The options that both forms of {@link protocol} accept. */
+/** The options that both overloads of {@link protocol} accept. */
 interface CommonOptions<C, G, D> {
   /**
    * Conditions for transitions, as pure functions of `(context, event)`. Learners see the names in
@@ -33,7 +36,7 @@ interface CommonOptions<C, G, D> {
   readonly writeUnchanged?: boolean;
 }
 
-/** Describes a context by its initial values. */
+/** Options that define a node's context by its initial values, from which TypeScript infers the context's type. */
 interface InferredContext<Durable, Volatile> {
   /** The fields that survive a crash, with their values on an empty disk. */
   readonly durable?: Durable;
@@ -41,7 +44,7 @@ interface InferredContext<Durable, Volatile> {
   readonly volatile?: Volatile;
 }
 
-/** Describes a context that has a type of its own. */
+/** Options that define a node's context when its type `C` is declared explicitly instead of inferred. */
 interface DeclaredContext<C> {
   /**
    * Returns the context at every boot. Durable fields that are on disk then replace the returned values.
@@ -191,7 +194,9 @@ function define(
   };
 }
 
-/** Converts the first form of the options to the second. */
+/**
+ * Converts options that list `durable` and `volatile` initial values into the form with an `initialContext` function.
+ */
 function normalize({
   durable = {},
   volatile = {},

@@ -52,12 +52,15 @@ export function evaluateDelay<C>(
   return delay(context, randomOf(event), { monotonic: monotonicOf(event), now: nowOf(event) });
 }
 
-/** The context fields that hold settings. A context can have any of them. */
+/** The fields in which a node's context can store the simulation's settings. All of them are optional. */
 interface SettingsFields extends Partial<Settings> {
   readonly settings?: Settings;
 }
 
-/** Returns the new value of each settings field that the context has. */
+/**
+ * Returns the context update for a `settings` event. It replaces whichever of `rules`, `parameters`, and `settings` the
+ * context has.
+ */
 function updatedSettings({ context, event }: Args<SettingsFields>): SettingsFields {
   const settings: Settings = event["settings"];
   const { rules, parameters } = settings;
@@ -76,14 +79,18 @@ function mapValues<T, R>(record: Readonly<Record<string, T>>, f: (value: T, key:
   return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, f(value, key)]));
 }
 
-/** Registers the guards and delays with XState, and returns the functions that depend on them. */
+/**
+ * Registers the guards and delays with XState. Returns functions for building a machine that uses them, restarting its
+ * timers, and applying new settings.
+ */
 export function setupMachine<
   C extends object,
   G extends Guards<C>,
   D extends Delays<C>,
   In extends Message,
 >(guards: G, delays: D) {
-  // `Chart` does the type checking. XState's own types can't follow names that are only known generically.
+  // XState can't type-check guard and delay names that come from type parameters, so our `Chart` type checks them
+  // instead.
   const { createMachine } = setup({
     actions: effects,
     guards: mapValues(guards, withArgs<C, boolean>),
@@ -104,7 +111,7 @@ export function setupMachine<
         params: ({ context, event }: Args<C & SettingsFields>) => {
           const next = { ...context, ...updatedSettings({ context, event }) };
           const changed = parameterValue(next, id) !== parameterValue(context, id);
-          // No timer has an empty name, so the effect does nothing if the parameter is unchanged.
+          // If the parameter is unchanged, pass an empty label. It matches no timer, so nothing is restarted.
           return {
             label: changed ? label : "",
             delay: evaluateDelay(delays, label, { context: next, event }),

@@ -28,7 +28,10 @@ const action = fc.oneof(
   fc.record({ type: fc.constant("leave" as const), changes: fc.constant([]) }),
 );
 
-/** Returns every membership that the actions pass through. Rejected changes are skipped. */
+/**
+ * Applies the membership changes in order, starting from an empty cluster, and returns every membership along the way.
+ * Rejected changes are skipped.
+ */
 function history(
   actions: readonly { type: string; changes: readonly MemberChange[] }[],
 ): Membership[] {

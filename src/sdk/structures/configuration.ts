@@ -35,7 +35,10 @@ export interface Membership {
 
 /** One step of a membership change. A null `server` marks a canceled step, which does nothing. */
 export interface MemberChange {
-  /** `update` changes server metadata that is stored elsewhere, so it has no effect here. */
+  /**
+   * What the server becomes, where `absent` removes it. `update` changes only metadata that is stored elsewhere, so it
+   * has no effect here.
+   */
   readonly make: "voter" | "learner" | "absent" | "update";
   readonly server: string | null;
 }
@@ -82,8 +85,9 @@ export function membersOf(configuration: Configuration): readonly string[] {
 }
 
 /**
- * Applies changes without joint consensus. At most one voter can be added or removed, so that every old majority
- * overlaps every new one (Ongaro 2014, §4.1). New servers are first probed at `lastIndex`.
+ * Applies membership changes without joint consensus. At most one voter can be added or removed, so that every old
+ * majority overlaps every new one (Ongaro 2014, §4.1). The leader starts replicating to a new server at the log index
+ * `lastIndex`.
  */
 export function simpleChange(
   membership: Membership,
@@ -130,7 +134,10 @@ export function leaveJoint({ configuration, progress }: Membership): Membership 
   };
 }
 
-/** Returns the joint configuration that leads to exactly these voters. Any learners among them are promoted. */
+/**
+ * Returns the joint configuration for changing from the current voters to `voters`. Any learner listed in `voters` is
+ * promoted to a voter.
+ */
 export function jointConfiguration(
   configuration: Configuration,
   voters: readonly string[],
@@ -143,7 +150,10 @@ export function jointConfiguration(
   };
 }
 
-/** Returns the configuration that follows a joint one. It doesn't check that its argument is joint. */
+/**
+ * Returns the configuration that takes effect when joint consensus ends. It doesn't check that its argument is a joint
+ * configuration.
+ */
 export function finalConfiguration({
   voters,
   learners,
@@ -188,7 +198,10 @@ function withVoter(
   };
 }
 
-/** Makes a server a learner and keeps its progress. An outgoing voter becomes a learner only when joint consensus ends. */
+/**
+ * Makes a server a non-voting learner and keeps its replication progress. A voter in the old configuration becomes a
+ * learner only when joint consensus ends.
+ */
 function withLearner(
   { configuration, progress }: Membership,
   server: string,
@@ -203,7 +216,10 @@ function withLearner(
   };
 }
 
-/** Removes a server. An outgoing voter keeps its progress record until joint consensus ends. */
+/**
+ * Removes a server from the cluster. If it is a voter in the old configuration, its replication progress is kept until
+ * joint consensus ends.
+ */
 function withoutMember({ configuration, progress }: Membership, server: string): Membership {
   const rest = dropped(configuration, server);
   if (configuration.outgoing.includes(server)) return { configuration: rest, progress };

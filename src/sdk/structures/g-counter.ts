@@ -5,7 +5,7 @@
 import type { ReplicatedType } from "./replicated-type.ts";
 import { join, type VersionVector } from "./version-vector.ts";
 
-/** The count for each replica. It forms the same lattice as a version vector. */
+/** The count for each replica. Two counters merge like version vectors, by taking the maximum for each replica. */
 export type GCounter = VersionVector;
 
 /** An increment of `amount` by the replica `by`. Applying it isn't idempotent. */

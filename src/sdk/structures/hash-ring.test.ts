@@ -1,4 +1,7 @@
-/** Tests the ring's guarantees, its balance against the expected spread, and ketama's published key distribution. */
+/**
+ * Tests the hash ring's guarantees, checks that it is as balanced as theory predicts, and compares it with the
+ * published key distribution of ketama (memcached's consistent hashing).
+ */
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -90,7 +93,8 @@ test("an empty ring has no owners, and a lookup throws", () => {
 });
 
 describe("balance", () => {
-  // Each ring is one sample. Average the squared spreads, because the formula predicts the variance.
+  // Build many rings and average the square of each ring's imbalance, because the formula predicts the variance, not
+  // the standard deviation.
   test.each([
     [4, 1],
     [5, 10],
@@ -134,8 +138,8 @@ test("ketama: 100,000 keys on ten servers with 160 points each", () => {
 });
 
 /**
- * Builds libketama's ring (`ketama_create_continuum`). Each server gets its weighted share of 40 · n digests, rounded
- * down.
+ * Builds a ring the way libketama's `ketama_create_continuum` does. With n servers, 40 · n MD5 digests are divided
+ * among them by weight, rounding down. Each digest gives its server four points on the ring.
  */
 function ketamaRing(weights: Readonly<Record<string, number>>): HashRing {
   const servers = Object.entries(weights);

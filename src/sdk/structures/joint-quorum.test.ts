@@ -13,7 +13,7 @@ function holds(voters: readonly string[], set: readonly string[]): boolean {
   return voters.length === 0 || 2 * voters.filter((id) => set.includes(id)).length > voters.length;
 }
 
-/** One half of a joint configuration, which may be empty. */
+/** Generates the old or new voters of a joint configuration. The list may be empty. */
 const half = fc.oneof(some, fc.constant<string[]>([]));
 
 describe("joint quorums", () => {

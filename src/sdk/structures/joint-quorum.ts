@@ -8,7 +8,10 @@ import { majority } from "./quorum.ts";
 /** The state of a vote: it has enough yes votes, can no longer get enough, or is still undecided. */
 export type VoteResult = "won" | "lost" | "pending";
 
-/** The two halves of a configuration. Outside joint consensus, `outgoing` is empty. */
+/**
+ * The two halves of a joint configuration: the new voters and the old (`outgoing`) voters. Outside joint consensus,
+ * `outgoing` is empty.
+ */
 type Halves = Pick<Configuration, "voters" | "outgoing">;
 
 /** Tallies a majority vote. `vote` returns null for a server that hasn't voted yet. A vote with no voters is won. */
@@ -30,8 +33,8 @@ export function majorityVote(
 }
 
 /**
- * Returns the highest index that a majority has reached. With no voters it returns Infinity, so an empty half imposes
- * no limit.
+ * Returns the highest log index that a majority of the voters have reached. With no voters it returns Infinity, so that
+ * an empty voter list in a joint configuration never holds back a commit.
  */
 export function majorityCommitted(
   voters: readonly string[],
@@ -41,7 +44,10 @@ export function majorityCommitted(
   return indexes[majority(voters.length) - 1] ?? Number.POSITIVE_INFINITY;
 }
 
-/** Tallies a joint vote, which is won when both halves are won and lost as soon as either is lost. */
+/**
+ * Tallies a vote under joint consensus. It is won when both the old and the new voters reach a majority, and lost as
+ * soon as either group can't.
+ */
 export function jointVote(
   { voters, outgoing }: Halves,
   vote: (server: string) => boolean | null,
@@ -52,7 +58,10 @@ export function jointVote(
   return incoming === "won" && old === "won" ? "won" : "pending";
 }
 
-/** Returns the highest index that a majority of each half has reached, or Infinity if both halves are empty. */
+/**
+ * Returns the highest log index reached by both a majority of the old voters and a majority of the new voters. Returns
+ * Infinity if there are no voters at all.
+ */
 export function jointCommitted(
   { voters, outgoing }: Halves,
   reached: (server: string) => number,

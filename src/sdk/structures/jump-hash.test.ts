@@ -37,7 +37,7 @@ test("100,000 keys spread evenly over ten buckets", () => {
   const counts = Array.from({ length: 10 }, () => 0);
   // As in the paper, consecutive keys work without being hashed first.
   for (let i = 0; i < 100_000; i++) counts[jumpHash(BigInt(i), 10)]!++;
-  // Five standard deviations of a binomial count.
+  // Each bucket's count is binomially distributed. Allow it to be up to five standard deviations from the mean.
   for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(5 * Math.sqrt(9_000));
 });
 

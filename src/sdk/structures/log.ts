@@ -112,7 +112,9 @@ export function compactTo<C>(log: Log<C>, index: number): Log<C> {
   };
 }
 
-/** The position at which a leader and a follower with conflicting logs should compare next. */
+/**
+ * The log position to compare next when a leader and a follower are searching for the last entry that they agree on.
+ */
 export interface ConflictHint {
   /** The term at `index`, or 0 if it is unknown because the entry has been compacted. */
   readonly term: number;
@@ -129,8 +131,9 @@ export function conflictHint(log: Log, previousIndex: number, previousTerm: numb
 }
 
 /**
- * Returns the position that the leader probes after a hint: the last index in its own log that could still match.
- * `rejected` is the previous index of the AppendEntries that the follower rejected.
+ * Returns the log position that the leader tries next after a follower rejects an AppendEntries with `hint`. It is the
+ * last index in the leader's log that could still match the follower's. `rejected` is the `prevLogIndex` of the
+ * rejected message.
  */
 export function probeAfterHint(log: Log, hint: ConflictHint, rejected: number): ConflictHint {
   const from = Math.min(hint.index, lastIndex(log));

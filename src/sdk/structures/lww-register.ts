@@ -9,7 +9,9 @@ import { compareTags, type Tag } from "./siblings.ts";
 /** A value and its timestamp, or null if the register has never been written. */
 export type LWWRegister = { readonly value: string; readonly stamp: Tag } | null;
 
-/** A write operation. It is the register's new state, and applying it is a merge. */
+/**
+ * A write operation, represented as the register's new state. A replica applies it by merging it with its own state.
+ */
 export type LWWWrite = NonNullable<LWWRegister>;
 
 /** The LWW-Register CRDT. An update is the new value. */

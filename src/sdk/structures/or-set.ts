@@ -9,9 +9,12 @@ import { compareTags, type Tag } from "./siblings.ts";
 
 interface Entry {
   readonly element: string;
-  /** The live tags, in ascending order. The element is in the set as long as it has at least one. */
+  /**
+   * The tags of the adds that haven't been removed, in ascending order. The element is in the set as long as it has at
+   * least one.
+   */
   readonly tags: readonly Tag[];
-  /** The tombstones, in ascending order. */
+  /** The tags of the adds that have been removed (tombstones), in ascending order. */
   readonly removed: readonly Tag[];
 }
 
@@ -23,7 +26,10 @@ export interface SetUpdate {
   readonly element: string;
 }
 
-/** An add carries its new tag, and a remove carries the tags that it observed. */
+/**
+ * An operation as it is sent to other replicas. An add carries its new unique tag, and a remove carries the element's
+ * tags that its replica had seen.
+ */
 export interface SetOperation extends SetUpdate {
   readonly tags: readonly Tag[];
 }
@@ -41,7 +47,8 @@ export const orSet: ReplicatedType<ORSet, SetUpdate, SetOperation> = {
   prepare(set, { f, element }, by) {
     const { tags, removed } = entryOf(set, element);
     if (f === "add") {
-      // The counter exceeds all of this element's known tags, and `by` distinguishes the tag from concurrent ones.
+      // Make a unique tag. Its counter is higher than any seen for this element, and the replica name `by`
+      // distinguishes it from concurrent adds.
       const counter = Math.max(0, ...tags.concat(removed).map((tag) => tag.counter)) + 1;
       return { f, element, tags: [{ counter, by }] };
     }
@@ -73,7 +80,8 @@ function entryOf(set: ORSet, element: string): Entry {
 function mergeEntries(a: Entry, b: Entry): Entry {
   const removed = union(a.removed, b.removed);
   const tags = union(a.tags, b.tags).filter((tag) => !has(removed, tag));
-  // Without new tombstones, `a` has lost no tags, so an unchanged count means that nothing was added either.
+  // Return `a` itself if the merge changed nothing. With no new tombstones, tags can only have been added, so comparing
+  // their number is enough.
   return removed === a.removed && tags.length === a.tags.length
     ? a
     : { element: a.element, tags, removed };

@@ -54,7 +54,10 @@ test("R and W are interchangeable, and raising either never increases misses", (
   );
 });
 
-/** The probability, in percent, that a read returns one of the k newest versions, from PBS §3.1 with three replicas. */
+/**
+ * Checks the probability (in percent) that a read returns one of the k newest versions against the values published for
+ * three replicas (Bailis et al. 2012, PBS, §3.1).
+ */
 describe("N = 3, as published", () => {
   test.each([
     [1, 1, 2, 55.6],

@@ -21,7 +21,7 @@ interface Letter {
 export type RGA = readonly Letter[];
 
 export type TextUpdate =
-  /** Inserts a character after the first `place` characters. A position past the end appends. */
+  /** Inserts a character at the zero-based position `place`. A position past the end appends it. */
   | { readonly f: "insert"; readonly text: string; readonly place: number }
   /** Deletes the character at the one-based position `place`. */
   | { readonly f: "delete"; readonly place: number };
@@ -58,7 +58,8 @@ export const rga: ReplicatedType<RGA, TextUpdate, TextOperation> = {
     const gone = text[index];
     return gone === undefined || gone.deleted ? text : text.with(index, { ...gone, deleted: true });
   },
-  // In document order, every character follows the one that it was inserted after, so its anchor is merged first.
+  // Merge the characters of `b` in document order. That way, the character that each one was inserted after is already
+  // present.
   merge: (a, b) =>
     b.reduce((text, letter) => {
       const index = indexOfId(text, letter.id);
@@ -78,8 +79,8 @@ function indexOfId(text: RGA, id: Tag): number {
 }
 
 /**
- * Inserts a character after its anchor, skipping any newer characters there and everything that was inserted after
- * them.
+ * Inserts `letter` after the character `letter.after`. If newer characters were inserted at the same place, it goes
+ * after them and after any text that continues from them.
  */
 function put(text: RGA, letter: Letter): RGA {
   let index = letter.after === null ? 0 : indexOfId(text, letter.after) + 1;

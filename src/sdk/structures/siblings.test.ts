@@ -15,8 +15,8 @@ import {
 import { covers } from "./version-vector.ts";
 
 /**
- * One step among three replicas: a client writes (with or without reading first), or a replica merges another's
- * versions.
+ * One step in a random execution with three replicas. Either a client writes (with or without reading first), or one
+ * replica merges in another's versions.
  */
 type Step =
   | {
@@ -41,15 +41,21 @@ const steps = fc.array(step, { maxLength: 25 });
 
 interface Play {
   readonly replicas: readonly Siblings[];
-  /** For each value, the values that its writer had seen, directly or through others. */
+  /** Maps each written value to the values that its writer had seen, directly or transitively. */
   readonly seen: ReadonlyMap<number, ReadonlySet<number>>;
 }
 
-/** Plays the steps to produce reachable states, because the merge laws don't have to hold for arbitrary ones. */
+/**
+ * Runs the steps and returns the resulting replica states. The tests use these instead of arbitrary states, because the
+ * merge laws only have to hold for reachable ones.
+ */
 function play(history: readonly Step[], merge: Merge): Play {
   const replicas: Siblings[] = [[], [], []];
   const seen = new Map<number, ReadonlySet<number>>();
-  /** The siblings that each client last received, and every value that they include or replace. */
+  /**
+   * For each client, the versions in the last response that it received. `values` holds their values, plus all the
+   * values that they replaced.
+   */
   const received: { readonly siblings: Siblings; readonly values: ReadonlySet<number> }[] = [];
   const respond = (client: number, siblings: Siblings) => {
     const values = siblings.map((version) => version.value as number);

@@ -73,7 +73,10 @@ export function overwrite(siblings: Siblings, value: unknown, tag: Tag): Sibling
 /** Merges two replicas' versions of a key. Every implementation is commutative, associative, and idempotent. */
 export type Merge = (a: Siblings, b: Siblings) => Siblings;
 
-/** Keeps only the version with the highest tag, and marks the others as seen in its vector. */
+/**
+ * Merges two replicas' versions by keeping only the one with the highest tag. The winner's version vector is extended
+ * to cover the discarded versions.
+ */
 export const lastWriteWins: Merge = (a, b) => {
   const [winner, ...others] = union(a, b);
   if (winner === undefined) return a;
@@ -92,8 +95,8 @@ export const keepBoth: Merge = (a, b) => {
 };
 
 /**
- * Returns the distinct versions of both sides, highest tag first. Reuses a version object from `a` unless `b` extends
- * its vector.
+ * Returns the distinct versions in `a` and `b`, highest tag first. If a version is in both, its two version vectors are
+ * joined. The object from `a` is reused if that changes nothing.
  */
 function union(a: Siblings, b: Siblings): Version[] {
   const all = [...a];
@@ -107,7 +110,7 @@ function union(a: Siblings, b: Siblings): Version[] {
   return all.sort((x, y) => compareTags(y.tag, x.tag));
 }
 
-/** Returns whether both sides have the same versions, comparing only their tags. */
+/** Returns whether `a` and `b` contain the same versions, comparing only their tags. */
 export function sameVersions(a: Siblings, b: Siblings): boolean {
   return (
     a.length === b.length && a.every((version, i) => compareTags(version.tag, b[i]!.tag) === 0)

@@ -20,21 +20,24 @@ import { goalOf } from "./task.ts";
 export type AttemptTarget =
   /** An exercise from a lesson. The task contains everything needed to grade it. */
   | { readonly type: "task"; readonly task: Task }
-  /** A challenge: violate an invariant with this rule turned off, as the search did. */
+  /**
+   * A challenge to violate an invariant while this protocol rule is turned off, as the automated counterexample search
+   * did.
+   */
   | { readonly type: "record"; readonly rule: string };
 
 /** The current status of an attempt. */
 export interface AttemptStatus {
   readonly type: AttemptTarget["type"];
-  /** Why this run doesn't qualify as an attempt, or null if it does. */
+  /** Why this run doesn't count as an attempt, such as “it starts with different settings,” or null if it counts. */
   readonly unfit: string | null;
   /** The number of interventions that the learner has made. */
   readonly actions: number;
   /** The script line of the first intervention that wasn't allowed, or null if there was none. */
   readonly forbidden: string | null;
   /**
-   * The number of interventions that it took to reach the goal. Null until the goal is reached without a forbidden
-   * one.
+   * How many interventions the learner needed to reach the goal. Null if the goal hasn't been reached, or if a
+   * forbidden intervention came first.
    */
   readonly met: { readonly actions: number } | null;
 }
@@ -43,7 +46,10 @@ interface Requirements {
   /** The script that the run must start with. */
   readonly script: string;
   readonly goal: Goal;
-  /** The allowed interventions, as abbreviated script lines. Null allows everything. */
+  /**
+   * The interventions that the learner may use, as abbreviated script lines such as `cut` or `client read`. Null allows
+   * all of them.
+   */
   readonly tools: readonly string[] | null;
 }
 
@@ -53,7 +59,10 @@ export class Attempt {
   #branch: Branch | null = null;
   /** The ID of the last event that was processed. */
   #lastRead: EventId = 0;
-  /** How many times each line of the setup script has yet to run. */
+  /**
+   * For each line of the setup script, how many more times it is expected to run. These interventions aren't counted as
+   * the learner's.
+   */
   #pendingSetup = new Map<string, number>();
   #observer: GoalObserver;
   #actions = 0;
@@ -100,7 +109,7 @@ export class Attempt {
     }
     if (lastEvent > this.#lastRead)
       for (const event of run.events(this.#lastRead + 1, lastEvent)) {
-        // A goal that only needed time to pass was met before this event.
+        // Check the goal before processing the event, because the passage of time alone may have met it.
         this.#checkGoal(event.time);
         // Interventions that are part of the initial state aren't the learner's.
         if (event.type !== "intervention" || !event.data.initially) this.#observe(event);
@@ -132,7 +141,10 @@ export class Attempt {
     if (this.#observer.met(time)) this.#met = { actions: this.#actions };
   }
 
-  /** Returns why the run doesn't start with the attempt's setup, or null if it does. A shared link can contain any run. */
+  /**
+   * Returns why the run doesn't count as an attempt (its seed, settings, or setup script differ), or null if it counts.
+   * The check is needed because a shared link can contain any run.
+   */
   #unfit(): string | null {
     const { script, branch } = this.run;
     const setup = this.#setup;
@@ -165,8 +177,8 @@ function requirementsFor({ scenario }: Run<LessonScenario>, what: AttemptTarget)
 }
 
 /**
- * Returns whether a script line uses a tool. For example, `client c2 read x` uses `client read`, and `lie g0>g1 order
- * attack` uses `lie g0`.
+ * Returns whether a script line matches `tool`, an abbreviated line that names an allowed intervention. For example,
+ * `client c2 read x` matches `client read`, and `lie g0>g1 order attack` matches `lie g0`.
  */
 function usesTool(line: string, tool: string): boolean {
   const [verb, ...words] = tool.split(" ");
@@ -174,7 +186,10 @@ function usesTool(line: string, tool: string): boolean {
   return verb === first && words.every((word) => others.includes(word));
 }
 
-/** Counts the occurrences of each line in a script. The key of a timed line includes its time. */
+/**
+ * Counts how often each line occurs in a script. For a line that is scheduled at a specific time, the map key starts
+ * with that time.
+ */
 function countLines({ initially = [], steps }: Pick<Script, "initially" | "steps">) {
   const found = new Map<string, number>();
   const count = (key: string) => found.set(key, (found.get(key) ?? 0) + 1);

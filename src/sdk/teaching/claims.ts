@@ -29,7 +29,7 @@ export interface CheckedClaim {
   readonly line: number;
   readonly claim: string;
   readonly holds: boolean;
-  /** What the run actually showed, for reporting a failed claim. */
+  /** What actually happened in the run, for the error message if the claim fails. */
   readonly instead: string;
 }
 
@@ -75,7 +75,10 @@ export function checkClaims(scenario: LessonScenario, text: string): CheckedClai
   return checked;
 }
 
-/** Splits a line into the claim's kind and the remaining text. Returns null if the line isn't a claim. */
+/**
+ * Splits a script line into the kind of claim (such as `#try` or `#=`) and the remaining text. Returns null if the line
+ * isn't a claim.
+ */
 function readKind(line: string): [kind: Kind, rest: string] | null {
   const known = Object.keys(EXAMPLES);
   const found = /^\s*#(?:\s*(=|try|alike|beside)(?!\S)|(\S+))(.*)$/.exec(line);
@@ -109,14 +112,19 @@ function timeOf(word: string, kind: Kind): Micros {
   return time;
 }
 
-/** A formatted trace event and its time. `receiver` is set only for deliveries. */
+/**
+ * A trace event formatted as a line of text, with its time. `receiver` is set only if the event is a message delivery.
+ */
 interface Line {
   readonly time: Micros;
   readonly text: string;
   readonly receiver: string | null;
 }
 
-/** Plays a script and variations of it with different interventions. Their common prefix is simulated only once. */
+/**
+ * Runs a script, as well as variations of it with different interventions. The part before they diverge is simulated
+ * only once.
+ */
 class Player {
   readonly run: Run<LessonScenario>;
   private readonly until: Micros;
@@ -130,13 +138,13 @@ class Player {
     this.until = script.until ?? DEFAULT_DURATION;
   }
 
-  /** Returns the unmodified run at the given time. */
+  /** Returns the run of the original script, positioned at the given time. */
   at(time: Micros): Run<LessonScenario> {
     this.run.adopt(this.script.steps, time, "");
     return this.run;
   }
 
-  /** Plays the script with these steps instead of its own, and returns all of its events. */
+  /** Runs the script with `steps` in place of its own timed interventions, and returns every trace event as text. */
   lines(steps: readonly TimedIntervention[]): Line[] {
     const { run, script } = this;
     const { hash: _, ...changed } = { ...script, steps };
@@ -230,8 +238,8 @@ function formatLines(lines: readonly Line[]): string {
 }
 
 /**
- * Returns whether the line contains every part of the claim. Matches whole words only and ignores differences in
- * spacing.
+ * Returns whether `line`, a formatted event or node state, contains every comma-separated part of the claim. Matches
+ * whole words only and ignores differences in spacing.
  */
 export function matchesClaim(line: string, claim: string): boolean {
   const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((text) =>

@@ -8,10 +8,13 @@ export interface GoalObserver {
   met(time: Micros): boolean;
 }
 
-/** A goal, as a factory for observers. Each pass over a run needs a fresh observer. */
+/**
+ * A goal for the learner, represented as a function that creates an observer to detect it. Each pass over a run's
+ * events needs a new observer.
+ */
 export type Goal = () => GoalObserver;
 
-/** The goal of violating any guaranteed invariant. */
+/** A goal that is met when the run violates any invariant that the protocol is supposed to guarantee. */
 export const violatesInvariant: Goal = () => {
   let broken = false;
   return {

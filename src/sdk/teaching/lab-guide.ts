@@ -1,10 +1,13 @@
-/** What a lesson's lab puts on its first screen, and what its explanation pane says. This is plain data. */
+/**
+ * Plain data that configures a lesson's lab, where learners experiment freely with the simulation. It defines the
+ * controls and metrics on the first screen and the text in the explanation pane.
+ */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
 
 /**
- * One text, written for each explanation level. `expert` defaults to the student text.
- * `[majority](term:majority)` marks a glossary term.
+ * The same text, written for each audience: five-year-olds, students, and experts. `expert` defaults to the student
+ * text. Write `[majority](term:majority)` to link to a glossary term.
  */
 export interface LeveledText {
   readonly five: string;
@@ -13,10 +16,10 @@ export interface LeveledText {
 }
 
 export interface LabGuide {
-  /** What this system is, in a sentence or two that are true under every setting. */
+  /** A description of the simulated system, in a sentence or two that stay true whichever settings are chosen. */
   readonly about: LeveledText;
   readonly mainSetting: MainSetting;
-  /** The setting behind the traffic slider. Every lesson with clients has one. */
+  /** The setting that the traffic slider controls. Every lesson with clients has one. */
   readonly traffic?: Traffic;
   /**
    * Script lines that start the first request or round, for systems that would otherwise idle for a while. They run whenever
@@ -24,8 +27,9 @@ export interface LabGuide {
    */
   readonly start?: readonly string[];
   /**
-   * The requests that clicks on a client send in turn, written as in a script: `write x {value}`. `{value}` becomes a value that
-   * no earlier click has used. The key `*` covers every client that isn't listed.
+   * The requests that each client sends when the user clicks it, one per click, in rotation. They use script syntax,
+   * such as `write x {value}`, where `{value}` becomes a value that no earlier click has used. The key `*` covers every
+   * client that isn't listed.
    */
   readonly requests?: Readonly<Record<NodeId, readonly string[]>>;
   /**
@@ -33,19 +37,34 @@ export interface LabGuide {
    * rate excludes those requests.
    */
   readonly validRejections?: readonly string[];
-  /** How far back the headline metrics look, in simulated µs. It should hold at least one request at normal traffic. */
+  /**
+   * The length of the sliding window for the metrics on the lab's first screen, in simulated µs. It should be long
+   * enough to include at least one request at normal traffic.
+   */
   readonly window: Micros;
-  /** A request counts as stuck after this wait, in simulated µs. Without faults, requests should finish sooner. */
+  /**
+   * How long a request can wait before it counts as stuck, in simulated µs. Without faults, requests should finish
+   * sooner.
+   */
   readonly stuckAfter?: Micros;
-  /** Up to two metrics that follow the shared one (requests that succeeded or, without clients, messages delivered). */
+  /**
+   * Up to two extra metrics for the lab's first screen. They appear after the metric that every lab shows: successful
+   * requests or, if there are no clients, delivered messages.
+   */
   readonly metrics: readonly HeadlineMetric[];
-  /** How the system deals with faults. The pane shows the first entry that matches, so the last one has no conditions. */
+  /**
+   * Explanations of how the system deals with faults. The lab shows the first one whose conditions match the current
+   * state, so the last one should have no conditions.
+   */
   readonly explanations: readonly FaultExplanation[];
-  /** Things to try, in order. The pane shows the first one that hasn't been done. */
+  /** Suggested things for the learner to try, in order. The lab shows the first one that hasn't been done yet. */
   readonly suggestions: readonly Suggestion[];
 }
 
-/** The most prominent control: a setting, with an optional word beside each value, or a protocol rule. */
+/**
+ * The lab's most prominent control. It either picks a parameter's value (with an optional caption for each value) or
+ * turns a protocol rule on and off.
+ */
 export type MainSetting =
   | { readonly parameter: string; readonly captions?: Readonly<Record<string, string>> }
   | { readonly rule: string };
@@ -61,14 +80,14 @@ export interface Traffic {
 }
 
 export type HeadlineMetric =
-  /** The median latency of the requests that succeeded within the window. */
+  /** The median latency of the requests that succeeded recently (within `LabGuide.window`). */
   | { readonly type: "latency" }
-  /** How often any of these log events or annotations occurred within the window. */
+  /** How many times any of these log events or annotations occurred recently (within `LabGuide.window`). */
   | {
       readonly type: "count";
       readonly events: readonly string[];
       readonly label: string;
-      /** Whether a count above zero is bad news. */
+      /** Set this if a count above zero indicates a problem. */
       readonly bad?: true;
     }
   /**
@@ -78,21 +97,30 @@ export type HeadlineMetric =
   | { readonly type: "gauge"; readonly metric: string; readonly label: string };
 
 /**
- * The mechanism behind what the learner sees. It appears next to the measured outcome, so it states a rule of the protocol that
- * is true whether requests are succeeding or failing. It never predicts the outcome.
+ * Text that explains how the protocol handles the current faults, with the conditions for showing it. The lab displays
+ * it next to the measured results, so it must be true whether requests are succeeding or failing. Describe how the
+ * protocol works, and never predict the outcome.
  */
 export interface FaultExplanation {
-  /** Settings that must have these values. Protocol rules are `on` or `off`. */
+  /**
+   * The explanation applies only if these settings have these values. For a protocol rule, the value is `on` or `off`.
+   */
   readonly settings?: Readonly<Record<string, string>>;
-  /** `crash`: a node is down or paused. `network`: a link is cut. `none`: no fault is active. */
+  /**
+   * The kind of fault that the explanation applies to: `crash` (a node is down or paused), `network` (a link is cut),
+   * or `none` (no fault is active).
+   */
   readonly fault?: "crash" | "network" | "none";
-  /** A node of this kind must be down or paused. */
+  /** The explanation applies only if a node of this kind is down or paused. */
   readonly down?: string;
   readonly text: LeveledText;
 }
 
 export interface Suggestion {
   readonly text: LeveledText;
-  /** It counts as done once an action in the run starts with these words: `crash`, `set mode AP`, `rule write-back off`. */
+  /**
+   * The suggestion counts as done once the run has an intervention whose script line starts with these words, such as
+   * `crash`, `set mode AP`, or `rule write-back off`.
+   */
   readonly done: string;
 }

@@ -7,6 +7,9 @@ export interface ScenarioTeaching {
   readonly presets: readonly Preset[];
   /** The lab's first screen and explanations. Every lesson has one; recordings don't. */
   readonly lab?: LabGuide;
-  /** The counterexample that the search found with each rule off. Learners try to find shorter ones. */
+  /**
+   * For each protocol rule, a run that violates an invariant when that rule is turned off. An automated search found
+   * these runs, and learners try to find shorter ones.
+   */
   readonly counterexamples?: readonly Counterexample[];
 }

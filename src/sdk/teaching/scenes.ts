@@ -1,7 +1,7 @@
 /**
  * The compiled form of a lesson, which `tools/vite/lessons.ts` builds from `lesson.md`. A lesson is a sequence of
- * scenes. Each scene explains one idea with its own scripted run, and each of its beats plays part of that run and
- * then pauses.
+ * scenes. Each scene explains one idea with its own scripted run. A scene is divided into steps called beats, each of
+ * which plays part of the run and then pauses.
  */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
@@ -20,7 +20,10 @@ export const FIGURES = [
   "clocks",
 ] as const;
 
-/** The explanation level. One choice applies to the whole site. */
+/**
+ * The audience that explanations are written for, where `five` means “like I'm five.” The reader picks one level for
+ * the whole site.
+ */
 export type Level = "five" | "student" | "expert";
 
 /** A piece of text that the build has turned into HTML. */
@@ -36,7 +39,10 @@ export interface SceneLesson {
   readonly exam: readonly ExamQuestion[];
   /** A minute-by-minute plan for teaching the lesson in class. */
   readonly lecture: Html | null;
-  /** The beats that the lecture plan lists (such as `2.3`), in lesson order. Without a plan, this lists every beat. */
+  /**
+   * The lesson steps (beats) that the lecture plan uses, in lesson order. For example, `2.3` is step 3 of scene 2.
+   * Without a plan, this lists every step.
+   */
   readonly playList: readonly string[];
 }
 
@@ -45,7 +51,7 @@ export interface ExamQuestion {
   readonly answer: Html;
 }
 
-/** The run that a scene plays. */
+/** The scripted simulation run that a scene of a lesson plays. */
 export interface SceneRun {
   /** The run's whole script. */
   readonly script: string;
@@ -55,17 +61,17 @@ export interface SceneRun {
 
 export interface LessonScene extends SceneRun {
   readonly title: string;
-  /** The playback speed in simulated seconds per wall second, unless a beat overrides it. */
+  /** The playback speed in simulated seconds per real second, unless a step (beat) of the scene overrides it. */
   readonly pace: number;
   /** The nodes to show, positioned as fractions of the canvas. Null shows all nodes in the lab's layout. */
   readonly stage: readonly SceneNodePosition[] | null;
-  /** The nodes whose timers are drawn as rings. */
+  /** The nodes that are drawn with a countdown ring for their timer. */
   readonly rings: "all" | readonly NodeId[];
   /** The live figures to show: names from {@link FIGURES}, or the IDs of the scenario's metrics or plots. */
   readonly figures: readonly string[];
   /** The figure to show instead of the canvas, or null to show the canvas. */
   readonly shows: string | null;
-  /** The scene's beats and questions, in order. */
+  /** The scene's narrated steps (beats) and questions, in order. */
   readonly parts: readonly ScenePart[];
   readonly turn: Exercise | null;
 }
@@ -83,24 +89,30 @@ export interface Beat {
   readonly type: "beat";
   /** What just happened, in one or two short sentences. */
   readonly caption: string;
-  /** The run that the scene switches to at this beat, or null to continue the current run. */
+  /** The simulation run that the scene switches to at this step, or null to continue the current run. */
   readonly run: SceneRun | null;
   readonly moves: readonly Move[];
   readonly light: Highlight | null;
-  /** Overrides the scene's figures for this beat, unless it is null. */
+  /** The figures to show during this step, or null to use the scene's figures. */
   readonly figures: readonly string[] | null;
-  /** Overrides the scene's `shows` for this beat. Null shows the canvas. */
+  /**
+   * The figure to show instead of the canvas during this step, or null to show the canvas. Defaults to the scene's
+   * `shows`.
+   */
   readonly shows?: string | null;
   readonly texts: Readonly<Partial<Record<Level, Html>>>;
 }
 
 export type Move =
-  /** Plays until the given stop. If `pace` is null, the scene's speed applies. */
+  /**
+   * Plays the simulation until the time or event given by `to`. `pace` is the playback speed, or null for the scene's
+   * speed.
+   */
   | { readonly to: Stop; readonly pace: number | null }
   /** Pauses briefly so that the learner can take in the canvas. */
   | { readonly halt: true };
 
-/** Where a move ends: at a fixed time, or at the next matching event. */
+/** The point at which playback stops: a fixed time, or the next event that matches. */
 export type Stop =
   | { readonly at: Micros }
   | { readonly returns: NodeId }
@@ -113,7 +125,7 @@ export type Stop =
       readonly label: string | null;
     };
 
-/** What to highlight. Everything else is dimmed. */
+/** The nodes and links to highlight during a step of a scene. Everything else is dimmed. */
 export interface Highlight {
   readonly nodes: readonly NodeId[];
   /**
@@ -121,7 +133,7 @@ export interface Highlight {
    * included too.
    */
   readonly ways: readonly string[];
-  /** Whether to highlight messages only on the links that are listed explicitly. */
+  /** If true, only the messages on the links in `ways` are highlighted, not all messages between highlighted nodes. */
   readonly only: boolean;
 }
 
@@ -129,7 +141,7 @@ export interface Highlight {
 export interface Question {
   readonly type: "question";
   readonly ask: string;
-  /** Any background that the question needs and the previous beat didn't give. */
+  /** Any background that the learner needs for the question and didn't get from the scene's previous step. */
   readonly text: Html;
   readonly answers: readonly Answer[];
 }
@@ -144,15 +156,20 @@ export interface Answer {
 export interface Task {
   /** The run's script up to the point where the learner takes over. */
   readonly script: string;
-  /** The allowed interventions, as abbreviated script lines: `cut`, `set r`, `client read`. */
+  /**
+   * The interventions that the learner may use, as abbreviated script lines such as `cut`, `set r`, or `client read`.
+   */
   readonly tools: readonly string[];
-  /** The events that must all occur. */
+  /** The events that must all occur for the task to be solved. */
   readonly goals: readonly TaskEvent[];
   /** Conditions on the parameters that must also hold, such as `r + w > n`. */
   readonly where: readonly string[];
   /** The events that must not occur before `until`. */
   readonly never: readonly TaskEvent[];
-  /** The time that the run must reach without failing, in simulated µs. Null if meeting the goals is enough. */
+  /**
+   * The time until which the learner must avoid the events in `never`, in simulated µs. Null if the task is solved as
+   * soon as its goals are met.
+   */
   readonly until: Micros | null;
   /** The time at which an unfinished attempt fails, in simulated µs. */
   readonly ends: Micros;

@@ -1,12 +1,15 @@
 /**
- * The records to beat in challenges. A record is the shortest counterexample that the search found with one rule
- * turned off.
+ * The records that learners try to beat in challenges. An automated search turns off one protocol rule and looks for
+ * runs that violate an invariant. The shortest such run is the record for that rule.
  */
 import type { Scenario } from "../../sim/scenario.ts";
 
-/** A counterexample that the search found, as stored in a lesson's `counterexamples.json`. */
+/** A run that violates an invariant, found by the automated search and stored in a lesson's `counterexamples.json`. */
 export interface Counterexample {
-  /** The rule that was turned off, or a parameter and its value, such as `mode AP`. */
+  /**
+   * What was changed to make the violation possible: the ID of a rule that was turned off, or a parameter and its
+   * value, such as `mode AP`.
+   */
   readonly off: string;
   /** The ID of the violated invariant. */
   readonly breaks: string;
@@ -15,17 +18,23 @@ export interface Counterexample {
 }
 
 export interface SearchRecord {
-  /** The rule that is off. */
+  /** The ID of the protocol rule that is turned off in this run. */
   readonly rule: string;
   /** The ID of the violated invariant. */
   readonly breaks: string;
   /** The script lines that set up the run: its seed, parameters, and rules. */
   readonly opens: readonly string[];
-  /** The search's interventions, as script lines. Empty if the violation occurs without any. */
+  /**
+   * The interventions that the automated search used to cause the violation, as script lines. Empty if the violation
+   * occurs without any.
+   */
   readonly actions: readonly string[];
 }
 
-/** Returns a lesson's records, one for each rule that has a counterexample. */
+/**
+ * Returns the records that learners can try to beat in a lesson: one for each protocol rule that has a stored
+ * counterexample.
+ */
 export function searchRecords({
   counterexamples = [],
   rules,

@@ -1,7 +1,13 @@
-/** Finds the time at which each move of a scene ends, by searching the trace of a run that was simulated in advance. */
+/**
+ * Finds the times at which a scene's playback stops. A scene can stop at an event, such as a message's arrival, so this
+ * searches the trace of a run that was simulated in advance.
+ */
 import type { LessonScene, ScenePart, SceneRun, Stop } from "./scenes.ts";
 
-/** The fields of a trace event that a stop can match. The UI's trace rows have them too. */
+/**
+ * The fields of a trace event that are needed to decide whether playback stops there. The UI's trace rows also satisfy
+ * this type.
+ */
 export interface StopEvent {
   readonly time: number;
   readonly type: string;
@@ -13,14 +19,17 @@ export interface StopEvent {
   readonly stateName?: { readonly to: string };
 }
 
-/** Consecutive parts of a scene that share one run. */
+/** Consecutive steps (beats) and questions of a scene that use the same simulation run. */
 export interface SceneSegment extends SceneRun {
-  /** The index of the segment's first part within the scene. */
+  /** The index in the scene's `parts` of this segment's first step or question. */
   readonly first: number;
   readonly parts: readonly ScenePart[];
 }
 
-/** Splits a scene into segments. A new segment starts at each beat that switches to another run. */
+/**
+ * Splits a scene into segments that each use one simulation run. A new segment starts at each step (beat) that switches
+ * to another run.
+ */
 export function splitIntoSegments({ script, opens, parts }: LessonScene): readonly SceneSegment[] {
   const found: { script: string; opens: number; first: number; parts: ScenePart[] }[] = [];
   for (const [first, part] of parts.entries()) {
@@ -32,8 +41,8 @@ export function splitIntoSegments({ script, opens, parts }: LessonScene): readon
 }
 
 /**
- * Returns the end times of the moves in each part of a segment, in simulated µs. Halts and questions have no end
- * time.
+ * Returns, for each step or question in `parts`, the times at which playback stops during it, in simulated µs.
+ * Questions and brief pauses (`halt`) don't advance the simulation, so they contribute no times.
  * @throws If the scene waits for an event that never occurs.
  */
 export function findStopTimes(
@@ -69,7 +78,10 @@ function matches(stop: Exclude<Stop, { at: number } | { way: string }>, row: Sto
   return row.type === "stateName" && row.node === stop.node && row.stateName?.to === stop.becomes;
 }
 
-/** Returns the next time at which a matching message on this link leaves, is halfway, or arrives. */
+/**
+ * Returns the first time later than `after` at which a matching message reaches the point given by `way`: it is sent,
+ * is halfway across the link, or arrives.
+ */
 function messageTime(
   { from, to, way, label }: Extract<Stop, { way: string }>,
   after: number,

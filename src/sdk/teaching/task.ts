@@ -17,7 +17,7 @@ export function goalOf(
     ...parseScript(script, scriptSchemaOf(scenario)).parameters,
   };
   return () => {
-    /** How many of each goal's events have occurred so far. */
+    /** A goal is a sequence of events. Entry i counts how many events of goal i have occurred so far. */
     let reached = goals.map(() => 0);
     let parameters: Settings["parameters"] = initial;
     let failed = false;

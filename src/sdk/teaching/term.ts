@@ -1,4 +1,4 @@
-/** A glossary entry, defined at two levels. */
+/** A glossary entry, with both an everyday and a technical definition. */
 export interface Term {
   /** The ID used in links (`term:majority`, `#/glossary/majority`). */
   readonly id: string;

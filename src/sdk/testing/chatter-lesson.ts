@@ -19,7 +19,10 @@ export function chatterLesson(count?: number, last?: NodeId): LessonScenario {
   return bareLesson({ ...chatterScenario(count, last), renderers: { talker: renderer } });
 }
 
-/** Returns {@link chosenScenario} with a renderer. Each variant places its nodes in a row. */
+/**
+ * Returns {@link chosenScenario}, a test scenario whose node count is a parameter, with a renderer. The nodes are laid
+ * out in a row.
+ */
 export function chosenLesson(): LessonScenario {
   const scenario = chosenScenario();
   return bareLesson({

@@ -34,7 +34,7 @@ export interface Outline {
   readonly incomplete: boolean;
 }
 
-/** Persistent arrows between nodes on the canvas, such as who informed whom. */
+/** Arrows that stay on the canvas to show a relationship between nodes, such as which node passed news to which. */
 export interface Arrows {
   readonly type: "arrows";
   readonly arrows: readonly Arrow[];
@@ -71,7 +71,10 @@ export interface TableCell extends Color {
   readonly state?: "open" | "gone";
 }
 
-/** A color, chosen by role (`tone`) or by term, epoch, or version (`epoch`). With neither, the text color is used. */
+/**
+ * A color, chosen either by a node's role (`tone`) or by a term, epoch, or version number (`epoch`). If neither is set,
+ * the default text color is used.
+ */
 export interface Color {
   readonly tone?: Tone;
   readonly epoch?: number;
@@ -99,11 +102,14 @@ export interface Timeline {
   readonly marks?: readonly (Color & { readonly at: Micros; readonly text: string })[];
 }
 
-/** The spans of one trace, each below its parent. Times are µs from the trace's start. */
+/**
+ * A waterfall chart of one distributed trace, with each span drawn below its parent. Times are µs from the trace's
+ * start.
+ */
 export interface Waterfall {
   readonly type: "waterfall";
   readonly title: string;
-  /** The duration that the full width represents. */
+  /** The duration that the chart's full width represents. */
   readonly length: Micros;
   readonly spans: readonly {
     readonly label: string;
@@ -155,7 +161,10 @@ export interface SpacetimeEvent {
   readonly at: Micros;
   /** The event's label, such as its timestamp or the value written. */
   readonly mark?: string;
-  /** Whether the snapshot's cut passes through this event. If a process has several such events, the last one applies. */
+  /**
+   * Set if the line that marks a global snapshot (its cut) passes through this event. If a process has several such
+   * events, the line passes through the last one.
+   */
   readonly cut?: true;
   readonly lit: boolean;
 }
@@ -181,9 +190,9 @@ export interface SpacetimeMessage {
 export interface Tree {
   readonly type: "tree";
   readonly title: string;
-  /** When several blocks share a parent, the first one continues the parent's row. */
+  /** The blocks to draw. When several blocks share a parent, the first one is drawn in the same row as the parent. */
   readonly blocks: readonly TreeBlock[];
-  /** Legend text that explains the blocks' marks. */
+  /** Legend text that explains the symbols (`mark`) on the blocks. */
   readonly key?: string;
   readonly below?: string;
 }
@@ -195,9 +204,12 @@ export interface TreeBlock extends Color {
   readonly height: number;
   /** The node that created the block. */
   readonly by: string;
-  /** A symbol for something that the block contains. */
+  /** A symbol drawn on the block to show that it contains something of interest. */
   readonly mark?: string;
-  /** `open`: deliberately withheld from other nodes. `gone`: on a fork that no node follows. */
+  /**
+   * `open` marks a block that is deliberately withheld from other nodes. `gone` marks a block on a fork that no node
+   * follows.
+   */
   readonly state?: "open" | "gone";
   /** The nodes whose chain ends at this block. */
   readonly followers: readonly NodeId[];
@@ -210,13 +222,13 @@ export interface HashTree {
   readonly owners: readonly NodeId[];
   /** The levels of the tree, starting at the root. Each level has twice as many nodes as the one above it. */
   readonly levels: readonly (readonly {
-    /** A shortened hash for each owner. */
+    /** Each replica's hash at this position in the tree, shortened for display, in the order of `owners`. */
     readonly hashes: readonly string[];
     readonly differs: boolean;
-    /** Whether the owners have exchanged this hash. */
+    /** Whether the replicas have exchanged their hashes for this position in the tree. */
     readonly compared: boolean;
   }[])[];
-  /** A label for the keys that each leaf covers. */
+  /** For each leaf of the tree, a label that names the keys that it covers. */
   readonly leaves: readonly string[];
 }
 
@@ -225,7 +237,10 @@ export interface Ring {
   readonly type: "ring";
   readonly title: string;
   readonly nodes: readonly RingNode[];
-  /** The nodes' positions in clockwise order, each with the arc that ends there. Empty if nodes have no positions. */
+  /**
+   * The nodes' positions on the ring in clockwise order, each with the arc that ends there. Empty if the hashing scheme
+   * doesn't place nodes on the ring.
+   */
   readonly points: readonly RingPoint[];
   readonly keys: readonly RingKey[];
   /** The headline statistic, such as the value `12` with the text “of 48 keys have moved.” */
@@ -236,7 +251,7 @@ export interface Ring {
 
 export interface RingNode {
   readonly id: NodeId;
-  /** The epoch color used for everything that the node owns. */
+  /** Selects the color of the keys and arcs that the node owns, from the palette used for terms and epochs. */
   readonly epoch: number;
   readonly keys: number;
   readonly state?: "down" | "gone";
@@ -245,7 +260,10 @@ export interface RingNode {
 /** The owner of a key or an arc. */
 export interface RingOwnership {
   readonly node: NodeId;
-  /** Whether it is unavailable, because it is still being transferred to the node or the node is down. */
+  /**
+   * Whether the key or arc is unavailable, either because it is still being transferred to its owner or because the
+   * owner is down.
+   */
   readonly open?: boolean;
 }
 

@@ -12,8 +12,8 @@ export interface Plot {
 export interface Axis {
   readonly label: string;
   /**
-   * `%` is a percentage from 0 to 100, and `ms` and `s` are simulated time. In a scene, an `s` axis covers the
-   * scene's time range.
+   * The axis's unit. `%` is a percentage from 0 to 100, and `ms` and `s` are simulated time. When a lesson's scene
+   * shows the plot, an `s` axis spans that scene's time range.
    */
   readonly unit: "%" | "ms" | "s" | "";
   /** The axis range. Defaults to the range of the data. */

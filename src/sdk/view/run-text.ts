@@ -1,6 +1,6 @@
 /**
- * Formats trace events and node state as text. The CLI prints this text, and lessons' claims and goals match against
- * it.
+ * Formats trace events and node state as text. The CLI prints this text. The assertions in lesson scripts (claims) and
+ * the goals of exercises are also matched against it.
  */
 import type { Message, NodeId } from "../../sim/behavior.ts";
 import { describeOperation, formatValue } from "../../sim/operation.ts";
@@ -121,7 +121,7 @@ export function formatTime(time: Micros): string {
 /** A text summary of one node's current state. */
 export interface NodeSummary {
   readonly id: NodeId;
-  /** Empty while the node is down. */
+  /** The node's role, such as `leader`. Empty while the node is down. */
   readonly role: string;
   /** The text that the canvas shows for the node: cells in brackets, caption, badge, and `crashed` or `paused`. */
   readonly shown: string;

@@ -14,7 +14,7 @@ export interface ScenarioView {
   readonly renderers: Readonly<Record<string, NodeRenderer>>;
   readonly layout: Readonly<Record<NodeId, Position>>;
   readonly legend: readonly LegendEntry[];
-  /** The initial playback speed, in simulated seconds per wall second. */
+  /** The initial playback speed, in simulated seconds per real second. */
   readonly pace: number;
   /** The scenario's metrics, including their plots and figures. */
   readonly metrics: readonly VisualMetric[];

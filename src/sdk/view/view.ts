@@ -5,9 +5,9 @@
 import type { Message, NodeId } from "../../sim/behavior.ts";
 import type { Chart, ChartState } from "../../sim/chart.ts";
 
-/** A role's color family, as defined by the theme's design tokens. */
+/** The family of colors used to draw a node with a given role. The theme's design tokens define the actual colors. */
 export type Tone = "leader" | "follower" | "candidate" | "crashed" | "traitor" | "client" | "plain";
-/** A role's shape, so that color is never the only cue. */
+/** The shape used to draw a node with a given role, so that roles aren't distinguished by color alone. */
 export type Shape = "circle" | "hexagon" | "dashed" | "square" | "diamond" | "rounded";
 /** The symbol for a message type. */
 export type Glyph =
@@ -41,7 +41,7 @@ export interface Cell {
   readonly text: string;
   /** The cell's contents, such as `Oslo`. Shown after `text` if there is room. */
   readonly value?: string;
-  /** The column that aligns this cell when several nodes are compared, such as a log index or a key. */
+  /** The column to put this cell in when a table compares several nodes, such as a log index or a key. */
   readonly column?: string;
   readonly epoch?: number;
   /** Whether the cell is final (committed), or could still be lost. */
@@ -63,11 +63,11 @@ export interface NodeView {
   readonly caption?: string;
   readonly fields: readonly Field[];
   readonly cells: readonly Cell[];
-  /** The label of the timer drawn as the node's ring. */
+  /** The label of the timer whose countdown is drawn as a ring around the node. */
   readonly ring?: string;
   /**
-   * The duration of a full ring, in µs on the node's clock. Set it if the timer gets restarted with only the
-   * remaining time. Defaults to the timer's own duration.
+   * The duration that a full countdown ring represents, in µs on the node's clock. Defaults to the timer's duration.
+   * Set it if the protocol restarts the timer partway through with only the time that was left.
    */
   readonly ringSpan?: number;
 }
@@ -86,13 +86,19 @@ export interface MessageView {
   readonly fields: readonly { readonly name: string; readonly value: string }[];
 }
 
-/** The description of a log event at both explanation levels, with an optional citation. */
+/**
+ * The description of a log event, in a simple version (`eli5`) and a technical one (`expert`), with an optional
+ * citation.
+ */
 export interface Narration {
   /** A short title, such as `election won`. Defaults to the log event's name. */
   readonly label?: string;
   /** The event's label in a space-time diagram, such as its timestamp or the value written. */
   readonly mark?: string;
-  /** Marks the event at which the node records its state. A space-time diagram draws the snapshot's cut through it. */
+  /**
+   * Marks the event at which the node records its state for a global snapshot. A space-time diagram draws the
+   * snapshot's cut as a line through these events.
+   */
   readonly cut?: true;
   readonly eli5: string;
   readonly expert: string;
@@ -114,17 +120,20 @@ export interface LegendEntry {
 
 /** Describes how to display one kind of node, its messages, and its log events. */
 export interface NodeRenderer {
-  /** Returns the color family for a state name such as `up.leader`. Timelines use it to color state bands. */
+  /**
+   * Returns the color family for a state name such as `up.leader`. Timelines use it to color the periods that a node
+   * spent in that state.
+   */
   tone?(stateName: string): Tone;
   /**
-   * Timers that model random events, each with a description of what happens when it fires: `{ mining: "find a block"
-   * }`. Their countdowns are hidden, because a real node couldn't know when they will fire.
+   * The timers that model random events, each with a description of what happens when it fires, as in
+   * `{ mining: "find a block" }`. Their countdowns are hidden, because a real node couldn't know when they will fire.
    */
   readonly randomTimers?: Readonly<Record<string, string>>;
   view(state: unknown, node: { readonly id: NodeId }): NodeView;
   /**
-   * A cheaper `view` without the inspector rows. The search uses it, because it examines thousands of states per
-   * second.
+   * A cheaper version of `view` that omits the inspector rows. The automated search for invariant violations uses it,
+   * because it examines thousands of states per second.
    */
   summary?(state: unknown): Omit<NodeView, "fields">;
   /** Returns the view of a crashed node, based on what is on its disk. */
@@ -134,7 +143,7 @@ export interface NodeRenderer {
   narrate(name: string, data: Readonly<Record<string, unknown>>, node: NodeId): Narration | null;
 }
 
-/** A statechart whose states carry the colors that the node's renderer gives them. */
+/** A statechart in which each state also has the color that the node's renderer uses for it. */
 export interface StyledChart extends Chart {
   readonly states: readonly (ChartState & { readonly tone?: Tone })[];
 }

@@ -6,10 +6,13 @@ import type { Plot } from "./plot.ts";
 /** A metric that can also draw what it has measured. The simulator never calls these methods. */
 export interface VisualMetric<M = unknown> extends Metric<M> {
   /**
-   * Returns the measurements as plots, next to any published values. Called only while a plot is on screen. A scene selects
-   * a plot by the plot's ID.
+   * Returns the measurements as plots, along with any published values for comparison. Called only while a plot is on
+   * screen. A lesson's scene refers to a plot by the plot's ID.
    */
   plots?(state: M, world: World): readonly Plot[];
-  /** Returns a diagram, or null while there is nothing to draw. A scene selects it by the metric's ID. */
+  /**
+   * Returns a diagram, or null while there is nothing to draw. A lesson's scene refers to the diagram by the metric's
+   * ID.
+   */
   figure?(state: M, world: World): Figure | null;
 }

@@ -20,8 +20,9 @@ export interface Stamped<Clock> {
 }
 
 /**
- * Timestamps each event with `next`, which gets the clocks of the process's previous event (`own`) and of the send
- * event (`received`). Either is undefined if there is no such event.
+ * Assigns a logical clock value to each event by calling `next`. Its `own` argument is the clock of the previous event
+ * at the same process, and `received` is the clock of the matching send event. Either is undefined if there is no such
+ * event.
  */
 export function stamp<Clock>(
   all: readonly ProcessEvent[],

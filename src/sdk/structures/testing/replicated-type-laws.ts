@@ -28,7 +28,7 @@ interface History<S, O> {
   readonly sent: readonly Sent<O>[];
 }
 
-/** Plays the moves with state-based replication, and records the operations along the way. */
+/** Runs a sequence of updates and state merges on the replicas, and records the operation that each update produces. */
 function play<S, U, O>(type: ReplicatedType<S, U, O>, moves: readonly Move<U>[]): History<S, O> {
   const states = REPLICAS.map(() => type.initial);
   const seen: Record<string, number>[] = REPLICAS.map(() => ({}));
@@ -53,7 +53,10 @@ function play<S, U, O>(type: ReplicatedType<S, U, O>, moves: readonly Move<U>[])
   return { states, all: states.reduce((a, b) => type.merge(a, b)), sent };
 }
 
-/** Applies all operations at one replica in causal order. `choices` picks among the operations that are ready. */
+/**
+ * Applies all operations at one replica in causal order. When several operations could come next, the numbers in
+ * `choices` decide which one does.
+ */
 function deliver<S, U, O>(
   type: ReplicatedType<S, U, O>,
   sent: readonly Sent<O>[],
@@ -74,7 +77,7 @@ function deliver<S, U, O>(
   return state;
 }
 
-/** A named property. */
+/** A law that a CRDT must satisfy, as a name and a fast-check property that tests it. */
 export type Law = readonly [name: string, property: fc.IRawProperty<unknown>];
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -1,4 +1,7 @@
-/** Assembles the lesson: one weather station and two boards, connected by links with variable latency. */
+/**
+ * Assembles the lesson: one weather station and two boards that display its bulletins, connected by links with variable
+ * latency.
+ */
 import { circleLayout, lesson, MILLISECOND } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { neverBackwards } from "../../protocols/my-lesson/invariants.ts";

@@ -1,12 +1,15 @@
-/** The protocol's invariant. It checks what the boards have displayed, using their log events instead of their state. */
+/**
+ * The protocol's invariant. It checks which weather bulletins the display boards have shown, using their log events
+ * instead of their state.
+ */
 import { defineChecks, disksSurvive, violated, type NodeId } from "#sdk";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /**
- * Monotonic reads: no board goes back to an older bulletin. The state maps each board to the last number that it
- * showed.
+ * Monotonic reads: a display board never shows an older weather bulletin after a newer one. The invariant's state maps
+ * each board to the number of the last bulletin that it showed.
  */
 export const neverBackwards = defineInvariant<Readonly<Record<NodeId, number>>>({
   ...invariantInfo.neverBackwards,

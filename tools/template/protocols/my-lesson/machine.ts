@@ -18,7 +18,7 @@ export interface Bulletin {
   readonly number: number;
 }
 
-/** A node's context. The station and the boards run the same machine. */
+/** A node's context. The weather station and the boards that display its bulletins all run the same state machine. */
 export interface Station {
   readonly rules: Settings["rules"];
   readonly peers: readonly NodeId[];
@@ -28,7 +28,10 @@ export interface Station {
   readonly number: number;
 }
 
-/** The ID of a rule that learners can turn off. Without it, a board shows every bulletin that arrives. */
+/**
+ * The ID of the rule that makes a display board ignore outdated bulletins. If learners turn it off, a board shows every
+ * bulletin that arrives.
+ */
 export const NEWEST_ONLY = "newest-only";
 
 const { machine, action } = protocol<Bulletin, typeof logEvents, Station>()({
@@ -70,7 +73,10 @@ const logRestart = action((node, { input }: BootEvent) => {
   if ("number" in input.disk) node.log("restarted", { number: node.context.number });
 });
 
-/** The behavior of every node. A node starts as a board and immediately becomes the sender if `config.sends` is true. */
+/**
+ * The behavior of every node. A node starts as a display board and immediately becomes the weather station if
+ * `config.sends` is true.
+ */
 export const station = machine({
   id: "station",
   entry: logRestart,

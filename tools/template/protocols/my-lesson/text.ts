@@ -2,11 +2,11 @@
 import type { LogEvents, Rule } from "#sdk";
 import { NEWEST_ONLY } from "./machine.ts";
 
-// The data that a board logs when a bulletin arrives.
+// The data that a display board logs when a weather bulletin arrives.
 
 interface Arrival {
   readonly number: number;
-  /** The number that the board was showing before this bulletin arrived. */
+  /** The number of the bulletin that the board was showing before this one arrived. */
   readonly before: number;
 }
 

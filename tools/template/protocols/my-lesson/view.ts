@@ -10,7 +10,9 @@ import {
 import { help, logEvents } from "./text.ts";
 import type { Bulletin, Station } from "./machine.ts";
 
-/** One style for each state of the machine. `ring` draws that timer as a countdown around the node. */
+/**
+ * How a node is drawn in each state of its statechart. `ring` names the timer to draw as a countdown around the node.
+ */
 const stateStyles = {
   sender: {
     role: "station",
