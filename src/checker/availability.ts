@@ -1,6 +1,6 @@
 /**
- * Client-facing metrics: availability on each side of a partition, and latency for each setting under which it was
- * measured (the "else" of PACELC, Abadi 2012: what consistency costs when nothing is broken).
+ * Metrics for what clients experience: availability on each side of a partition, and latency under each setting.
+ * Latency shows what consistency costs when nothing is broken (the "else" of PACELC, Abadi 2012).
  */
 import type { NodeId } from "../sim/behavior.ts";
 import type { Metric, MetricValue } from "../sim/monitor.ts";
@@ -22,7 +22,10 @@ interface Outcome {
 
 interface Service {
   readonly outcomes: ReadonlyMap<NodeId, readonly Outcome[]>;
-  /** Stored in the state so that a network change produces a new state object, which makes the page update. */
+  /**
+   * The groups of nodes that can reach each other. They are part of the state so that a network change produces a new
+   * state object, which makes the page update.
+   */
   readonly sides: Sides;
 }
 
@@ -93,7 +96,10 @@ function middle(side: readonly NodeId[], layout: Positions): number {
 
 type Sides = readonly (readonly NodeId[])[];
 
-/** Caches the sides of each network. Networks are immutable, so entries never go stale. */
+/**
+ * Caches the groups of connected nodes (the sides of a partition) for each network. Networks are immutable, so entries
+ * never go stale.
+ */
 const known = new WeakMap<Network, Sides>();
 
 /** Returns the groups of nodes that are connected by two-way links, directly or through other nodes. */
@@ -119,11 +125,11 @@ function sidesOf(network: Network, world: World): Sides {
 
 // ── Latency ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The number of recent operations that each median covers. */
+/** The number of recent operations that a median latency is computed from. */
 const SAMPLE = 5;
 
 interface Latencies {
-  /** The most recent durations of each series, by series ID. */
+  /** The durations of the most recent operations in each latency series, keyed by series ID. */
   readonly series: ReadonlyMap<string, readonly Micros[]>;
 }
 

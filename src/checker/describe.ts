@@ -1,4 +1,4 @@
-/** Describes operations and verdicts in English, at the ELI5 and expert levels. */
+/** Describes operations and verdicts in English, both for beginners (ELI5, "explain like I'm five") and for experts. */
 import { formatSeconds } from "../sim/time.ts";
 import { actionsOf, type History, type HistoryOperation } from "./operation.ts";
 import { equal, isMap } from "./value.ts";
@@ -11,7 +11,7 @@ interface Explanation {
 /**
  * Explains why a search ended without a verdict.
  *
- * @param ofMemory Whether the search hit the memory limit rather than the state or time limit.
+ * @param outOfMemory Whether the search hit the memory limit rather than the state or time limit.
  * @param keys The keys that are still undecided.
  */
 export function outOfBudget(outOfMemory: boolean, keys: readonly string[] = []): Explanation {
@@ -26,7 +26,10 @@ export function outOfBudget(outOfMemory: boolean, keys: readonly string[] = []):
   };
 }
 
-/** Describes the values that a register could have held while `op` ran, compared with the value that `op` saw. */
+/**
+ * Returns a sentence that contrasts the values a register could have held with the value that `op` saw, such as "During
+ * this read the register could hold only 1 or 2, not 3."
+ */
 export function describePossible(
   op: HistoryOperation,
   possible: readonly unknown[],
@@ -60,7 +63,7 @@ const WORDS: Readonly<Record<string, readonly [clause: string, noun: string]>> =
 };
 
 const READS = new Set(["read", "get"]);
-/** Functions that return nil when there is no value. */
+/** The operations that return nil when there is nothing to read or dequeue. */
 const MAY_ANSWER_NIL = new Set([...READS, "dequeue"]);
 const WRITES = new Set(["write", "put"]);
 const LONG = 40;
@@ -73,7 +76,7 @@ export function nameOf(process: string): string {
 /** Formats a value for an explanation, abbreviating long values. */
 export function formatValue(value: unknown): string {
   if (value === null || value === undefined) return "nil";
-  // Readers compare balances account by account, so show all of them.
+  // Don't abbreviate a small map of numbers, such as bank balances, because users need to compare every entry.
   if (
     isMap(value) &&
     Object.keys(value).length <= 12 &&
@@ -259,8 +262,9 @@ function outOfThinAir(history: History, op: HistoryOperation): string | null {
 }
 
 /**
- * Finds the operation that contradicts the offender. Among those that returned before the offender was called and have
- * a different value, this is the latest update or, failing that, the latest read.
+ * Finds the earlier operation to cite as contradicting `offender`, the operation with the invalid result. The
+ * candidates returned before `offender` was called and have a different value. Picks the latest update, or the latest
+ * read if there is no update.
  */
 function acknowledgedBefore(
   evidence: readonly HistoryOperation[],
@@ -278,7 +282,10 @@ function acknowledgedBefore(
   return before.find((op) => !READS.has(op.f)) ?? before[0];
 }
 
-/** Returns true if the offender is a read and `op` read or wrote the same value. */
+/**
+ * Returns true if `offender` (the operation with the invalid result) is a read, and `op` read or wrote the value that
+ * it returned.
+ */
 function hasSameValue(op: HistoryOperation, offender: HistoryOperation): boolean {
   if (!READS.has(offender.f)) return false;
   const value = READS.has(op.f) ? op.output : WRITES.has(op.f) ? op.input : undefined;

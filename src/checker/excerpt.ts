@@ -21,8 +21,9 @@ export interface Quote {
 const QUOTED = 400;
 
 /**
- * Selects the operations to draw: the evidence of every verdict, plus `room` operations on the same keys, centered on
- * the first verdict's offending operation. If there is no offending operation, takes the most recent ones.
+ * Selects the operations to draw in a diagram. Includes every operation that a verdict cites as evidence, plus `room`
+ * operations on the same keys for context. The context is centered on the operation that the first verdict blames, or
+ * is the end of the history if it blames none.
  */
 export function excerptOf(
   { operations, faults = [] }: History,
@@ -42,8 +43,8 @@ export function excerptOf(
 }
 
 /**
- * Quotes the input lines on which the evidence operations returned, since those lines contain the results. Skips lines
- * that hold only a bracket or several operations.
+ * Returns the lines of the history file to quote as evidence for a verdict. For each operation, quotes the line with
+ * its result, unless that line holds only a bracket or holds several operations.
  */
 export function quotesOf(
   { operations }: History,

@@ -10,7 +10,7 @@ export class HistoryError extends Error {
   constructor(
     readonly line: number,
     readonly reason: string,
-    /** Parse options that would make the file acceptable. */
+    /** Parse options that would avoid this error if the file were parsed again with them. */
     readonly remedy?: ParseOptions,
   ) {
     super(line > 0 ? `line ${line}: ${reason}` : reason);

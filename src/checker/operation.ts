@@ -17,7 +17,10 @@ export interface HistoryOperation {
   readonly key: string | null;
   /** The argument, such as the value written or a cas's `[from, to]`. Null if there is none. */
   readonly input: unknown;
-  /** The result. Undefined unless the operation succeeded and returned something, or is a rejected cas (false). */
+  /**
+   * The result of a successful operation, or false for a rejected cas. Undefined in all other cases, or if the
+   * operation returned nothing.
+   */
   readonly output: unknown;
   /**
    * `fail` means that the operation definitely had no effect. `unknown` means that it may take effect at any time after
@@ -25,7 +28,8 @@ export interface HistoryOperation {
    */
   readonly outcome: Outcome;
   /**
-   * Positions in the chronological order of all calls and returns. `returned` is null if the operation never returned.
+   * The positions of this operation's call and return in the chronological sequence of all calls and returns.
+   * `returned` is null if the operation never returned.
    */
   readonly called: number;
   readonly returned: number | null;
@@ -44,7 +48,10 @@ export interface HistoryOperation {
 /** A period during which Jepsen's nemesis injected a fault. */
 export interface Fault {
   readonly label: string;
-  /** Positions in the order of calls and returns. `to` is null if the fault lasts until the end. */
+  /**
+   * The fault's start and end, as positions in the sequence of all calls and returns. `to` is null if the fault lasts
+   * until the end.
+   */
   readonly from: number;
   readonly to: number | null;
   /** The start and end in µs, if the history has timestamps. */

@@ -39,32 +39,34 @@ export interface Verdict {
    */
   readonly witness?: readonly number[];
   /**
-   * For "no", the IDs of operations that together have no valid order. Apart from `sources`, the set is minimal unless
-   * the budget ran out: making any one outcome unknown would allow a valid order. There are two exceptions. For a long
-   * history, the evidence starts from the last known state (`offline/linearizable/window.ts`), and for a precheck, it
-   * is the operations named in the message (`offline/prechecks/`).
+   * If the answer is "no", the IDs of operations that together have no valid order. Apart from `sources`, the set is
+   * minimal unless the budget ran out: making any one outcome unknown would allow a valid order.
+   *
+   * There are two exceptions. For a long history, the evidence starts from the last known state
+   * (`offline/linearizable/window.ts`). For a violation found without a search (`offline/prechecks/`), the evidence is
+   * the operations named in the message.
    */
   readonly evidence?: readonly number[];
   /**
-   * For "no", the evidence operations that are included only because they produced a value that another one saw, such
-   * as the enqueue of a dequeued element. Their return times don't matter. Omitted if there are too many to show.
+   * If the answer is "no", the operations in `evidence` that only show where a value came from, such as the enqueue of
+   * a dequeued element. Their return times don't matter. Omitted if there are too many to show.
    */
   readonly sources?: readonly number[];
   /**
-   * For "no", the ID of the offending operation. For a search, this is the last operation to return in the shortest
-   * invalid prefix.
+   * If the answer is "no", the ID of the operation to blame. If a search found the violation, this is the operation
+   * whose return first made the history invalid.
    */
   readonly last?: number;
   /**
-   * For "no", a few partial orders of the evidence for the diagram, longest first. Each one is a dead end that no
-   * remaining operation can extend. Empty if there are too many operations to draw.
+   * If the answer is "no", a few failed attempts to order the evidence, longest first, for the diagram. Each attempt
+   * stops where no remaining operation can validly come next. Empty if there are too many operations to draw.
    */
   readonly tried?: readonly (readonly number[])[];
   /** For "no" on transactions, the dependencies that form a cycle. Each one starts where the previous one ends. */
   readonly cycle?: readonly Arrow[];
   /** The anomaly's name in the literature: `CyclicCO`, `G1c`, `G-single`, `stale read`. */
   readonly anomaly?: string;
-  /** The explanation at each level. Both are empty for "yes". */
+  /** The explanation for beginners (`eli5`) and for experts (`expert`). Both are empty if the answer is "yes". */
   readonly eli5: string;
   readonly expert: string;
   /** The number of states explored. */
@@ -89,7 +91,10 @@ export interface Budget {
   readonly memory?: number;
   /** Polled periodically. Returning true cancels the search, which then answers `unknown`. */
   stop?(): boolean;
-  /** Called periodically with the most operations that the search has placed so far and the total number to place. */
+  /**
+   * Called periodically to report progress. `placed` is the length of the longest valid order found so far, and `of` is
+   * the number of operations to order.
+   */
   progress?(placed: number, of: number): void;
 }
 

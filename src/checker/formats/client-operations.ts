@@ -32,9 +32,9 @@ interface Endpoint {
 }
 
 /**
- * Converts a run's client operations, given in call order, to a history. If only timestamps are known, operations whose
- * endpoints coincide count as concurrent, unless they belong to the same client. An operation that never returned may
- * take effect at any time after its call, or never.
+ * Converts a run's client operations, given in call order, to a history. Without trace event IDs to break ties, a call
+ * and a return with the same timestamp count as concurrent, unless they belong to the same client. An operation that
+ * never returned may take effect at any time after its call, or never.
  */
 export function historyOf(all: readonly ClientOperation[]): History {
   const client = onObjects(all.filter(hasClient));
@@ -137,8 +137,8 @@ function endpointsOf(client: readonly RequestedOperation[]): Endpoint[] {
 }
 
 /**
- * Returns an operation's output. A successful query always has one, even if it's nil. An operation with an argument has
- * none if it returned nil or echoed the argument.
+ * Returns an operation's output, or undefined if it has none. A successful query, such as a read, always has an output,
+ * even if it's nil. An operation such as a write has none if it returned nil or echoed its argument.
  */
 function answerOf({ operation, outcome, value }: ClientOperation): unknown {
   if (outcome === "fail") return operation.f === "cas" ? value : undefined;

@@ -35,7 +35,7 @@ const CHARACTERS: Readonly<Record<string, string>> = {
 
 export class EdnReader {
   private at = 0;
-  /** The line number at position {@link at}. */
+  /** The line number of the parser's current position, {@link at}. */
   line: number;
 
   /** @param line The line of the file on which `text` starts. */
@@ -56,7 +56,10 @@ export class EdnReader {
     return this.at < this.text.length;
   }
 
-  /** Consumes `character` and returns true if it comes next, such as the bracket around a whole file. */
+  /**
+   * If `character` comes next in the input, consumes it and returns true. Used for the brackets around a whole file,
+   * for example.
+   */
   takes(character: string): boolean {
     this.skip();
     if (this.text[this.at] !== character) return false;
@@ -106,7 +109,7 @@ export class EdnReader {
     }
     if (this.text[this.at] === "#") return `#${this.word()}`;
     if (this.text[this.at] === '"') return this.string(true);
-    // Ignore the tag, because the checker needs only the tagged value.
+    // Skip an EDN tag such as `#inst`, because the checker needs only the value that follows it.
     if (!/[A-Za-z:']/.test(this.text[this.at] ?? ""))
       throw this.parseError("expected a tag after “#”");
     const tag = this.word();

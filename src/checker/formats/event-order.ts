@@ -4,8 +4,8 @@ import { NEMESIS, type HistoryEvent } from "./events.ts";
 type Events = readonly HistoryEvent[];
 
 /**
- * Sorts events by `:index` if every line has a unique one. Otherwise keeps the line order, unless it is implausible and
- * sorting by timestamp fixes that.
+ * Puts a file's events in chronological order. Sorts by `:index` if every line has a unique one. Otherwise keeps the
+ * order of the lines, unless that order is impossible and sorting by timestamp fixes it.
  */
 export function inHistoryOrder(written: Events): {
   readonly events: Events;
@@ -29,8 +29,9 @@ export function inHistoryOrder(written: Events): {
 }
 
 /**
- * Returns true if each process's calls and returns alternate, and no operation is listed after one that it precedes in
- * time. Jepsen's workers read the clock before they log, so smaller discrepancies are normal.
+ * Returns true if the events could have happened in the order listed. Each process's calls and returns must alternate,
+ * and an operation listed entirely after another must not have an entirely earlier time span. Smaller discrepancies are
+ * normal, because Jepsen's workers read the clock before they log.
  */
 function isPlausible(events: Events): boolean {
   const open = new Map<string, { called: number; earliestReturn: number }>();
@@ -51,8 +52,8 @@ function isPlausible(events: Events): boolean {
 }
 
 /**
- * Sorts events by time, preserving each process's own order. On a tie, calls come before returns, so operations whose
- * endpoints coincide are concurrent.
+ * Sorts events by time, preserving each process's own order. On a tie, calls come first, so an operation that starts
+ * just as another ends counts as concurrent with it.
  */
 function byTime(events: Events): Events {
   const last = new Map<string, { time: number | null; tiebreak: number }>();

@@ -111,7 +111,10 @@ export function operationsOf(
   };
 }
 
-/** Returns true if the timestamps add information to the line order, meaning they span at least 1 µs per event. */
+/**
+ * Returns true if the timestamps span at least 1 µs per event. Otherwise they say little more than the order of the
+ * lines does.
+ */
 function hasUsefulTimes(events: readonly HistoryEvent[]): boolean {
   let [first, last] = [Infinity, -Infinity];
   for (const { time } of events) {
@@ -131,8 +134,8 @@ function describeCall(f: string, key: string | null): string {
 }
 
 /**
- * Extracts an operation's output from its completion. Jepsen echoes the argument when there is no output, and Knossos
- * copies a read's output to its invocation.
+ * Returns an operation's output, given the value on its completion line. Handles two quirks: Jepsen repeats the
+ * argument there when there is no output, and Knossos copies a read's output to the invocation line.
  */
 function answerOf(op: HistoryOperation, value: unknown): unknown {
   if (op.f === "txn") return value;

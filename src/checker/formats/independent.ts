@@ -2,9 +2,9 @@ import { nameOf } from "./jepsen-maps.ts";
 import type { HistoryEvent } from "./events.ts";
 
 /**
- * Unpacks the `[key value]` pairs that Jepsen's `independent` tests use as values. The format is detected when every
- * call's value is a pair and there is a read of `[key nil]` or a cas of `[key [expected new]]`. Otherwise, returns the
- * events unchanged.
+ * Splits each event's value into a key and a value if the history comes from one of Jepsen's `independent` tests, which
+ * log `[key value]` pairs. Returns other histories unchanged. Such a test is recognized when every call's value is a
+ * pair and there is a read of `[key nil]` or a cas of `[key [expected new]]`.
  */
 export function withIndependentKeys(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const calls = events.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
@@ -26,7 +26,10 @@ export function withIndependentKeys(events: readonly HistoryEvent[]): readonly H
   });
 }
 
-/** Returns true if every write's value is a pair that was not unpacked as `[key value]`. */
+/**
+ * Returns true if the writes may contain keys that weren't recognized: none has a key, but every written value is a
+ * pair that could be `[key value]`.
+ */
 export function mayHaveKeys(events: readonly HistoryEvent[]): boolean {
   const writes = events.filter(({ type, f }) => type === "invoke" && f === "write");
   return writes.length > 0 && writes.every(({ key, value }) => key === null && isPair(value));

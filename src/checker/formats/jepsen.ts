@@ -8,7 +8,10 @@ import { NEMESIS, operationsOf, type HistoryEvent } from "./events.ts";
 import { mayHaveKeys, withIndependentKeys } from "./independent.ts";
 import { withTransactions } from "./transaction-events.ts";
 
-/** The Maelstrom workloads that have no model, keyed by a function that identifies each one. */
+/**
+ * The Maelstrom workloads that the checker doesn't support. Maps an operation name that is unique to a workload to that
+ * workload's name.
+ */
 const WITHOUT_MODEL = new Map([
   ["poll", "kafka"],
   ["echo", "echo"],
@@ -63,8 +66,8 @@ export function historyOfEvents(
 }
 
 /**
- * Adds the earliest possible invocation for each completion, so any violation found holds regardless of the real call
- * times.
+ * Adds invocations to a history that records only completions. Each operation is assumed to start as early as possible,
+ * so any violation found holds regardless of the real call times.
  */
 function withEarliestCalls(ends: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const start: HistoryEvent[] = [];

@@ -7,7 +7,10 @@ import type { Fault } from "../operation.ts";
 
 export interface NemesisLine {
   readonly f: string;
-  /** The line's position in the event order, halfway between the client events before and after it. */
+  /**
+   * Where this nemesis log line falls in the sequence of client calls and returns. It is halfway between the positions
+   * of its two neighbors, such as 4.5.
+   */
   readonly position: number;
   /** The time in µs, or null if unknown. */
   readonly time: number | null;

@@ -40,7 +40,8 @@ export function readPorcupine(
       return [{ call, end, op: { ...exchange, process: nameOf(ClientId ?? 0), line } }];
     })
     .sort((a, b) => Number(a.call - b.call));
-  // Calls sort before returns, so operations whose endpoints coincide are concurrent, as in Porcupine.
+  // On a tie, calls sort before returns. As in Porcupine, an operation that starts just as another ends counts as
+  // concurrent with it.
   const endpoints = [
     ...records.map(({ call }, id) => ({ time: call, slot: 2 * id })),
     ...records.flatMap(({ end }, id) => (end === null ? [] : [{ time: end, slot: 2 * id + 1 }])),

@@ -26,7 +26,7 @@ function ednOf(value: unknown): string {
   return value === null ? "nil" : JSON.stringify(value);
 }
 
-/** Returns an operation's fields without its ID and positions. */
+/** Returns the fields of an operation that tests compare, leaving out its ID and positions. */
 function summarize(op: HistoryOperation): unknown[] {
   return [op.process, op.f, op.key, op.input, op.output, op.outcome];
 }
@@ -214,7 +214,7 @@ describe("formats", () => {
       historyOf(netsplit).operations.map(summarize),
     );
     const rows = text.split("\n");
-    // The client's name is on the first or second line of its operation.
+    // Check the reported line numbers: the client's name must appear on the operation's line or the next one.
     for (const { line, process } of history.operations)
       expect(rows.slice(line! - 1, line! + 1).join("")).toContain(process);
   });

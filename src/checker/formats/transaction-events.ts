@@ -2,7 +2,10 @@ import { HistoryError } from "../history-error.ts";
 import { NEMESIS, type HistoryEvent } from "./events.ts";
 import { nameOf } from "./jepsen-maps.ts";
 
-/** Maps the names of transaction steps, short or long, to Elle's names. */
+/**
+ * Maps each accepted name for a read, write, or append within a transaction to the name that Jepsen's Elle checker
+ * uses.
+ */
 const ACTIONS: ReadonlyMap<unknown, string> = new Map([
   ["append", "append"],
   ["r", "r"],
@@ -12,8 +15,8 @@ const ACTIONS: ReadonlyMap<unknown, string> = new Map([
 ]);
 
 /**
- * Normalizes transactions to the function `txn`. They are detected by their values, such as `[[:r x nil] [:w y 1]]`,
- * because tests label them `:txn`, `:read`, `:write`, or not at all.
+ * Sets the function name of every transaction to `txn`. Transactions are recognized by their values, such as `[[:r x
+ * nil] [:w y 1]]`, because tests label them `:txn`, `:read`, `:write`, or not at all.
  *
  * @throws HistoryError if a transaction is malformed or any other line has no function.
  */

@@ -94,7 +94,7 @@ function step(state: Accounts, op: HistoryOperation, floor: number): readonly Ac
   }
 }
 
-/** Adds `amount` to an account. Returns null if the balance would drop below the floor. */
+/** Adds `amount` to an account. Returns null if the balance would drop below the minimum, `floor`. */
 function moved(state: Accounts, name: string, amount: number, floor: number): Accounts | null {
   const { held, moved: before, least } = accountOf(state, name);
   const sum = before + amount;
@@ -106,8 +106,8 @@ function moved(state: Accounts, name: string, amount: number, floor: number): Ac
 }
 
 /**
- * Records an observed balance. Returns null if it contradicts the known balance or implies an earlier balance below the
- * floor.
+ * Updates an account with the balance that a read returned. Returns null if that contradicts the known balance, or
+ * means that the account was once below the minimum balance, `floor`.
  */
 function seen(state: Accounts, name: string, balance: number, floor: number): Accounts | null {
   const account = accountOf(state, name);

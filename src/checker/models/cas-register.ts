@@ -5,8 +5,8 @@ import { register } from "./register.ts";
 
 /**
  * Models a register with compare-and-set. A `cas` that returned false shows that the value differed from the expected
- * one. Failures in Jepsen's etcd histories mean the same, so with `failedCas: "mismatch"` the parser gives them the
- * output false.
+ * one. In Jepsen's etcd histories, a failed `cas` means the same thing, so the parse option `failedCas: "mismatch"`
+ * gives it the output false.
  */
 export const casRegister: Model<unknown> = {
   ...register,

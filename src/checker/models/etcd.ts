@@ -44,7 +44,7 @@ interface Entry {
 
 interface Store {
   readonly revision: number;
-  /** `entries` and `leases` are both sorted. */
+  /** The store's key–value entries, sorted. `leases` is sorted too. */
   readonly entries: readonly Entry[];
   readonly leases: readonly string[];
 }

@@ -4,7 +4,10 @@ import type { Model } from "./model.ts";
 
 /** The state of an absent key, which reads as nil or the empty string. */
 const NOTHING = "";
-/** A single state that represents every string that is not a prefix of any get's result. */
+/**
+ * A placeholder state for any string that no get could have seen, even after more appends. Treating all such strings as
+ * one state shrinks the search.
+ */
 const UNREAD = { unread: true };
 
 /** Models a key–value store of strings, as used in MIT's distributed systems course and checked by Porcupine. */
@@ -37,7 +40,8 @@ export const keyValue: Model<unknown> = {
     read.f === "get" &&
     (op.f === "put" || op.f === "append") &&
     plain(read.output).endsWith(plain(op.input)),
-  // Appends that are overwritten before anyone reads them have n! indistinguishable orders, so merge those states.
+  // If n appends are overwritten before anyone reads them, their n! orders are indistinguishable. Merge the resulting
+  // strings into one state, `UNREAD`, so that the search doesn't try every order.
   narrowedTo(operations) {
     const read = textsRead(operations);
     const all = read.join("");

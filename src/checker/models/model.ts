@@ -31,8 +31,8 @@ export interface Model<S> {
   /** Returns a value that is the same for two states if and only if they are equal. */
   fingerprint(state: S): string | number;
   /**
-   * Returns true if the operation, given its outcome, only observes the state. The search places such an operation as
-   * soon as its result is valid, because placing it later can't help.
+   * Returns true if the operation, given its outcome, doesn't change the state. The search adds such an operation to
+   * its order as soon as the result is valid, because waiting can't help.
    */
   readsOnly(op: HistoryOperation): boolean;
   /**
@@ -44,15 +44,16 @@ export interface Model<S> {
   /** Optional hints that prune the search. They affect only speed, not correctness. */
   readonly pruningHints?: PruningHints<S>;
   /**
-   * Returns the state right after a successful operation if the operation alone determines it, otherwise undefined. A
-   * proof can start from such a state.
+   * Returns the state right after a successful operation, or undefined if that depends on the earlier state. For
+   * example, a register holds 3 after a write of 3. The proof of a violation can start there and omit earlier
+   * operations.
    */
   stateAfter?(this: void, op: HistoryOperation): S | undefined;
   /** Returns true if `op` wrote the value that `read` saw. Used only in proofs, to show where a value came from. */
   isSource?(this: void, op: HistoryOperation, read: HistoryOperation): boolean;
   /**
-   * Returns a model with fewer states that gives the same verdict for these operations on one object, and for any
-   * subset of them.
+   * Returns a simplified model, with fewer states to search, that is tailored to the given operations on one object. It
+   * must give the same verdict as the full model for these operations and for any subset of them.
    */
   narrowedTo?(
     this: void,
@@ -62,26 +63,28 @@ export interface Model<S> {
   validate?(op: HistoryOperation): string | null;
 }
 
-/** Facts about a data type, beyond its single steps, that let the search skip branches. */
+/** Optional knowledge about a data type that lets the search rule out some orders of operations without trying them. */
 export interface PruningHints<S> {
   /** True if these hints are valid only for an object that starts empty. */
   readonly assumesEmpty?: boolean;
   /**
-   * `needs` returns the fingerprint of the only state in which the operation's result is valid, and `makes` returns the
-   * fingerprint of the state it always produces. Each returns null if there is no such state. Provide them only if
-   * every update in the model produces a fixed state.
+   * `needs` returns the fingerprint of the state that an operation requires, such as 3 for a read of 3. `makes` returns
+   * the fingerprint of the state that it always produces, such as 4 for a write of 4. Each returns null if there is no
+   * single such state. Provide them only if every update in the model produces a fixed state.
    */
   needs?(this: void, op: HistoryOperation): string | number | null;
   makes?(this: void, op: HistoryOperation): string | number | null;
   /**
-   * Returns true if the operation's result is still reachable from `state` without a reset. {@link restarts} identifies
-   * the operations that are resets, and {@link begins} identifies the resets that could lead to a given read's result.
+   * Returns true if `op` could still get its result starting from `state`, without a reset (an operation such as a put
+   * that replaces the state). For example, appends can turn "a" into "ab", but not into "b". {@link restarts}
+   * identifies the resets, and {@link begins} identifies those that could lead to a given read's result.
    */
   isReachable?(this: void, state: S, op: HistoryOperation): boolean;
   restarts?(this: void, op: HistoryOperation): boolean;
   begins?(this: void, read: HistoryOperation): (op: HistoryOperation) => boolean;
   /**
-   * Returns a predicate for operations that a real-time search can place as soon as they are valid, without branching.
+   * Returns a predicate for operations that are always safe to order next once their result is valid, so the search
+   * doesn't have to try alternatives. Used only when the order must respect real time.
    */
   eager?(
     this: void,
@@ -89,8 +92,8 @@ export interface PruningHints<S> {
     optional: readonly HistoryOperation[],
   ): (op: HistoryOperation) => boolean;
   /**
-   * Returns a predicate for unknown-outcome operations that could help explain the certain ones. The search skips the
-   * rest.
+   * Returns a predicate that is true if an operation with an unknown outcome could help explain the results of the
+   * `certain` operations (those with a known outcome). The search skips operations that can't.
    */
   mayMatter?(this: void, certain: readonly HistoryOperation[]): (op: HistoryOperation) => boolean;
   /** Returns pairs of operations in which the first must precede the second, as inferred from real-time order. */
@@ -100,8 +103,8 @@ export interface PruningHints<S> {
     optional: readonly HistoryOperation[],
   ): readonly (readonly [HistoryOperation, HistoryOperation])[];
   /**
-   * Returns a predicate that is true if an unknown-outcome operation would, in the given state, consume something that
-   * a certain operation needs.
+   * Returns a predicate that is true if an operation with an unknown outcome would use up something that a completed
+   * operation needs. For example, a timed-out dequeue can't take an element that another dequeue returned.
    */
   wastes?(
     this: void,

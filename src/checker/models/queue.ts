@@ -30,7 +30,8 @@ export const queue: Model<Waiting> = {
   isSource: (op, read) => op.f === "enqueue" && takenBy(read)[0] === canonicalString(op.input),
   pruningHints: {
     assumesEmpty: true,
-    // With unique values and no drains, no other operation can take the head, and concurrent enqueues don't affect it.
+    // If values are unique and nothing drains the queue, a dequeue can be ordered as soon as its element is at the
+    // head. No other operation can take that element, and concurrent enqueues don't affect it.
     eager(certain, optional) {
       const all = [...certain, ...optional];
       const sure = areDifferent(all) && all.every((op) => op.f !== "drain");
@@ -98,17 +99,17 @@ interface Passage {
 }
 
 /**
- * Infers the order of enqueues from the order in which their values were removed. Of the pairs that contradict real
- * time, one per value is enough.
+ * Returns pairs of enqueues in which the first must precede the second, because its value left the queue first. If
+ * several such pairs for one value contradict real time, only one is returned, which is enough to show a violation.
  *
- * @param passages Sorted by the call of the enqueue.
+ * @param passages Each value's enqueue and removal, sorted by when the enqueue was called.
  */
 function precedenceOf(
   passages: readonly Passage[],
   othersTake: boolean,
 ): (readonly [HistoryOperation, HistoryOperation])[] {
   const pairs: (readonly [HistoryOperation, HistoryOperation])[] = [];
-  /** For each index, the passage at or after that index whose value was removed first. */
+  /** Entry i is the queue element that was removed first, among those at index i or later in `passages`. */
   const firstTaken: Passage[] = [];
   for (let i = passages.length - 1; i >= 0; i--) {
     const later = firstTaken[i + 1];
@@ -132,7 +133,10 @@ function takenAt({ taker }: Passage): number {
   return taker?.returned ?? Infinity;
 }
 
-/** Returns true if `a` must have left the queue before `b`, which may never have left. */
+/**
+ * Returns true if element `a` must have been removed from the queue before element `b`. Also handles a `b` that was
+ * never removed.
+ */
 function leavesFirst(a: Passage, b: Passage, othersTake: boolean): boolean {
   if (a.taker === undefined) return false;
   if (b.taker === undefined) return !othersTake;

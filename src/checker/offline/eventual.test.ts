@@ -35,7 +35,8 @@ function byDefinition({ operations }: History): Answer {
     if (!last.every(possible)) return "no";
     const values = new Set(last.map((read) => read.output));
     if (values.size < 2) return "yes";
-    // Two different values can't both be final unless a write with an unknown outcome explains one of them.
+    // Final reads may disagree only if all but one of their values come from writes with an unknown outcome, which may
+    // take effect late.
     return [...values].filter((value) => !unsure.some((write) => write.input === value)).length > 1
       ? "no"
       : "unknown";

@@ -246,8 +246,8 @@ export function latticeOf(
           verdict: null,
         });
   };
-  // Work inward from both ends. Most histories are either correct or badly broken, and the weak models are cheap to
-  // check.
+  // Check the models from both ends of the list, strongest and weakest, toward the middle. Most histories are either
+  // correct or badly broken, and the weak models are cheap to check.
   for (let [strong, weak] = [0, applicable.length - 1]; strong <= weak;) {
     check(applicable[strong++]!);
     if (strong <= weak) check(applicable[weak--]!);

@@ -1,4 +1,7 @@
-/** Parse options that might resolve a violation, since a "no" can result from misinterpreting the file. */
+/**
+ * Suggests different parse options when a history fails a check, since the violation may come from misinterpreting the
+ * file.
+ */
 import { check } from "./check.ts";
 import { withInitial } from "../formats/initial.ts";
 import { overdraftBank } from "../models/bank.ts";

@@ -16,7 +16,10 @@ export interface ConvergenceOptions {
   guaranteed(settings: Settings): boolean;
   /** How long replicas may differ after the last fault or write, in simulated µs. */
   readonly within: Micros;
-  /** How many consecutive message delays must fit in `within` (default 4). The check is skipped on a slower network. */
+  /**
+   * The check is skipped if the network is too slow to deliver this many messages, one after another, in the time
+   * `within`. Defaults to 4.
+   */
   readonly trips?: number;
   /** Returns a replica's contents by key, as strings that are equal when the versions are equal. */
   copies(node: NodeState): Readonly<Record<string, string>>;
@@ -27,7 +30,7 @@ export interface ConvergenceOptions {
 interface QuietPeriod {
   /** The time of the last fault or write. */
   readonly since: Micros;
-  /** True once this quiet period has been checked. */
+  /** True once the replicas have been compared since the last fault or write. */
   readonly checked: boolean;
   readonly result: CheckResult;
 }
@@ -55,7 +58,10 @@ export function convergence(options: ConvergenceOptions): Monitor<QuietPeriod> {
   };
 }
 
-/** Returns true if an event restarts the quiet period: an intervention, a change in a node's status, or an update. */
+/**
+ * Returns true if an event restarts the wait for the replicas to converge: a user intervention, a change in a node's
+ * status, or an update.
+ */
 function restartsQuietPeriod(event: TraceEvent): boolean {
   switch (event.type) {
     case "intervention":
@@ -85,8 +91,8 @@ function nobodyUpdates({ nodes }: World): boolean {
 }
 
 /**
- * Returns true if a message sent before the quiet period is still in flight. The user delayed it, and it may still
- * deliver an update.
+ * Returns true if a message sent before `since`, the time of the last fault or write, is still in flight. The user
+ * delayed it, and it may still deliver an update.
  */
 function overdue(world: World, since: Micros): boolean {
   for (const packet of world.packets.values()) if (packet.sent < since) return true;

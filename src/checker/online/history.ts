@@ -34,7 +34,10 @@ export function callIn(event: TraceEvent): Call | null {
   return { id: event.id, client: event.node, f, key, value, began: event.time };
 }
 
-/** Returns an operation's result. A read that found siblings yields a list, which never matches a register value. */
+/**
+ * Returns an operation's result. If a read found several conflicting versions (siblings), the result is a list, which
+ * never matches a register value.
+ */
 export function valueIn({ operation, value, data }: TraceData["return"]): unknown {
   return (operation.f === "read" && data?.["siblings"]) || value;
 }

@@ -18,7 +18,7 @@ function bruteForce(history: readonly Interval[], initial: readonly unknown[]): 
     if (left.every((op) => op.outcome === "unknown")) return true;
     return left.some((op) => {
       const rest = left.filter((other) => other !== op);
-      // An operation can't be placed while another one that ended before it began is still unplaced.
+      // An operation can't go next if one of the remaining operations ended before it began.
       const late = rest.some(
         (other) => other.outcome === "ok" && other.ended !== null && other.ended < op.began,
       );
@@ -75,7 +75,7 @@ describe("linearizability of a register", () => {
         if (expected) yes++;
         else no++;
       }
-      // The comparison is meaningful only if both answers are common.
+      // The comparison is meaningful only if the random histories include plenty of both "yes" and "no" verdicts.
       expect(Math.min(yes, no)).toBeGreaterThan(propertyRuns(2_000));
     });
   }
@@ -281,7 +281,7 @@ describe("the monitor", () => {
     for (let i = 0; i < 24; i++) seen.call(`w${i}`, write(i % 2 === 0 ? "a" : "b"), i);
     for (let i = 0; i < 8; i++) seen.did("r", read(), 1_000_000 * (i + 1), i % 2 === 0 ? "a" : "b");
     expect(seen.result.verdict).toBe("unknown");
-    // Once the search has given up, it doesn't report violations either.
+    // Once the search has exceeded its budget, even an obvious violation goes unreported.
     seen.did("r", read(), 20_000_000, "never written");
     expect(seen.result.verdict).toBe("unknown");
   });

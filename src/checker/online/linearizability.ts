@@ -42,7 +42,10 @@ interface KeyState {
 
 /** A part of the run whose operations are checked together. */
 interface HistorySegment {
-  /** The last event before the segment. Operations called at or before it aren't checked. */
+  /**
+   * The ID of the last trace event before this part of the run. Operations called at or before that event aren't
+   * checked.
+   */
   readonly since: EventId;
   readonly keys: ReadonlyMap<string, KeyState>;
   readonly result: CheckResult;
@@ -51,12 +54,15 @@ interface HistorySegment {
 interface Checked {
   readonly run: HistorySegment;
   /**
-   * The mechanism that currently guarantees linearizability, or null if none does. `guaranteed` is the segment since it
-   * took effect, which is `run` itself if it has applied from the start.
+   * The name of the mechanism that currently guarantees linearizability, or null if none does. `guaranteed` tracks the
+   * part of the run since the mechanism took effect, and is the same object as `run` if it has applied from the start.
    */
   readonly invariant: string | null;
   readonly guaranteed: HistorySegment | null;
-  /** All writes in the run with an unknown outcome. They may still take effect under a later guarantee. */
+  /**
+   * All writes in the run with an unknown outcome. They are kept because they may still take effect after a settings
+   * change turns on a linearizability guarantee.
+   */
   readonly unknownWrites: Chain<Return> | null;
   readonly result: CheckResult;
 }
@@ -67,7 +73,10 @@ export interface LinearizabilityOptions {
    * the mechanism changes, the guarantee starts over and doesn't cover state left by the previous one.
    */
   invariant(settings: Settings): string | null;
-  /** Returns every value of each key that is on a disk or in flight, including null if a replica has no value. */
+  /**
+   * Returns, for each key, all the values that are currently on a disk or in flight. Includes null if a replica has no
+   * value.
+   */
   present(world: World): ReadonlyMap<string, readonly unknown[]>;
 }
 
@@ -109,7 +118,10 @@ export function linearizable(options: LinearizabilityOptions): Monitor<Checked> 
   };
 }
 
-/** Applies an observation to both the whole run and the guaranteed segment, only once if they are the same. */
+/**
+ * Applies `observe` to both histories being checked: the whole run, and the part during which linearizability is
+ * guaranteed. If they are the same, it runs only once.
+ */
 function checked(state: Checked, observe: (segment: HistorySegment) => HistorySegment): Checked {
   const run = observe(state.run);
   const guaranteed =
@@ -132,8 +144,8 @@ function resultOf({ run, guaranteed }: Checked, before: HistorySegment): CheckRe
 }
 
 /**
- * Starts the segment for a guarantee that takes effect mid-run. Any value already in the system may be read or take
- * effect later, as may writes that are pending or have an unknown outcome.
+ * Starts a separate check when a settings change turns on a linearizability guarantee mid-run. Any value already in the
+ * system may still be read or take effect later, as may writes that are pending or have an unknown outcome.
  */
 function guaranteedFromNow(
   state: Checked,
@@ -204,8 +216,8 @@ function observeReturn(segment: HistorySegment, op: Return, world: World): Histo
 }
 
 /**
- * Returns the value that a read is checked against. Siblings are not a valid register value unless they all predate the
- * guarantee.
+ * Returns the value to treat as a read's result. A read that returned conflicting versions (siblings) is normally
+ * invalid. If they were all written before linearizability was guaranteed, it counts as a read of the first one.
  */
 function answerOf(op: Return, { initial, lingering }: KeyState): unknown {
   const left = new Set([...initial, ...lingering.map(({ value }) => value)]);
@@ -262,9 +274,9 @@ function describeViolation(
 }
 
 /**
- * Describes what the offending operation contradicts, at both explanation levels.
+ * Describes how the operation with the invalid result conflicts with the others, for beginners and for experts.
  *
- * @param isOlder Whether the offending read's value is definitely older than the value that the other reads returned.
+ * @param isOlder Whether the invalid read's value is definitely older than the value that the other reads returned.
  */
 function describeConflict(
   op: Return,
@@ -290,7 +302,8 @@ function describeConflict(
     "No other operation explains it.",
     "No order of these {n} operations explains it.",
   );
-  // Find the last completed operation whose value, or a newer one, the offending read should have seen.
+  // Find the last operation that finished with a different value before the invalid read began. The read should have
+  // seen that value or a newer one.
   const before = evidence
     .filter((item) => item.outcome === "ok" && item.event < op.id && item.answer !== op.answer)
     .reduce<Return | null>((last, item) => (last && last.event > item.event ? last : item), null);

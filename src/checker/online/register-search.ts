@@ -15,7 +15,10 @@ import {
   type Pending,
 } from "./register.ts";
 
-/** Above this many configurations, the search gives up and the answer is unknown. */
+/**
+ * The maximum number of alternative explanations of the history (configurations) to track. Above this, the search gives
+ * up and the answer is unknown.
+ */
 export const MAX_CONFIGURATIONS = 2_000;
 /** The immutable search state for one key. */
 export interface Search {
@@ -53,8 +56,8 @@ export function begin(search: Search, op: Pending): Search {
 }
 
 /**
- * Updates the search when an operation returns. `answer` is the result of a read. If no configurations remain, the
- * history is not linearizable.
+ * Updates the search when an operation returns. `answer` is the result of a read. If the search has no configurations
+ * (possible explanations) left afterward, the history is not linearizable.
  */
 export function end(
   search: Search,
@@ -77,8 +80,8 @@ export function end(
 }
 
 /**
- * Prunes duplicate and dominated configurations, and forgets unknown-outcome writes that have taken effect in every
- * configuration.
+ * Shrinks the search state. Drops each configuration (possible explanation of the history) that allows nothing beyond
+ * what another one allows. Also forgets unknown-outcome writes that have taken effect in every configuration.
  */
 function tidy(search: Search): Search {
   const isUnknown = (id: number) => search.unknown.has(id);
@@ -132,7 +135,7 @@ export function hasOrder(
     { time: op.began, returns: 0, op },
     ...(op.ended === null ? [] : [{ time: op.ended, returns: 1, op }]),
   ]);
-  // On a tie, calls come first, so operations whose endpoints coincide are concurrent.
+  // On a tie, calls come first, so an operation that starts just as another ends counts as concurrent with it.
   endpoints.sort((a, b) => a.time - b.time || a.returns - b.returns);
   let search = startSearch(initial, lingering);
   for (const { op, returns } of endpoints) {
@@ -160,7 +163,8 @@ export function smallest(
     const rest = kept.filter((op) => !drop(op));
     if (rest.length < kept.length && hasOrder(rest, initial, lingering) === false) kept = rest;
   };
-  // Try halves first, because most of a long history is irrelevant to the violation.
+  // Try removing large groups of values first, starting with halves, because most of a long history is irrelevant to
+  // the violation.
   const values = [...new Set(history.map((op) => op.value))];
   for (let size = Math.ceil(values.length / 2); size >= 1; size = Math.floor(size / 2)) {
     for (let i = 0; i < values.length; i += size) {

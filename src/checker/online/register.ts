@@ -25,7 +25,7 @@ export interface Configuration {
   readonly value: unknown;
   /** The IDs of pending writes that have taken effect, in ascending order. */
   readonly done: readonly number[];
-  /** Pending operations that began after the latest instant. */
+  /** The IDs of pending operations that began after the most recent write took effect. */
   readonly fresh: readonly number[];
   /**
    * The values that each pending read could return: every value that the register held, however briefly, while the read
@@ -50,7 +50,10 @@ export function invoke(at: Configuration, op: Pending): Configuration {
   };
 }
 
-/** Applies the write now. This creates a new instant, so no pending operation is fresh anymore. */
+/**
+ * Makes the write take effect now. It becomes the most recent write, so the list of operations that began after that
+ * write (`fresh`) is cleared.
+ */
 function setNow(at: Configuration, write: Pending): Configuration {
   return {
     value: write.value,
@@ -61,8 +64,8 @@ function setNow(at: Configuration, write: Pending): Configuration {
 }
 
 /**
- * Applies the write just before the latest instant, where it was overwritten. Returns null if the write began after
- * that instant.
+ * Makes the write take effect retroactively, just before the most recent write, which overwrote it. Returns null if the
+ * write began too late for that.
  */
 function passedOver(at: Configuration, write: Pending): Configuration | null {
   if (at.fresh.includes(write.id)) return null;
@@ -75,7 +78,10 @@ function passedOver(at: Configuration, write: Pending): Configuration | null {
   };
 }
 
-/** Returns every configuration in which the read could have returned `value`. */
+/**
+ * Handles a read that returns `value`. Returns the resulting configurations, one for each way that the read could have
+ * seen the value.
+ */
 export function returnRead(
   at: Configuration,
   id: number,
@@ -95,7 +101,10 @@ export function returnRead(
   return ways;
 }
 
-/** Returns every configuration in which the write has taken effect by the time it returns. */
+/**
+ * Handles a write that returns successfully. Returns the resulting configurations, one for each way that the write
+ * could have taken effect by now.
+ */
 export function returnWrite(at: Configuration, write: Pending): Configuration[] {
   if (at.done.includes(write.id)) return [forget(at, write.id)];
   const before = passedOver(at, write);
@@ -103,7 +112,10 @@ export function returnWrite(at: Configuration, write: Pending): Configuration[] 
   return before === null ? [now] : [now, forget(before, write.id)];
 }
 
-/** Removes a failed write. Returns no configurations if the write already took effect in this one. */
+/**
+ * Handles a write that failed by removing it from the configuration. Returns an empty list if the configuration assumed
+ * that the write had taken effect.
+ */
 export function withdraw(at: Configuration, id: number): Configuration[] {
   return at.done.includes(id) ? [] : [forget(at, id)];
 }
@@ -119,8 +131,8 @@ export function forget(at: Configuration, id: number): Configuration {
 }
 
 /**
- * Returns true if `a` allows everything that `b` does. For example, they may be the same except that `b` has used
- * unknown-outcome writes that `a` still has available.
+ * Returns true if configuration `a` allows every future result that `b` does, which makes `b` redundant. For example,
+ * they may be the same except that `b` has used up unknown-outcome writes that `a` still has available.
  */
 export function dominates(
   a: Configuration,

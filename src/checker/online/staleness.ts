@@ -59,7 +59,9 @@ export interface Staleness {
   readonly latest: readonly Stale[];
 }
 
-/** The number of acknowledgments and writes to keep per key. Reads are rarely staler than that. */
+/**
+ * The number of recent writes and observed values to remember per key. A read is rarely more versions behind than that.
+ */
 const REMEMBERED = 40;
 
 /** A metric that counts stale reads. Its state keeps the most recent ones with their evidence. */
@@ -122,7 +124,7 @@ function recordReturn(state: Staleness, op: Return): Staleness {
   const history = keyOf(state, op.key);
   const siblings = op.about["siblings"] as readonly unknown[] | undefined;
   const values = op.f === "read" && siblings ? siblings : [op.answer];
-  // The tag belongs to the first sibling, which is the read's main value.
+  // A response has only one version tag, which belongs to the first of the values (siblings) that the read returned.
   const observed = values.map((value, i): Observation => ({
     client: op.client,
     f: op.f === "read" ? "read" : "write",

@@ -13,7 +13,10 @@ import { timelineOf } from "./timeline.ts";
 
 /** The number of most recent operations to draw when there is no violation. */
 const LAST = 24;
-/** The maximum number of operations to draw. Longer evidence is only quoted. */
+/**
+ * The maximum number of operations to draw in the timeline. If the evidence has more, the report only quotes their
+ * lines from the file.
+ */
 const DRAWN = 300;
 
 const STYLE = markup`

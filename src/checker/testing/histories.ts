@@ -231,7 +231,8 @@ function pick<T>(list: readonly T[], number: number): T {
 export function smallHistory(model: string, most = 6): fc.Arbitrary<readonly HistoryOperation[]> {
   const schema = SCHEMAS[model.replace(/^(unordered|overdraft)-/, "")]!;
   return fc.array(draw, { minLength: 1, maxLength: most }).map((draws) => {
-    // The clock advances by 2 per call, so an operation that spans `length` later calls lasts 2 * length + 1.
+    // The time at which each process finishes its current operation. The clock advances by 2 per call, so an operation
+    // that overlaps `length` later calls lasts 2 * length + 1.
     const freeFrom = [0, 0, 0];
     const stuck = new Set<number>();
     const drafts: { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }[] = [];

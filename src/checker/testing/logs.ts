@@ -7,8 +7,8 @@ import { suggestionFor } from "../offline/suggestion.ts";
 import { DEFAULT_BUDGET, type Consistency } from "../verdict.ts";
 
 /**
- * Builds a log of nonoverlapping operations, each given as `process function value`. Calls include the result, as in
- * Knossos.
+ * Builds a log of nonoverlapping operations, each given as `process function value`. As in the Knossos checker's
+ * histories, the invocation lines also include the result.
  */
 export function sequentialLog(...operations: readonly string[]): string {
   return operations

@@ -41,7 +41,10 @@ export function bruteForce(
   return explains(new Map(), happened);
 }
 
-/** Returns true if `order` is a valid witness for the operations. */
+/**
+ * Returns true if `order` proves the history consistent: it includes every successful operation, explains every result,
+ * and respects real time (or program order, if `realTime` is false).
+ */
 export function isWitness(
   operations: readonly HistoryOperation[],
   order: readonly number[],

@@ -69,7 +69,10 @@ function readable(
   return choices[value % choices.length];
 }
 
-/** The operations that took effect, for one choice of the unknown-outcome writes. */
+/**
+ * One possible version of a history: the operations that took effect, after deciding for each unknown-outcome write
+ * whether it did.
+ */
 export interface Taken {
   readonly operations: readonly HistoryOperation[];
   /** Program order as pairs of operation indexes. A write with an unknown outcome doesn't precede anything. */
@@ -98,7 +101,8 @@ export function choicesOf(history: History): readonly Taken[] {
 
 /**
  * Returns true if the given operations have an order that respects `before` and in which each `checked` read returns
- * the last write to its key. If `sources` is given, that write must also be the read's source.
+ * the last write to its key. If `sources` is given, each read must also see the specific write that `sources` assigns
+ * to it.
  */
 export function hasSerialization(
   operations: readonly HistoryOperation[],

@@ -10,8 +10,8 @@ export function rollsOf(seed: number): Roll {
 }
 
 /**
- * Creates an arbitrary that derives a whole record from one random seed, because generating each field separately costs
- * more than checking the history. A failing history still shrinks by dropping operations.
+ * Creates a fast-check generator that derives a whole record from one random seed, because generating each field
+ * separately costs more than checking the history. A failing history still shrinks by dropping operations.
  */
 export function rolled<T>(make: (roll: Roll) => T): fc.Arbitrary<T> {
   return fc.noShrink(fc.noBias(fc.nat())).map((seed) => make(rollsOf(seed)));

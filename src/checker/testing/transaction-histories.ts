@@ -4,13 +4,16 @@ import { processNamer } from "../formats/client-operations.ts";
 import type { MicroOperation, History, HistoryOperation } from "../operation.ts";
 import { outcomeOf, rolled } from "./rolled.ts";
 
-/** Marks a read that returns the key's final value, which may not have been written yet. */
+/**
+ * A special value for `Step.back`. The read returns the key's value at the end of the history, which may not have been
+ * written yet.
+ */
 const LATER = -1;
 
 interface Step {
   readonly reads: boolean;
   readonly key: number;
-  /** How many versions behind the newest the read is. */
+  /** How stale the read is, as a number of versions behind the newest. */
   readonly back: number;
 }
 
@@ -18,7 +21,10 @@ interface Draw {
   readonly process: number;
   readonly steps: readonly Step[];
   readonly outcome: HistoryOperation["outcome"];
-  /** How many versions back the snapshot for all reads is, or null if each read picks its own version. */
+  /**
+   * How stale the transaction's snapshot is, as a number of versions behind the newest. Null if each read picks its own
+   * version.
+   */
   readonly snapshot: number | null;
   readonly length: number;
 }

@@ -9,9 +9,9 @@
 import type { History, HistoryOperation } from "../../operation.ts";
 import { canonicalString } from "../../value.ts";
 
-/** The source of a read that returned the register's initial value. */
+/** Used in place of a write's index to indicate that a read returned the register's initial value. */
 export const INITIAL = -1;
-/** The source of a read whose value was never written. */
+/** Used in place of a write's index to indicate that a read returned a value that was never written. */
 export const NOBODY = -2;
 
 export interface Access {
@@ -24,17 +24,20 @@ export interface Access {
   readonly value: string;
   /** True for a write with an unknown outcome. */
   readonly open: boolean;
-  /** The index of the same process's previous access, skipping `open` writes, or -1 if there is none. */
+  /**
+   * The index of the same process's previous read or write, or -1 if there is none. Skips writes with an unknown
+   * outcome.
+   */
   readonly previous: number;
   /**
-   * For a read, the indexes of the writes of its value in ascending order, preceded by {@link INITIAL} if it matches
-   * the initial value. Reads of the same value share one array.
+   * For a read, the writes that it could have read from, as indexes in ascending order. The list starts with {@link
+   * INITIAL} if the read returned the initial value. Reads of the same value share one array.
    */
   readonly candidates: readonly number[];
 }
 
 export interface Accesses {
-  /** The accesses in call order. */
+  /** The reads and writes, in call order. */
   readonly list: readonly Access[];
   readonly processes: readonly string[];
 }
@@ -60,8 +63,8 @@ export function whyNotRegisters({ operations }: History): string | null {
 }
 
 /**
- * Extracts the accesses from a register history. If `only` is given, keeps just those operations and drops any read
- * that has a possible source outside the set.
+ * Extracts the reads and writes from a register history. If `only` is given, keeps just the operations with those IDs,
+ * and also drops any read that could have read from an excluded write.
  */
 export function accessesOf(history: History, only?: ReadonlySet<number>): Accesses {
   const lasting = history.operations

@@ -1,7 +1,7 @@
 /**
  * Checks causal consistency and causal convergence by looking for forbidden patterns (Bouajjani, Enea, Guerraoui &
- * Hamza, "On verifying causal consistency", POPL 2017, tables 2 and 3). The patterns decide both models once the source
- * of each read is known.
+ * Hamza, "On verifying causal consistency", POPL 2017, tables 2 and 3). Once we know which write each read saw, a
+ * history satisfies a model exactly when it has none of that model's patterns.
  */
 import { INITIAL, type Accesses } from "./accesses.ts";
 import {
@@ -35,7 +35,10 @@ export function causalConvergence(
   return staleRead(accesses, sources, order) ?? cyclicConflict(accesses, sources, limits, order);
 }
 
-/** Looks for the WriteCOInitRead and WriteCORead patterns. */
+/**
+ * Looks for a read that misses a write in its causal past, returning either the initial value (the WriteCOInitRead
+ * pattern) or an overwritten value (WriteCORead).
+ */
 function staleRead({ list }: Accesses, sources: Sources, order: CausalOrder): Pattern | null {
   for (let read = 0; read < list.length; read++) {
     const { writes, key } = list[read]!;
@@ -67,9 +70,9 @@ function staleRead({ list }: Accesses, sources: Sources, order: CausalOrder): Pa
 }
 
 /**
- * Looks for the CyclicCF pattern. If a read has two writes in its causal past, the one it didn't return must be ordered
- * before the one it did. Only the latest such write from each process needs an edge, because the earlier ones precede
- * it.
+ * Looks for reads that disagree about the order of conflicting writes (the CyclicCF pattern). If a read has two writes
+ * in its causal past, the one it didn't return must be ordered before the one it did. Only the latest such write from
+ * each process needs an edge, because the earlier ones precede it.
  */
 function cyclicConflict(
   accesses: Accesses,

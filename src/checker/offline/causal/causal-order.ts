@@ -10,16 +10,16 @@ import type { Pattern, Sources } from "./pattern.ts";
 export interface CausalOrder {
   readonly graph: Graph;
   /**
-   * The chain that each access belongs to. Each process is a chain, and each write with an unknown outcome is a
-   * separate chain.
+   * For each read or write, the number of its chain. A chain is a sequence of operations with its own entry in the
+   * vector clocks. Each process has one, and so does each write with an unknown outcome.
    */
   readonly chain: readonly number[];
-  /** The 0-based position of each access within its chain. */
+  /** For each read or write, its 0-based position in its chain (usually the sequence of its process's operations). */
   readonly step: readonly number[];
-  /** Returns how many accesses in `chain` causally precede `access`. */
+  /** Returns one entry of the vector clock of `access`: how many operations in `chain` causally precede it. */
   seen(access: number, chain: number): number;
   before(a: number, b: number): boolean;
-  /** For each key, the writes grouped by chain, in chain order. */
+  /** For each key, its writes as one ordered list per chain (usually one per process). */
   readonly writes: ReadonlyMap<string, readonly (readonly number[])[]>;
 }
 
@@ -33,7 +33,10 @@ export function causesOf({ list }: Accesses, sources: Sources): Graph {
   return graph;
 }
 
-/** Computes the causal order, or returns a CyclicCO pattern if the graph has a cycle. */
+/**
+ * Computes the causal order. If an operation would causally precede itself, returns that cycle as a violation (the
+ * CyclicCO pattern).
+ */
 export function causalOrder(
   accesses: Accesses,
   sources: Sources,
@@ -121,12 +124,18 @@ export function lastSeen(
   return list[low - 1];
 }
 
-/** Returns the essential accesses on a causal path from `from` to `to`, including both ends. */
+/**
+ * Returns the operations that show why `from` causally precedes `to`, including both ends. Omits those that the path
+ * only passes through in program order.
+ */
 export function causalPath(order: CausalOrder, from: number, to: number): readonly number[] {
   return jointsOf(order.graph.path(from, to)!);
 }
 
-/** Adds the source of each read to a set of accesses. A pattern proves nothing without the sources. */
+/**
+ * Returns the given operation indexes plus the write that each read among them read from. Evidence of a violation is
+ * incomplete without those writes.
+ */
 export function withSources(
   list: readonly Access[],
   sources: Sources,

@@ -40,7 +40,7 @@ for (let n = 1; n <= 5; n++) {
 type Order = readonly number[];
 
 /**
- * Caches the partial orders that extend each program order, since most histories share their program order with others.
+ * Caches, for each program order, the partial orders that contain it. Many test histories have the same program order.
  */
 const KEEPING = new Map<string, readonly Order[]>();
 
@@ -53,7 +53,8 @@ function someCausalOrder(
   const earlier = operations.map((_, b) =>
     bitsOf(program.flatMap(([a, to]) => (to === b ? [a] : []))),
   );
-  // Each definition explains a read by its causal past, so skip orders in which that past has no write of its value.
+  // Every model requires a read's causal past to include a write of the value it returned. Find those writes so that
+  // orders without one can be skipped.
   const writers = operations.map((op) =>
     op.f === "write" || op.output === null
       ? null
@@ -177,7 +178,7 @@ function views(
   );
 }
 
-/** Enumerates every assignment of sources to reads. */
+/** Enumerates every way to match each read with a write that it could have read from. */
 function sourcesOf(
   operations: readonly HistoryOperation[],
 ): readonly (readonly (number | null)[])[] {
@@ -218,7 +219,7 @@ const SHAPES = [
   { processes: 2, keys: 2, repeated: true },
 ];
 
-/** The models whose oracles enumerate all partial orders, which limits them to shorter histories. */
+/** The models whose brute-force checks try every partial order, so they can be tested only on shorter histories. */
 const FEW: readonly Consistency[] = ["causal", "causal-memory", "causal-convergence"];
 
 describe.each(CHECKERS)("$consistency", (checker) => {

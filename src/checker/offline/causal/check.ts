@@ -1,6 +1,7 @@
 /**
- * Builds a checker from a condition on register histories with known sources. The checker searches for sources,
- * minimizes the evidence, and describes the violation.
+ * Builds a complete checker from a consistency condition that assumes we know which write each read saw. The checker
+ * searches for a matching of reads to writes that satisfies the condition. If there is none, it minimizes the evidence
+ * and describes the violation.
  */
 import type { Checker } from "../checker.ts";
 import { orderOfAll } from "../linearizable/check.ts";
@@ -15,11 +16,13 @@ import type { Pattern, Sources } from "./pattern.ts";
 import { explain, type Condition } from "./sources.ts";
 import { describe } from "./describe.ts";
 
-/** The maximum number of accesses to check. The cost of checking a process's view grows quadratically. */
+/**
+ * The maximum number of reads and writes to check, because the cost per process grows quadratically with that number.
+ */
 const MAX_ACCESSES = 20_000;
-/** Above this many accesses, searching for the sources of repeated values is expensive. */
+/** Above this many reads and writes, a history that writes the same value more than once is expensive to check. */
 const LONG = 500;
-/** The budget, in states per operation, for the shortcut that looks for a linearization. */
+/** Expensive histories get a quick linearizability check first. This is its budget, in search states per operation. */
 const SHORTCUT = 10;
 
 export function checker(consistency: Consistency, condition: Condition): Checker {
@@ -31,7 +34,8 @@ export function checker(consistency: Consistency, condition: Condition): Checker
     check: (history, model, budget) => {
       const accesses = accessesOf(history);
       if (isCostly(accesses)) {
-        // Linearizability implies every condition here, and real-time order makes it quick to confirm.
+        // Try a shortcut first. A linearizable history satisfies every model checked here, and linearizability is quick
+        // to confirm.
         const tracker = new BudgetTracker(budget).atMost(SHORTCUT * history.operations.length);
         if (orderOfAll(history.operations, startingAs(model, history), tracker))
           return { consistency, answer: "yes", eli5: "", expert: "", explored: tracker.explored };

@@ -112,7 +112,7 @@ function describePattern(
   }
 }
 
-/** Describes the constraint that no order of writes satisfies for the given process. */
+/** Returns a sentence saying that no order of writes allowed by the consistency model explains this process's reads. */
 function unexplained(consistency: Consistency, process: string): string {
   switch (consistency) {
     case "pram":
@@ -126,7 +126,10 @@ function unexplained(consistency: Consistency, process: string): string {
   }
 }
 
-/** Returns the anomaly's name: the pattern name for causal models, or a descriptive name for the other models. */
+/**
+ * Returns the name to report for a violation: a name from the literature such as `CyclicCO` for causal models, or a
+ * descriptive name for the other models.
+ */
 function anomalyOf(consistency: Consistency, { name }: Pattern): string {
   if (name === "ThinAirRead") return name;
   if (name === "read-your-writes") return "own write not read";

@@ -1,11 +1,14 @@
 /**
- * An edge in a growing precedence graph. Edges are added in rounds, so an inferred edge can be explained by edges from
- * earlier rounds.
+ * An edge that says one operation must precede another. The checker infers new edges in rounds, so each inferred edge
+ * can be explained by edges from earlier rounds.
  */
 export interface Edge {
   readonly from: number;
   readonly to: number;
-  /** True for a program order edge. An explanation can skip the accesses between consecutive program order edges. */
+  /**
+   * True if the edge links two operations of one process in program order. Explanations show only the ends of a series
+   * of such edges.
+   */
   readonly program: boolean;
   /** The round in which the edge was inferred, or 0 for an edge in the initial graph. */
   readonly round: number;
@@ -13,7 +16,7 @@ export interface Edge {
   readonly because: number;
 }
 
-/** The estimated size of an edge, including its entries in both adjacency lists. */
+/** The estimated size of an edge in bytes, including its entries in both adjacency lists. */
 const EDGE_BYTES = 100;
 
 export class Graph {
@@ -47,8 +50,8 @@ export class Graph {
   }
 
   /**
-   * Finds the path with the fewest edges that aren't program order, using only edges added before round `before`.
-   * Returns null if there is no path.
+   * Finds a path from `from` to `to`, or returns null if there is none. It is the shortest path if program order edges
+   * count as free. Uses only edges added before round `before`.
    */
   path(from: number, to: number, before = Infinity): readonly Edge[] | null {
     const reached: (Edge | null | undefined)[] = [];
@@ -98,7 +101,10 @@ function bindingEdges(path: readonly Edge[]): number {
   return path.filter((edge) => !edge.program).length;
 }
 
-/** Returns the essential nodes of a path or cycle, omitting those between two program order edges. */
+/**
+ * Returns the nodes of a path or cycle that an explanation must mention. Omits any node that the path both enters and
+ * leaves by a program order edge.
+ */
 export function jointsOf(path: readonly Edge[]): readonly number[] {
   const joints = new Set<number>();
   const ends = path.length > 0 && path[0]!.from !== path.at(-1)!.to;

@@ -3,7 +3,7 @@ import { DEFAULT_MEMORY_LIMIT, type Budget } from "../../verdict.ts";
 /** Thrown to abort a check from any depth. `explain` catches it and answers "unknown". */
 export class LimitReached extends Error {}
 
-/** The number of numeric loop iterations that take about as long as exploring one search state. */
+/** Converts simple loop iterations to budget units: this many take about as long as exploring one search state. */
 const STEPS_PER_STATE = 100;
 
 /**
@@ -13,7 +13,7 @@ const STEPS_PER_STATE = 100;
 export class Limits {
   explored = 0;
   reached: "work" | "memory" | null = null;
-  /** The bytes that the current search holds until it ends. */
+  /** The memory, in bytes, that the current search has allocated and won't free until it ends. */
   retained = 0;
 
   constructor(private readonly budget: Budget) {}
@@ -28,7 +28,7 @@ export class Limits {
     this.spend(Math.floor(steps / STEPS_PER_STATE));
   }
 
-  /** Throws unless `bytes` fit within the memory limit on top of the retained bytes. */
+  /** Throws if allocating `bytes` more would exceed the memory limit. */
   requireMemory(bytes: number): void {
     if (this.retained + bytes > (this.budget.memory ?? DEFAULT_MEMORY_LIMIT)) this.end("memory");
   }

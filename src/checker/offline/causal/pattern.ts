@@ -1,6 +1,6 @@
 /**
- * A pattern of accesses that proves a violation. Names follow Bouajjani, Enea, Guerraoui & Hamza (POPL 2017) where the
- * paper has one.
+ * A combination of reads and writes that proves a violation. Names follow Bouajjani, Enea, Guerraoui & Hamza (POPL
+ * 2017) where the paper has one.
  */
 export interface Pattern {
   readonly name:
@@ -13,13 +13,13 @@ export interface Pattern {
     | "CyclicHB"
     | "read-your-writes"
     | "monotonic-reads";
-  /** The indexes of all accesses involved, including the sources of the reads. */
+  /** The indexes of all reads and writes involved, including the writes that those reads read from. */
   readonly accesses: readonly number[];
   /** The invalid read, if the pattern has one. */
   readonly read?: number;
   /** The write that makes the read invalid. */
   readonly newer?: number;
-  /** The process whose view has no valid order, if the pattern is specific to one process. */
+  /** The process whose reads no order of writes can explain, if the violation is specific to one process. */
   readonly process?: string;
 }
 

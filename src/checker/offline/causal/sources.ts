@@ -1,36 +1,49 @@
 /**
- * Searches for the write that each read read from when a value was written more than once. Consistency models are
+ * Determines which write each read saw (its source) when a value was written more than once. Consistency models are
  * defined for histories where the sources are known, so a history satisfies a model if some assignment of sources does.
  *
- * The search works like a conflict-driven SAT solver, with the model's patterns as the theory. It records each failure
- * as the set of choices that caused it. When recorded failures rule out every choice for a read, it combines them into
- * a failure of the earlier choices (resolution). This repeats until an assignment succeeds or none is left.
+ * The search works like a conflict-driven SAT solver. When an assignment violates the model, the search records the
+ * choices that caused the failure. When recorded failures rule out every source for a read, it combines them into a
+ * failure of the earlier choices (resolution). This repeats until an assignment succeeds or none is left.
  */
 import { NOBODY, type Accesses } from "./accesses.ts";
 import { LimitReached, type Limits } from "./limits.ts";
 import type { Pattern, Sources } from "./pattern.ts";
 
-/** Returns the violating pattern in a history with known sources, or null if the history is consistent. */
+/**
+ * Checks one consistency model, given the write that each read saw (`sources`). Returns the violation, or null if the
+ * history is consistent.
+ */
 export type Condition = (accesses: Accesses, sources: Sources, limits: Limits) => Pattern | null;
 
 export interface Explained {
   readonly answer: "yes" | "no" | "unknown";
-  /** For "no", the indexes of all accesses that helped rule out an assignment. `pattern` is the last pattern found. */
+  /**
+   * If the answer is "no", the indexes of the reads and writes in all the violations found during the search. `pattern`
+   * is the last of those violations.
+   */
   readonly accesses: readonly number[];
   readonly pattern: Pattern | null;
 }
 
-/** A combination of choices that is known to fail, as a map from read to source. */
+/**
+ * A combination of guesses that is known to violate the model. Maps each read involved to the write it was assumed to
+ * have seen.
+ */
 type Failure = ReadonlyMap<number, number>;
 
 /**
- * The number of states charged for examining one access, so that a state takes about as long as in the other checkers.
+ * The number of search states charged to the budget for examining one read or write. It is chosen so that a given
+ * budget lasts about as long as in the other checkers.
  */
 const COST = 10;
-/** The estimated size in bytes of a recorded failure and of each choice in it. */
+/** The estimated memory, in bytes, for remembering a failed combination of guesses and for each guess in it. */
 const BYTES = { failure: 300, choice: 50 };
 
-/** Decides whether some assignment of sources satisfies the condition. Answers "unknown" if a limit is reached. */
+/**
+ * Decides whether the reads can be matched to writes in a way that satisfies the consistency condition. Answers
+ * "unknown" if a resource limit is reached.
+ */
 export function explain(accesses: Accesses, condition: Condition, limits: Limits): Explained {
   try {
     return search(accesses, condition, limits);
@@ -47,7 +60,10 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
   const sources = list.map(({ candidates }) => candidates[0] ?? NOBODY);
   const choosers = list.flatMap(({ candidates }, index) => (candidates.length > 1 ? [index] : []));
   const depthOf = new Map(choosers.map((index, depth) => [index, depth]));
-  /** Recorded failures, indexed by the depth of the last read involved and then by that read's source. */
+  /**
+   * The combinations of guesses that are known to fail. Each is filed under its last guess: first by that guess's
+   * search depth, then by the write that was guessed.
+   */
   const failures: Map<number, Failure[]>[] = choosers.map(() => new Map());
   const involved = new Set<number>();
   let pattern: Pattern | null = null;
@@ -62,8 +78,8 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
     });
   };
   /**
-   * Records a failure and returns the depth to backtrack to, which is that of the last read involved, or -1 if there is
-   * none.
+   * Records a failed combination of guesses. Returns the search depth of its last guess, which is where to backtrack
+   * to, or -1 if it has no guesses.
    */
   const learn = (failure: Failure): number => {
     const depth = Math.max(-1, ...[...failure.keys()].map((index) => depthOf.get(index)!));
@@ -114,8 +130,8 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
 }
 
 /**
- * Returns the first source that fits. Tries earlier writes from newest to oldest, then the initial value, then later
- * writes.
+ * Picks the write that a read most likely saw, among the candidates that `fits` accepts. Tries earlier writes from
+ * newest to oldest, then the initial value, then later writes.
  */
 function likeliest(
   candidates: readonly number[],
@@ -135,7 +151,7 @@ function likeliest(
   return undefined;
 }
 
-/** Returns the given accesses plus every possible source of the reads among them. */
+/** Returns the given operation indexes plus every write that a read among them could have read from. */
 export function withCandidates({ list }: Accesses, indexes: Iterable<number>): Set<number> {
   const all = new Set(indexes);
   for (const index of [...all])

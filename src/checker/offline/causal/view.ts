@@ -18,21 +18,24 @@ import { Graph, jointsOf, type Edge } from "./graph.ts";
 import type { Limits } from "./limits.ts";
 import type { Pattern, Sources } from "./pattern.ts";
 
-/** A process and the partial order that its view must respect. */
+/** The input for checking one process's reads: the process, and the ordering constraints that it must observe. */
 export interface View {
   readonly process: string;
   /**
-   * The partial order. Nodes are access indexes, optionally followed by auxiliary nodes, which `standsFor` maps to
-   * accesses.
+   * The ordering constraints. Each node is the index of a read or write. Any nodes beyond those are helper nodes, which
+   * `standsFor` maps back to operations.
    */
   readonly graph: Graph;
-  /** The access that each auxiliary node represents. */
+  /** For each helper node in `graph`, the index of the read or write that it represents. */
   readonly standsFor: readonly number[];
   /** The process's own reads, in program order. */
   readonly reads: readonly number[];
 }
 
-/** Returns the pattern that prevents a valid order for the view, or null if a valid order exists. */
+/**
+ * Checks whether all writes and one process's reads can be put in a valid order. Returns the violation that prevents
+ * it, or null if they can.
+ */
 export function conflictIn(
   accesses: Accesses,
   sources: Sources,
@@ -113,7 +116,10 @@ export function conflictIn(
   }
 }
 
-/** Returns the nodes of a path or cycle, plus the nodes that justify its inferred edges. */
+/**
+ * Returns the nodes needed to explain a path or cycle: its own nodes, plus those that each inferred edge was derived
+ * from.
+ */
 function explained(graph: Graph, path: readonly Edge[]): readonly number[] {
   const parts = new Set<number>();
   const open: (readonly Edge[])[] = [path];
@@ -139,7 +145,10 @@ export function readsOfEach({ list, processes }: Accesses): ReadonlyMap<string, 
   return reads;
 }
 
-/** Checks the view of each process and returns the first conflict, or null if there is none. */
+/**
+ * Checks, for each process, that some valid order of the writes explains its reads. Returns the first violation, or
+ * null if there is none.
+ */
 export function firstConflict(
   accesses: Accesses,
   sources: Sources,

@@ -5,17 +5,23 @@ import { Limits } from "./limits.ts";
 import type { Pattern } from "./pattern.ts";
 import { explain, withCandidates, type Condition, type Explained } from "./sources.ts";
 
-/** The minimum state budget for minimizing the evidence, even if the check itself had a smaller budget. */
+/**
+ * The minimum number of search states allowed for shrinking the evidence, even if the check itself had a smaller
+ * budget.
+ */
 const SHRINKING = 2_000_000;
 
 /**
- * A set of operations that violates the condition under every assignment of sources. It is minimal unless the budget
- * ran out.
+ * A set of operations that violates the consistency model no matter which write each read saw. It is minimal unless the
+ * budget ran out.
  */
 export interface Evidence {
   /** The operation IDs, in call order. */
   readonly ids: readonly number[];
-  /** The pattern that these operations form on their own. Its indexes refer to `alone`. */
+  /**
+   * The violation found when these operations are checked without the rest of the history. Its indexes refer to
+   * `alone`.
+   */
   readonly pattern: Pattern;
   readonly alone: ReturnType<typeof accessesOf>;
 }

@@ -22,8 +22,8 @@ const QUESTIONS = [
 const drawn = new Map<string, readonly (readonly HistoryOperation[])[]>();
 
 /**
- * Returns random histories for a model, cached for both searches. Short histories repeat often, so they are
- * deduplicated.
+ * Returns random histories for a model, without duplicates (short ones repeat often). They are cached so that the
+ * linearizability and sequential consistency tests can share them.
  */
 function historiesOf(id: string): readonly (readonly HistoryOperation[])[] {
   const histories = drawn.get(id) ?? [
@@ -78,7 +78,8 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
           }
           assert.match(verdict.eli5, /\.$/);
           assert.equal(bruteForce(alone(operations, verdict.evidence!), model, keeps), false);
-          // The evidence must fail regardless of the other operations, and must be minimal apart from the sources.
+          // The evidence must still be a violation when every other operation's outcome is unknown. It must also be
+          // minimal, not counting `sources`, which only show where values came from.
           const { sources = [] } = verdict;
           const evidence = new Set(verdict.evidence!.filter((value) => !sources.includes(value)));
           const heard = (some: ReadonlySet<number>) =>

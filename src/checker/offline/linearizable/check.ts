@@ -41,15 +41,25 @@ interface Point {
   readonly point: number;
 }
 
-/** The state budget for checking one prefix, in addition to twice the states explored so far. */
+/**
+ * When looking for the shortest invalid prefix of a history, each prefix gets this many search states, plus twice the
+ * number explored so far.
+ */
 const PREFIX = 20_000;
 /**
- * A key's budget in the first round is `states` plus `each` per operation. Each later round multiplies it by `growth`.
+ * Keys are searched in rounds with growing budgets. In the first round, a key may explore `states` search states plus
+ * `each` per operation. Each later round multiplies that by `growth`.
  */
 const ROUND_BUDGET = { states: 1_000, each: 20, growth: 8 };
-/** A prefix with at most this many operations is used whole in the proof, without looking for a window. */
+/**
+ * If the invalid prefix of a history has at most this many operations, the proof starts at the beginning instead of at
+ * a later known state.
+ */
 const SHORT = 7;
-/** The grace periods to try for crashed operations, measured in calls and returns. See `Problem.grace`. */
+/**
+ * Limits to try on how late an operation with an unknown outcome may take effect, counted in calls and returns after
+ * its client gave up. See `Problem.grace`.
+ */
 const GRACES = [32, 512];
 
 export function checkLinearizable(history: History, kind: AnyModel, budget: Budget): Verdict {
@@ -62,7 +72,8 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
     let violation: Violation | null = null;
     const again: typeof waiting = [];
     for (const object of waiting) {
-      // Once there is a violation, skip other objects' later operations, because they can't yield a shorter prefix.
+      // Once a violation is found, check the remaining objects only up to that point, because only an earlier violation
+      // would replace it.
       const operations: readonly HistoryOperation[] = violation
         ? upTo(object, violation.last.returned!)
         : object;
@@ -81,7 +92,8 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
         (found.answer === "no"
           ? smallestPrefix(operations, own, found.stuckAt, tracker)
           : (staleReadAfter(found.stuckAt, operations, own, tracker) ?? violation));
-      // Retry only if the search ran out of states. Otherwise it ran out of memory, and would again.
+      // Retry with a larger budget only if the search hit its limit on states. If it ran out of memory, it would just
+      // run out again.
       if (roundBudget.isExhausted()) again.push(object);
     }
     if (violation) return proofOf(violation, history, model, tracker);
@@ -111,7 +123,10 @@ function orderInOnePass(operations: readonly HistoryOperation[], model: AnyModel
   return model.id === "set" && !model.initialOf ? orderOfGrowingSet(operations) : null;
 }
 
-/** Searches for a linearization of one object. Each search gets its own state space, which is freed when it ends. */
+/**
+ * Searches for a linearization of one object's operations. Each search gets its own cache of states, which is freed
+ * when it ends.
+ */
 function orderOf(
   operations: readonly HistoryOperation[],
   model: AnyModel,
@@ -119,8 +134,8 @@ function orderOf(
 ): Found {
   const order = orderInOnePass(operations, model);
   if (order) return { answer: "yes", order, stuckAt: -1 };
-  // When effects accumulate, crashed operations have too many combinations. Most take effect soon or never, so try that
-  // first.
+  // When updates build on each other, as appends do, there are too many ways to order the operations with unknown
+  // outcomes. Most take effect soon or never, so search under that assumption first.
   const addsUp = model.pruningHints?.makes === undefined;
   if (addsUp && operations.filter((op) => op.outcome === "unknown").length > SHORT)
     for (const grace of GRACES) {
@@ -132,8 +147,8 @@ function orderOf(
 }
 
 /**
- * Looks for a violation in a short window that ends where the search got stuck. This usually finds one long before the
- * search could try every order of the earlier operations.
+ * Looks for a violation among just the last few operations before `position`, where the search got stuck. This is
+ * usually much faster than ruling out every order of the earlier operations.
  */
 function violationAt(
   position: number,
@@ -149,9 +164,8 @@ function violationAt(
 }
 
 /**
- * Looks for a stale read after the position where the search got stuck. The search never overwrites a value that a
- * later read needs and no other operation writes, so it gets stuck at the write even though the violation occurs at the
- * read.
+ * Looks for a stale read after the position where the search got stuck. The search refuses to overwrite a value that a
+ * later read needs if nothing else writes that value. A stale read therefore stops it early, at the overwriting write.
  */
 function staleReadAfter(
   position: number,
@@ -181,8 +195,8 @@ function staleReadAfter(
 }
 
 /**
- * Assigns each operation on one object the earliest linearization point that its order allows. Sorting by these points
- * merges the orders of several objects.
+ * Given a valid order of one object's operations, assigns each the earliest possible linearization point. Sorting by
+ * these points merges the orders of several objects into one.
  */
 function pointsOf(order: readonly number[], all: readonly HistoryOperation[]): Point[] {
   let point = -1;

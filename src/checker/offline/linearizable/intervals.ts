@@ -43,8 +43,9 @@ function chainsOf(certain: readonly HistoryOperation[]): HistoryOperation[][] {
 }
 
 /**
- * Returns the prefix of a history up to a position. Operations that are still pending at that position get an unknown
- * outcome. Plain failures stay failed, so a violation is blamed on the read that saw the failed write.
+ * Returns the history as it stood at `position`. Operations still pending then get an unknown outcome, except those
+ * that later fail (other than a rejected cas). Keeping those as failures means that a violation is blamed on the read
+ * that saw the failed write.
  */
 export function upTo(
   operations: readonly HistoryOperation[],

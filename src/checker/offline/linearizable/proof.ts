@@ -13,20 +13,23 @@ import type { Verdict } from "../../verdict.ts";
 import { orderInRealTime, precedes } from "./intervals.ts";
 import { asDefinite, asTentative, windowFrom, type Window } from "./window.ts";
 
-/** A nonlinearizable prefix of one object's operations. */
+/** The start of one object's history, up to a point where it is no longer linearizable. */
 export interface Violation {
   readonly operations: readonly HistoryOperation[];
   /** The last operation in the prefix to return. */
   readonly last: HistoryOperation;
   /** True if the prefix is known to be linearizable without the result of `last`. */
   readonly isFirst: boolean;
-  /** The window that contains the violation, or null if the prefix is short enough to use whole. */
+  /**
+   * The final part of the operations, which is enough to show the violation. Null if there are so few operations that
+   * the proof uses them all.
+   */
   readonly window: Window | null;
 }
 
 /** The maximum number of values or operations to list in a proof. */
 const MAX_LISTED = 12;
-/** The state budget for determining which values a register could have held. */
+/** The number of search states allowed for determining which values a register could have held. */
 const STATES = 50_000;
 
 export function proofOf(
@@ -77,7 +80,8 @@ const asReadOf = (op: HistoryOperation, output: unknown): HistoryOperation => ({
 });
 
 /**
- * Returns the values that a read could have returned in place of the offending operation. The list may overestimate.
+ * Returns the values that `last`, the operation with the invalid result, could validly have seen. The list may include
+ * some impossible values too.
  */
 function possibleValues(
   { operations, space }: Window,
@@ -110,8 +114,8 @@ function possibleValues(
 }
 
 /**
- * Finds the writes of the values that the evidence operations saw, and of the values that the offending operation could
- * have seen.
+ * Finds the writes to show alongside the evidence: those whose values the evidence operations saw, and those whose
+ * values the invalid operation could have seen instead.
  */
 function writersAround(
   needed: readonly HistoryOperation[],
@@ -127,26 +131,29 @@ function writersAround(
       (op) =>
         op.id !== read.id && op.called < read.returned! && model.isSource?.(op, read) === true,
     );
-    // An old write with an unknown outcome can make a value possible long after its latest write was overwritten.
+    // For a value that could have been seen, prefer a write that may still take effect. An old write with an unknown
+    // outcome can supply the value long after newer writes of it were overwritten.
     const pending = needed.includes(read)
       ? undefined
       : writers.findLast((op) => current.has(op.id) && op.outcome !== "fail");
     const latest = pending ?? writers.findLast((op) => op.outcome !== "fail") ?? writers.at(-1);
-    // A write with an unknown outcome can explain one appearance of its value, at any time.
+    // Also show the last write of this value that has an unknown outcome. It could have taken effect at any time, but
+    // only once.
     const open =
       read.id === last.id && needed.includes(read) && needed.length > 2
         ? writers.findLast((op) => op.outcome === "unknown")
         : undefined;
     for (const op of [latest, open]) if (op) shown.set(op.id, op);
   }
-  // If results have no single source, as in a bank, treat every update since the anchor as a source.
+  // If a result doesn't come from one particular write, as with a bank balance, show every update since the known state
+  // that the proof starts from.
   const changes = model.isSource
     ? []
     : window!.operations.filter((op) => op.outcome !== "fail" && !model.readsOnly(asDefinite(op)));
   if (changes.length > MAX_LISTED) return { sources: null, tried: [] };
   for (const op of changes) shown.set(op.id, op);
   const all = [...shown.values()];
-  // Attempted orders are shown only for plain registers, whose writes don't depend on the earlier state.
+  // List example orders that fail only for plain registers, whose writes don't depend on the earlier state.
   const tried =
     model.id === "register" && all.length <= MAX_LISTED
       ? triedOrders(

@@ -1,9 +1,10 @@
 /**
- * The suffix of a history that starts from a known state. When a write or read takes effect, the state is known
- * regardless of what came before, so that operation can serve as the anchor. Operations that returned before the
- * anchor's call are dropped. An operation that overlaps the anchor took effect either before it, or between it and the
- * operation's own return. If the window has no valid order, neither does the history, so the size of the proof doesn't
- * depend on the history's length.
+ * A window is the final part of a history, starting from a known state. After a write or read takes effect, the state
+ * is known regardless of what came before, so such an operation can start a window. We call it the anchor.
+ *
+ * Operations that returned before the anchor's call are dropped. An operation that overlaps the anchor may have taken
+ * effect before or after it. If the window has no valid order, neither does the history, so the size of the proof
+ * doesn't depend on the history's length.
  */
 import type { AnyModel } from "../../models/model.ts";
 import type { HistoryOperation } from "../../operation.ts";
@@ -15,15 +16,21 @@ import { orderInRealTime, precedes } from "./intervals.ts";
 export interface Window {
   /** The operation that fixes the starting state, or null if the window is the whole history. */
   readonly anchor: HistoryOperation | null;
-  /** The operations that may take effect after the anchor. */
+  /** The operations that may take effect after `anchor`, the operation that starts the window. */
   readonly operations: readonly HistoryOperation[];
-  /** A state space that starts in the anchor's state and supports operations from {@link asTentative}. */
+  /**
+   * The states to search, starting from the state that `anchor` leaves. Also accepts operations marked by {@link
+   * asTentative}.
+   */
   readonly space: StateSpace;
 }
 
-/** The number of most recent anchors to try one by one. After those, the distance doubles with each attempt. */
+/**
+ * When looking for an operation to start the window at, try this many of the most recent candidates one by one. After
+ * that, go back twice as far with each attempt.
+ */
 const NEAREST = 6;
-/** The total state budget for all anchors. */
+/** The total number of search states allowed for trying different starting points for the window. */
 const STATES = 100_000;
 const TENTATIVE = "perhaps ";
 
@@ -41,7 +48,8 @@ export function asDefinite(op: HistoryOperation): HistoryOperation {
 }
 
 /**
- * Returns a short window that has no valid order, or null if none was found.
+ * Looks for a short final part of the history (a window) that has no valid order by itself. Returns null if none was
+ * found.
  *
  * @param prefix One object's operations up to the return of `last`.
  */

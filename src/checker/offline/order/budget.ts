@@ -1,6 +1,6 @@
 import { DEFAULT_MEMORY_LIMIT, type Budget } from "../../verdict.ts";
 
-/** The number of states between calls to the budget's `stop` callback. */
+/** How many states the search explores between checks for cancellation (the budget's `stop` callback). */
 const INTERVAL = 1024;
 
 /** Tracks the remaining budget across all the searches for one verdict. */

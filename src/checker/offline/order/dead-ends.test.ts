@@ -1,4 +1,7 @@
-/** Tests that the attempted orders in the diagram are valid and really are dead ends. */
+/**
+ * Tests the example orders that a diagram shows for a violation. Each must be valid as far as it goes, and impossible
+ * to extend.
+ */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -71,7 +74,8 @@ describe.each(["linearizable", "sequential"] as const)("%s", (question) => {
             .map((op) => (sources.includes(op.id) ? withUnknownOutcome(op) : op));
           const keeps = question === "linearizable" ? "real time" : "programs";
           assert.equal(bruteForce(shown, model, keeps), false);
-          // The operations shown must include the source of every result.
+          // If every result can be explained when timing is ignored, the operations shown must be enough to explain
+          // theirs.
           const { certain, optional } = partsOf(operations, model);
           if (bruteForce(timeless([...certain, ...optional]), model, "real time"))
             assert.equal(bruteForce(timeless(shown), model, "real time"), true);

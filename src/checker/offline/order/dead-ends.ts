@@ -13,24 +13,31 @@ export interface DeadEnds {
    */
   readonly sources: readonly number[] | null;
   /**
-   * Partial orders of the evidence and sources, as a person might try them, longest first. Each one is a dead end that
-   * no remaining operation can extend.
+   * Failed attempts to order the operations shown, as lists of IDs, longest first. Each attempt stops where no
+   * remaining operation can validly come next.
    */
   readonly tried: readonly (readonly number[])[];
 }
 
-/** The number of attempted orders to keep for the diagram. */
+/** The number of failed attempts at ordering the operations that the diagram shows. */
 const WANTED = 4;
 /** The maximum number of operations in a readable diagram. */
 const MAX_OPERATIONS = 12;
-/** The total state budget for finding sources. `STATES_PER_SEARCH` limits each individual search. */
+/**
+ * The total number of search states allowed for finding where the values in the evidence came from. `STATES_PER_SEARCH`
+ * limits each individual search.
+ */
 const STATES = 50_000;
 const STATES_PER_SEARCH = 5_000;
-/** The step limit for enumerating attempted orders. They only illustrate the violation, so stopping early is safe. */
+/**
+ * The maximum number of steps to spend on finding example orders that fail. They only illustrate the violation, so
+ * stopping early is safe.
+ */
 const STEPS = 20_000;
 
 /**
- * Finds the sources and attempted orders that illustrate a violation.
+ * Finds the details that illustrate a violation: the operations that produced the values involved, and a few example
+ * orders that fail.
  *
  * @param evidence Operations that have no valid order, regardless of the other operations.
  * @param all The history that the evidence comes from.
@@ -58,7 +65,10 @@ export function deadEndsOf(
   return { sources: sources.map((op) => op.id), tried: triedOrders(shown, space, precedes) };
 }
 
-/** Finds a minimal set of other operations that explains as many results as possible when timing is ignored. */
+/**
+ * Finds the operations that produced the values seen in `certain`. Returns a minimal subset of `others` that explains
+ * as many results as possible when timing is ignored.
+ */
 function sourcesOf(
   certain: readonly HistoryOperation[],
   others: readonly HistoryOperation[],
@@ -98,8 +108,8 @@ function explainable(
 }
 
 /**
- * Finds an order of the `certain` operations, ignoring timing, and returns the `others` that it uses. Returns null if
- * no order is found.
+ * Looks for a valid order of the `certain` operations, ignoring timing and adding operations from `others` as needed.
+ * Returns the added operations, or null if no order is found.
  */
 function explain(
   certain: readonly HistoryOperation[],

@@ -5,25 +5,29 @@ import type { StateSpace } from "./space.ts";
 const NONE = -1;
 
 /**
- * Tracks which states the unplaced operations still need, and how many of them can still produce each state. Applies to
- * models in which a result determines the state. Each fingerprint that an operation refers to gets a slot.
+ * Counts, for each state, how many operations not yet ordered need it (such as reads of 3) and how many can produce it
+ * (such as writes of 3). The search uses the counts to abandon hopeless orders early. Applies to models in which a
+ * result determines the state. Each state's index in the count arrays is called its slot.
  */
 export class Demand {
   private readonly slots = new Map<string | number, number>();
   private readonly needs: readonly number[];
   private readonly makes: readonly number[];
   /**
-   * For each slot, the number of unplaced certain operations that need it. `sources` counts the unplaced operations
-   * that produce it.
+   * For each state, how many required operations that aren't ordered yet need that state. `sources` counts the
+   * remaining operations that produce it.
    */
   private readonly wanted: Int32Array;
   private readonly sources: Int32Array;
-  /** For each slot, the number of unknown-outcome operations that could use it. These counts never change. */
+  /**
+   * For each state, how many operations with an unknown outcome need that state in order to take effect. These counts
+   * never change.
+   */
   private readonly usable: Int32Array;
   private readonly slotOfState: number[] = [];
   /**
-   * The number of unplaced operations that observe the state without identifying it, such as a rejected cas. They could
-   * have seen any write.
+   * The number of remaining operations that depend on the state but don't need one specific value, such as a rejected
+   * cas. They could have seen any write.
    */
   private vague = 0;
 
@@ -43,7 +47,10 @@ export class Demand {
       if (this.needs[move] !== NONE) this.usable[this.needs[move]!]!++;
   }
 
-  /** Updates the counts when a move is placed (-1) or undone (1). */
+  /**
+   * Updates the counts when the search adds the operation with index `move` to its order (`by` is -1) or takes it back
+   * (`by` is 1).
+   */
   count(move: number, by: 1 | -1): void {
     const [needed, made] = [this.needs[move]!, this.makes[move]!];
     if (move < this.certain && needed !== NONE) this.wanted[needed]! += by;
@@ -51,7 +58,10 @@ export class Demand {
     if (needed === NONE && made === NONE) this.vague += by;
   }
 
-  /** Returns true if the move leaves a state that is still needed and that no remaining operation can restore. */
+  /**
+   * Returns true if the operation with index `move` would overwrite a state that another operation still needs and that
+   * no remaining operation can restore.
+   */
   losesForGood(move: number, from: number, to: number): boolean {
     const slot = this.slotOfStateNumber(from);
     if (slot === NONE || slot === this.slotOfStateNumber(to)) return false;
@@ -60,12 +70,18 @@ export class Demand {
     return wanted > 0 && sources === 0;
   }
 
-  /** Returns true if the move is a blind write, which sets the state regardless of the previous state. */
+  /**
+   * Returns true if the operation with index `move` is a blind write, which sets the state regardless of the previous
+   * state.
+   */
   isBlind(move: number): boolean {
     return this.needs[move] === NONE && this.makes[move] !== NONE;
   }
 
-  /** Returns true if the move is a blind write whose value no remaining operation can observe. */
+  /**
+   * Returns true if the operation with index `move` overwrites the state with a value that no remaining operation can
+   * observe.
+   */
   isUnseen(move: number): boolean {
     const slot = this.makes[move]!;
     return (

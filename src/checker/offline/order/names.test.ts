@@ -1,4 +1,7 @@
-/** Tests that renaming processes, keys, and values doesn't change either search's verdict. */
+/**
+ * Tests that renaming processes, keys, and values doesn't change the verdict on linearizability or sequential
+ * consistency.
+ */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -21,7 +24,7 @@ test.each(["linearizable", "sequential"] as const)(
       ),
       { numRuns: 500 },
     );
-    // The test is meaningful only if both answers are common.
+    // The test is meaningful only if the random histories include plenty of both "yes" and "no" verdicts.
     expect(Math.min(seen.yes, seen.no)).toBeGreaterThan(50);
     expect(seen.unknown).toBe(0);
   },

@@ -3,9 +3,9 @@ import type { HistoryOperation } from "../../operation.ts";
 
 /** A history's operations, split into those that an order must include and those that it may include. */
 export interface Parts {
-  /** The operations that must be placed, in call order. */
+  /** The operations that every valid order must include, in call order. */
   readonly certain: readonly HistoryOperation[];
-  /** The operations that may be placed to explain other results, in call order. */
+  /** The operations with an unknown outcome, in call order. A valid order may include them to explain other results. */
   readonly optional: readonly HistoryOperation[];
 }
 

@@ -1,18 +1,20 @@
 /**
  * Searches for a sequential order of operations that the model accepts and that satisfies the ordering constraints. The
- * search is depth-first and visits each configuration once (Wing & Gong 1993; Lowe 2017). An operation is placed only
- * after everything that must precede it (Lowe's just-in-time linearization).
+ * search is depth-first and visits each configuration once (Wing & Gong 1993; Lowe 2017). To *place* an operation is to
+ * append it to the order being built, which is allowed only after everything that must precede it (Lowe's just-in-time
+ * linearization). A *move* is an operation's index. *Certain* operations must be placed, while *optional* ones have an
+ * unknown outcome and may be left out.
  *
  * These rules prune branches that can't reach anything new:
  * - A read-only operation is placed as soon as its result is valid.
  * - Among equivalent operations that are ready, the one that returns first goes first, and a certain operation goes
- *   before one with an unknown outcome.
- * - An unknown-outcome operation is skipped if it leaves the state unchanged, or if the next operation would undo it
- *   before anything observes it.
- * - A configuration is skipped if it was already visited with fewer unknown-outcome operations used.
- * - The model's {@link PruningHints} rule out leaving a needed state that nothing can restore, and states from which a
- *   remaining result is unreachable. They also batch unobserved writes with the next write and infer the order of some
- *   operations from others.
+ *   before an optional one.
+ * - An optional operation is skipped if it leaves the state unchanged, or if the next operation would undo it before
+ *   anything observes it.
+ * - A configuration is skipped if it was already visited with fewer optional operations used.
+ * - The model's {@link PruningHints} keep the search from overwriting a needed state that nothing can restore, and from
+ *   continuing once a remaining result is unreachable. They also batch unobserved writes with the next write and infer
+ *   the order of some operations from others.
  */
 import type { PruningHints } from "../../models/model.ts";
 import type { HistoryOperation } from "../../operation.ts";
@@ -24,24 +26,27 @@ import type { StateSpace } from "./space.ts";
 
 /** The input to a search: the operations to order and the constraints on them. */
 export interface Problem {
-  /** The model's state space, shared by all the searches for one verdict. */
+  /** The cache of the model's states and transitions, shared by all the searches for one verdict. */
   readonly space: StateSpace;
-  /** Chains of operations that must all be placed, preserving the order within each chain. */
+  /**
+   * The operations that the order must include, grouped into sequences (chains). Each chain's own order must be
+   * preserved.
+   */
   readonly chains: readonly (readonly HistoryOperation[])[];
   /**
-   * Operations that may be omitted, in call order. Each can be placed only after the first `after` operations of its
-   * `chain`.
+   * Operations that may be left out of the order, listed in call order. Each must follow the first `after` operations
+   * of `chains[chain]`.
    */
   readonly optional: readonly {
     readonly op: HistoryOperation;
     readonly chain: number;
     readonly after: number;
   }[];
-  /** Whether an operation that returned before another was called must be placed before it. */
+  /** Whether the order must respect real time: an operation that returned before another was called must come first. */
   readonly realTime: boolean;
   /**
-   * If set, an optional operation is tried only up to this many positions after its client gave up. A "no" is then
-   * inconclusive.
+   * If set, an operation with an unknown outcome may take effect only within this many calls and returns after its
+   * client gave up. This speeds up the search, but makes a "no" inconclusive.
    */
   readonly grace?: number;
 }
@@ -51,13 +56,13 @@ export interface Found {
   /** For "yes", the operation IDs in the order found. */
   readonly order: readonly number[];
   /**
-   * For "no" in a real-time search, the operations that returned before this position have a valid order. -1 if no such
-   * position is known.
+   * How far a failed real-time search got, as a position in the sequence of calls and returns. The operations that
+   * returned before it have a valid order. -1 if no such position is known.
    */
   readonly stuckAt: number;
 }
 
-/** One step on the search path: the move that was placed and the state before it. */
+/** One entry in the order being built: the operation's index (`move`), and the state to restore when backtracking. */
 interface Placed {
   readonly move: number;
   readonly stateBefore: number;
@@ -65,9 +70,12 @@ interface Placed {
 
 /** A branching point in the search. */
 interface Fork {
-  /** The length of the path at this point. */
+  /** How many operations were already ordered when the search reached this branching point. */
   readonly depth: number;
-  /** A flat list of (move, next state) pairs. */
+  /**
+   * The alternatives to try, as a flat list: an operation's index, the state it leads to, the next operation's index,
+   * and so on.
+   */
   readonly choices: readonly number[];
   next: number;
 }
@@ -78,37 +86,54 @@ export function findOrder(problem: Problem, tracker: BudgetTracker): Found {
 
 class OrderSearch {
   private readonly space: StateSpace;
-  /** The operations, indexed by move number: first the certain ones, chain by chain, then the optional ones. */
+  /**
+   * All operations: first the required ones, chain by chain, then the optional ones. An index into this list is called
+   * a move.
+   */
   private readonly ops: HistoryOperation[] = [];
   private readonly kinds: readonly number[];
   private readonly called: readonly number[];
   private readonly returned: readonly number[];
   private readonly readOnly: readonly number[];
   private readonly chainOf: number[] = [];
-  /** The first move of each chain, followed by the end of the last chain. */
+  /**
+   * The index in `ops` at which each chain of operations starts, followed by the index at which the last chain ends.
+   */
   private readonly starts = [0];
   private readonly certain: number;
-  /** For each certain move, the first read-only move at or after it in its chain, or -1 if there is none. */
+  /**
+   * Entry i is the index of the first read-only operation at or after operation i in the same chain, or -1 if there is
+   * none. Covers only required operations.
+   */
   private readonly nextRead: readonly number[];
-  /** Like `nextRead`, but for moves that reset the state. `optionalRestarts` lists the optional moves that reset it. */
+  /**
+   * Like `nextRead`, but finds the next operation that resets the state, such as a put. `optionalRestarts` lists the
+   * optional operations that reset it.
+   */
   private readonly nextRestart: readonly number[];
   private readonly optionalRestarts: readonly number[];
-  /** For each read, the most recently found reset that could lead to its result, or -1 if there is none. */
+  /**
+   * For each read, caches the index of an operation that resets the state (such as a put) and could lead to the read's
+   * result, or -1 if none is known.
+   */
   private readonly beginning: number[];
   private readonly checksReachability: boolean;
   private readonly eager: readonly number[];
-  /** For each move, the moves that must precede it, in addition to those in its chain. */
+  /** For each operation, the indexes of operations that must precede it, beyond the earlier ones in its own chain. */
   private readonly before: readonly (readonly number[] | undefined)[];
-  /** The priority of each move. Lower ranks are tried first. */
+  /** The priority of each operation. The search tries lower ranks first. */
   private readonly rank: readonly number[];
   private readonly demand: Demand | null;
   private readonly wastes: ((state: unknown, op: HistoryOperation) => boolean) | undefined;
-  /** Groups of equivalent optional moves, each in call order. */
+  /**
+   * The indexes of the optional operations, grouped so that those in a group behave identically. Each group is in call
+   * order.
+   */
   private readonly alike: readonly (readonly number[])[];
 
   /**
-   * The current configuration consists of the model state, each chain's first unplaced move (`heads`), and a bit set of
-   * the placed optional moves (`used`).
+   * The model's current state. Two more fields complete the search's position: `heads` holds the next operation to
+   * order in each chain, and `used` is a bit set of the optional operations ordered so far.
    */
   private state: number;
   private readonly heads: Int32Array;
@@ -118,7 +143,7 @@ class OrderSearch {
   private readonly forks: Fork[] = [];
   private readonly seen: SeenRows;
   private placedCertain = 0;
-  /** The total length of all forks' `choices`, for the memory estimate. */
+  /** The total length of the `choices` lists saved for backtracking. Used to estimate memory. */
   private waiting = 0;
   private most = 0;
   private stuckAt = -1;
@@ -176,7 +201,8 @@ class OrderSearch {
     this.heads = new Int32Array(this.starts.slice(0, -1));
     this.used = new Int32Array(Math.ceil(optional.length / 32));
     this.row = new Int32Array(1 + this.heads.length + this.used.length);
-    // If other moves wait for an optional move, using it can enable them, so rows with fewer bits don't dominate.
+    // Normally, the search skips a configuration that it has already visited with fewer optional operations used. Turn
+    // that off if there are extra ordering constraints, because using an optional operation may then unblock others.
     this.seen = new SeenRows(
       this.row.length,
       this.row.length - (this.before.length === 0 ? this.used.length : 0),
@@ -241,8 +267,8 @@ class OrderSearch {
   }
 
   /**
-   * Places all moves that need no branching, then pushes a fork for the remaining choices. Returns true once every
-   * certain move is placed.
+   * Adds every operation that needs no guessing to the order being built, then saves the possible next choices for
+   * backtracking. Returns true once the order includes every required operation.
    */
   private enter(): boolean {
     const due = this.settle();
@@ -260,7 +286,8 @@ class OrderSearch {
   }
 
   /**
-   * Places every ready read-only or eager move. Returns the earliest return position among the unplaced certain moves.
+   * Extends the order with every operation that can safely go next: valid reads, and operations that the model marks as
+   * `eager`. Returns the position of the earliest return among the required operations that remain.
    */
   private settle(): number {
     for (;;) {
@@ -281,7 +308,10 @@ class OrderSearch {
     }
   }
 
-  /** Returns true if everything that must precede the move, apart from its own chain, is already placed. */
+  /**
+   * Returns true if every operation that must precede operation `move` is already in the order. The caller checks the
+   * earlier operations in its own chain.
+   */
   private isReady(move: number, due: number): boolean {
     if (this.called[move]! > due) return false;
     const before = this.before[move];
@@ -310,8 +340,8 @@ class OrderSearch {
   }
 
   /**
-   * Returns the possible next moves as (move, next state) pairs: certain moves by rank and return position, then
-   * optional moves.
+   * Returns the operations that could go next, as a flat list of (operation index, resulting state) pairs. Required
+   * operations come first, sorted by rank and then by return. Optional ones follow.
    */
   private choices(due: number): number[] {
     const certain: number[] = [];
@@ -327,13 +357,14 @@ class OrderSearch {
     let unseen = false;
     for (const move of certain) {
       const kind = this.kinds[move]!;
-      // Branch on only the first unobserved write, because `choose` places the others along with it.
+      // Of the writes that no remaining operation reads, offer only the first as a choice. `choose` adds the others
+      // along with it.
       if (this.demand?.isUnseen(move) === true) {
         if (unseen) continue;
         unseen = true;
       }
-      // Without real time, equivalent moves aren't interchangeable, because different operations follow them in their
-      // processes.
+      // Of several identical operations, trying one is enough, but only when ordering by real time. Under program
+      // order, each one unblocks different later operations in its process.
       if (this.problem.realTime && kinds.includes(kind)) continue;
       kinds.push(kind);
       this.addMoves(move, choices);
@@ -359,7 +390,10 @@ class OrderSearch {
     }
   }
 
-  /** Returns true if a certain move among the choices has the same effect as this optional move. */
+  /**
+   * Returns true if `choices` already has a required operation with the same effect as the optional operation `move`,
+   * which makes `move` unnecessary to try.
+   */
   private standsIn(choices: readonly number[], move: number): boolean {
     const nexts = this.space.next(this.state, this.kinds[move]!);
     for (let i = 0; i < choices.length; i += 2) {
@@ -381,7 +415,7 @@ class OrderSearch {
     return this.isReady(move, due) && this.heads[chain]! - this.starts[chain]! >= after;
   }
 
-  /** Returns true if the result of some unplaced read has become unreachable. */
+  /** Returns true if the order built so far is a dead end because some remaining read can no longer get its result. */
   private leadsNowhere(): boolean {
     if (!this.checksReachability) return false;
     for (let chain = 0; chain < this.heads.length; chain++) {
@@ -397,7 +431,10 @@ class OrderSearch {
     return false;
   }
 
-  /** Places a move. If it is a blind write, first places the ready unobserved writes, which it then overwrites. */
+  /**
+   * Appends operation `move` to the order. If it overwrites the state unconditionally, first appends any available
+   * writes that no remaining operation reads, so that it hides their values.
+   */
   private choose(move: number, next: number): void {
     const { demand } = this;
     if (demand?.isBlind(move) === true) {
@@ -444,7 +481,10 @@ class OrderSearch {
     return ((this.used[bit >> 5]! >> (bit & 31)) & 1) === 1;
   }
 
-  /** Returns an unplaced reset that can precede the read and could lead to its result, or -1 if there is none. */
+  /**
+   * Finds a remaining operation that resets the state (such as a put), can precede `read`, and could lead to its
+   * result. Returns its index, or -1 if there is none.
+   */
   private beginningOf(read: number): number {
     const begins = this.space.model.pruningHints?.begins?.(this.ops[read]!);
     if (!begins) return -1;
@@ -462,7 +502,10 @@ class OrderSearch {
     );
   }
 
-  /** Converts pairs of operations into a list of required predecessors for each move. */
+  /**
+   * Converts (earlier, later) pairs of operations into a table that lists, for each operation, the indexes of those
+   * that must precede it.
+   */
   private precedence(
     pairs: readonly (readonly [HistoryOperation, HistoryOperation])[] = [],
   ): readonly (readonly number[] | undefined)[] {
@@ -479,8 +522,8 @@ class OrderSearch {
   }
 
   /**
-   * For each certain move, finds the first move at or after it in its chain that satisfies the predicate, or -1 if
-   * there is none.
+   * Builds a lookup table for the required operations. Entry i is the first operation at or after operation i in the
+   * same chain that satisfies `is`, or -1 if there is none.
    */
   private nextInChain(is: (move: number) => boolean): number[] {
     if (!this.checksReachability) return [];

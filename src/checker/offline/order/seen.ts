@@ -1,16 +1,24 @@
-/** The maximum number of earlier rows with the same prefix that a new row is compared with. */
+/**
+ * The maximum number of similar visited configurations to compare a new one with when checking whether it is redundant.
+ */
 const COMPARED = 64;
 const EMPTY = -1;
 
 /**
- * The set of configurations that a search has visited, stored as rows of integers. Each row ends with a bit set of the
- * unknown-outcome operations used so far. A row that differs from a visited one only by using more of them can't reach
- * anything new.
+ * The set of configurations that a search has visited, each stored as a row of integers. A row consists of a prefix,
+ * followed by a bit set of the unknown-outcome operations used so far. A row is redundant if it differs from a visited
+ * one only by having used more of those operations.
  */
 export class SeenRows {
-  /** Each row, followed by the offset of the previous row with the same prefix. */
+  /**
+   * All visited configurations (rows) in one flat array. Each is followed by the offset of the previous row that
+   * differs only in its bit set.
+   */
   private rows: Int32Array;
-  /** Hash tables of offsets. `all` indexes every row, and `latest` indexes the most recent row for each prefix. */
+  /**
+   * Two hash tables of offsets into `rows`. `all` has every row. `latest` has only the newest of the rows that differ
+   * just in their bit sets.
+   */
   private all: Int32Array = new Int32Array(16).fill(EMPTY);
   private latest: Int32Array = new Int32Array(16).fill(EMPTY);
   private count = 0;
@@ -28,8 +36,8 @@ export class SeenRows {
   }
 
   /**
-   * Adds a row. Returns false if it is already present, or if a row is found with the same prefix and a subset of its
-   * bits.
+   * Marks a configuration (row) as visited. Returns false if it is redundant: it was visited before, or a row is found
+   * that is the same except for using only a subset of its unknown-outcome operations.
    */
   add(row: Int32Array): boolean {
     const { width, beginning } = this;
@@ -66,7 +74,10 @@ export class SeenRows {
     return false;
   }
 
-  /** Returns the slot of the row that starts with the given integers, or the empty slot where it would go. */
+  /**
+   * Looks up a row in a hash table by its first `length` integers. Returns the row's slot, or the empty slot where it
+   * would go.
+   */
   private slotOf(table: Int32Array, source: Int32Array, from: number, length: number): number {
     const mask = table.length - 1;
     for (let slot = hash(source, from, length) & mask; ; slot = (slot + 1) & mask) {

@@ -4,25 +4,34 @@ import type { HistoryOperation } from "../../operation.ts";
 import { canonicalString } from "../../value.ts";
 
 /**
- * The estimated bytes needed to cache a step, a state, and each character of a fingerprint (including the state's own
- * data).
+ * Memory estimates in bytes: per cached transition (`step`), per state, and per character of a state's fingerprint. The
+ * last one also accounts for the state's own data.
  */
 const BYTES = { step: 64, state: 200, character: 6 };
 const NONE: readonly number[] = [];
 
-/** Numbers a model's states and memoizes its steps, because a search evaluates the same step thousands of times. */
+/**
+ * Gives each of a model's states a number and caches the transitions between them, because a search evaluates the same
+ * transition thousands of times.
+ */
 export class StateSpace {
   private readonly numbers = new Map<string | number, number>();
   private readonly states: unknown[] = [];
   private readonly texts: (string | number)[] = [];
   private readonly classes = new Map<string, number>();
-  /** Caches each operation's class, because building a proof runs many searches over the same operations. */
+  /**
+   * Caches the result of `classOf` for each operation, because building a proof runs many searches over the same
+   * operations.
+   */
   private readonly classified = new Map<HistoryOperation, number>();
   private readonly samples: HistoryOperation[] = [];
-  /** The cached successor states, indexed by operation class and then by state. */
+  /**
+   * The cached transitions. `steps[kind].get(state)` lists the states that an operation of that kind can lead to from
+   * `state`.
+   */
   private readonly steps: (Map<number, readonly number[]> | undefined)[] = [];
   private readonly reachable: (Map<number, boolean> | undefined)[] = [];
-  /** A shared one-element array for each state, because most steps have exactly one successor. */
+  /** Entry i is the array `[i]`. Most transitions lead to exactly one state, so sharing these arrays saves memory. */
   private readonly alone: (readonly number[])[] = [];
   private readonly effects: string[] = [];
   private readonly readOnly: boolean[] = [];
@@ -60,7 +69,10 @@ export class StateSpace {
     return number;
   }
 
-  /** Returns a string that is equal for classes that would have the same effect if they succeeded. */
+  /**
+   * Returns a string that identifies what this kind of operation does if it succeeds, ignoring its actual outcome and
+   * output.
+   */
   effectOf(kind: number): string {
     return this.effects[kind]!;
   }

@@ -5,18 +5,24 @@ import type { BudgetTracker } from "./budget.ts";
 /** The fraction of the remaining budget to spend on minimizing evidence, capped at `MAX_STATES`. */
 const SHARE = 0.5;
 const MAX_STATES = 200_000;
-/** The base state budget for each search. Most are cheap, and an expensive one shouldn't starve the rest. */
+/**
+ * The base number of states that each search may explore while shrinking the evidence. Most searches are cheap, and an
+ * expensive one shouldn't starve the rest.
+ */
 const STATES_PER_SEARCH = 5_000;
-/** The additional state budget per operation for each search. */
+/** The number of extra states that each search may explore per operation in the history. */
 const STATES_PER_OPERATION = 20;
-/** The number of operations in the first suffix of the history to try. */
+/**
+ * Shrinking the evidence starts by trying to keep only this many of the most recent operations. The number doubles
+ * until they contain the violation.
+ */
 const WINDOW = 8;
 
 /**
- * Minimizes a set of operations that has no valid order, and returns the IDs of a subset that has none regardless of
- * the other operations. Removing an operation means making its outcome unknown, so it may take effect at any time after
- * its call, or never. Unless the budget runs out, the result is minimal: removing any one more operation allows a valid
- * order. Tries halves first and single operations last (Zeller & Hildebrandt's delta debugging).
+ * Shrinks a set of operations that has no valid order, and returns the IDs of the operations needed to show the
+ * violation. Removing an operation means making its outcome unknown, so it may take effect at any time after its call,
+ * or never. Unless the budget runs out, the result is minimal: removing any one more operation allows a valid order.
+ * Tries halves first and single operations last (Zeller & Hildebrandt's delta debugging).
  *
  * @param known The IDs of operations that must stay in the result.
  * @param hasNone Returns true if the operations definitely have no valid order.

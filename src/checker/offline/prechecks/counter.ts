@@ -35,8 +35,8 @@ export const outOfBounds: Precheck = (operations, initial) => {
 };
 
 /**
- * For each read, sums the increments and the decrements that precede it. Both lists must be sorted consistently with
- * `isBefore`.
+ * For each read, returns the total of the increments (`up`) and of the decrements (`down`) that precede it according to
+ * `isBefore`. Both `reads` and `changes` must already be sorted in that order.
  */
 function sumsBefore(
   reads: readonly HistoryOperation[],
@@ -57,8 +57,9 @@ function sumsBefore(
 
 /**
  * Returns a linearization, as operation IDs, for a counter that only goes up by 1. Returns null for other counters or
- * if no linearization exists. Each increment is placed only when it returns or a read needs it, earliest return first.
- * Other amounts turn a read into a subset sum problem, which requires the search.
+ * if no linearization exists. Each increment is delayed until it returns or a read needs it, and the one that returns
+ * first is used first. With other amounts, explaining a read is a subset sum problem, which requires the general
+ * search.
  */
 export function orderOfIncrements(
   operations: readonly HistoryOperation[],

@@ -16,8 +16,8 @@ import { misorderedSet, missingElement, unexpectedElement } from "./set.ts";
 import { textFromNowhere, valueFromNowhere } from "./thin-air.ts";
 
 /**
- * The prechecks for each model. `always` finds violations of any order, and `inRealTime` finds violations of real-time
- * order.
+ * The quick checks for each data type. `always` finds results that are impossible in any order of the operations.
+ * `inRealTime` finds results that are impossible if the order must respect real time.
  */
 const PRECHECKS: Readonly<
   Record<string, { readonly always?: Precheck; readonly inRealTime?: readonly Precheck[] }>

@@ -42,8 +42,8 @@ function stepsOf(op: HistoryOperation): readonly EtcdStep[] {
 const isRange = (op: HistoryOperation): number => (op.f === "range" ? 1 : 0);
 
 /**
- * Checks, in revision order, that no two puts share a revision and that each read of a key returns its last put or
- * something newer.
+ * Goes through etcd requests in revision order and checks two rules. No two puts may share a revision, and a read of a
+ * key must return the key's last put or something newer.
  */
 export const lostPut: Precheck = (operations) => {
   const isPlaced = (op: HistoryOperation) => op.outcome === "ok" && revisionOf(op) > 0;

@@ -64,14 +64,20 @@ export const missingElement: Precheck = (operations) => {
   return null;
 };
 
-/** Checks that the reads of a grow-only set fit a real-time order. Requires that `unexpectedElement` found nothing. */
+/**
+ * Checks that the reads of a grow-only set can be ordered in a way that respects real time. Call this only if
+ * `unexpectedElement` found no violation.
+ */
 export const misorderedSet: Precheck = (operations, initial) => {
   const found =
     (initial as string[]).length === 0 && onlyGrows(operations) ? arrange(operations) : [];
   return Array.isArray(found) ? null : found;
 };
 
-/** Returns a linearization as operation IDs, or null if none exists or the set doesn't only grow from empty. */
+/**
+ * Returns a linearization of a set's operations, as IDs. Returns null if none exists, or if the history isn't of a
+ * grow-only set that starts empty.
+ */
 export function orderOfGrowingSet(
   operations: readonly HistoryOperation[],
 ): readonly number[] | null {
@@ -106,7 +112,10 @@ function arrange(operations: readonly HistoryOperation[]): number[] | Anomaly {
   const points: { id: number; point: number }[] = [];
   let held = new Set<string>();
   let previous: HistoryOperation | undefined;
-  /** The last-called operation among those that must precede the next one, and the read that proves that it must. */
+  /**
+   * Of the operations ordered so far, the one that was called last. Later operations can't take effect before that
+   * call. `read` is the read that determined its place in the order.
+   */
   let floor: { readonly op: HistoryOperation; readonly read: HistoryOperation } | undefined;
   const place = (op: HistoryOperation): boolean => {
     const point = Math.max(op.called, floor?.op.called ?? -1);

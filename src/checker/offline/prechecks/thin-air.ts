@@ -73,7 +73,7 @@ export const textFromNowhere: Precheck = (operations, initial) => {
       for (const end of ends) for (const next of afterAppend(text, end)) ends.add(next);
       return ends.has(text.length);
     };
-    // Fast path: most results extend the previous one.
+    // Fast path: most gets return the previous get's string plus some appends, so try checking only the new part first.
     if (
       !(text.startsWith(explained) && reachesEnd([explained.length])) &&
       !reachesEnd(afterPut(text, 0))
@@ -84,7 +84,10 @@ export const textFromNowhere: Precheck = (operations, initial) => {
   return null;
 };
 
-/** Returns a function that finds the pieces occurring in a string at a given offset and returns their end offsets. */
+/**
+ * Returns a function that checks which of `pieces` occur in `text` at offset `at`, and returns the offset where each
+ * match ends.
+ */
 function matcherOf(pieces: readonly string[]): (text: string, at: number) => number[] {
   const known = new Set(pieces);
   const lengths = [...new Set(pieces.map(({ length }) => length))];

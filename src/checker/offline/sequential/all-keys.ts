@@ -8,7 +8,7 @@ interface Held {
   readonly text: string;
 }
 
-/** The keys that have been modified, sorted by name. */
+/** The state of each key that has been modified, sorted by key. */
 type States = ReadonlyMap<string, Held>;
 
 /**

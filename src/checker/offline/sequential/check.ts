@@ -20,7 +20,7 @@ import { objectsOf, partsOf } from "../order/parts.ts";
 import { orderOfAll } from "../linearizable/check.ts";
 import { allKeys } from "./all-keys.ts";
 
-/** The fraction of the remaining budget for each shortcut that might avoid the full search. */
+/** The fraction of the remaining budget to spend on each quick check that might make the full search unnecessary. */
 const SHORTCUT = 0.1;
 
 export function checkSequential(history: History, kind: AnyModel, budget: Budget): Verdict {
@@ -101,7 +101,8 @@ function orderInPrograms(
     for (; next < certain.length && certain[next]!.called < called; next++)
       programOf(certain[next]!.process).ops.push(certain[next]!);
   };
-  // Both lists are in call order, so the chain so far holds exactly the process's earlier operations.
+  // Record how many of its process's operations each optional operation must follow. `certain` and `optional` are both
+  // in call order, so one pass over them is enough.
   const placed = optional.map((op) => {
     placeUntil(op.called);
     const { chain, ops } = programOf(op.process);

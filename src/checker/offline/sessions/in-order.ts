@@ -1,7 +1,9 @@
 import type { Graph } from "../causal/graph.ts";
 import type { Sources } from "../causal/pattern.ts";
 
-/** Adds edges that put a process's reads in program order and each read after its source. */
+/**
+ * Adds graph edges that keep a process's reads in program order and put each read after the write that it read from.
+ */
 export function inOrder(graph: Graph, sources: Sources, reads: readonly number[]): void {
   reads.forEach((read, i) => {
     if (i > 0) graph.add(reads[i - 1]!, read, true);

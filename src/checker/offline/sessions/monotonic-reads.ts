@@ -11,7 +11,7 @@ import type { Pattern, Sources } from "../causal/pattern.ts";
  */
 export function monotonicReads({ list }: Accesses, sources: Sources): Pattern | null {
   interface Seen {
-    /** Maps each source to the process's last read from it. */
+    /** Maps each write that this process has read from to the index of its latest read of that write. */
     readonly last: Map<number, number>;
     now: number;
   }
@@ -23,7 +23,8 @@ export function monotonicReads({ list }: Accesses, sources: Sources): Pattern | 
     const slot = `${process} ${key}`;
     const before = seen.get(slot);
     if (!before) {
-      // Every process starts at the initial value, whether or not it reads that value.
+      // Treat the initial value as already seen, even if the process never read it, so that going back to it is a
+      // violation.
       const last = new Map([[INITIAL, -1]]).set(source, index);
       seen.set(slot, { last, now: source });
       continue;

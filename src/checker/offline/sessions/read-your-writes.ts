@@ -43,7 +43,8 @@ export function readYourWrites({ list }: Accesses, sources: Sources): Pattern | 
       return { name: "read-your-writes", accesses: [newer, index], read: index, newer };
     }
     if (lastRead.get(source) !== index) continue;
-    // This is the process's last read of its own write, so all of its other writes so far must precede that write.
+    // The process is reading its own write (`source`) for the last time, so its other writes so far must be ordered
+    // before `source`. That's impossible if it also reads one of them after making `source`.
     const after = (write: number) => (lastRead.get(write) ?? -1) > source && !list[source]!.open;
     const newer = own.find((write) => write !== source && after(write));
     if (newer === undefined) continue;

@@ -13,9 +13,12 @@ import { BudgetTracker } from "../order/budget.ts";
 import { checkSequential } from "../sequential/check.ts";
 import type { Budget, Consistency, Verdict } from "../../verdict.ts";
 
-/** The maximum snapshot ages, measured in calls and returns, to try before searching all orders. */
+/**
+ * Limits on how stale a read's snapshot may be, counted in calls and returns. The checker tries each limit before it
+ * searches all orders.
+ */
 const AGES = [0, 32, 512];
-/** The state budget per operation for each of those attempts. */
+/** The number of search states allowed per operation when trying each limit in `AGES`. */
 const STATES_PER_OPERATION = 100;
 
 export function checkBank(

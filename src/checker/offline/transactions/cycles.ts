@@ -18,7 +18,10 @@ function only(anomaly: string, level: Level, ...kinds: readonly Kind[]): Phenome
   return { anomaly, level, find: (graph) => graph.cycle(kinds) };
 }
 
-/** The order matters: each entry assumes that the earlier phenomena are absent. */
+/**
+ * The kinds of forbidden cycles, in the order they are checked. Each entry assumes that the earlier kinds weren't
+ * found.
+ */
 const PHENOMENA: readonly Phenomenon[] = [
   only("G0", "read-uncommitted", "ww"),
   only("G1c", "read-committed", "ww", "wr"),
@@ -44,8 +47,8 @@ const PHENOMENA: readonly Phenomenon[] = [
 ];
 
 /**
- * The phenomena that involve session order (Daudjee & Salem 2006), using Elle's names. They assume that there is no
- * cycle without session edges.
+ * The kinds of forbidden cycles that involve session order (Daudjee & Salem 2006), using Elle's names. They assume that
+ * there is no cycle without session edges.
  */
 export const IN_SESSIONS: readonly Phenomenon[] = [
   only("G0-process", "snapshot-isolation", "ww", "so"),
@@ -62,7 +65,10 @@ export const IN_SESSIONS: readonly Phenomenon[] = [
   },
 ];
 
-/** Returns the first phenomenon in the graph that one of the given levels forbids, or null if there is none. */
+/**
+ * Returns the first dependency cycle in the graph that one of the given isolation levels forbids, or null if there is
+ * none.
+ */
 export function firstCycle(
   { list }: Transactions,
   graph: DependencyGraph,

@@ -39,7 +39,10 @@ export interface Dependency {
 
 export interface Dependencies {
   readonly edges: readonly Dependency[];
-  /** Anomalies found along the way: pairs of reads of one list in which neither is a prefix of the other. */
+  /**
+   * The anomalies found while inferring dependencies. Each is a pair of reads of the same list in which neither result
+   * is a prefix of the other.
+   */
   readonly results: readonly AnomalyProof[];
 }
 

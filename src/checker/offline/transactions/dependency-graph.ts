@@ -15,7 +15,10 @@ const NO_PROOF: readonly number[] = [];
  */
 export class DependencyGraph {
   readonly #out: Dependency[][];
-  /** The number of transactions. Nodes at or above this index represent returns. */
+  /**
+   * The number of transactions. Graph nodes at or above this index are helper nodes, each marking the moment that a
+   * transaction returned.
+   */
   readonly #transactions: number;
 
   constructor(transactions: Transactions, dependencies: readonly Dependency[], realTime: boolean) {
@@ -57,9 +60,9 @@ export class DependencyGraph {
   }
 
   /**
-   * Returns a commit order in which each transaction's snapshot includes all of its dependencies and nothing that
-   * overwrites what it read, or null if there is none. Follows `wanted` where possible. Each snapshot is a separate
-   * node in the sort.
+   * Returns a commit order that is valid under snapshot isolation, or null if there is none. Each transaction's
+   * snapshot must include the transactions it depends on, and exclude any that overwrite what it read. Follows the
+   * order in `wanted` where possible. The topological sort has two nodes per transaction: its snapshot and its commit.
    */
   commitOrder(wanted: readonly number[]): readonly number[] | null {
     const size = this.#transactions;
@@ -143,8 +146,8 @@ export class DependencyGraph {
   }
 
   /**
-   * Returns a short closed walk with no two consecutive `rw` edges (including the last and first), or null if there is
-   * none.
+   * Returns a short cycle in which no two `rw` (anti-dependency) edges are adjacent, or null if there is none. The last
+   * and first edges count as adjacent, and the cycle may visit a transaction more than once.
    */
   cycleWithApart(): readonly Dependency[] | null {
     // Each transaction has two states, depending on whether it was reached by an rw edge. If it was, the next edge
@@ -185,7 +188,10 @@ export class DependencyGraph {
     return best;
   }
 
-  /** Collapses each path through return nodes into a single real-time edge between two transactions. */
+  /**
+   * Removes the helper nodes that encode real-time order from a cycle. Each path through them becomes a single
+   * real-time edge between two transactions.
+   */
   #withoutReturns(cycle: readonly Dependency[]): readonly Dependency[] {
     const start = cycle.findIndex(({ from }) => from < this.#transactions);
     const steps: Dependency[] = [];

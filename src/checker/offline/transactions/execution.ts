@@ -11,7 +11,10 @@ import { canonicalString } from "../../value.ts";
 import { listOf, type Transactions } from "./transaction.ts";
 
 interface Held {
-  /** The commit count at which each version was created, starting with the initial version. */
+  /**
+   * For each version of this key, how many transactions had committed when it was created. The first entry is for the
+   * initial version.
+   */
   readonly since: number[];
   /** For each version, a register's value as a canonical string, or a list's length. */
   readonly versions: (string | number)[];
@@ -95,7 +98,10 @@ export class Execution {
     return texts.sort().join(";");
   }
 
-  /** Returns the ranges of snapshots in which the key held `value`, going back as far as `earliest`. */
+  /**
+   * Returns the ranges of snapshots in which the key held `value`, ignoring versions that were replaced before snapshot
+   * `earliest`. Snapshot n is the state after n commits.
+   */
   #spansOf(key: string, value: unknown, earliest: number): readonly (readonly [number, number])[] {
     const { since, versions, elements } = this.#of(key);
     let wanted: string | number = canonicalString(value ?? null);

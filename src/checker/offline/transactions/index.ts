@@ -24,7 +24,8 @@ const QUESTIONS: readonly IsolationCheck[] = [
   { consistency: "strict-serializable", level: "strict-serializable" },
   { consistency: "serializable", level: "serializable" },
   { consistency: "strong-session-snapshot-isolation", level: "snapshot-isolation", sessions: true },
-  // Adya's PL-2.99 differs from serializability only for predicate reads, which these histories don't have.
+  // Repeatable read (Adya's PL-2.99) differs from serializability only for predicate reads, which these histories don't
+  // have.
   { consistency: "repeatable-read", level: "serializable" },
   { consistency: "snapshot-isolation", level: "snapshot-isolation" },
   { consistency: "read-committed", level: "read-committed" },
@@ -104,8 +105,8 @@ interface Smallest {
 }
 
 /**
- * Minimizes the evidence by removing transactions, along with reads of their writes, as long as the rest still violate
- * the level.
+ * Shrinks the evidence by removing transactions as long as the rest still violate the isolation level. Removing a
+ * transaction also removes the reads of its writes.
  */
 function smallest(
   history: History,

@@ -27,7 +27,10 @@ export interface Isolation {
   readonly answer: Answer;
   /** For "yes" at a serializable level, the serial order as indexes into the transaction list. */
   readonly order: readonly number[] | null;
-  /** For "no", the anomaly that violates the weakest level, or null if the answer came from an exhaustive search. */
+  /**
+   * If the answer is "no", the anomaly found. If there are several, this is the one that violates the weakest isolation
+   * level. Null if the answer came from an exhaustive search.
+   */
   readonly result: AnomalyProof | null;
   readonly explored: number;
 }

@@ -25,8 +25,9 @@ export function canRun(
 }
 
 /**
- * Searches for a commit order in which the transactions can be replayed, subject to the constraints in `first`. In
- * serial mode, it skips states that have the same committed transactions and contents as an earlier state.
+ * Searches for a commit order in which replaying the transactions gives their recorded results. `first` lists pairs
+ * that must commit in a given order. If `serial` is true, the search skips any state with the same committed
+ * transactions and data as one it has already visited.
  */
 export function searchOrder(
   transactions: Transactions,

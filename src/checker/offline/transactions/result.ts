@@ -15,13 +15,13 @@ export type Level = (typeof LEVELS)[number];
 /** An anomaly, named as in the literature, and its evidence. */
 export interface AnomalyProof {
   readonly anomaly: string;
-  /** The weakest level that forbids it. */
+  /** The weakest isolation level that forbids this anomaly. */
   readonly level: Level;
   /** The IDs of the operations involved. */
   readonly ids: readonly number[];
   /** The dependency cycle, if the anomaly is a cycle. */
   readonly cycle?: readonly Dependency[];
-  /** If there is no cycle, a description at each explanation level, without a final period. */
+  /** If the anomaly isn't a cycle, its description for beginners (`eli5`) and for experts, without a final period. */
   readonly eli5?: string;
   readonly expert?: string;
 }

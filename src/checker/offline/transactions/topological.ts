@@ -7,7 +7,9 @@ export function topological(
   before: readonly (readonly number[])[],
 ): readonly number[] | null {
   const order: number[] = [];
-  /** 0 is unvisited, 1 is in progress (its predecessors are being placed), and 2 is placed. */
+  /**
+   * The status of each node: 0 is unvisited, 1 is waiting for its predecessors to be sorted, and 2 is in the result.
+   */
   const state = new Uint8Array(before.length);
   const next = new Int32Array(before.length);
   for (const root of wanted) {

@@ -15,8 +15,8 @@ export interface Transaction {
   /** The transaction's steps, omitting reads whose result is unknown. */
   readonly actions: readonly MicroOperation[];
   /**
-   * The external reads: a register read before the transaction writes it, or a list read without the transaction's own
-   * appends.
+   * What the transaction read from other transactions. Excludes register reads that follow its own write, and strips
+   * its own appends from list reads.
    */
   readonly reads: readonly MicroOperation[];
   /** The final value written to each register, and all values appended to each list. */
@@ -28,7 +28,8 @@ export interface Transaction {
   readonly called: number;
   readonly returned: number;
   /**
-   * True if the outcome is unknown and no value unique to this transaction was read, so it may never have taken effect.
+   * True if the transaction may never have taken effect: its outcome is unknown, and nobody read a value that only it
+   * could have written.
    */
   readonly optional: boolean;
 }
@@ -82,8 +83,9 @@ export function whyNotTransactions({ operations }: History): string | null {
 }
 
 /**
- * Extracts the transactions from a history. If `only` is given, keeps just those operations, removes the other
- * transactions' elements from list reads, and drops register reads of their values.
+ * Extracts the transactions from a history. If `only` is given, keeps just the transactions with those IDs. Values
+ * written by the excluded transactions are then removed from list reads, and register reads of those values are
+ * dropped.
  */
 export function transactionsOf(history: History, only?: ReadonlySet<number>): Transactions {
   const all = history.operations.toSorted((a, b) => a.called - b.called);

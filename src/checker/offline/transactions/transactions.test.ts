@@ -160,7 +160,7 @@ function readCommitted(taken: readonly HistoryOperation[]): boolean {
       () => true,
     );
   };
-  // Adding versions never removes a cycle, so abandon a partial order as soon as it has one.
+  // Ordering more versions never removes a cycle, so backtrack as soon as the version orders chosen so far produce one.
   const choose = (k: number, chosen: readonly (readonly unknown[])[]): boolean =>
     k === keys.length
       ? acyclic(chosen)
@@ -333,7 +333,9 @@ it.each(SHAPES)("each level follows from every stronger one: $lists $repeated", 
   );
 });
 
-/** Returns the given transactions, without their reads of values that the other transactions wrote. */
+/**
+ * Returns a history of just the given transactions, omitting their reads of values that excluded transactions wrote.
+ */
 function part(history: History, ids: readonly number[]): History {
   const kept = history.operations.filter((op) => ids.includes(op.id));
   const slot = (key: string, value: unknown) => `${key} ${JSON.stringify(value)}`;
