@@ -23,7 +23,7 @@ export function listFaults({ entries }: Recording): RecordedFault[] {
   return found;
 }
 
-/** Faults that begin less than this far apart can be merged, in µs. */
+/** Faults that end together are listed as one if they begin less than this far apart, in µs. */
 const MERGE_WINDOW = 100_000;
 
 function undoes(later: Intervention, what: Intervention): boolean {

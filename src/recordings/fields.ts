@@ -4,7 +4,7 @@ import { MAX_TIME } from "../sim/time.ts";
 import { unknownWord } from "../sim/suggest.ts";
 import { RecordingError } from "./recording.ts";
 
-/** In characters. */
+/** The maximum length of a free-text field, in characters. */
 export const MAX_TEXT_LENGTH = 2_000;
 export const MAX_WORD_LENGTH = 80;
 const MAX_DEPTH = 8;
@@ -16,8 +16,9 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
 }
 
 /**
- * Validates one line's JSON. A schema's message follows the name of its field, so it reads like "must be a string".
- * @param line Counted from 1.
+ * Validates one line's JSON against a schema. The schema's error message is appended to the field's name, so it should
+ * read like "must be a string."
+ * @param line The 1-based line number.
  * @throws RecordingError for the first problem.
  */
 export function parseLine<Output>(
@@ -28,7 +29,7 @@ export function parseLine<Output>(
   const result = v.safeParse(schema, json, { abortEarly: true });
   if (result.success) return result.output;
   const [issue] = result.issues;
-  // These messages quote the wrong value and suggest a valid one, so they stand alone.
+  // Errors from `oneOf` already quote the wrong value and suggest a valid one, so they don't need the field's name.
   if (issue.type === "picklist") throw new RecordingError(line, issue.message);
   const field = issue.path?.map(({ key }) => key).findLast((key) => typeof key === "string");
   const isMissing = issue.input === undefined || issue.input === null;
@@ -48,7 +49,9 @@ export const optionalText = (maxLength = MAX_TEXT_LENGTH) =>
 export const requiredText = (maxLength = MAX_WORD_LENGTH) =>
   v.pipe(boundedString(maxLength), v.nonEmpty("is missing"));
 
-/** One of `choices`. The error calls the value `noun`. */
+/**
+ * A schema for a string that must be one of `choices`. `noun`, such as "node," names the value in the error message.
+ */
 export const oneOf = <const T extends string>(choices: readonly T[], noun: string) =>
   v.pipe(
     requiredText(),

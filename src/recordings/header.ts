@@ -13,7 +13,7 @@ import {
 } from "./fields.ts";
 import { RecordingError, ROLES, type Header } from "./recording.ts";
 
-/** The limit for nodes and clients combined. */
+/** The maximum number of nodes and clients, combined, in a recording. */
 export const MAX_NODES = 40;
 const MAX_PAIRS = 60;
 const NAME = /^[\w.:@-]{1,40}$/;
@@ -40,7 +40,10 @@ const HEADER = v.object({
   duration: v.nullish(micros, 0),
 });
 
-/** Reads a recording's first line. `minDuration` is the duration that it states in µs, or 0. @throws RecordingError */
+/**
+ * Parses a recording's first line. In the result, `minDuration` is the header's `duration` in µs, or 0 if it has none.
+ * @throws RecordingError
+ */
 export function readHeader(
   json: Readonly<Record<string, unknown>>,
   line: number,

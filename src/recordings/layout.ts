@@ -8,8 +8,8 @@ const GAP = 0.24;
 /** Places the servers on a ring, starting at the left, and each client outside the ring near its server. */
 export function layoutOf({ nodes, clients }: Header): Record<NodeId, Position> {
   const turnOf = (node: NodeId) => nodes.indexOf(node) / nodes.length;
-  // Stretch a ring with an odd number of servers to full width. In a narrow triangle, the partition line would cross a
-  // healthy link.
+  // With an odd number of servers, none sits at the ring's right edge, so stretch the ring to fill the width. Otherwise
+  // three servers form a narrow triangle, and a partition's dividing line would cross a healthy link.
   const rightmost = Math.max(...nodes.map((node) => reachAt(turnOf(node))));
   const width = clients.size === 0 ? 0.76 : 0.5;
   const positionAt = (turn: number): Position => ({
@@ -36,7 +36,9 @@ export function layoutOf({ nodes, clients }: Header): Record<NodeId, Position> {
   ]) as Record<NodeId, Position>;
 }
 
-/** Returns the horizontal position (0 to 1) of the point that is `turn` of the way around the ring. */
+/**
+ * Returns the horizontal position of a point on the ring, from 0 (left) to 1. `turn` is the fraction of a full circle.
+ */
 const reachAt = (turn: number) => (1 - Math.cos(2 * Math.PI * turn)) / 2;
 
 /** Spreads sorted y positions apart around their original center, keeping them between 0.1 and 0.9. */

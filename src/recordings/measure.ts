@@ -1,13 +1,13 @@
 /**
- * Measures a run from its events, as `netsplit run --events` prints them. The measures verify the comparison table in a
- * recording's simulated counterpart (`simulated-counterpart.ts`).
+ * Measures a run from its events, as `netsplit run --events` prints them. The results verify the table that compares a
+ * real recording with its simulation (see `simulated-counterpart.ts`). There are three measures:
  *
  * - `time from A to B`: the time from the first A to the next B, such as `1.6 s` or `never`.
  * - `count A`: the number of A events. `count A after B before C` counts between two events.
- * - `lost`: the number of acknowledged adds that are missing from the last read.
+ * - `lost`: the number of acknowledged `add` operations whose values are missing from the last read.
  *
- * As in claims, an event is matched by words in its line. `A or B` matches either, `last A` matches the last A, and `A
- * then B` matches the first B after the first A.
+ * A, B, and C are words to match in an event's printed line, as in a lesson script's claims. `A or B` matches either,
+ * `last A` matches the last A, and `A then B` matches the first B after the first A.
  */
 import { operationsIn } from "../checker/run-operations.ts";
 import { elementsOf } from "../checker/models/set.ts";
@@ -24,8 +24,8 @@ import type { Playable } from "./scenario.ts";
 import { readCounterpart, type Cell } from "./simulated-counterpart.ts";
 
 /**
- * Checks a simulated counterpart's claims, and checks each table cell against the real or simulated run. The simulation
- * plays for as long as the recording lasts.
+ * Verifies the script that simulates a recording's experiment. It checks the script's claims, and checks each cell of
+ * its comparison table against the real or simulated run. The simulation plays for as long as the recording lasts.
  * @throws ScriptError
  */
 export function checkCounterpart(

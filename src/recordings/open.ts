@@ -19,11 +19,13 @@ import { RecordingError } from "./recording.ts";
 import { playable, type Playable } from "./scenario.ts";
 import { differencesIn, readCounterpart } from "./simulated-counterpart.ts";
 
-/** Lazy loaders for recordings and their simulated counterparts, by path: `/src/lessons/cap/recordings/galera.jsonl`. */
+/**
+ * Lazy loaders for recordings and the scripts that simulate them, by path: `/src/lessons/cap/recordings/galera.jsonl`.
+ */
 export type RecordingLoaders = Readonly<Record<string, () => Promise<string>>>;
 
 export interface OpenRecording extends Playable {
-  /** The script of the simulated counterpart, or null if there is none. */
+  /** The script that simulates the same experiment as the recording, or null if there is none. */
   readonly counterpart: string | null;
   /** Returns the recording's script text, set to open at `until`. */
   print(this: void, until: Micros | undefined): string;

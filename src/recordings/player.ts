@@ -1,6 +1,7 @@
 /**
- * Plays a recording in place of the simulation engine. It emits the trace that a simulation of the same events would,
- * and maintains a world for frames and checkpoints. It runs no protocol code and uses no randomness.
+ * Plays a recording of a real system in place of the simulation engine. It emits the same trace events that a
+ * simulation would, and keeps a `World` up to date for display and rewinding. It runs no protocol code and uses no
+ * randomness.
  */
 import type { NodeId } from "../sim/behavior.ts";
 import { fingerprint } from "../sim/random.ts";
@@ -20,14 +21,17 @@ import { firstAfter, wasBuffered, type Cue, type Schedule } from "./schedule.ts"
 
 /** Maps a recording's line numbers to trace event IDs. These never vary, so all players of a recording share them. */
 export interface Events {
-  /** The `send`, `call`, `stateName`, or `log` event of each line. */
+  /**
+   * Maps each line number in the recording file to the `send`, `call`, `stateName`, or `log` event that the line
+   * produced.
+   */
   readonly began: Map<number, EventId>;
-  /** The `deliver` event of each message line. */
+  /** Maps the line number of each message in the recording file to the trace event that delivered it. */
   readonly arrived: Map<number, EventId>;
 }
 
 export class Player implements Driver {
-  /** `world.sequence` is the number of cues played so far. */
+  /** The playback state. Here, `world.sequence` is the index of the next item in `schedule.cues`. */
   world: World;
   breakReason = null;
   private readonly journal: Journal;
@@ -59,7 +63,10 @@ export class Player implements Driver {
     return true;
   }
 
-  /** Advances time, but not past the recording's end. Starts delayed messages moving and removes finished ones. */
+  /**
+   * Advances time, but not past the recording's end. Along the way, it starts animating buffered messages and removes
+   * delivered ones from the canvas.
+   */
   idle(time: Micros): void {
     const { world } = this;
     const { moves, duration } = this.schedule;
@@ -74,7 +81,10 @@ export class Player implements Driver {
     world.time = to;
   }
 
-  /** Applies a fault for display only. Each message's own line determines whether it arrives. */
+  /**
+   * Shows a fault on the canvas. The fault doesn't affect messages, because the recording already says which ones
+   * arrived.
+   */
   apply(time: Micros, what: Intervention): void {
     while (this.next(time)) continue;
     this.idle(time);

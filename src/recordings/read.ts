@@ -21,12 +21,12 @@ import {
 import { readHeader } from "./header.ts";
 import { RecordingError, type Entry, type Header, type Recording } from "./recording.ts";
 
-/** In characters. */
+/** The maximum size of a recording file, in characters. */
 export const MAX_FILE_LENGTH = 5_000_000;
 export const MAX_LINES = 20_000;
 const MAX_INTERVENTIONS = 1_000;
 
-/** The names of a message's elements, which are written as an array. */
+/** A recording stores each message as a JSON array. These are the names of the array's elements, in order. */
 const MESSAGE_FIELDS = ["time", "from", "to", "took", "type", "term", "id", "cause"];
 
 const COMMON = v.object({
@@ -62,14 +62,16 @@ function createSchemas(names: readonly string[]) {
   };
 }
 
-/** A line's JSON, with a message's elements converted to named fields. */
+/**
+ * One parsed line of a recording, before validation. If it's a message, its array has been converted to named fields.
+ */
 interface RawLine {
   readonly json: Readonly<Record<string, unknown>>;
   readonly line: number;
   readonly isMessage: boolean;
 }
 
-/** An entry whose cause is still an ID from the file. `id` and `cause` are null if absent. */
+/** A parsed entry whose `cause` ID hasn't been resolved to a line number yet. `id` and `cause` are null if absent. */
 interface UnlinkedEntry {
   readonly entry: Entry;
   readonly id: unknown;
@@ -168,7 +170,7 @@ function readEntry(
       );
       if (outcome !== "unknown" && took === null)
         throw new RecordingError(line, `an operation with outcome “${outcome}” needs “took”`);
-      // For a function without an argument, `value` holds the result.
+      // For an operation that takes no argument, such as a read, `value` holds the result.
       const isQuery = QUERIES.has(f) || value === undefined;
       return {
         kind: "operation",

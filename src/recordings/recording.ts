@@ -21,7 +21,7 @@ interface Line {
   readonly time: Micros;
   /** The 1-based line number in the file. */
   readonly line: number;
-  /** The line number of the cause, or 0 if it's unknown. */
+  /** The line number of the entry that caused this one, or 0 if it's unknown. */
   readonly cause: number;
 }
 
@@ -77,7 +77,7 @@ export interface Recording {
   readonly header: Header;
   /** Sorted by time, then by line number. */
   readonly entries: readonly Entry[];
-  /** The recording's length, which covers at least all of its entries. */
+  /** The recording's length. No entry ends after this time. */
   readonly duration: Micros;
 }
 

@@ -43,7 +43,7 @@ export function playable(recording: Recording, inLesson?: InLesson): Playable {
     ...messages.map(({ from, to }) => `${from} ${to}`),
     ...[...clients].flatMap(([client, targets]) => targets.map((node) => `${client} ${node}`)),
   ]);
-  // A cluster's servers are fully connected. For an imported trace, show only the links that carried messages.
+  // Link every pair of servers in a recorded cluster. For an imported trace, show only the links that carried messages.
   const meshed = steps.length > 0 || messages.length === 0;
   const behavior = behaviorOf(recording);
   const nodes = [...servers, ...clients.keys()].map((id): NodeSpec => ({
@@ -105,7 +105,10 @@ const NOTHING_TO_DO = {
   },
 } as const satisfies Partial<LessonScenario>;
 
-/** Returns a behavior that does nothing. Its chart only lists the recorded states, which diagrams use for colors. */
+/**
+ * Returns a placeholder node behavior that does nothing. Its statechart lists the recorded states so that diagrams can
+ * color them.
+ */
 function behaviorOf({ entries }: Recording): Behavior<RecordedNodeState> {
   const modes = new Set(entries.flatMap((entry) => (entry.kind === "mode" ? entry.mode : [])));
   return {

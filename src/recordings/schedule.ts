@@ -1,4 +1,7 @@
-/** Builds a recording's playback schedule. The trace keeps the recorded times, while the canvas slows fast messages. */
+/**
+ * Builds a recording's playback schedule. Events keep their recorded times, but the canvas slows down messages that
+ * would be too fast to see.
+ */
 import { MILLISECOND, SECOND, type Micros } from "../sim/time.ts";
 import { isCut } from "./faults.ts";
 import type {
@@ -9,16 +12,16 @@ import type {
   Recording,
 } from "./recording.ts";
 
-/** One playback step: the start of an entry, or the end of its message or operation. */
+/** One playback step: the start of a recorded entry, or the moment when a message or operation ends. */
 export interface Cue {
   readonly time: Micros;
   readonly entry: Exclude<Entry, RecordedIntervention>;
   readonly ends: boolean;
-  /** The message ID, or 0 for other entries. */
+  /** The message's ID, or 0 if the entry isn't a message. */
   readonly number: number;
 }
 
-/** A change to a message on the canvas that has no trace event. */
+/** A moment when a message starts moving or disappears on the canvas. It's only visual and produces no trace event. */
 interface Move {
   readonly time: Micros;
   readonly message: number;

@@ -19,12 +19,14 @@ import { ScriptError } from "../sim/script.ts";
 export interface Cell {
   readonly text: string;
   readonly measure: string;
-  /** 1-based. */
+  /** The cell's 1-based line number in the script. */
   readonly line: number;
 }
 
 export interface SimulatedCounterpart {
-  /** The script with its table and paragraph lines blanked, which preserves line numbers. */
+  /**
+   * The script with its `#row`, `#real`, `#simulated`, and `#text` lines left blank, so that line numbers don't change.
+   */
   readonly script: string;
   readonly rows: readonly {
     readonly what: string;
@@ -34,7 +36,10 @@ export interface SimulatedCounterpart {
   readonly paragraphs: readonly string[];
 }
 
-/** Splits a simulated counterpart into its script, table rows, and paragraphs. @throws ScriptError */
+/**
+ * Parses the script that simulates a recording, separating its commands from its comparison table and text.
+ * @throws ScriptError
+ */
 export function readCounterpart(text: string): SimulatedCounterpart {
   const lines = text.split("\n");
   const cell = (word: string, at: number): Cell => {
@@ -61,7 +66,10 @@ export function readCounterpart(text: string): SimulatedCounterpart {
   };
 }
 
-/** Returns the table and paragraphs that the page shows, without the measures. */
+/**
+ * Returns the table and paragraphs that compare a recording with its simulation, without the `<=` formulas that verify
+ * them.
+ */
 export function differencesIn({ rows, paragraphs }: SimulatedCounterpart): Differences {
   return {
     rows: rows.map(({ what, real, simulated }) => ({

@@ -16,7 +16,7 @@ describe("the published counts of distinct states", () => {
     ["two threads increment, symmetric", racingIncrement(2, true), 8],
     ["Die Hard", dieHard(null), 16],
   ] as const)("%s", (_, system, states) => {
-    // Each table row has a state type of its own.
+    // The cast is needed because each model in the test table has a different state type.
     const explored = exploreAll(system as ReturnType<typeof transactionCommit>);
     expect(explored).toMatchObject({ states, complete: true, frontier: 0, violation: null });
   });
@@ -46,7 +46,7 @@ describe("a violation is reported with a shortest path", () => {
     const plain = exploreAll(twoPhaseCommit(4, { hasty: true }));
     const symmetric = exploreAll(twoPhaseCommit(4, { hasty: true, symmetric: true }));
     expect(plain.violation?.path).toHaveLength(symmetric.violation!.path.length);
-    // The path contains actual states, not canonical ones, so each step is a successor of the previous state.
+    // Symmetry reduction renames states internally, but the reported path must still be a real sequence of steps.
     let state = symmetric.violation!.initial;
     for (const step of symmetric.violation!.path) {
       const possible = [...twoPhaseCommit(4, { hasty: true }).successors(state)];
@@ -89,7 +89,8 @@ describe("progress and limits", () => {
     expect(few).toMatchObject({ complete: false, violation: null });
     const near = exploreAll(dieHard(null), { states: null, depth: 2 });
     expect(near).toMatchObject({ depth: 2, complete: false });
-    // (0,0); (3,0), (0,5); (3,5), (0,3), (3,2)
+    // The six states, as gallons in the (small, big) jugs and grouped by depth: (0,0); (3,0), (0,5); (3,5), (0,3),
+    // (3,2).
     expect(near.states).toBe(6);
   });
 });

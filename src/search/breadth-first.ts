@@ -1,17 +1,18 @@
 /**
- * Exhaustive breadth-first exploration, so the first violation found has a shortest path. It stores a fingerprint and
- * parent for every visited state but full states only for the frontier, and rebuilds a path by replaying it.
+ * Explores every state of a system breadth-first, so it reaches the first violation by a shortest path. To save memory,
+ * it keeps only a hash (fingerprint) and a parent for each state that it has finished with, and rebuilds the path by
+ * replaying it.
  */
 import { Seen } from "./seen.ts";
 import type { Successor, TransitionSystem } from "./transition-system.ts";
 
 /** The progress of an exploration. */
 export interface Progress {
-  /** Distinct states seen, up to fingerprint and symmetry. */
+  /** The number of distinct states seen. States with the same hash, or that differ only by symmetry, count once. */
   readonly states: number;
   /** The number of successors generated, including duplicates. */
   readonly generated: number;
-  /** All states at this depth or less have been expanded. */
+  /** The depth completed so far. The successors of every state at this depth or less have been generated. */
   readonly depth: number;
   /** The number of states that have been found but not expanded. */
   readonly frontier: number;

@@ -14,11 +14,11 @@ export type Suspect =
 
 export interface Cause {
   readonly suspect: Suspect;
-  /** The same script without the suspect. The invariant holds in that run. */
+  /** The run's script with the suspected cause removed. Replaying it doesn't violate the invariant. */
   readonly script: string;
 }
 
-/** Only this many of the latest interventions are tested, because each costs a replay. */
+/** How many interventions to test as possible causes, counting back from the last. Each test costs a full replay. */
 const MAX_INTERVENTIONS = 24;
 
 /**

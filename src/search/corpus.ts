@@ -6,11 +6,11 @@ import type { Start } from "./play.ts";
 import type { Step } from "../sim/message-ref.ts";
 import type { RiskLevel } from "./signature.ts";
 
-/** A saved world that later walks can start from, and the steps that led to it. */
+/** A saved simulation state that later random walks can start from, and the interventions that led to it. */
 export interface CorpusEntry {
   readonly start: Start;
   readonly steps: readonly Step[];
-  /** A snapshot. Copy it before playing. */
+  /** The saved simulation state. Copy it before running it, because running modifies it. */
   readonly world: World;
   readonly signature: number;
   /** The parameter values, joined into one key. */
@@ -19,26 +19,26 @@ export interface CorpusEntry {
   readonly missed: Missed;
   /** The node of the most recent event. */
   readonly focus: NodeId | null;
-  /** How many walks have started from it. */
+  /** How many random walks have started from this entry. */
   picks: number;
 }
 
-/** The entries with the same risk level and `missed` value (at least one), and their total number of picks. */
+/** A non-empty group of saved states that share a `riskLevel` and a `missed` value. `picks` is the group's total. */
 interface Kind {
   readonly list: CorpusEntry[];
   picks: number;
 }
 
-/** Returns whether an invariant looks likely to be violated soon in this world. */
+/** Returns whether a saved state looks close to violating an invariant. */
 export function isRisky({ riskLevel, missed }: Pick<CorpusEntry, "riskLevel" | "missed">): boolean {
   return riskLevel !== "calm" || missed === "now";
 }
 
-/** The maximum number of entries of each kind. */
+/** The maximum number of saved states in each group (see `Kind`). */
 const MAX_ENTRIES = 120;
-/** An entry with fewer picks than this is rarely evicted. */
+/** A saved state is rarely evicted until at least this many random walks have started from it. */
 const MIN_PICKS = 4;
-/** The weight for picking each kind of entry is the product of its values in these two tables. */
+/** How strongly to favor saved states at each risk level as starting points. It's multiplied by `BY_MISSED`. */
 const BY_RISK_LEVEL: Readonly<Record<RiskLevel, number>> = {
   calm: 1,
   tense: 3,
@@ -49,20 +49,21 @@ const BY_RISK_LEVEL: Readonly<Record<RiskLevel, number>> = {
 const BY_MISSED: Readonly<Record<Missed, number>> = { never: 1, earlier: 1, now: 12 };
 
 /**
- * Counts the abstract signatures that walks have reached, and saves worlds for recent ones. Starting from a rare or
- * risky world lets a walk reach states that walks from time zero would miss, as in coverage-guided fuzzing.
+ * A pool of saved simulation states for random walks to start from, as in coverage-guided fuzzing. Starting from a rare
+ * or risky state lets a walk reach states that it would miss from time zero. The pool also counts the visits to each
+ * signature, which is a coarse hash that similar states share.
  */
 export class Corpus {
-  /** Entries grouped by risk level and by whether a rule was missed. */
+  /** The saved states, grouped by risk level and by when a disabled rule would have made a difference (`missed`). */
   private readonly kinds = new Map<string, Kind>();
   private readonly met = new Map<number, number>();
 
-  /** The number of distinct signatures seen. */
+  /** The number of distinct state signatures (coarse hashes) that random walks have reached. */
   get situations(): number {
     return this.met.size;
   }
 
-  /** Counts a visit to a signature and returns the number of earlier visits. */
+  /** Counts a visit to a state with this signature (coarse hash), and returns the number of earlier visits. */
   meet(signature: number): number {
     const before = this.met.get(signature) ?? 0;
     this.met.set(signature, before + 1);
@@ -70,8 +71,8 @@ export class Corpus {
   }
 
   /**
-   * Adds an entry, evicting a heavily used one if its kind is full. Returns whether the entry was added.
-   * @param world Returns a copy of the world. It's called only if the entry is added.
+   * Saves a state and returns whether it was accepted. If its group is full, it may replace a heavily used state.
+   * @param world Returns a copy of the simulation state. It's called only if the state is accepted.
    */
   keep(found: Omit<CorpusEntry, "picks" | "world">, world: () => World, rng: Rng): boolean {
     const name = `${found.riskLevel} ${found.missed}`;
@@ -90,12 +91,14 @@ export class Corpus {
     return true;
   }
 
-  /** Samples a few entries of a random kind and returns the least used, or null if the corpus is empty. */
+  /**
+   * Chooses a saved state to start from, preferring those that have been used least. Returns null if there are none.
+   */
   pick(rng: Rng): CorpusEntry | null {
     const kind = rng.weighted([...this.kinds.values()], weightOf);
     if (!kind) return null;
     const all = kind.list;
-    // A kind can be common under some settings and rare under others, so give each setting an equal chance.
+    // Choose the parameter values first, so that values with few saved states get the same chance as those with many.
     const setting = rng.pick([...new Set(all.map((entry) => entry.setting))]);
     const list = all.filter((entry) => entry.setting === setting);
     const best = list[rng.best(list.length, 4, (i) => -this.usage(list[i]!))]!;
@@ -105,8 +108,8 @@ export class Corpus {
   }
 
   /**
-   * Returns an entry whose settings deserve another run because they led to an alarming state or a missed rule. Returns
-   * null if there is none.
+   * Returns a saved state whose settings are worth trying again, or null if there is none. A state qualifies if its
+   * risk level is `alarming` or if a disabled rule would have made a difference in its last step.
    */
   promising(rng: Rng): CorpusEntry | null {
     const some = rng.weighted([...this.kinds.values()], (kind) => {
@@ -121,7 +124,9 @@ export class Corpus {
   }
 }
 
-/** Returns the weight for picking a kind. It decreases as the kind's entries are picked repeatedly. */
+/**
+ * Returns how strongly to favor a group of saved states. The weight falls as more random walks start from the group.
+ */
 function weightOf({ list, picks }: Kind): number {
   const { riskLevel, missed } = list[0]!;
   return (

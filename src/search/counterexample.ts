@@ -50,8 +50,8 @@ export function foundRun(scenario: Scenario, run: Shrunk, kept: number): Found |
 }
 
 /**
- * Returns the ID of the monitor's last verdict event. It can differ from the ID during the search, which runs without
- * metrics and therefore without their annotation events.
+ * Returns the ID of the monitor's last verdict event in a replay. The ID from the search can't be reused, because the
+ * search skips the events that metrics add and so numbers its events differently.
  */
 function verdictIn(run: Run, monitor: string): number | undefined {
   return run
@@ -59,7 +59,10 @@ function verdictIn(run: Run, monitor: string): number | undefined {
     .findLast(({ type, data }) => type === "verdict" && data.monitor === monitor)?.id;
 }
 
-/** Replays a script to its end. Returns the run if it violates the monitor (or, for `FAULT`, throws), otherwise null. */
+/**
+ * Replays a script and returns the run if it fails as expected, otherwise null. The expected failure is a violation of
+ * `monitor`, or an error in protocol code if `monitor` is `FAULT`.
+ */
 export function reproduceAgain(scenario: Scenario, text: string, monitor: string): Run | null {
   const schema = scriptSchemaOf(scenario);
   const script = parseScript(text, schema);

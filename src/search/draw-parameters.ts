@@ -6,9 +6,8 @@ import { scenarioAt } from "../sim/variant.ts";
 import type { Rng } from "./rng.ts";
 
 /**
- * Picks random initial parameter values, including start-only ones, and keeps the values that the script sets. Skips
- * invalid combinations. Also skips large clusters and costly values unless the script sets them, because those runs
- * take seconds.
+ * Picks a random, valid combination of initial parameter values for a run. Values that the script already sets are
+ * kept. It never picks a large cluster or a value marked `costly`, because those runs take seconds.
  */
 export function drawParameters(
   scenario: Scenario,

@@ -7,7 +7,7 @@ import type { Scenario } from "../sim/scenario.ts";
 export interface FaultBudget {
   /** Node crashes. */
   readonly crashes: number;
-  /** Links cut, one direction or both. */
+  /** Link cuts. A cut counts once, whether it affects one direction or both. */
   readonly cuts: number;
   readonly partitions: number;
   readonly pauses: number;
@@ -17,7 +17,7 @@ export interface FaultBudget {
   readonly duplicates: number;
   /** Messages that are delayed or delivered early, which reorders them. */
   readonly delays: number;
-  /** Clock rate changes within the fault model. */
+  /** Changes to a clock's rate, within the drift that the lesson's fault model allows. */
   readonly drifts: number;
   /** Timers fired early. */
   readonly fires: number;

@@ -11,7 +11,7 @@ export interface Fingerprint {
   readonly timestamps: readonly number[];
 }
 
-/** Maps node names to their canonical names. Names that aren't in the map stay the same. */
+/** Maps each node name to the name to hash in its place. Names that aren't in the map stay the same. */
 export type Renaming = ReadonlyMap<string, string>;
 
 export const SAME_NAMES: Renaming = new Map();

@@ -1,7 +1,7 @@
 /**
- * Search guidance from a lesson's stored counterexample: the settings under which a rule matters, the kinds of faults
- * that violated an invariant without it, and their rough timing. It omits seeds, nodes, messages, and exact times, so
- * the search still has to find each run.
+ * Turns a lesson's stored counterexamples into hints that guide the search. A hint gives the settings, the kinds of
+ * faults, and their rough timing. It omits seeds, nodes, messages, and exact times, so the search still has to find a
+ * failing run itself.
  */
 import type { Intervention, Script } from "../sim/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
@@ -16,8 +16,8 @@ export interface Hint {
   /** The initial parameters, including those that the user set. */
   readonly parameters: Script["parameters"];
   /**
-   * For each intervention in order: the time since the previous one, in simulated µs, and the moves that can produce
-   * it.
+   * One entry per intervention in the stored counterexample, in order. `gap` is the time since the previous
+   * intervention, in simulated µs, and `moves` lists the kinds of random action that can produce it.
    */
   readonly steps: readonly { readonly gap: Micros; readonly moves: readonly Move[] }[];
   /** The operation types that clients were told to send. */
@@ -46,8 +46,8 @@ const MOVES_FOR: Partial<Readonly<Record<Intervention["type"], readonly Move[]>>
 };
 
 /**
- * Returns a hint for each stored counterexample whose rule is off and whose invariant matches the target. Skips those
- * whose settings are incompatible with the script's.
+ * Returns a hint for each stored counterexample that applies to this search. One applies if the script turns off the
+ * same rule, the search is looking for the same invariant, and their settings are compatible.
  */
 export function hintsFor(
   scenario: LessonScenario,

@@ -10,7 +10,7 @@ const cell = (column: string, text: string, settled = true): Cell => ({
   title: text,
 });
 
-/** Returns the distinct results over 100 seeds. */
+/** Calls `someHolders` with 100 different seeds and returns the distinct results. */
 function answers(holdings: Holdings): string[] {
   const all = Array.from({ length: 100 }, (_, random) =>
     someHolders(holdings, null, new Rng(random)),

@@ -2,7 +2,7 @@ import type { NodeId } from "../sim/behavior.ts";
 import type { Cell } from "../sdk/view/view.ts";
 import type { Rng } from "./rng.ts";
 
-/** The data cells that each server shows on the canvas. */
+/** The values or log entries (cells) that each server holds, as drawn on the canvas. */
 export type Holdings = ReadonlyMap<NodeId, readonly Cell[]>;
 
 /** The servers that hold a value that others lack. `column` is the value's key or log index. */
@@ -26,7 +26,7 @@ export function someHolders(holdings: Holdings, focus: NodeId | null, rng: Rng):
       else if (known.nodes.at(-1) !== node) known.nodes.push(node);
     }
   }
-  // Many cells split the servers the same way, so count each split once.
+  // Many values are held by exactly the same set of servers, so count each set once.
   const borders = new Map([...byCell.values()].map((holders) => [holders.nodes.join(), holders]));
   const all = [...borders.values()].filter(({ nodes }) => nodes.length < holdings.size);
   if (all.length === 0) return null;

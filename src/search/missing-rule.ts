@@ -53,19 +53,23 @@ function kindOf({ type, params }: Effect): string {
   return type === "log" ? params.name : type;
 }
 
-/** The first this many checks for an occasion always run. Each missed rule earns about this many more. */
+/**
+ * How many times each kind of event is always checked before sampling starts. Every check that finds a difference adds
+ * about this many more.
+ */
 const FREE_CHECKS = 60;
 
 /**
- * Samples steps for missed rules. A check costs two extra steps, so it's rarely run for occasions that have never
- * revealed one.
+ * Checks a sample of simulation steps to see whether a disabled rule would have changed what the node did. A check
+ * costs two extra steps, so kinds of events that have never shown a difference are rarely checked.
  */
 export class MissingRules {
   private readonly answers = new Map<string, { checks: number; missed: number }>();
 
   /**
-   * Returns whether a rule was missed in the walk's last step, or false if the step isn't sampled.
-   * @param occasion A one-word label for what just happened.
+   * Returns whether a disabled rule would have changed the last simulation step. Returns false if the step isn't
+   * sampled.
+   * @param occasion A one-word label for what just happened, such as `persist`.
    */
   isMissed({ reaction, world }: Play, occasion: string, rng: Rng): boolean {
     const allRulesOn = reaction && withAllRules(world.settings);

@@ -1,6 +1,7 @@
 /**
- * Generates the moves that a random walk can make. They are protocol-independent and use only what the simulator knows:
- * which node just acted, which messages are in flight, which timers are running, and which nodes are down.
+ * Generates moves, which are the random actions that the search takes during a run, such as crashing a node or dropping
+ * a message. Moves work for any protocol because they use only what the simulator knows: which node just acted, which
+ * messages are in flight, which timers are running, and which nodes are down.
  */
 import type { NodeId, Operation } from "../sim/behavior.ts";
 import type { Intervention } from "../sim/intervention.ts";
@@ -12,7 +13,7 @@ import type { FaultBudget } from "./fault-budget.ts";
 import type { Rng } from "./rng.ts";
 import { someHolders, type Holdings } from "./holders.ts";
 
-/** The move types. Each walk assigns them its own weights. */
+/** The kinds of action (moves) that the search can take during a random run. Each run favors different ones. */
 export const MOVES = [
   "crash",
   "reboot",
@@ -43,7 +44,7 @@ export const MOVES = [
 
 export type Move = (typeof MOVES)[number];
 
-/** A move: an intervention to apply now and an optional follow-up, usually its repair. */
+/** An intervention to apply now, such as a crash, and an optional follow-up, such as the restart. */
 export interface Action {
   readonly what: Intervention;
   /** More interventions to apply at the same time. */
@@ -51,13 +52,13 @@ export interface Action {
   readonly after?: { readonly delay: Micros; readonly what: Intervention };
 }
 
-/** Information from the walk that steers the choice of move. */
+/** Information from the current random walk that helps choose which nodes, parameters, and operations to act on. */
 export interface MoveHints {
   /** The node that just did something notable. */
   readonly focus: NodeId | null;
   /**
-   * Parameters that the user set, which walks must not change. If null, walks may change any parameter, even one that
-   * affects what is guaranteed.
+   * The parameters that the user set, which the search must not change. If null, it may change any parameter, even one
+   * that determines which invariants the system guarantees.
    */
   readonly fixed: Readonly<Record<string, unknown>> | null;
   /** The preferred operation types. Empty means no preference. */
@@ -65,11 +66,11 @@ export interface MoveHints {
   holdings(): Holdings;
 }
 
-/** Generates random moves for one world. */
+/** Generates random actions (moves), such as crashes and partitions, that are possible in one simulation state. */
 export class Moves {
   private readonly servers: readonly NodeState[];
   private readonly others: readonly NodeState[];
-  /** The key that the move's requests should use, or null for any key. */
+  /** The data key that generated client requests should read or write, or null for any key. */
   private key: string | null = null;
 
   constructor(
@@ -83,7 +84,7 @@ export class Moves {
     this.others = world.nodes.filter((node) => node.spec.kind === "client");
   }
 
-  /** Returns a move of this type, or null if none is possible now or its budget is used up. */
+  /** Returns a random action of this kind, or null if none is possible now or the fault budget doesn't allow one. */
   make(kind: Move): Action | null {
     const { left } = this;
     switch (kind) {
@@ -231,7 +232,7 @@ export class Moves {
     };
   }
 
-  /** Picks an intervention that is outside every fault model but that the user can still make in the lab. */
+  /** Picks a fault that no lesson's fault model covers but that the user can still cause, such as wiping a disk. */
   private tamper(): Action {
     const node = this.pickNode(this.servers).spec.id;
     const link = this.rng.pick([null, "timers"] as const);
@@ -305,7 +306,7 @@ export class Moves {
 
   /**
    * Splits the servers into two groups. If a partition already exists, often moves just one or two nodes across it.
-   * @param requestProbability See `partition`.
+   * @param requestProbability The probability that clients send requests immediately after the split.
    */
   private split(requestProbability: number): Action | null {
     const ids = this.servers.map(({ spec }) => spec.id);
@@ -349,7 +350,7 @@ export class Moves {
     });
   }
 
-  /** Returns one side of a partition after one or two nodes switch sides. The focus node never switches. */
+  /** Moves one or two random nodes across a partition, never `hints.focus`, and returns the new members of `side`. */
   private shifted(ids: readonly NodeId[], side: readonly NodeId[]): NodeId[] {
     const others = ids.filter((id) => id !== this.hints.focus);
     const movers = this.rng.chance(0.7)
@@ -438,8 +439,8 @@ export class Moves {
   }
 
   /**
-   * Changes a parameter that can be set during a run. Unless `fixed` is null, the change must not affect what is
-   * guaranteed.
+   * Changes a random parameter that can be set mid-run. The change must not affect which invariants are guaranteed,
+   * except when fuzzing (`hints.fixed` is null).
    */
   private changeParameter(): Action | null {
     const { fixed } = this.hints;
@@ -498,8 +499,8 @@ export class Moves {
   }
 
   /**
-   * Picks an operation type. Keyless operations are preferred because they affect the whole service, so their bugs are
-   * rarer and more severe.
+   * Picks an operation type for a client request. It prefers operations that take no key, because they affect the whole
+   * service and their bugs are rarer and more severe.
    */
   private operation(): OperationSpec {
     const { operations } = this.scenario;
@@ -518,7 +519,10 @@ export class Moves {
     return { type: "client", client: client.spec.id, operation };
   }
 
-  /** Returns values for keyless operations. Each names a server, usually a different one, or a set of servers. */
+  /**
+   * Returns `count` arguments for operations that take no key. Each is a server (`n2`) or a set of servers (`n1+n3`).
+   * The same server is rarely chosen twice.
+   */
   private values(count: number): string[] {
     const left = this.servers.map(({ spec }) => spec.id);
     return Array.from({ length: count }, () => {
@@ -534,7 +538,7 @@ export class Moves {
     return (some.length > 0 ? some : this.servers).map((node) => node.spec.id).join("+");
   }
 
-  /** Picks a node, preferring the focus node and then any node that is the only one of its kind in its state. */
+  /** Picks a random node. It prefers `hints.focus`, and then a node whose state is unique, such as the only leader. */
   private pickNode(nodes: readonly NodeState[]): NodeState {
     const focus = nodes.find((node) => node.spec.id === this.hints.focus);
     if (focus && this.rng.chance(0.75)) return focus;

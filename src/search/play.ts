@@ -29,13 +29,13 @@ export class Play {
   steps: Step[] = [];
   /** The events produced by the last step or intervention. */
   events: TraceEvent[] = [];
-  /** The last node reaction in the last step, or null if no node reacted. */
+  /** How a node handled the event in the last simulation step, or null if no node handled one. */
   reaction: Reaction | null = null;
-  /** The first verdict that matches the search target. */
+  /** The first invariant violation that the search is looking for, or null if none has occurred. */
   reproduced: TraceEventOf<"verdict"> | null = null;
   /** The first error thrown by protocol code. */
   broken: TraceEventOf<"error"> | null = null;
-  /** The number of queue entries and interventions that this instance has processed. */
+  /** The amount of work done, as the number of queued events and interventions processed. */
   played = 0;
   private readonly engine: Engine;
 
@@ -70,7 +70,9 @@ export class Play {
     this.engine.start(this.start.initially);
   }
 
-  /** Continues from a copy of a world that was reached from the same initial configuration. */
+  /**
+   * Continues from a copy of a saved simulation state, which must come from a run with the same initial configuration.
+   */
   resume(world: World, steps: readonly Step[]): void {
     this.engine.world = world.copy();
     this.engine.breakReason = null;
@@ -80,7 +82,7 @@ export class Play {
     this.broken = null;
   }
 
-  /** Processes the next queue entry that is due at or before `limit`. Returns false if there is none. */
+  /** Processes the simulator's next queued event if it's due at or before `limit`. Returns false if there is none. */
   next(limit: Micros): boolean {
     this.events = [];
     this.reaction = null;
@@ -89,13 +91,15 @@ export class Play {
     return moved;
   }
 
-  /** Plays to a time without stopping at failures. */
+  /** Advances the simulation to `time`, continuing past any violation or error. */
   settle(time: Micros): void {
     while (this.next(time)) continue;
     this.engine.idle(time);
   }
 
-  /** Applies an intervention after processing everything due at or before `at`. `events` includes both. */
+  /**
+   * Advances the simulation to time `at` and applies an intervention. Afterward, `events` holds the events from both.
+   */
   act(at: Micros, what: Intervention): void {
     const step = withMessageRef(this.world, { at, what });
     this.events.length = 0;

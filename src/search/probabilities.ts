@@ -1,35 +1,62 @@
 /**
- * The probabilities that steer random walks. They were tuned by measuring whether, and how quickly, an unaided search
- * finds a counterexample for each rule (see each lesson's `counterexamples.json`). If you change one, search for all of
- * them again with `npm run counterexamples`.
+ * The probabilities that steer the search's random walks. They were tuned by measuring whether, and how quickly, a
+ * search without hints finds a counterexample for each rule (see each lesson's `counterexamples.json`). If you change
+ * one, search for all of the counterexamples again with `npm run counterexamples`.
  */
 export const PROBABILITIES = {
-  /** The fraction of the work that goes to hinted walks, if there are any hints. */
+  /**
+   * The fraction of the work spent on random walks that follow a hint from a stored counterexample, if there is one.
+   */
   followsHint: 0.8,
-  /** The probability that a hinted walk starts from a world that another hinted walk saved. */
+  /**
+   * The probability that a random walk guided by a hint starts from a state saved by an earlier walk with that hint.
+   */
   hintedStartsMidway: 0.65,
-  /** The probability that a new hinted walk makes the hint's moves in their original order. */
+  /** The probability that a new random walk guided by a hint injects the hint's faults in their original order. */
   followsOutline: 0.5,
-  /** The probability that a hinted walk also makes moves that aren't in the hint. */
+  /** The probability that a random walk guided by a hint also injects kinds of faults that the hint doesn't list. */
   keepsOwnMoves: 0.5,
-  /** The probability that a walk starts from a corpus entry. Tuned together with the preference for risky worlds. */
+  /**
+   * The probability that a random walk starts from a state that an earlier walk saved. It was tuned together with the
+   * weights in `corpus.ts` that favor states close to a violation.
+   */
   startsMidway: 0.65,
-  /** The probability that a walk from a risky world opens with a targeted move. Tuned on Raft membership changes. */
+  /**
+   * The probability that a random walk that starts close to a violation immediately tries to trigger it, for example
+   * with a partition. It was tuned on Raft membership changes.
+   */
   triesFirst: 0.75,
-  /** The probability that a client request follows the targeted move. Many bugs show up only in a response. */
+  /**
+   * The probability of sending a client request after trying to trigger a violation. Many bugs show up only in a
+   * response.
+   */
   requestsAfterward: 0.4,
-  /** The probability that a hinted walk takes its targeted move from the hint. */
+  /**
+   * The probability that a random walk guided by a hint uses one of the hint's faults to try to trigger a violation.
+   */
   triesHintFirst: 0.6,
-  /** The probability that a walk from a corpus entry moves immediately. Tuned together with `startsMidway`. */
+  /**
+   * The probability that a random walk injects a fault as soon as it resumes from a saved state. It was tuned together
+   * with `startsMidway`.
+   */
   movesImmediately: 0.6,
-  /** The probability that a walk from a corpus entry skips its initial quiet period. */
+  /** The probability that a random walk that resumes from a saved state skips the usual wait before its first fault. */
   skipsQuietPeriod: 0.5,
-  /** The probability that a new run reuses settings that led to an alarming state or a missed rule. */
+  /**
+   * The probability that a new run reuses promising settings. Those are settings under which an earlier run came very
+   * close to a violation, or in which a disabled rule would have made a difference.
+   */
   promisingSettings: 0.5,
-  /** The probability that a move targets the same node as the previous one. Introduced for clock faults. */
+  /** The probability that a fault hits the same node as the previous one. It was introduced to help find clock bugs. */
   reusesTarget: 0.5,
-  /** The probability of changing a parameter after the final repair. Some invariants apply only once requests stop. */
+  /**
+   * The probability of changing a parameter after all faults are repaired at the end of a run. This can turn off client
+   * requests, and some invariants apply only once requests stop.
+   */
   changesParameterAtEnd: 0.5,
-  /** The probability that a fuzzing walk changes a parameter and, independently, that it exceeds the fault model. */
+  /**
+   * When fuzzing, the probability that a run changes a parameter. It's also the (independent) probability that a run
+   * includes a fault outside the lesson's fault model.
+   */
   fuzzMove: 0.3,
 } as const;

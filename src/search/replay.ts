@@ -16,13 +16,13 @@ export interface Replayed {
   readonly at: Micros;
   /** The number of trace events up to the failure. */
   readonly events: number;
-  /** A snapshot before each intervention that this replay applied. Copy the worlds before playing them. */
+  /** The simulation state before each intervention in this replay. Copy a state before running it. */
   readonly checkpoints: readonly Checkpoint[];
-  /** The number of queue entries and interventions that the replay processed. */
+  /** The replay's cost, as the number of queued events and interventions that it processed. */
   readonly played: number;
 }
 
-/** A world, and the interventions that led there. */
+/** A saved simulation state, and the interventions that led to it. */
 export interface Checkpoint {
   readonly world: World;
   readonly steps: readonly Step[];

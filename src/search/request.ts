@@ -9,23 +9,23 @@ import type { FaultBudget } from "./fault-budget.ts";
 /** `both` runs random walks and, if they find nothing in a small lesson, a breadth-first exploration too. */
 export type Method = "walks" | "exhaustive" | "both";
 
-/** What to look for, and where. */
+/** Describes a search: the run to start from, the invariant to violate, and the limits. */
 export interface SearchRequest {
   /**
    * The run to start from. Interventions after `from` are discarded. Settings in the script count as the user's
-   * choices, so walks don't change them.
+   * choices, so the search doesn't change them.
    */
   readonly script: Script;
   /**
-   * Enables fuzzing, which looks for bugs in the lesson itself. The script's parameters are only a starting point:
-   * walks change them, and shrinking resets those that don't matter. Walks also exceed the fault model by setting
-   * clocks, wiping disks, and holding timers and messages. Only violations of guaranteed invariants count. Defaults to
-   * false.
+   * Enables fuzzing, which looks for bugs in the lesson itself. Defaults to false. When fuzzing, the search can change
+   * the script's parameters, and later resets those that don't matter to the failure. It also goes beyond the fault
+   * model by setting clocks, wiping disks, and holding back timers and messages. Only violations of guaranteed
+   * invariants count.
    */
   readonly hunting?: boolean;
   /** If true, the search ignores hints from the lesson's stored counterexamples (see `hints.ts`). */
   readonly unaided?: boolean;
-  /** The time to search from, in simulated µs. At 0, each walk can use its own seed. */
+  /** The time to search from, in simulated µs. If it's 0, each random run can use a different simulation seed. */
   readonly from: Micros;
   /** The fault budget, or null for the lesson's default. */
   readonly allowance: FaultBudget | null;
@@ -36,25 +36,30 @@ export interface SearchRequest {
   readonly method: Method;
   /** The seed for the search's own random choices. The same request gives the same result on any machine. */
   readonly seed: number;
-  /** The maximum number of walks, or null for no limit. */
+  /** The maximum number of random runs (walks) to try, or null for no limit. */
   readonly runs: number | null;
   /** The maximum number of states to explore exhaustively, or null for the default limit. */
   readonly states: number | null;
-  /** This worker's position among those that share the search. It runs walks `index`, `index + of`, and so on. */
+  /** This worker's index and the total number of workers. Worker 1 of 4 plays random walks 1, 5, 9, and so on. */
   readonly worker: { readonly index: number; readonly of: number };
 }
 
 /** What has been explored so far. */
 export interface Explored {
-  /** The number of walks played. */
+  /** The number of random runs (walks) played. */
   readonly runs: number;
-  /** The number of distinct states seen: abstract signatures for walks, and full states for exhaustive exploration. */
+  /**
+   * The number of distinct states seen. Random walks count similar states as one, and exhaustive exploration doesn't.
+   */
   readonly states: number;
-  /** The depth that exhaustive exploration has completed. It's 0 for walks. */
+  /** The depth that exhaustive exploration has completed, or 0 if only random walks have run. */
   readonly depth: number;
-  /** The number of states found but not yet expanded. It's 0 for walks. */
+  /**
+   * The number of states that exhaustive exploration has found but not yet explored, or 0 if only random walks have
+   * run.
+   */
   readonly frontier: number;
-  /** The total work: queue entries and interventions processed by both methods and by shrinking. */
+  /** The total work, as the number of queued events and interventions processed while searching and shrinking. */
   readonly steps: number;
   /** Whether everything within the fault budget and time span was explored. This proves nothing beyond those bounds. */
   readonly complete: boolean;
@@ -70,7 +75,7 @@ export interface Found {
   /** The violated monitor's ID (or {@link FAULT}), and whether the settings at that time guarantee its invariant. */
   readonly monitor: string;
   readonly guaranteed: boolean;
-  /** The monitor's title, and its result in both wordings. */
+  /** The monitor's title. `eli5` and `expert` describe the violation for a child and in technical terms. */
   readonly title: string;
   readonly eli5: string;
   readonly expert: string;
@@ -85,7 +90,7 @@ export interface Found {
 export interface Report {
   readonly phase: "walks" | "exhaustive" | "shrinking";
   readonly explored: Explored;
-  /** The counterexample as shrunk so far, or null if none has been found. */
+  /** The smallest counterexample so far, or null if none has been found. */
   readonly best: Found | null;
 }
 

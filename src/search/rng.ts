@@ -23,7 +23,7 @@ export class Rng {
     return between(this.draw(), low, high);
   }
 
-  /** Throws on an empty list. */
+  /** Returns a random item. Throws if the list is empty. */
   pick<T>(items: readonly T[]): T {
     return pick(this.draw(), items);
   }

@@ -32,7 +32,9 @@ const NOTHING: FaultBudget = {
   betrayals: 0,
 };
 
-/** Each planted bug's rule, its invariant, and the minimum number of interventions that triggers it. */
+/**
+ * For each deliberate bug: the rule to turn off, the invariant that then fails, and the fewest interventions needed.
+ */
 const BUGS = [
   ["on-disk", "nothing-forgotten", 2],
   ["no-repeats", "nothing-twice", 1],
@@ -193,7 +195,9 @@ describe("the fault budget", () => {
           : Array.from({ length: Number(count) }, (_, j) => ({ ...node, id: `${node.id}-${j}` })),
       );
     const values = ["1", "2", "90"].map((value) => ({ value, label: value }));
-    /** Is violated in every run, so that each walk returns its initial configuration. */
+    /**
+     * This invariant fails in every run, so that each search result reveals the initial configuration that was chosen.
+     */
     const broken: Monitor<number> = {
       id: "broken",
       title: "",

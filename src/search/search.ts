@@ -42,13 +42,21 @@ export function* search(
 
 /** The `both` method explores exhaustively only if the lesson has at most this many servers. */
 const SMALL = 3;
-/** The number of steps that the `both` method gives to its first walks and to exhaustive exploration. */
+/**
+ * In the `both` method, random walks run for this many simulation steps, and then exhaustive exploration gets as many.
+ */
 const SHARE = 400_000;
 /** How far past its starting time an exhaustive exploration goes, in simulated µs. */
 const SPAN = 15 * SECOND;
-/** The default state limit. It bounds memory use, because the frontier holds full worlds. */
+/**
+ * The default limit on states to explore exhaustively. It bounds memory use, since each queued state is a full copy of
+ * the simulation.
+ */
 const MAX_STATES = 400_000;
-/** Verifying a script costs a replay, so shrinking verifies only once per this many replays' worth of work. */
+/**
+ * Limits how often a shrinking counterexample is verified, because each check costs a full replay. Between checks,
+ * shrinking does as much work as this many replays.
+ */
 const VERIFIES_EVERY = 32;
 
 class SearchRunner {
@@ -103,7 +111,9 @@ class SearchRunner {
     return { found: this.best, explored: this.explored() };
   }
 
-  /** Runs walks. If the lesson is small enough, pauses them once for an equal amount of exhaustive exploration. */
+  /**
+   * Runs random walks. For a small lesson, it interrupts them once to spend the same effort on exhaustive exploration.
+   */
   private *both(): Generator<Report, FailingRun | null> {
     const servers = this.scenario.nodes.filter(({ kind }) => kind !== "client").length;
     const small = servers <= SMALL && this.request.worker.index === 0;

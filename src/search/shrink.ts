@@ -1,6 +1,6 @@
 /**
- * Shrinks a counterexample by minimizing its interventions, then its events, and then rounding its times. A change is
- * kept only if the same failure reproduces (delta debugging: Zeller & Hildebrandt 2002).
+ * Simplifies a counterexample. It first removes interventions, then reduces the number of events, and finally rounds
+ * the times. A change is kept only if the same failure still occurs (delta debugging: Zeller & Hildebrandt 2002).
  */
 import type { Intervention, LinkRef } from "../sim/intervention.ts";
 import type { NodeId } from "../sim/behavior.ts";
@@ -10,12 +10,12 @@ import type { Start } from "./play.ts";
 import type { Step } from "../sim/message-ref.ts";
 import { replay, type Replayed, type ReplayConfig } from "./replay.ts";
 
-/** A counterexample as shrunk so far. */
+/** The simplest version of a counterexample found so far. */
 export interface Shrunk extends Replayed {
   readonly start: Start;
 }
 
-/** How much later than the current best a candidate may fail, in simulated µs. */
+/** A simplified run is accepted only if it fails at most this much later than the best run so far, in simulated µs. */
 const SLACK = 2 * SECOND;
 
 /** With at most this many interventions, try removing every pair. With more, try only related pairs. */
@@ -62,7 +62,7 @@ class Shrinker {
     this.best = { ...first, start: config.start };
   }
 
-  /** The interventions that may change. */
+  /** The interventions that the search added. Only these can be removed or changed. */
   private get steps(): readonly Step[] {
     return this.best.steps.slice(this.kept);
   }
@@ -83,7 +83,8 @@ class Shrinker {
   }
 
   /**
-   * Replays a candidate and adopts it if it still fails and has no more interventions. Returns whether it was adopted.
+   * Replays a simplified run, and makes it the new best run if it still fails without needing more interventions.
+   * Returns whether it did.
    */
   private *attempt(
     steps: readonly Step[],
@@ -105,7 +106,10 @@ class Shrinker {
     return true;
   }
 
-  /** Returns the index of the last checkpoint that a candidate shares with the best run, or -1 if there is none. */
+  /**
+   * Finds where a replay of `steps` can resume instead of starting over. Returns the index of the best run's last
+   * checkpoint before the two runs diverge, or -1 if there is none.
+   */
   private lastShared(steps: readonly Step[]): number {
     const own = this.steps;
     const differs = own.findIndex((step, i) => step !== steps[i]);
@@ -126,7 +130,9 @@ class Shrinker {
     }
   }
 
-  /** Tries removing halves, then quarters, and so on, because most of a walk is irrelevant to the failure. */
+  /**
+   * Tries removing half of the interventions at a time, then a quarter, and so on, because most of them are irrelevant.
+   */
   private *chunks(): Generator<number, void> {
     for (let size = Math.ceil(this.steps.length / 2); size > 1; size = Math.floor(size / 2)) {
       for (let i = 0; i < this.steps.length;) {
@@ -248,7 +254,10 @@ function* simplerThan(what: Intervention): Generator<Intervention> {
   }
 }
 
-/** Yields simpler versions of a two-way partition: a cut if each side is one node, or else one node fewer. */
+/**
+ * Yields simpler versions of a partition with two sides, each with one node left out. If both sides have a single node,
+ * yields a cut between those nodes instead.
+ */
 function* smallerPartitions(groups: readonly (readonly NodeId[])[]): Generator<Intervention> {
   const [left, right, ...more] = groups;
   if (!left || !right || more.length > 0) return;

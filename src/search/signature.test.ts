@@ -1,4 +1,4 @@
-/** Tests risk levels using stub nodes that display their configuration. */
+/** Tests how close to a violation the search rates a state, using stub nodes whose state is set by each test. */
 import { describe, expect, test } from "vitest";
 import type { Behavior } from "../sim/behavior.ts";
 import { emptyScript } from "../sim/intervention.ts";
@@ -8,7 +8,7 @@ import { SearchTarget } from "./target.ts";
 import { Play } from "./play.ts";
 import { Signatures, type RiskLevel } from "./signature.ts";
 
-/** A stub node. In `log`, `1` is an entry from term 1, `1!` is a settled one, and `1C` is a configuration change. */
+/** A stub node. In `log`, `1` is an entry from term 1, `1!` is a committed one, and `1C` is a configuration change. */
 interface Shown {
   readonly isLeader?: boolean;
   readonly term: number;

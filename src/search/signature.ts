@@ -1,7 +1,8 @@
 /**
- * Computes abstract signatures of worlds for coverage guidance. Two worlds with the same parameters and partition
- * status share a signature if their servers, in any order, match in status, state, clock drift, epoch rank, and last
- * cell.
+ * Computes a signature, which is a coarse hash that similar simulation states share. The search uses signatures to
+ * recognize when it has reached something new. A signature covers the parameters and whether there is a partition. For
+ * each server, in any order, it also covers the status, state, clock drift, relative age of its epoch, and last value
+ * or log entry.
  */
 import { TRUE_RATE } from "../sim/clock.ts";
 import { fingerprint } from "../sim/random.ts";
@@ -16,27 +17,30 @@ interface NodeSummary {
   readonly isLeader: boolean;
   readonly epoch: number | null;
   readonly cells: readonly Cell[];
-  /** The unsettled cells that show more than their epoch, such as configuration changes. */
+  /**
+   * The node's uncommitted special log entries, such as configuration changes. An ordinary entry shows only its epoch.
+   */
   readonly pending: readonly Cell[];
 }
 
-/** The highest epoch rank that signatures distinguish. Older epochs share this rank. */
+/** Signatures rank epochs by age, with 0 for the newest. All epochs of this rank or older are treated as the same. */
 const MAX_RANKS = 2;
 
-/** A protocol-independent summary of a world. */
+/** A protocol-independent summary of a simulation state. */
 export interface StateSummary {
-  /** A 32-bit hash of the abstract state. */
+  /** A coarse 32-bit hash that similar simulation states share. */
   readonly signature: number;
-  /** How close the world appears to be to a violation. */
+  /** How close the simulation appears to be to violating an invariant. */
   readonly riskLevel: RiskLevel;
 }
 
 /**
- * How close a world appears to be to a violation.
- * - `tense`: several nodes claim leadership in one epoch, or a node disagrees with a settled cell.
+ * How close the simulation appears to be to violating an invariant.
+ * - `tense`: several nodes claim leadership in one epoch, or a node disagrees with a committed entry.
  * - `rivals`: several nodes are leaders.
- * - `precarious`: a special entry is unsettled, and a leader has already added another one or replaced it.
- * - `alarming`: a node holds a newer entry in the position of a settled one.
+ * - `precarious`: a special entry, such as a configuration change, is uncommitted, and a leader has already added
+ *   another one or replaced it.
+ * - `alarming`: a node holds a newer entry in the position of a committed one.
  */
 export type RiskLevel = "calm" | "tense" | "rivals" | "precarious" | "alarming";
 
@@ -78,7 +82,7 @@ export class Signatures {
     };
   }
 
-  /** Returns the data cells of each server. */
+  /** Returns the values or log entries that each server holds. */
   holdings(world: World): Holdings {
     const servers = world.nodes.filter(({ spec }) => spec.kind !== "client");
     return new Map(servers.map((node) => [node.spec.id, this.summarize(node).cells]));
@@ -132,8 +136,9 @@ function riskLevelOf(summaries: readonly NodeSummary[]): RiskLevel {
 }
 
 /**
- * Returns whether a leader has two pending special entries, or holds an unreplicated entry at the position of another
- * node's pending one.
+ * Returns whether a special log entry, such as a configuration change, is at risk. That's the case if a leader has two
+ * uncommitted special entries. It's also the case if one node has such an entry where a leader has a different,
+ * unreplicated one.
  */
 function precarious(summaries: readonly NodeSummary[]): boolean {
   return summaries.some(

@@ -1,4 +1,4 @@
-/** Tracks the abstract states that walks reach, and saves new ones to the corpus as starting points. */
+/** Tracks which kinds of states random walks have reached, and saves new ones as starting points for later walks. */
 import { fingerprint, mix } from "../sim/random.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { Corpus, isRisky } from "./corpus.ts";
@@ -7,21 +7,27 @@ import type { Missed } from "./missing-rule.ts";
 import type { Play } from "./play.ts";
 import { Signatures } from "./signature.ts";
 
-/** Worlds that took more interventions than this aren't saved, because their scripts would be too long to explain. */
+/** States that took more interventions than this aren't saved, because their scripts would be too long to explain. */
 const MAX_STEPS = 28;
-/** An occasion is always sampled as long as one in this many samples finds a new risky state. */
+/**
+ * The state is examined after every event of a given kind, as long as at least 1 in `WORTH` of those examinations finds
+ * a new state that is close to a violation. Below that rate, some are skipped.
+ */
 const WORTH = 2;
 
 export class Situations {
   readonly corpus = new Corpus();
   private readonly signatures = new Map<LessonScenario, Signatures>();
 
-  /** For each occasion: how often it was sampled, and how often that added a risky state to the corpus. */
+  /**
+   * For each kind of event: how often the state after it was examined, and how often it was saved as close to a
+   * violation.
+   */
   private readonly yields = new Map<string, { samples: number; kept: number }>();
 
   /**
    * @param given The number of interventions made before the search began.
-   * @param most The maximum number of additional interventions in a saved world.
+   * @param most A state isn't saved if the search added more than this many interventions to reach it.
    */
   constructor(
     private readonly given: number,
@@ -29,9 +35,9 @@ export class Situations {
   ) {}
 
   /**
-   * Saves the walk's current world if its signature is rare. Computing a signature costs as much as several steps, so
-   * occasions that rarely reveal anything new are usually skipped.
-   * @param occasion A one-word label for what just happened.
+   * Saves the current simulation state if few similar states have been seen. That check costs as much as several steps,
+   * so it's usually skipped after kinds of events that rarely lead to anything new.
+   * @param occasion A one-word label for what just happened, such as `persist`.
    */
   visit(play: Play, rng: Rng, occasion: string, missed: Missed): void {
     if (play.reproduced !== null || play.broken !== null) return;
@@ -57,7 +63,7 @@ export class Situations {
     const signature = mix(summary.signature ^ fingerprint(`${summary.riskLevel} ${missed}`));
     const { riskLevel } = summary;
     const risky = isRisky({ riskLevel, missed });
-    // Timing matters in risky states, so save several worlds for each of their signatures.
+    // Close to a violation, small timing differences matter, so save several similar states instead of only the first.
     if (this.corpus.meet(signature) > (missed === "now" ? 12 : risky ? 3 : 0)) return false;
     const focus = play.events.findLast((event) => event.node !== null)?.node ?? null;
     const { start, steps, world } = play;

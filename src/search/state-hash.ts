@@ -24,7 +24,7 @@ import { joined53 } from "./transition-system.ts";
 
 /** In node state, numbers at least this large are treated as timestamps in local µs. */
 const MIN_LOCAL_TIMESTAMP = 100_000;
-/** In monitor state, numbers at least this large are treated as timestamps or event IDs. */
+/** In an invariant monitor's state, numbers at least this large are treated as timestamps or event IDs. */
 const MIN_MONITOR_STAMP = 64;
 /** If there are more permutations of indistinguishable nodes than this, symmetry reduction is skipped. */
 const MAX_ORDERS = 24;
@@ -51,8 +51,8 @@ export class StateHasher {
   }
 
   /**
-   * Returns the world's 53-bit hash.
-   * @param more Any other state that affects the future.
+   * Returns a 53-bit hash of the simulation state.
+   * @param more Any other state that affects the future, such as the remaining fault budget.
    */
   of(world: World, more: string): number {
     let least = Number.POSITIVE_INFINITY;
@@ -63,7 +63,10 @@ export class StateHasher {
     return least;
   }
 
-  /** Returns the node permutations that could be canonical. `order[i]` is the node that takes position `i`. */
+  /**
+   * Returns the orderings of interchangeable nodes to try when hashing, so that symmetric states get the same hash. In
+   * each ordering, entry `i` is the node that takes position `i`.
+   */
   private orders(world: World): readonly (readonly number[])[] {
     const identity = world.nodes.map((_, i) => i);
     let orders: (readonly number[])[] = [identity];
@@ -160,7 +163,7 @@ export class StateHasher {
     return joined53(a, b);
   }
 
-  /** Hashes the stalled directions, their connections' retransmission and timeout times, and their queued messages. */
+  /** Hashes the state of stalled TCP links, including their buffered messages and when they retransmit or time out. */
   private stallsFingerprint(world: World, positions: readonly number[], names: Renaming): number {
     const { network, time } = world;
     const way = (from: number, to: number) =>

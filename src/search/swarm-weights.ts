@@ -7,39 +7,48 @@ import { MOVES, type Move } from "./moves.ts";
 import { PROBABILITIES } from "./probabilities.ts";
 
 /**
- * Draws a new random configuration for each walk: which moves it favors or omits, when it makes them, and which events
- * trigger them (swarm testing, Groce et al. 2012). A walk that does a bit of everything rarely reaches a corner case.
+ * The strategy for one random walk: which actions (moves) it favors or omits, when it takes them, and which events
+ * trigger them. Each walk gets a different random strategy, because a walk that does a bit of everything rarely reaches
+ * a corner case (swarm testing, Groce et al. 2012).
  */
 export interface SwarmWeights {
-  /** The relative weight of each move type. */
+  /** The relative probability of each kind of action (move), such as `crash` or `drop`. */
   readonly often: Readonly<Record<Move, number>>;
   /** The preferred operation types. Empty means no preference. */
   readonly operations: readonly string[];
-  /** The probability that an event of each type triggers a move. A step triggers at most one. */
+  /**
+   * For each event type, the probability that it triggers an action such as a crash. A step triggers at most one
+   * action.
+   */
   readonly triggers: Partial<Record<TraceEvent["type"], number>>;
-  /** The probability of making a move right after a disabled rule would have changed a node's behavior. */
+  /**
+   * The probability of injecting a fault or request right after a disabled rule would have changed a node's behavior.
+   */
   readonly onMissingRule: number;
-  /** The minimum and maximum delay between a triggering event and its move. */
+  /** The minimum and maximum delay between an event and the fault or request that it triggers. */
   readonly reaction: readonly [Micros, Micros];
-  /** The mean time between spontaneous moves, or null for no spontaneous moves. */
+  /** The mean time between actions that no event triggered, or null if the search acts only in response to events. */
   readonly pace: Micros | null;
-  /** The quiet period before the first move. */
+  /** How long the simulation runs undisturbed before the search's first action. */
   readonly quietPeriod: Micros;
-  /** Whether the first move happens immediately, regardless of `pace`. */
+  /** Whether the search takes its first action immediately, regardless of `pace`. */
   readonly immediate: boolean;
-  /** The maximum number of moves. */
+  /** The maximum number of actions (faults, repairs, and requests) to take in the run. */
   readonly moves: number;
-  /** The probability that another move follows at the same time. */
+  /** The probability that an action is followed by another one at the same simulated time. */
   readonly burst: number;
-  /** How long the walk continues after repairing all faults at the end, or null to skip the repair. */
+  /** How long the run continues after all faults are repaired at the end, or null to leave them unrepaired. */
   readonly afterRepair: Micros | null;
-  /** How long the walk continues after its last move. */
+  /** How long the run continues after the search's last action. */
   readonly timeout: Micros;
-  /** Moves scheduled at fixed offsets from the walk's start, in simulated µs, or null for none. */
+  /** Actions to take at fixed times, or null for none. `after` is the time since the walk began, in simulated µs. */
   readonly outline: readonly { readonly after: Micros; readonly move: Move }[] | null;
 }
 
-/** Families of related moves. Each walk uses a few. Partitions have a high weight because they expose the most bugs. */
+/**
+ * Groups of related actions (moves). Each random walk uses only a few groups, chosen with the weight `often`.
+ * Partitions have a high weight because they expose the most bugs.
+ */
 const FAMILIES: readonly { readonly often: number; readonly moves: readonly Move[] }[] = [
   {
     often: 4,
@@ -57,12 +66,15 @@ const FAMILIES: readonly { readonly often: number; readonly moves: readonly Move
 ];
 const REPAIRS: readonly Move[] = ["restart", "heal", "resume"];
 
-/** If a fault model allows at least this much drift, clocks are central to the lesson and get more weight. */
+/**
+ * If a lesson allows at least this much clock drift, clocks are central to it and the search tries clock faults more
+ * often.
+ */
 const LARGE_DRIFT = 0.2;
 
 /**
- * Draws the weights for one walk. `midway` means that it starts from a corpus entry, and `tries` means that it opens
- * with one targeted move.
+ * Chooses the strategy for one random walk. `midway` means that the walk starts from a saved state, and `tries` means
+ * that it immediately tries to trigger a violation.
  */
 export function weightsFor(
   scenario: Scenario,
@@ -75,17 +87,17 @@ export function weightsFor(
     return hint && rng.chance(PROBABILITIES.followsOutline) ? forOutline(drawn, hint, rng) : drawn;
   const later = forMidway(drawn, rng);
   if (!tries) return later;
-  // A hinted walk's timeout is already short.
+  // Halve the timeout, unless it came from a hint and is already short.
   return forOneTry(hint ? later : { ...later, timeout: Math.round(later.timeout / 2) }, rng);
 }
 
-/** Draws random weights that suit the scenario's recovery time, fault model, and client operations. */
+/** Chooses a random search strategy that suits the scenario's recovery time, fault model, and client operations. */
 function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
   const { faults, recovery, operations } = scenario;
   const often = Object.fromEntries(MOVES.map((move) => [move, 0])) as Record<Move, number>;
   for (let i = rng.pick([1, 2, 2, 3]); i > 0; i--) {
     const family = rng.weighted(FAMILIES, ({ often: usual, moves }) => {
-      // Keyless operations affect the whole service, so requests matter more in lessons that have them.
+      // Operations that take no key affect the whole service, so send more requests in lessons that have them.
       if (moves.includes("request")) {
         if (operations.length === 0) return 0;
         return operations.some((spec) => !spec.arguments.includes("key")) ? 2.5 * usual : usual;
@@ -135,9 +147,12 @@ function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
   };
 }
 
-/** Adapts weights to a hint by using its move types, a similar number of moves, and a similar timeout. */
+/**
+ * Adapts a strategy to resemble a stored counterexample (the hint) in its kinds of faults, their number, and its
+ * timeout.
+ */
 function forHint(weights: SwarmWeights, { steps, operations, wait }: Hint, rng: Rng): SwarmWeights {
-  // A stored counterexample is minimal and may lack the moves that made it likely, so some walks keep their own too.
+  // Shrinking may have removed faults that made the stored counterexample likely, so sometimes allow other faults too.
   const keeps = rng.chance(PROBABILITIES.keepsOwnMoves);
   const often = { ...weights.often };
   for (const move of MOVES) if (!keeps && !REPAIRS.includes(move)) often[move] = 0;
@@ -154,7 +169,9 @@ function forHint(weights: SwarmWeights, { steps, operations, wait }: Hint, rng: 
   };
 }
 
-/** Adapts weights so that the walk makes only the hint's move types, in order and with similar timing. */
+/**
+ * Adapts a strategy to inject only the kinds of faults that the hint lists, in the same order and with similar timing.
+ */
 function forOutline(weights: SwarmWeights, { steps }: Hint, rng: Rng): SwarmWeights {
   let after = 0;
   const outline = steps.map(({ gap, moves }) => {
@@ -173,7 +190,10 @@ function forOutline(weights: SwarmWeights, { steps }: Hint, rng: Rng): SwarmWeig
   };
 }
 
-/** Adapts weights for one targeted move from a risky world. The walk does little else and skips the final repair. */
+/**
+ * Adapts a strategy for a state that is close to a violation. The run immediately makes one attempt to trigger the
+ * violation, does little else, and doesn't repair its faults at the end.
+ */
 function forOneTry(weights: SwarmWeights, rng: Rng): SwarmWeights {
   const sendsRequest = rng.chance(PROBABILITIES.requestsAfterward);
   return {
@@ -186,7 +206,10 @@ function forOneTry(weights: SwarmWeights, rng: Rng): SwarmWeights {
   };
 }
 
-/** Adapts weights for a walk that starts from a corpus entry by shortening or skipping its quiet period. */
+/**
+ * Adapts a strategy for a run that resumes from a saved state, by shortening or skipping the wait before its first
+ * fault.
+ */
 function forMidway(weights: SwarmWeights, rng: Rng): SwarmWeights {
   return {
     ...weights,

@@ -6,8 +6,8 @@ import { scenarioAt } from "../sim/variant.ts";
 
 /**
  * Decides which violations count as counterexamples. Violating a guaranteed invariant counts. An invariant that isn't
- * guaranteed counts if it's the named target, or if the user's settings removed the guarantee (as AP mode does for
- * linearizability). It doesn't count if the search removed the guarantee by changing a parameter.
+ * guaranteed counts only if the request names it, or if the user's own settings removed the guarantee (as AP mode does
+ * for linearizability). It doesn't count if the search removed the guarantee by changing a parameter.
  */
 export class SearchTarget {
   private readonly parameters: Settings["parameters"];
@@ -18,9 +18,9 @@ export class SearchTarget {
     private readonly scenario: Scenario,
     private readonly script: Script,
     readonly target: string | null,
-    /** These monitors' verdicts do not count. */
+    /** The IDs of the monitors whose violations the search ignores. */
     private readonly except: readonly string[] = [],
-    /** If set, only this monitor's verdicts count. */
+    /** If set, the search ignores violations from every monitor except this one. */
     private readonly only: string | null = null,
   ) {
     const defaults = startingSettings(scenario);

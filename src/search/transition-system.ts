@@ -16,8 +16,8 @@ export interface TransitionSystem<S, L = string> {
   /** Returns an integer below 2^53. States with equal fingerprints are treated as the same. See {@link fingerprint53}. */
   fingerprint(state: S): number;
   /**
-   * Returns the representative of all states that differ only in the names of interchangeable parts. Only its
-   * fingerprint is used, and exploration continues from the original state.
+   * Maps symmetric states, such as those that differ only in node names, to one standard state. The result is used only
+   * for hashing, and exploration continues from the original state.
    */
   canonical?(state: S): S;
   /** Returns a description of the invariant that this state violates, or null if there is none. */

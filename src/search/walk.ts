@@ -1,4 +1,7 @@
-/** Plays one random walk. It makes moves after notable events, and may finish by repairing all faults and playing on. */
+/**
+ * Plays one random walk, which is a run in which the search injects random faults and requests, often right after
+ * notable events. The walk may end by repairing all faults and letting the system recover.
+ */
 import type { NodeId } from "../sim/behavior.ts";
 import { rejectionReason } from "../sim/rejection.ts";
 import { SECOND, type Micros } from "../sim/time.ts";
@@ -18,7 +21,7 @@ import type { SwarmWeights } from "./swarm-weights.ts";
 /** No walk continues more than this long past the search's start time, in simulated µs. */
 const MAX_WALK_DURATION = 60 * SECOND;
 
-/** What all walks of a search share. */
+/** The settings and state shared by all random walks in one search. */
 export interface Search {
   /** The search's start time, in simulated µs. */
   readonly from: Micros;
@@ -26,19 +29,22 @@ export interface Search {
   readonly given: number;
   readonly hunting: boolean;
   readonly allowance: FaultBudget;
-  /** Parameters that walks must not change. If null, they may change any, even one that affects what is guaranteed. */
+  /**
+   * The parameters that the search must not change. If null, it may change any parameter, even one that determines
+   * which invariants the system guarantees.
+   */
   readonly fixed: Readonly<Record<string, unknown>> | null;
   readonly situations: Situations;
   readonly missingRules: MissingRules;
 }
 
-/** A scheduled intervention or move. */
+/** An intervention scheduled for later in the run. It can be fixed now or chosen at random when it's due. */
 interface Due {
   readonly at: Micros;
-  /** The intervention, or null to choose a move for the `focus` node when the time comes. */
+  /** The intervention, or null to choose a random one, preferably on the `focus` node, when it's due. */
   readonly what: Step["what"] | null;
   readonly focus: NodeId | null;
-  /** The move type. If omitted, it's drawn from the weights. */
+  /** The kind of random action to take, such as `crash`. If omitted, the kind is chosen at random too. */
   readonly kind?: Move;
 }
 
@@ -53,9 +59,9 @@ export class Walk {
   ) {}
 
   /**
-   * Plays the walk to its end.
-   * @param focus The node that an immediate first move targets.
-   * @param first The type of that move, or null to draw it from the weights.
+   * Plays the random walk to its end.
+   * @param focus The node to target if the walk begins with an immediate action.
+   * @param first The kind of that action, or null to choose it at random.
    */
   run(focus: NodeId | null, first: Move | null): void {
     const { play, weights, rng, search } = this;
@@ -89,7 +95,7 @@ export class Walk {
         plan({ at: quietUntil + rng.between(0, weights.timeout), what: null, focus: null, kind });
     }
 
-    // Remember the last target, because moves often hit the same node again.
+    // Remember which node the last fault hit, so that the next fault can hit it again.
     let lastTarget: NodeId | null = null;
     const applyAction = (at: Micros, action: Action): void => {
       play.act(at, action.what);
@@ -137,10 +143,10 @@ export class Walk {
         for (const what of repairs(play.world)) {
           if (play.reproduced === null) applyAction(end, { what });
         }
-        // Some invariants apply only once requests stop, which takes a parameter change.
+        // Some invariants apply only once requests stop, so try a parameter change, which may turn the requests off.
         if (play.reproduced === null && rng.chance(PROBABILITIES.changesParameterAtEnd))
           makeMove(end, null, "turn");
-        // Discard the remaining moves so that the system can recover undisturbed.
+        // Cancel the remaining scheduled actions so that the system can recover undisturbed.
         agenda.length = 0;
         moves = weights.moves;
         continue;
@@ -159,7 +165,10 @@ export class Walk {
     }
   }
 
-  /** Returns the event in the last step that triggers a move, if any. Also offers the current world to the corpus. */
+  /**
+   * Returns an event from the last simulation step that the search should react to with an action, or null. It may also
+   * save the current state as a starting point for later walks.
+   */
   private findTrigger(): TraceEvent | null {
     const { play, weights, rng } = this;
     let trigger: TraceEvent | null = null;
@@ -178,7 +187,7 @@ export class Walk {
   }
 }
 
-/** Returns a one-word label for an event that may lead to a new abstract state, or null for a routine event. */
+/** Returns a one-word label for an event that may lead to a new kind of state, or null for a routine event. */
 function occasionOf({ type, data }: TraceEvent): string | null {
   if (type === "stateName") return data.to;
   if (type === "log") return data.name;

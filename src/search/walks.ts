@@ -1,4 +1,7 @@
-/** Runs seeded random walks, choosing each one's starting point and weights. Rarely visited states are preferred. */
+/**
+ * Runs the search's random walks, choosing a starting state and a strategy for each. Rarely visited states are
+ * preferred.
+ */
 import { streamOf } from "../sim/random.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { FaultBudget } from "./fault-budget.ts";
@@ -25,12 +28,18 @@ export interface FailingRun {
   readonly failure: FailureEvent;
 }
 
-/** After this many steps without a result, hinted walks get only half of the work. */
+/**
+ * After this many simulation steps without a result, the search trusts its hints less and spends only half its work on
+ * them.
+ */
 const HINT_TRIAL_STEPS = 500_000;
 
-/** The opening moves for a walk that starts from a risky world. */
+/** The actions to try first when a random walk starts from a state that looks close to a violation. */
 const FIRST = ["split", "split and ask", "split and ask", "split by data", "request"] as const;
-/** The opening moves after a rule was just missed. They keep the system from repairing the damage. */
+/**
+ * The actions to try first when a disabled rule would have just changed what a node did. They keep the system from
+ * repairing the damage.
+ */
 const DECISIVE = [
   "reboot",
   "isolate",
@@ -43,10 +52,10 @@ const DECISIVE = [
 
 export class Walks {
   runs = 0;
-  /** The number of queue entries and interventions processed. */
+  /** The amount of work done, as the number of queued events and interventions processed. */
   played = 0;
   private readonly search: Search;
-  /** Each hint has its own corpus. */
+  /** The hints from stored counterexamples. Each has a separate pool of saved states for its random walks. */
   private readonly hinted: readonly { readonly hint: Hint; readonly search: Search }[];
   private playedByHints = 0;
 
@@ -73,7 +82,8 @@ export class Walks {
     const hints = request.unaided || hunting ? [] : hintsFor(scenario, request);
     this.hinted = hints.map((hint) => ({
       hint,
-      // Worlds that took many more interventions than the record seldom lead anywhere.
+      // Don't save states that took many more interventions than the stored counterexample, since they rarely lead to
+      // one.
       search: { ...this.search, situations: new Situations(given, 2 * hint.steps.length + 6) },
     }));
   }
@@ -82,7 +92,7 @@ export class Walks {
     return this.search.situations.corpus;
   }
 
-  /** The number of distinct abstract states seen, summed over all corpora. */
+  /** The number of distinct kinds of states seen, summed over the unguided random walks and those for each hint. */
   get situations(): number {
     const all = [this.search, ...this.hinted.map(({ search }) => search)];
     return all.reduce((sum, { situations }) => sum + situations.corpus.situations, 0);
@@ -105,7 +115,7 @@ export class Walks {
     if (from) play.resume(from.world, from.steps);
     else if (this.base) play.resume(this.base.world, this.base.steps);
     else play.begin();
-    // If a violation looks close, try one targeted move immediately.
+    // If the starting state looks close to a violation, usually try to trigger it right away.
     const first =
       from && isRisky(from) && rng.chance(PROBABILITIES.triesFirst)
         ? rng.pick(firstMoves(from, hint, rng))

@@ -27,22 +27,22 @@ import { StateHasher } from "./state-hash.ts";
 /** The delay added to a delayed message, in simulated µs. */
 const MESSAGE_DELAY = 500 * MILLISECOND;
 
-/** A state in the exploration: a world and the interventions that led to it. */
+/** A state in the exhaustive exploration: a simulation state and the interventions that led to it. */
 export interface Situation {
-  /** A snapshot. Copy it before playing. */
+  /** The simulation state. Copy it before running it, because running modifies it. */
   readonly world: World;
   readonly steps: readonly Step[];
   /** The index of the node that acted last, or -1 if none has. */
   readonly last: number;
-  /** Messages with higher numbers were sent in the last step. */
+  /** The highest message ID before the last step. Any message with a higher ID was just sent. */
   readonly mark: number;
   readonly failure: FailureEvent | null;
 }
 
 export class WorldSystem implements TransitionSystem<Situation> {
-  /** The number of queue entries and interventions processed. */
+  /** The amount of work done, as the number of queued events and interventions processed. */
   played = 0;
-  /** Whether the `most` limit excluded an intervention that the fault budget would have allowed. */
+  /** Whether the cap on interventions per run (`most`) ruled out one that the fault budget would have allowed. */
   bounded = false;
   private readonly fingerprints: StateHasher;
   private readonly first: Situation;
@@ -140,7 +140,10 @@ export class WorldSystem implements TransitionSystem<Situation> {
     if (left.requests > 0) yield* this.requests(world);
   }
 
-  /** Yields clock drifts, which are applied only before anything else happens and only in node order. */
+  /**
+   * Yields the clock drifts to try. To avoid exploring equivalent orders, drifts are applied only at the start and in
+   * node order.
+   */
   private *drifts(world: World, own: readonly Step[]): Generator<Intervention> {
     const set = own.map(({ what }) => (what as { node: NodeId }).node);
     const from = Math.max(-1, ...set.map((node) => world.node(node).index));
@@ -223,7 +226,8 @@ export class WorldSystem implements TransitionSystem<Situation> {
       const others = nodes.filter((node) => node.index !== index);
       const clients = others.filter((node) => node.spec.kind === "client");
       const ids = (some: typeof others): NodeId[] => some.map((node) => node.spec.id);
-      // Clients reach both sides, or all join the other servers, or one of them joins the isolated server.
+      // Isolate this server, and try three placements for the clients: all reach both sides, all join the other
+      // servers, or one joins the isolated server.
       const servers = ids(others.filter((node) => !clients.includes(node)));
       if (servers.length > 0) yield { type: "partition", groups: [[spec.id], servers] };
       if (clients.length > 0) yield { type: "partition", groups: [[spec.id], ids(others)] };

@@ -22,11 +22,16 @@ import type {
   ParsedHistoryInfo,
 } from "./messages/checking.ts";
 
-/** The state budget for each check of a live run. It's small because the run is rechecked as it plays. */
+/**
+ * The most states to explore when checking a run that is still playing. It's small because the check is repeated often.
+ */
 const LIVE_BUDGET: Budget = { states: 200_000 };
-/** The state budget for each secondary check, meaning every check except the requested one. */
+/** The most states to explore for each consistency model other than the one that the user asked about. */
 const SECONDARY_BUDGET: Budget = { states: 2_000_000 };
-/** The time limit for each secondary check, in wall ms. The cost of a state grows with the number of processes. */
+/**
+ * The time limit for each check that the user didn't ask for, in wall ms. A state limit isn't enough, because each
+ * state takes longer with more processes.
+ */
 const SECONDARY_TIME_LIMIT = 2_000;
 
 const NODES = [...OBJECT_LATTICE, ...TRANSACTION_LATTICE];
@@ -162,8 +167,8 @@ function runCheckers(
 }
 
 /**
- * Returns the checkers in the same lattice as `requested`. A bank history can be checked both as an object and as
- * transactions, but the diagram shows only one of the two lattices.
+ * Returns the checkers from the same hierarchy (lattice) as `requested`: either isolation levels or consistency models
+ * for objects. Both apply to a bank history, but the diagram shows only one hierarchy.
  */
 function inSameLattice(requested: Consistency, checkers: readonly Checker[]): readonly Checker[] {
   return checkers.filter(({ consistency }) => isIsolation(consistency) === isIsolation(requested));

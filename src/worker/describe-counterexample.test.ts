@@ -64,7 +64,7 @@ describe("describeCounterexample", () => {
     )?.steps;
     expect(steps).toBeDefined();
     expect(steps!.length).toBeLessThan(40);
-    // The evidence is each winner's log event, which says more than its state change.
+    // The evidence should be the event that each election winner logs, which is more informative than its state change.
     const proof = steps!.filter((step) => step.type === "proof");
     expect(proof.length).toBeGreaterThan(1);
     for (const step of proof) expect(step.eli5).not.toMatch(/went from/);

@@ -16,7 +16,9 @@ import type { Story, StoryStep } from "./messages/searching.ts";
 import { describeIntervention } from "./describe-intervention.ts";
 import { Rows } from "./rows.ts";
 
-/** The limit on steps other than interventions. Minor events are dropped before key events, oldest first. */
+/**
+ * The most events to list in a description, not counting interventions. Minor events are dropped first, oldest first.
+ */
 const MAX_STEPS = 14;
 
 /**
@@ -93,12 +95,17 @@ function isFailure(event: TraceEvent, monitor: string): boolean {
   );
 }
 
-/** Whether a row is worth a step. Client responses and annotations are included only when they are evidence. */
+/**
+ * Whether an event is important enough to list. Client responses and annotations aren't, unless they're listed as
+ * evidence.
+ */
 function isKeyEvent({ weight, type }: TraceRow): boolean {
   return weight !== "detail" && type !== "return" && type !== "remark";
 }
 
-/** Whether a row is an intervention or its direct effect, which the intervention's step already describes. */
+/**
+ * Whether an event is an intervention or its direct effect, such as a crash. Interventions are described separately.
+ */
 function isIntervention(kind: TraceRow["type"]): boolean {
   return ["intervention", "crash", "restart", "pause", "resume"].includes(kind);
 }
@@ -116,8 +123,8 @@ function step(kind: StoryStep["type"], row: TraceRow): StoryStep {
 }
 
 /**
- * Returns the events that are evidence of the violation. If an event is a detail, such as a state change, and its node
- * logs something notable at the same time, the log event replaces it because it's easier to understand.
+ * Returns the events to show as evidence of the violation. A low-level event, such as a state change, is replaced by a
+ * notable log event from the same node and time, because that's easier to understand.
  */
 function findEvidence(rows: readonly TraceRow[], events: readonly EventId[]): ReadonlySet<EventId> {
   return new Set(
@@ -137,7 +144,7 @@ function findEvidence(rows: readonly TraceRow[], events: readonly EventId[]): Re
   );
 }
 
-/** Keeps the `MAX_STEPS` most important rows. Evidence is always kept, even beyond that limit. */
+/** Keeps the `MAX_STEPS` most important events. Evidence of the violation is always kept, even beyond that limit. */
 function shortened(
   rows: readonly TraceRow[],
   evidence: ReadonlySet<EventId>,

@@ -1,4 +1,7 @@
-/** Describes an intervention by the user or the search in one sentence, in both wordings. */
+/**
+ * Describes an intervention, such as a crash or a dropped message, in one sentence for a child and one in technical
+ * terms.
+ */
 import type { Intervention, LinkRef, MessageId } from "../sim/intervention.ts";
 import { describeOperation } from "../sim/operation.ts";
 import { topicInfos } from "../sim/byzantine.ts";
@@ -17,7 +20,7 @@ export interface Description {
 }
 
 /**
- * Describes an intervention in both wordings.
+ * Describes an intervention twice: for a child (`eli5`) and in technical terms (`expert`).
  * @param nameOf Returns a message's name, such as `n1’s RequestVote to n2`.
  */
 export function describeIntervention(

@@ -1,4 +1,7 @@
-/** Builds frames for the page. A frame describes the run at the playhead as a delta from the previous frame. */
+/**
+ * Builds frames, which are the updates that the worker sends to the page. A frame describes the run at the current
+ * playback position, and includes only what changed since the previous frame.
+ */
 import { formatLatency, type Latency, type LinkConditions } from "../sim/conditions.ts";
 import { isLargeCluster } from "../sim/large-cluster.ts";
 import type { UndoHistory } from "../sim/undo-history.ts";
@@ -27,15 +30,17 @@ import type {
 } from "./messages/frame.ts";
 import { Rows } from "./rows.ts";
 
-/** The maximum number of trace rows in one frame. If there are more, only the newest are sent. */
+/** The maximum number of event log entries in one update to the page. If there are more, only the newest are sent. */
 const MAX_ROWS = 60_000;
-/** How many trace events to search backward for a caption after a seek. */
+/** After a jump in time, how many events to search backward for one to describe in the caption. */
 const CAPTION_REACH = 4_000;
-/** A successful response becomes the caption only if it comes this long after the last notable event, in simulated µs. */
+/**
+ * How long a notable event stays in the caption before a routine successful response can replace it, in simulated µs.
+ */
 const STORY_TIME = 2_000_000;
 /**
- * How often metric values are refreshed when no metric's state has changed, in simulated µs. Values still change as old
- * samples leave their windows.
+ * How often to recompute metrics that have no new samples, in simulated µs. Their values still change as old samples
+ * leave their sliding windows.
  */
 const METRICS_INTERVAL = 200_000;
 /** If a network has more directed links than this, frames include conditions only for links that the user changed. */
@@ -69,7 +74,10 @@ export class Frames {
   private branch: Branch | null = null;
   private lastRow: EventId = 0;
   private lastEvent: EventId = 0;
-  /** The caption candidates: the latest notable row, and the latest successful response. */
+  /**
+   * The two events that the caption could describe: the latest notable event (`story`) and successful response
+   * (`answer`).
+   */
   private story: TraceRow | null = null;
   private answer: TraceRow | null = null;
 
@@ -153,7 +161,7 @@ export class Frames {
     return frames;
   }
 
-  /** Returns frames for all nodes of any world, without affecting what the next delta contains. */
+  /** Returns the display data for every node in `world`. This doesn't affect which changes the next frame includes. */
   nodesOf(world: World): NodeFrame[] {
     return world.nodes.map((node) => this.nodeFrame(node));
   }
@@ -215,7 +223,10 @@ export class Frames {
     return frames;
   }
 
-  /** Returns the outcome of each message that the page still shows but that is no longer in flight. */
+  /**
+   * Returns whether each message was delivered or lost, for messages that the page still shows but that are no longer
+   * in flight.
+   */
   private landings(world: World): Landing[] {
     const gone = new Set<number>();
     for (const id of this.packets.keys()) if (!world.packets.has(id)) gone.add(id);
@@ -307,7 +318,7 @@ export class Frames {
   }
 
   private verdicts(world: World, whole: boolean): Frame["verdicts"] {
-    // `guaranteed` depends on the settings, so they are cached and compared along with the results.
+    // Resend the verdicts if the settings changed too, because the settings determine which invariants are guaranteed.
     if (
       !whole &&
       this.results.length > 0 &&
@@ -358,7 +369,10 @@ export class Frames {
     return this.run.events(first, last).map((event) => this.rows.row(event));
   }
 
-  /** Returns the caption for the latest notable row. A successful response replaces it only after `STORY_TIME`. */
+  /**
+   * Returns a caption that describes the latest notable event, or a successful response if one came over `STORY_TIME`
+   * later.
+   */
   private findCaption(world: World, whole: boolean, added: readonly TraceRow[]): Caption | null {
     if (whole || world.lastEvent < this.lastEvent) {
       this.story = null;

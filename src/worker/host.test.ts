@@ -420,7 +420,7 @@ describe("undo, branches, chaos mode, and export", () => {
     await frame({ type: "advance", to: 8 * SECOND });
     const reply = await send({ type: "export", as: "shiviz" });
     const text = reply.type === "export" ? reply.text : "";
-    // ShiViz's own default expression.
+    // This is the regular expression that ShiViz uses by default to parse a log.
     const found = [...text.matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})\n/g)];
     expect(`\n\n${found.map(([all]) => all).join("")}`).toBe(text);
     const seen: Record<string, number> = {};

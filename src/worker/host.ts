@@ -56,7 +56,10 @@ interface Session extends Pick<Read, "print"> {
   readonly frames: Frames;
   readonly schema: ScriptSchema;
   chaosLevel: ChaosLevel;
-  /** The attempt that the page is tracking, and the status that was last sent for it. */
+  /**
+   * The user's attempt at a lesson task that the page is tracking, or null. `lastStatus` is the last status sent for
+   * it.
+   */
   following: Attempt | null;
   lastStatus: AttemptStatus | null;
 }
@@ -91,7 +94,7 @@ export class Host {
     }
   }
 
-  /** Seeks in time slices. Returns false if the seek was canceled before it reached `to`. */
+  /** Jumps to time `to`, working in short slices so that the page can cancel. Returns false if it was canceled. */
   private async seek(run: Run<LessonScenario>, to: number): Promise<boolean> {
     while (!run.seek(to, this.startSlice()))
       if (!(await this.shouldContinue({ type: "progress", at: run.time, to }))) return false;
@@ -257,7 +260,9 @@ export class Host {
     };
   }
 
-  /** Plays forward. In chaos mode, injects random faults, but only in time that hasn't been played yet. */
+  /**
+   * Plays forward to time `to`. Chaos mode injects random faults, except while replaying a part that the user rewound.
+   */
   private advance(to: number): Reply {
     const { run, undoHistory, chaosLevel } = this.session!;
     const enough = this.startSlice();
@@ -277,7 +282,10 @@ export class Host {
     }
   }
 
-  /** Applies an intervention and returns its break reason, if any. An intervention that is rejected returns null. */
+  /**
+   * Applies an intervention and returns the violation or error that it caused. Returns null if it caused none or was
+   * rejected.
+   */
   private tryIntervene(action: TimedIntervention): BreakReason | null {
     try {
       return this.session!.run.intervene(action);
@@ -339,7 +347,10 @@ export class Host {
   }
 }
 
-/** Returns the current branch's script, including future interventions, set to open at the playhead. */
+/**
+ * Returns the current branch's whole script, including interventions after the playhead. The script opens at the
+ * playhead.
+ */
 function scriptWithFuture(run: Run<LessonScenario>): Script {
   return { ...withoutEnd(run.scriptOf(run.branch.id)), until: run.time };
 }
@@ -355,8 +366,8 @@ function clampTime(time: number): number {
 }
 
 /**
- * If every line sets a start-only parameter at the current time (`set servers 5`), returns those values. Otherwise
- * returns null.
+ * Detects script text that only sets parameters that require a new run, such as `set servers 5`, at the current time.
+ * Returns those parameter values, or null for any other text.
  */
 function choicesIn(text: string, schema: ScriptSchema, now: number): Script["parameters"] | null {
   if (!schema.atStart.some((parameter) => text.includes(parameter))) return null;

@@ -16,10 +16,13 @@ const lessonFiles = import.meta.glob<SceneLesson>("/src/lessons/*/lesson.md", {
   import: "default",
 });
 
-/** The lab has this long to show that something is happening, in simulated µs. */
+/** A lab must show some activity within this time, in simulated µs. */
 const RESPONSE_TIME = 3 * SECOND;
 
-/** After these faults, no node has anything left to send, and the pane says that no messages are being exchanged. */
+/**
+ * For each lab listed, a fault that stops all traffic. After it, the explanation pane says that no messages are being
+ * exchanged.
+ */
 const SILENCING_FAULTS: Readonly<Record<string, string>> = { "two-generals": "crash g1" };
 
 const labIds = testSize(["cap", "raft-election", "caching"], scenarioIds);
@@ -189,7 +192,7 @@ test.each(labsWith("traffic"))(
       await session.play(30 * SECOND);
       counts.push(activitySince(session, 0));
     }
-    // Neighboring values can be too close to tell apart in one short run.
+    // Adjacent traffic levels can be too close to tell apart in a short run, so compare levels that are two apart.
     const rises = counts.slice(1).every((count, i) => count > counts[Math.max(0, i - 1)]!);
     expect(rises, counts.join(", ")).toBe(true);
   },

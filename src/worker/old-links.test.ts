@@ -1,4 +1,6 @@
-/** Links and script files that carry a hash in the earlier format (no prefix) still play, without a warning. */
+/**
+ * Tests that links and script files from earlier releases, whose hashes have no prefix, still play without a warning.
+ */
 import { expect, test } from "vitest";
 import { scenario as quorum } from "../lessons/quorum/scenario.ts";
 import { scenario as raftElection } from "../lessons/raft-election/scenario.ts";

@@ -1,4 +1,4 @@
-/** A miner finds blocks at random, so frames must not reveal when its timer will fire. */
+/** A miner finds blocks at random, so the worker must not tell the page when the miner's timer will fire. */
 import { expect, test } from "vitest";
 import { scenario } from "../lessons/blockchain/scenario.ts";
 import type { NodeFrame } from "./messages/frame.ts";

@@ -52,7 +52,8 @@ test("exporting and reimporting a ShiViz log preserves the order of events", asy
   const { text } = await send({ type: "export", as: "shiviz" }, "export");
   await send({ type: "open", script: recordingOfTrace(text)! }, "opened");
   const again = await send({ type: "export", as: "shiviz" }, "export");
-  // The second log contains the first one's events as log events, mixed with its own sends and deliveries.
+  // Export a run as a ShiViz log, import it, and export it again. The second log should contain the first one's events
+  // as log events, along with sends and deliveries of its own.
   const [first, second] = [
     eventsIn(text),
     eventsIn(again.text).filter(({ text: line }) => /^\S+ s \S+ s /.test(line)),
@@ -71,7 +72,7 @@ function eventsIn(log: string) {
     .sort((a, b) => a.host.localeCompare(b.host));
 }
 
-/** For each event, which events happened before it. */
+/** Returns, for each event, which other events happened before it. */
 function orderOf(events: ReturnType<typeof eventsIn>): string[] {
   return events.map(({ clock }) =>
     events.map((other) => Number((clock[other.host] ?? 0) >= other.clock[other.host]!)).join(""),

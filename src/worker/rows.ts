@@ -1,4 +1,7 @@
-/** Converts trace events to event log rows, each with a short label and a sentence in both wordings. */
+/**
+ * Converts trace events to event log rows. Each row has a short label, a sentence for a child, and a technical
+ * sentence.
+ */
 import type { Message } from "../sim/behavior.ts";
 import type { Intervention } from "../sim/intervention.ts";
 import type { CheckResult } from "../sim/monitor.ts";
@@ -73,7 +76,7 @@ const LOST: Readonly<
   },
 };
 
-/** Why a message waits at its sender. */
+/** The explanations for why a message is stuck at its sender, by cause. */
 const STALLED: Readonly<Record<TraceEventOf<"stalled">["data"]["by"], Level>> = {
   link: {
     eli5: "The path is blocked.",
@@ -106,7 +109,7 @@ export class Rows {
     this.kinds = new Map(scenario.nodes.map((node) => [node.id, scenario.renderers[node.kind]]));
   }
 
-  /** Returns a message's view from the renderer for its sender's kind. Views are cached. */
+  /** Returns how to draw and label a message, according to the sender's renderer. Results are cached. */
   messageView(from: string, message: Message): MessageView {
     let view = this.messages.get(message);
     if (!view) {
@@ -331,13 +334,14 @@ export class Rows {
   private describeReturn(event: TraceEventOf<"return">): RowDescription {
     const { operation, outcome, value, began, data } = event.data;
     const operationText = describeOperation(operation);
-    // Where requests are all alike, the operation is just called “request”.
+    // Some lessons name their only operation “request.” Leave the name out then, to avoid “c1’s request ‘request.’”
     const request = `${event.node}’s request${operationText === "request" ? "" : ` “${operationText}”`}`;
     const after = formatSpan(event.time - began);
     const reason = describeReason(data ?? {});
     const answered = data?.["answered"];
     const node = event.node!;
-    // A failed span in an imported trace may still have had an effect.
+    // Don't claim that a failed request had no effect if it's an imported OpenTelemetry span, because it may have had
+    // one.
     const isSpan = this.scenario.recorded?.facts.model === "none";
     switch (outcome) {
       case "ok": {
@@ -383,7 +387,10 @@ export class Rows {
   }
 }
 
-/** Describes an action. A crash, restart, pause, or resume gets a short sentence because the next row explains its effect. */
+/**
+ * Describes a user's action. A crash, restart, pause, or resume gets only a short sentence, because the next entry in
+ * the event log explains its effect.
+ */
 function describeAction(what: Intervention, scenario: LessonScenario): Level {
   if (what.type === "crash")
     return { eli5: `You made ${what.node} fall asleep.`, expert: `You crashed ${what.node}.` };
@@ -402,8 +409,8 @@ function isInitial(event: TraceEvent): boolean {
 }
 
 /**
- * Returns the first sentence of a verdict. The title follows a colon because it may be a name (“Election safety”) or a
- * full sentence (“No key is lost”).
+ * Returns the sentence that announces an invariant's verdict, such as “Guarantee violated: Election safety.” The title
+ * follows a colon because it can be either a name or a full sentence (“No key is lost”).
  */
 function leadOf(title: string, verdict: CheckResult["verdict"], guaranteed: boolean): string {
   if (verdict === "holds") return `Holds again: ${title}.`;

@@ -3,12 +3,14 @@ import type { Numbered, Progress, Reply, Request, Stop } from "./messages/index.
 import { Host } from "./host.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 
-/** A long advance returns a frame after this many wall ms, and the page then requests the rest. */
+/** The longest that an `advance` request computes before it replies, in wall ms. The page then requests the rest. */
 const SLICE = 24;
 /** How often a long seek reports progress, in wall ms. */
 const REPORT = 250;
 
-/** The numbers of the current request and of the latest request that the page has canceled. */
+/**
+ * `current` is the ID of the request being handled, and `stopped` is the latest request ID that the page has canceled.
+ */
 let current = 0;
 let stopped = 0;
 let reported = 0;

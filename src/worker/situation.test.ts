@@ -1,4 +1,4 @@
-/** The explanation pane and the headline metrics, checked against runs of the CAP lesson whose outcome is known. */
+/** Tests the lab's explanation pane and metrics against runs of the CAP lesson whose outcomes are known. */
 import { beforeEach, expect, test } from "vitest";
 import { SECOND } from "../sim/time.ts";
 import { scenario } from "../lessons/cap/scenario.ts";

@@ -1,14 +1,20 @@
-/** Makes sure that something is happening when the lab opens. Everything it does is an ordinary line in the run's script. */
+/**
+ * Makes sure that messages are flowing when the lab opens. It does so with ordinary commands that appear in the run's
+ * script.
+ */
 import { ActionError, Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseActions, ScriptError } from "../sim/script.ts";
 import { SECOND } from "../sim/time.ts";
 import { scriptSchemaOf } from "../sim/script-schema.ts";
 
-/** A run that stays silent for this long has nothing left to show, in simulated µs. */
+/** If no message or request is sent for this long, the run is considered finished. In simulated µs. */
 const MAX_SILENCE = 5 * SECOND;
 
-/** At the playhead, releases whatever a scene held back, turns traffic on if it's off, and runs the guide's start lines. */
+/**
+ * Gets a run moving for the lab. It releases any held messages and timers, turns traffic on if it's off, and runs the
+ * lab guide's `start` commands.
+ */
 export function startTraffic(run: Run<LessonScenario>): void {
   const { lab, parameters } = run.scenario;
   if (!lab) return;
@@ -29,7 +35,7 @@ export function startTraffic(run: Run<LessonScenario>): void {
       for (const action of parseActions(line, scriptSchemaOf(run.scenario), run.time))
         run.intervene(action);
     } catch (error) {
-      // The line names a node that is down, or that doesn't exist under these settings.
+      // Skip a command that names a node that is down or that doesn't exist under these settings.
       if (!(error instanceof ActionError || error instanceof ScriptError)) throw error;
     }
   }

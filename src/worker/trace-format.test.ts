@@ -7,7 +7,10 @@ function exported<K extends TraceEventType>(type: K, data: TraceData[K]): string
   return JSON.stringify(toExportedEvent(event as TraceEvent));
 }
 
-/** A line of a version 1 trace. Never update the expected lines to match the code. */
+/**
+ * Builds one expected line of a version 1 trace file. The format is fixed, so never update these lines to match the
+ * code.
+ */
 function line(kind: string, data: string): string {
   return `{"id":2,"time":5,"kind":"${kind}","node":"n1","peer":null,"message":0,"cause":1,"data":${data}}`;
 }

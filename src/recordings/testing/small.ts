@@ -11,7 +11,10 @@ export function recordingText(lines: readonly unknown[], header: object = {}): s
   return [head, ...lines].map((line) => JSON.stringify(line)).join("\n");
 }
 
-/** One line of each kind: a leader is cut off, and its heartbeat arrives after the heal. */
+/**
+ * A small recording with every kind of line. In it, a leader is cut off, and its heartbeat arrives after the partition
+ * heals.
+ */
 export const SMALL: readonly unknown[] = [
   { time: 0, kind: "mode", node: "n2", mode: "leader", term: 2 },
   {

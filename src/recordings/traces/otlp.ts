@@ -34,7 +34,7 @@ interface Span {
   readonly line: number;
 }
 
-/** `SpanKind` and `StatusCode` of OTLP's trace.proto. */
+/** Values of the `SpanKind` and `StatusCode` enums in OTLP's trace.proto. */
 const [CLIENT, PRODUCER, CONSUMER] = [3, 4, 5];
 const ERROR = 2;
 
@@ -106,7 +106,8 @@ function linesOf(
     ...span.events.map(({ time, name: text }) => ({ time, kind: "note", node, text, cause: id })),
   ];
   if (!parent || caller === undefined) return own;
-  // Only client and producer spans start when the request is sent. For other parents, the send time is unknown.
+  // A client or producer span starts when it sends the request. For other kinds of parent span, the send time is
+  // unknown.
   const sent = parent.kind === CLIENT || parent.kind === PRODUCER ? parent.start : start;
   const request = [sent, caller, node, start - sent, name, null, `>${id}`, parent.id];
   if (parent.kind === PRODUCER || span.kind === CONSUMER) return [request, ...own];
@@ -157,13 +158,13 @@ function parsed(text: string): unknown {
   }
 }
 
-/** An optional object. Exporters omit empty ones, so any other value is read as `{}`. */
+/** A schema for an optional object. Exporters omit empty objects, so anything that isn't an object is read as `{}`. */
 function lenientObject<const Entries extends v.ObjectEntries>(entries: Entries) {
   const orEmpty = v.transform((input: unknown): unknown => (isObject(input) ? input : {}));
   return v.optional(v.pipe(v.unknown(), orEmpty, v.object(entries)), {});
 }
 
-/** An optional list of objects. Any other value is read as `[]`. */
+/** A schema for an optional list of objects. Anything that isn't a list is read as `[]`. */
 function lenientList<const Entries extends v.ObjectEntries>(entries: Entries) {
   const orEmpty = v.transform((input: unknown): unknown => (Array.isArray(input) ? input : []));
   return v.optional(v.pipe(v.unknown(), orEmpty, v.array(lenientObject(entries))), []);

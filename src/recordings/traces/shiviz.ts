@@ -14,13 +14,13 @@ interface Event {
   readonly host: string;
   readonly clock: ReadonlyMap<string, number>;
   readonly text: string;
-  /** 1-based. */
+  /** The event's 1-based line number in the log. */
   readonly line: number;
 }
 
 /** The log has no timestamps, so each event is placed this long after its latest predecessor. */
 const STEP = 200 * MILLISECOND;
-/** Longer lines are not searched for a clock. */
+/** Lines with more characters than this aren't searched for a vector clock. */
 const MAX_LINE_LENGTH = 10_000;
 
 /** Converts a ShiViz log to the lines of a recording. Returns null if it has no vector clocks. @throws RecordingError */
@@ -89,7 +89,10 @@ function knows(event: Event, other: Event): boolean {
   );
 }
 
-/** Returns the events on other hosts that this event just learned about directly, excluding transitive ones. */
+/**
+ * Infers which events on other hosts sent a message to this event, from the vector clock entries that increased. Events
+ * that it learned about only through another sender are left out.
+ */
 function sendersOf(
   event: Event,
   before: Event | undefined,
@@ -109,7 +112,10 @@ function sendersOf(
   );
 }
 
-/** Returns the events of the first execution. A new execution begins when a host's count restarts at 1. */
+/**
+ * Returns the events of the first execution in a log that may hold several. A new execution begins when a host's own
+ * vector clock entry restarts at 1.
+ */
 function firstExecution(all: readonly Event[]): { events: readonly Event[]; more: boolean } {
   const seen = new Map<string, Event>();
   for (const event of all) {
@@ -151,7 +157,7 @@ function stampOf(line: string): (Pick<Event, "host" | "clock"> & { rest: string 
   const found = /\{\s*"[^{}]*\}/.exec(line);
   const clock = found && clockOf(found[0]);
   if (!clock) return null;
-  // The host is whichever of the clock's keys appears closest before the clock.
+  // The host is the name from the vector clock that appears last in the text before the clock.
   const before = line.slice(0, found.index);
   const [host] = [...clock.keys()]
     .filter((name) => name !== "" && before.includes(name))

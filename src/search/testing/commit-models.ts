@@ -9,7 +9,7 @@ const PREPARED = 1;
 const COMMITTED = 2;
 const ABORTED = 3;
 
-/** Two bits for each resource manager. */
+/** Models Gray and Lamport's TCommit specification. A state is an integer with two bits per resource manager. */
 export function transactionCommit(managers: number): TransitionSystem<number> {
   const of = (state: number, rm: number): number => (state >> (2 * rm)) & 3;
   const set = (state: number, rm: number, to: number): number =>
@@ -42,7 +42,10 @@ function inconsistent(managers: readonly number[]): string | null {
     : null;
 }
 
-/** The bit layout of a TwoPhase state: two bits per resource manager, then the transaction manager and set bit masks. */
+/**
+ * Bit positions in a two-phase commit state. The low 12 bits hold two bits per resource manager. Above them are the
+ * transaction manager's state, the managers that it knows are prepared, and the messages sent.
+ */
 const TM = 12;
 const TM_PREPARED = 14;
 const SENT_PREPARED = 20;
@@ -52,9 +55,10 @@ const TM_COMMITTED = 1 << TM;
 const TM_ABORTED = 2 << TM;
 
 /**
- * @param managers at most six.
- * @param hasty a planted bug: the transaction manager commits when all but one are prepared.
- * @param symmetric resource managers are interchangeable.
+ * Models Gray and Lamport's TwoPhase protocol.
+ * @param managers The number of resource managers, at most six.
+ * @param hasty Adds a deliberate bug: the transaction manager commits when all but one are prepared.
+ * @param symmetric Whether to treat the resource managers as interchangeable.
  */
 export function twoPhaseCommit(
   managers: number,

@@ -149,11 +149,11 @@ export const planted: LessonScenario = bareLesson({
   renderers: { sender: renderer, receiver: renderer },
   rules: [rule("on-disk"), rule("no-repeats"), rule("no-laggards")],
   monitors: [
-    // Takes a crash and a restart after a number was received.
+    // Violating this requires a receiver to crash and restart after it receives a number.
     invariant("nothing-forgotten", (taken, before) => taken.length < before.length),
-    // Takes one duplicated message.
+    // Violating this requires one duplicated message.
     invariant("nothing-twice", (taken) => new Set(taken).size < taken.length),
-    // Takes one reordered message.
+    // Violating this requires one reordered message.
     invariant("in-order", (taken) => taken.some((number, i) => i > 0 && number < taken[i - 1]!)),
   ],
   faults: {

@@ -105,7 +105,7 @@ export function racingIncrement(threads: number, symmetric = false): TransitionS
   };
 }
 
-/** The same counter with the invariant that it violates: the count equals the number of finished threads. */
+/** Adds an invariant that `racingIncrement` violates: the counter must equal the number of finished threads. */
 export function lostUpdate(threads: number, symmetric = false): TransitionSystem<Counter> {
   return {
     ...racingIncrement(threads, symmetric),

@@ -1,4 +1,4 @@
-/** Lists the faults that are in effect at the playhead, in words. */
+/** Describes the faults that are currently in effect, such as `n3 is down`. */
 import type { RunSnapshot } from "./activity.ts";
 import type { NodeFrame } from "./frame.ts";
 import type { Wording } from "./level.ts";
@@ -7,11 +7,11 @@ export interface ActiveFault {
   readonly type: "crash" | "network" | "other";
   /** A clause without a period that can serve as a headline: `n3 is down`. */
   readonly summary: string;
-  /** A full sentence, where the summary leaves something out. */
+  /** A full sentence with more detail. Omitted if the summary says it all. */
   readonly detail?: string;
 }
 
-/** A longer list names only its first few nodes. */
+/** The most node names to list in full. A longer list ends with a count, such as `and 7 others`. */
 const MAX_NAMES = 5;
 
 /** Joins names with the serial comma: `n1, n2, and n3`. */
@@ -61,7 +61,7 @@ function partition({ network }: RunSnapshot, eli5: boolean): ActiveFault[] {
   return [{ type: "network", summary, detail }];
 }
 
-/** Describes the cuts that the partition doesn't account for. */
+/** Describes the links that were cut individually, as opposed to those that cross a partition. */
 function cutLinks({ network }: RunSnapshot, eli5: boolean): ActiveFault[] {
   const side = new Map(network.partition?.flatMap((ids, i) => ids.map((id) => [id, i] as const)));
   const cuts = network.cut.filter(

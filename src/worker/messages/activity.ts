@@ -1,5 +1,5 @@
 /**
- * Measures requests, messages, and log events over a time range of a run, from its trace rows. Times are simulated µs.
+ * Measures requests, messages, and log events over a time range of a run, using its event log. Times are simulated µs.
  */
 import type { LabGuide } from "../../sdk/teaching/lab-guide.ts";
 import type { Micros } from "../../sim/time.ts";
@@ -12,7 +12,10 @@ import type {
   VerdictFrame,
 } from "./frame.ts";
 
-/** The run at the playhead, as far as the lab's status needs it. The rows may continue past the playhead. */
+/**
+ * The parts of a run's current state that the lab's status display needs. After a rewind, `rows` includes future
+ * events.
+ */
 export interface RunSnapshot {
   readonly time: Micros;
   readonly event: number;
@@ -24,7 +27,7 @@ export interface RunSnapshot {
   readonly branches: readonly BranchFrame[];
   readonly rows: {
     readonly all: readonly TraceRow[];
-    /** The rows whose weight isn't `detail`. */
+    /** The event log without low-level events, such as message sends and disk writes. */
     readonly notable: readonly TraceRow[];
   };
 }
@@ -44,11 +47,13 @@ export interface RequestActivity {
   readonly succeeded: readonly TraceRow[];
   /** Requests that were refused, failed, or timed out. */
   readonly failed: readonly TraceRow[];
-  /** Requests that were still waiting at the end of the period, either too long or after their message was lost. */
+  /**
+   * Requests that were still unanswered at the end of the period, and had either waited too long or lost their message.
+   */
   readonly stuck: readonly OpenRequest[];
 }
 
-/** Returns the rows of a period that lie at or before the playhead. */
+/** Returns the event log entries in a time range, leaving out any that come after the playhead. */
 export function rowsIn(
   run: RunSnapshot,
   which: keyof RunSnapshot["rows"],
@@ -61,7 +66,7 @@ export function rowsIn(
   );
 }
 
-/** Binary search: returns the index of the first row that passes a test that all later rows pass too. */
+/** Returns the index of the first row that passes `test`, by binary search. All later rows must pass it too. */
 function firstWhere(rows: readonly TraceRow[], test: (row: TraceRow) => boolean): number {
   let [low, high] = [0, rows.length];
   while (low < high) {
@@ -73,7 +78,8 @@ function firstWhere(rows: readonly TraceRow[], test: (row: TraceRow) => boolean)
 }
 
 /**
- * Sorts the requests of a period by outcome. Waiting requests count too, because a client that hangs reports no failure.
+ * Groups the requests in a time range by outcome. Stuck requests count too, because a client that hangs reports no
+ * failure.
  */
 export function requestsIn(
   run: RunSnapshot,
@@ -100,7 +106,10 @@ export function requestsIn(
   };
 }
 
-/** Returns the sender and send time (`c1 4000000`) of each message that a waiting client lost or had stalled during a period. */
+/**
+ * Finds the messages from waiting clients that were lost or stalled in a time range. Returns each as its sender and
+ * send time, such as `c1 4000000`.
+ */
 function lostRequests(
   run: RunSnapshot,
   period: Period,
@@ -118,7 +127,7 @@ function lostRequests(
   );
 }
 
-/** Counts the messages of a period that arrived, that were lost, and that a stalled link held back. */
+/** Counts how many messages were delivered, lost, or held back by a stalled link in a time range. */
 export function messagesIn(
   run: RunSnapshot,
   period: Period,

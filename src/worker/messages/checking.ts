@@ -12,7 +12,7 @@ export type { Answer, Consistency, Verdict } from "../../checker/verdict.ts";
 
 /** A request to the checker's worker. Requests run one at a time. To cancel one, terminate the worker. */
 export type CheckerRequest =
-  /** Runs every applicable check on a run's client operations, using `model` if given. The reply is `standing`. */
+  /** Runs every applicable check on a run's client operations, using `model` if given. The reply is `status`. */
   | {
       readonly type: "lattice";
       readonly operations: readonly ClientOperation[];
@@ -21,8 +21,9 @@ export type CheckerRequest =
   /** Parses a history and detects its format and model. The reply is `read` or `refused`. */
   | { readonly type: "read"; readonly text: string; readonly parseOptions: ParseOptions }
   /**
-   * Checks a history. The replies are any number of `progress`, then `verdict`, then `lattice` with the results of the
-   * other applicable checks, or else `refused`. A null `consistency` selects the model's default check.
+   * Checks a history. The worker sends any number of `progress` replies, then `verdict`, and then `lattice` with the
+   * results of the other applicable checks. On an error, it sends `refused`. If `consistency` is null, it runs the
+   * default check for the history's data model.
    */
   | {
       readonly type: "check";
@@ -64,7 +65,10 @@ export interface Rejection {
 
 /** The check results for a run's history so far. */
 export interface HistoryStatus {
-  /** One result per applicable check, strongest first. Empty if no model supports the clients' operations. */
+  /**
+   * One result per applicable consistency model, strongest first. Empty if the checker doesn't support the clients'
+   * operations.
+   */
   readonly lattice: readonly LatticeResult[];
   readonly excerpt: Excerpt;
   /** How many operations have returned. */
@@ -74,7 +78,7 @@ export interface HistoryStatus {
 /** A consistency model and whether the history satisfies it. */
 export interface LatticeResult extends LatticeNode {
   readonly answer: Answer;
-  /** Null if the answer was inferred from another model's result. */
+  /** The checker's full result, or null if the answer was inferred from a stronger or weaker consistency model. */
   readonly verdict: Verdict | null;
 }
 
@@ -84,11 +88,11 @@ export interface ParsedHistoryInfo {
   readonly operations: number;
   readonly processes: number;
   readonly model: string;
-  /** Explains how the model was detected, plus any other notes from the parser. */
+  /** Explains how the data model (such as a register or queue) was detected, plus any other notes from the parser. */
   readonly note: string;
-  /** The models that support every function in the history. */
+  /** The data models (such as a register or queue) that support every type of operation in the history. */
   readonly models: readonly ModelInfo[];
-  /** The checks that apply under this model, with the default first. */
+  /** The consistency models that this history can be checked against, with the default first. */
   readonly questions: readonly Consistency[];
 }
 

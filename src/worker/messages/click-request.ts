@@ -1,4 +1,4 @@
-/** The request that a click on a client sends. */
+/** Chooses the request that a client sends when the user clicks it. */
 import { actionsSoFar, type RunSnapshot } from "./activity.ts";
 import type { LabGuide } from "./manifest.ts";
 

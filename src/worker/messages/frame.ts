@@ -27,18 +27,18 @@ export type {
 export type { AttemptStatus } from "../../sdk/teaching/attempt.ts";
 
 /**
- * The run at the playhead, as a delta from the previous frame. Null fields are unchanged, except for `caption` and
- * `breakReason`. Frames are plain data, and times are simulated µs.
+ * An update from the worker to the page, with what changed in the run since the previous frame. A null field means no
+ * change, except for `caption` and `breakReason`. Frames are plain data, and times are simulated µs.
  */
 export interface Frame {
   /** The frame's sequence number. */
   readonly number: number;
   readonly time: Micros;
-  /** The number of queue entries and interventions processed so far, which is the playhead's exact position. */
+  /** The exact playback position, as the number of queued events and interventions processed so far. */
   readonly step: number;
-  /** The last trace event at the playhead. Later rows exist if the user has rewound. */
+  /** The ID of the last event at or before the playhead. The event log has later events too if the user has rewound. */
   readonly event: EventId;
-  /** How far this branch has been played. */
+  /** The latest time that this branch of the timeline has been played to. */
   readonly end: Micros;
   /** The run's hash at the playhead. */
   readonly hash: string;
@@ -53,12 +53,12 @@ export interface Frame {
   readonly network: NetworkFrame | null;
   readonly settings: Settings | null;
   readonly metricValues: readonly MetricValue[] | null;
-  /** Figures by metric ID. */
+  /** The diagrams and tables that metrics provide, by metric ID. */
   readonly figures: Readonly<Record<string, Figure | null>> | null;
   readonly verdicts: readonly VerdictFrame[] | null;
   /** The latest notable event at or before the playhead. */
   readonly caption: Caption | null;
-  /** New trace rows. Before adding them, the page drops every row whose ID is `rows.from` or higher. */
+  /** New event log entries. Before adding them, the page drops every entry whose ID is `rows.from` or higher. */
   readonly rows: { readonly from: EventId; readonly added: readonly TraceRow[] } | null;
   readonly branches: readonly BranchFrame[] | null;
   /** Labels for what undo and redo would do. Each is null if that command is unavailable. */
@@ -66,7 +66,10 @@ export interface Frame {
   /** The violation or error that stopped the run in this frame, if any. */
   readonly breakReason: BreakReasonFrame | null;
   readonly counters: Readonly<Record<string, number>>;
-  /** The status of the tracked attempt. Omitted if no attempt is tracked or its status is unchanged. */
+  /**
+   * The status of the user's attempt at a lesson task. Omitted if no attempt is being tracked or its status is
+   * unchanged.
+   */
   readonly followed?: AttemptStatus;
 }
 
@@ -79,7 +82,7 @@ export interface NodeFrame {
   readonly timers: readonly TimerFrame[];
   /** A one-word annotation of the node's last operation, such as `stale`. */
   readonly annotation: string | null;
-  /** When each of its unanswered requests began, in simulated µs. Omitted if there are none. */
+  /** When each of this node's unanswered requests began, in simulated µs. Omitted if there are none. */
   readonly waitingSince?: readonly Micros[];
   /** The node's processing time per event, in simulated µs. It's 0 unless the node has been slowed down. */
   readonly slow: Micros;
@@ -112,15 +115,21 @@ export interface PacketFrame {
   readonly progress: number;
   readonly arrives: Micros;
   /**
-   * What the packet is waiting for: manual delivery (`hand`) or its recipient (`node`) at the end of the link, or a
-   * retransmission at its sender.
+   * What the packet is waiting for, or null if it's moving. At the end of the link, it can wait for the `user` to
+   * deliver it or for the receiving `node` to be ready. At its sender, it can wait for a `retransmission`.
    */
   readonly waits: "user" | "node" | "retransmission" | null;
-  /** The packet's `send` event or, if it was stalled, the latest event of that stall. */
+  /**
+   * The ID of the packet's `send` event. If a stalled link held the packet back, it's the latest event about that
+   * instead.
+   */
   readonly cause: EventId;
 }
 
-/** Whether the user can act on a message. One that is queued at its recipient or sender is out of reach. */
+/**
+ * Whether the user can drop, delay, or otherwise act on a message. They can't while it's queued at its sender or
+ * recipient.
+ */
 export function isInReach({ waits }: Pick<PacketFrame, "waits">): boolean {
   return waits === null || waits === "user";
 }
@@ -141,18 +150,21 @@ export interface NetworkFrame {
   readonly holdTimers: boolean;
   readonly partition: readonly (readonly NodeId[])[] | null;
   readonly conditions: readonly ConditionsFrame[];
-  /** Omitted if no link is stalled and no connection is stuck. */
+  /**
+   * The links that buffer messages like TCP instead of dropping them. Omitted if no link is stalled and no connection
+   * is stuck.
+   */
   readonly stalls?: StallsFrame;
 }
 
 export interface StallsFrame {
-  /** The cut directions that buffer their messages instead of dropping them. */
+  /** The directed links that are cut but buffer their messages instead of dropping them. */
   readonly directions: readonly { readonly from: NodeId; readonly to: NodeId }[];
   /** Whether the partition buffers messages instead of dropping them. */
   readonly partition: boolean;
   /**
-   * Connections with buffered messages. Each timer runs from `set` to `due`, when the connection retransmits or gives
-   * up.
+   * The connections that have buffered messages. Each has a timer that started at `set` and expires at `due`, when the
+   * connection either retransmits or gives up.
    */
   readonly stuck: readonly {
     readonly from: NodeId;
@@ -172,9 +184,9 @@ export interface ConditionsFrame extends Conditions {
 
 /** A link's latency distribution, in simulated µs. */
 export interface Delay {
-  /** The midpoint of a uniform range, or the minimum of a distribution with a tail. */
+  /** For uniform latency, the midpoint of the range. For latency with an exponential tail, the minimum. */
   readonly middle: number;
-  /** Half the width of a uniform range, or the mean of the tail. */
+  /** For uniform latency, half the width of the range. For latency with an exponential tail, the mean extra delay. */
   readonly jitter: number;
   /** Whether the distribution has an exponential tail, so most messages are fast and a few are very slow. */
   readonly tail: boolean;
@@ -220,31 +232,34 @@ export interface TraceRow {
   readonly label: string;
   /** Text shown next to the event in the space-time diagram, such as its timestamp or the value written. */
   readonly mark?: string;
-  /** Whether the cut in the space-time diagram passes through this event. (`control` draws a message dashed.) */
+  /**
+   * Whether a cut, such as a snapshot's, passes through this event in the space-time diagram. The next field,
+   * `control`, draws a message with a dashed line.
+   */
   readonly cut?: true;
   readonly control?: true;
   readonly eli5: string;
   readonly expert: string;
   readonly source?: string;
   readonly weight: "turn" | "event" | "detail";
-  /** For messages. */
+  /** For message events: the shape to draw the message with. */
   readonly glyph?: Glyph;
   readonly tone?: Tone;
-  /** For drops: how far along the link, 0 to 1. */
+  /** For dropped messages: where on the link the message was lost, from 0 (sender) to 1 (recipient). */
   readonly at?: number;
   /** For duplicates: the message that was copied. */
   readonly of?: MessageId;
   /** For state changes: the paths of the old and new states. `from` is empty when the node boots. */
   readonly stateName?: { readonly from: string; readonly to: string };
-  /** For returns. */
+  /** For events that end a client request: whether it succeeded, failed, or has an unknown outcome. */
   readonly outcome?: Outcome;
-  /** For returns: when the request began. */
+  /** For events that end a client request: when the request began. */
   readonly began?: Micros;
-  /** For returns: why the request didn't succeed, if its client knows. */
+  /** For events that end a client request: why it didn't succeed, if the client knows. */
   readonly reason?: string;
-  /** For log events, annotations, and verdicts: the event's name, the annotation's word, or the monitor's ID. */
+  /** The name of a log event, the word of an annotation (such as `stale`), or the monitor ID of a verdict. */
   readonly name?: string;
-  /** For verdicts. */
+  /** For verdict events: whether the invariant holds, is violated, or is unknown. */
   readonly verdict?: CheckResult["verdict"];
   /** For interventions: the script verb, such as `crash`. */
   readonly intervention?: string;
@@ -254,10 +269,10 @@ export interface BranchFrame {
   readonly id: number;
   /** The branch's name, or a description of where it forked: `from the beginning`, `before you crash n1`. */
   readonly label: string;
-  /** The name that the learner gave it. */
+  /** The name that the user gave this branch, or null if it has none. */
   readonly name: string | null;
   readonly parent: number | null;
-  /** The time at which it forked from its parent. */
+  /** The time at which this branch forked from its parent. */
   readonly from: Micros;
   readonly end: Micros;
   readonly current: boolean;

@@ -6,7 +6,10 @@
 import type { NodeId } from "../../sim/behavior.ts";
 import type { TraceRow } from "./frame.ts";
 
-/** The fields of a row that the relation needs. Rows must have increasing IDs, with causes before effects. */
+/**
+ * The fields of an event log entry that are needed to compute happened-before. Entries must have increasing IDs, with
+ * causes before effects.
+ */
 export type CausalRow = Pick<TraceRow, "id" | "type" | "node" | "message" | "cause" | "of">;
 
 /** Events that happen to a message in flight. Their rows name the sender, but they aren't events on that node. */
@@ -23,7 +26,7 @@ export function processOf(row: CausalRow): NodeId | null {
   return IN_FLIGHT_EVENTS.has(row.type) ? null : row.node;
 }
 
-/** How an event relates to the event at the center of a cone. */
+/** How an event relates to a selected event: concurrent with it, in its causal past or future, or the event itself. */
 export const CONCURRENT = 0;
 export const PAST = 1;
 export const FUTURE = 2;
@@ -33,10 +36,13 @@ export const ITSELF = 3;
 export interface Cone {
   /** The event's row index. */
   readonly at: number;
-  /** {@link CONCURRENT}, {@link PAST}, {@link FUTURE} or {@link ITSELF} for every row up to `length`. */
+  /**
+   * How each of the first `length` events relates to this one: {@link CONCURRENT}, {@link PAST}, {@link FUTURE}, or
+   * {@link ITSELF}.
+   */
   sides: Uint8Array;
   length: number;
-  /** The number of node events that happened before it, happened after it, and are concurrent with it. */
+  /** The number of events on nodes that happened before this event. `future` and `concurrent` count the rest. */
   past: number;
   future: number;
   concurrent: number;
@@ -45,8 +51,8 @@ export interface Cone {
 const NONE = -1;
 
 /**
- * The happened-before relation over a growing list of rows, which are identified by index. Each row stores at most
- * three direct predecessors, so computing a cone takes one pass and needs no storage per pair.
+ * The happened-before relation over a growing list of events (rows), which are identified by index. Each event stores
+ * at most three direct predecessors, so finding an event's causal past and future takes one pass and no table of pairs.
  */
 export class HappenedBefore {
   readonly #rows: CausalRow[] = [];
@@ -54,7 +60,9 @@ export class HappenedBefore {
   readonly #before: number[] = [];
   /** For each row, the index of the event that sent its message. */
   readonly #origin: number[] = [];
-  /** For each row, the index of its cause, if either the row or the cause doesn't belong to a node. */
+  /**
+   * For each event, the index of its cause. It's set only if one of the two isn't on a node, as with an intervention.
+   */
   readonly #outside: number[] = [];
   readonly #last = new Map<NodeId, number>();
   readonly #sent = new Map<number, number>();
@@ -74,7 +82,7 @@ export class HappenedBefore {
     if (row.type === "send" || row.type === "duplicate") this.#sent.set(row.message, at);
   }
 
-  /** Removes the rows from index `length` on, as needed after a fork. */
+  /** Keeps only the first `length` events. This is needed when the run forks into a new branch. */
   truncate(length: number): void {
     for (let at = this.#rows.length - 1; at >= length; at--) {
       const row = this.#rows[at]!;
@@ -130,7 +138,7 @@ export class HappenedBefore {
     return cone;
   }
 
-  /** Extends a cone to cover the rows that were added since it was computed. */
+  /** Updates an event's causal future (its cone) to cover the events that were added since it was computed. */
   widen(cone: Cone): void {
     const { length } = this.#rows;
     if (cone.sides.length < length) {

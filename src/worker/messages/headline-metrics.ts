@@ -1,22 +1,31 @@
-/** The two or three numbers on the lab's canvas. None of them averages over the whole run, so an outage shows right away. */
+/**
+ * Computes the two or three metrics shown on the lab's canvas. None of them averages over the whole run, so an outage
+ * shows up right away.
+ */
 import type { HeadlineMetric, LabGuide } from "../../sdk/teaching/lab-guide.ts";
 import { messagesIn, requestsIn, rowsIn, type Period, type RunSnapshot } from "./activity.ts";
 
 export interface MetricCard {
   readonly label: string;
-  /** Null when the window holds nothing to measure. */
+  /** The metric's current value, or null if nothing happened recently that it could measure. */
   readonly value: number | null;
   readonly unit: "%" | "ms" | "";
   readonly tone: "good" | "warning" | "bad" | "plain";
-  /** Earlier values, oldest first and ending with the current one. Empty for a gauge, which has no window. */
+  /**
+   * The metric's recent values, oldest first and ending with the current one. Empty for a gauge, which has only a
+   * current value.
+   */
   readonly history: readonly (number | null)[];
 }
 
-/** A card's history has this many points and spans three windows. */
+/** The number of points in a metric's history. Together they span three times the metric's sliding window. */
 const POINTS = 13;
 const POINTS_PER_WINDOW = 4;
 
-/** Measures the lab's headline metrics at the playhead. The first one is the same in every lab. */
+/**
+ * Computes the metrics shown on the lab's canvas. The first is always the success rate of requests (or of messages, in
+ * a lab without requests).
+ */
 export function headlineMetrics(run: RunSnapshot, guide: LabGuide): readonly MetricCard[] {
   const shared = guide.requests ? successRate(run, guide) : deliveryRate(run, guide);
   return [shared, ...guide.metrics.map((metric) => lessonMetric(run, guide, metric))];
@@ -70,13 +79,13 @@ function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric)
   }
 }
 
-/** Measures the window that ends at the playhead, and the windows that ended shortly before it. */
+/** Computes a metric over a sliding time window, both for the current time and for several earlier times. */
 function overTime(
   run: RunSnapshot,
   { window }: LabGuide,
   measure: (period: Period) => number | null,
 ): Pick<MetricCard, "value" | "history"> {
-  // Earlier points sit on a fixed grid, so the curve scrolls without changing shape.
+  // Measure earlier points at fixed multiples of `step`, so that the curve scrolls without changing shape.
   const step = window / POINTS_PER_WINDOW;
   const latest = Math.floor(run.time / step) * step;
   const ends = Array.from({ length: POINTS - 1 }, (_, i) => latest - (POINTS - 2 - i) * step);

@@ -11,9 +11,9 @@ export type { AttemptTarget } from "../../sdk/teaching/attempt.ts";
 /** A request from the page to the worker. Each gets exactly one {@link Reply} with the same request number. */
 export type Request =
   /**
-   * Opens a full script, applies `changes`, and seeks to the script's end, if it has one. `from: "start"` ignores the
-   * end. `withTraffic` then starts traffic for the lab, and opens the lesson's default run instead if this run stays
-   * silent. The reply is `opened`.
+   * Opens a full script, applies `changes`, and seeks to the script's end time, if it has one. `from: "start"` stays at
+   * the start instead. `withTraffic` also turns on the lab's traffic, and falls back to the lesson's default run if
+   * nothing happens in this one. The reply is `opened`.
    */
   | {
       readonly type: "open";
@@ -23,13 +23,13 @@ export type Request =
       readonly withTraffic?: true;
     }
   /**
-   * Plays forward to a time, stopping early at a violation, an error, or the end of the time slice. The reply is
+   * Plays forward to a time. It stops early at a violation or an error, or if computing it takes too long. The reply is
    * `frame`.
    */
   | { readonly type: "advance"; readonly to: Micros }
   /** Seeks to a past or future time. The reply is `frame`. */
   | { readonly type: "seek"; readonly to: Micros }
-  /** Steps forward or back by one queue entry or intervention. The reply is `frame`. */
+  /** Steps forward or back by one simulation event or intervention. The reply is `frame`. */
   | { readonly type: "step"; readonly by: 1 | -1 }
   /** Seeks to just after a trace event. The reply is `frame`. */
   | { readonly type: "visit"; readonly event: number }
@@ -52,7 +52,10 @@ export type Request =
   | { readonly type: "before" }
   /** Exports the trace up to the playhead. The reply is `export`. */
   | { readonly type: "export"; readonly as: TraceFormat }
-  /** Starts tracking an attempt, whose status frames then include. Null stops tracking. The reply is `frame`. */
+  /**
+   * Starts tracking the user's attempt at a lesson task, so that later frames include its status. A null `what` stops
+   * tracking. The reply is `frame`.
+   */
   | { readonly type: "follow"; readonly what: AttemptTarget | null }
   /** Requests the script up to the playhead. `ahead` includes future interventions. The reply is `recording`. */
   | { readonly type: "record"; readonly ahead?: boolean }
@@ -69,7 +72,7 @@ export type TraceFormat = "trace" | "shiviz";
 
 /** Overrides for a script's lesson, seed, or settings. An overridden setting applies to the whole run. */
 export interface ScriptChanges {
-  /** Opens a recording's simulated counterpart instead of the recording. */
+  /** For a recording of a real system, opens the simulation of the same experiment instead. */
   readonly counterpart?: true;
   readonly scenario?: string;
   readonly seed?: number;
@@ -80,8 +83,8 @@ export interface ScriptChanges {
 }
 
 /**
- * Cancels long seeks in all requests up to this message's request number. Each of them replies from the time it has
- * reached. The stop message itself gets no reply.
+ * Cancels any long seek whose request number is at most this message's. A canceled request still replies, with the run
+ * at whatever time it reached. The stop message itself gets no reply.
  */
 export interface Stop {
   readonly type: "stop";
@@ -102,16 +105,18 @@ export type Reply =
       readonly manifest: Manifest;
       readonly frame: Frame;
       readonly script: string;
-      /** The script without its interventions and its end. */
+      /** The script without its interventions or end time, which leaves just the initial configuration. */
       readonly start: string;
       readonly seed: number;
       /** The script's end time, where the run opens, or null if the script has none. */
       readonly until: Micros | null;
       readonly notice: string | null;
     }
-  /** `notice` explains why part of the request was rejected. */
+  /** The updated state of the run. If part of the request was rejected, `notice` explains why. */
   | { readonly type: "frame"; readonly frame: Frame; readonly notice: string | null }
-  /** The lines set start-only parameters, so nothing was applied and the page needs to start a new run. */
+  /**
+   * The request set parameters that can't change mid-run, so nothing was applied and the page needs to start a new run.
+   */
   | { readonly type: "restart"; readonly parameters: Readonly<Record<string, string>> }
   | { readonly type: "recording"; readonly text: string }
   | { readonly type: "before"; readonly nodes: readonly NodeFrame[] }

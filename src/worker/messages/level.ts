@@ -1,4 +1,4 @@
-/** The three explanation levels, and how they map to texts that come in two wordings. */
+/** Maps the three reading levels (five-year-old, student, and expert) to the version of a text that each one sees. */
 import type { LeveledText } from "../../sdk/teaching/lab-guide.ts";
 import type { Level } from "../../sdk/teaching/scenes.ts";
 
@@ -6,10 +6,15 @@ export type { Level } from "../../sdk/teaching/scenes.ts";
 
 export const LEVELS: readonly Level[] = ["five", "student", "expert"];
 
-/** Log messages, checks, rules, and glossary entries are written in a child's words and in technical terms. */
+/**
+ * The two versions of each log message, check, rule, and glossary entry: for a child (`eli5`) and technical (`expert`).
+ */
 export type Wording = "eli5" | "expert";
 
-/** Returns the wording for a level. Students and experts both read the technical one, and only experts see sources. */
+/**
+ * Returns which version of a text to show at a reading level. Students and experts both get the technical version,
+ * although only experts see its citations.
+ */
 export function wordingFor(level: Level): Wording {
   return level === "five" ? "eli5" : "expert";
 }

@@ -31,7 +31,7 @@ export interface Manifest {
   /** The keywords that can start a script line, such as `crash` and `at`. */
   readonly verbs: readonly string[];
   readonly timers: readonly string[];
-  /** The recipients that can be named when firing a timer, by timer label: `fire p nextLetter to q`. */
+  /** For each timer label, the recipients that a `fire` command can name, such as `q` in `fire p nextLetter to q`. */
   readonly receivers?: Readonly<Record<string, readonly string[]>>;
   /** Set if real implementations use TCP, in which case the user can stall links as well as cut them. */
   readonly stalls?: true;
@@ -47,7 +47,7 @@ export interface Manifest {
   }[];
   readonly legend: readonly LegendEntry[];
   readonly presets: readonly PresetInfo[];
-  /** The lab's first screen and explanations. Recordings have none. */
+  /** The lab's guide, which defines its opening screen and explanations. Omitted for recordings of real systems. */
   readonly lab?: LabGuide;
   readonly invariants: readonly InvariantInfo[];
   /** The statechart for each node kind, extracted from the machine that actually runs. */

@@ -1,7 +1,7 @@
 /** Runs one search on several workers. The page and the CLI each supply an adapter for their kind of worker. */
 import type { Explored, Progress } from "./searching.ts";
 
-/** What an adapter reports about its worker. `result` is null if the worker found nothing. */
+/** An event that a search worker reports to the pool. In `done`, `result` is null if the worker found nothing. */
 export type WorkerEvent<Result> =
   | { readonly type: "progress"; readonly progress: Progress }
   | { readonly type: "done"; readonly result: Result | null; readonly explored: Explored }
@@ -37,7 +37,7 @@ export interface PoolListener<Result> {
 interface Slot<Request> {
   readonly worker: PoolWorker<Request>;
   request: Request;
-  /** What the worker explored for its earlier requests. */
+  /** The worker's statistics from its earlier searches, before it was restarted with a new seed. */
   earlier: Explored;
   progress: Progress;
   active: boolean;
@@ -72,7 +72,10 @@ export class SearchPool<Request extends { readonly seed: number }, Result> {
     return this.#slots.filter((slot) => slot.active).length;
   }
 
-  /** The combined progress. A state that two workers saw counts twice, and `complete` means that any worker is complete. */
+  /**
+   * The combined progress of all workers. A state that two workers saw counts twice. `complete` is true if any one
+   * worker explored its whole search space.
+   */
   get progress(): Progress {
     const active = this.#slots.filter((slot) => slot.active).map((slot) => slot.progress);
     const lengths = active.flatMap(({ best }) => best ?? []);

@@ -54,7 +54,10 @@ export interface DescribedCounterexample extends Found {
 
 /** Why an invariant was violated. */
 export interface Explanation {
-  /** The causes, simplest first. Removing any one prevents the violation. Empty if no single change does. */
+  /**
+   * The causes, simplest first. Removing any one of them prevents the violation. Empty if no single change would
+   * prevent it.
+   */
   readonly causes: readonly DescribedCause[];
   /** The two events that together show the violation, in time order. */
   readonly facts: readonly StoryStep[];

@@ -1,6 +1,6 @@
 /**
- * What the explanation pane says about the present moment. The faults and their effects are measured from the run, and the
- * lesson's guide supplies the mechanism behind them.
+ * Writes the explanation pane's description of what is happening now. It measures the faults and their effects from the
+ * run, and takes the explanation of why from the lesson's lab guide.
  */
 import type { FaultExplanation, LabGuide } from "../../sdk/teaching/lab-guide.ts";
 import { plural } from "../../sim/text/plural.ts";
@@ -19,28 +19,32 @@ import type { Manifest } from "./manifest.ts";
 
 export interface Situation {
   /**
-   * `waiting`: something has just changed, and no request or message has shown its effect yet. `neutral`: nothing has gone wrong,
-   * but no request proves that the system is making progress. `idle`: no messages are being exchanged.
+   * How well the system is doing. Three of the values need explaining:
+   * - `waiting`: something just changed, and no request or message has shown its effect yet.
+   * - `neutral`: nothing has gone wrong, but no request proves that the system is making progress.
+   * - `idle`: no messages are being exchanged.
    */
   readonly outcome: "working" | "degraded" | "failing" | "waiting" | "neutral" | "idle";
   readonly headline: string;
   /** The active faults and what was measured, as full sentences. */
   readonly facts: readonly string[];
-  /** The mechanism behind the facts. It may mark glossary terms. */
+  /** Why the system behaves this way, from the lesson's lab guide. It may contain markup for glossary terms. */
   readonly why: string | null;
 }
 
 type Lesson = Pick<Manifest, "nodes" | "rules" | "invariants">;
 type Effect = Pick<Situation, "outcome" | "facts"> & { readonly headline?: string };
 
-/** The time range that the text describes, and the words that introduce it. */
+/** The time range that the explanation describes. `intro` is its opening phrase, such as `In the last 5 seconds`. */
 interface Scope extends Period {
   readonly intro: string;
-  /** Whether it starts at the user's last change. Otherwise it's the metrics' window. */
+  /** Whether the range starts at the user's last change. Otherwise, it's the sliding window that the metrics use. */
   readonly followsChange: boolean;
 }
 
-/** Actions that use the system without changing the conditions it runs under. */
+/**
+ * User actions that don't count as a change to the system: sending a request, firing a timer, and delivering a message.
+ */
 const ROUTINE_ACTIONS: ReadonlySet<string> = new Set(["client", "fire", "deliver"]);
 /** After this long without any message or request, the text says that nothing is happening. In simulated µs. */
 const QUIET_AFTER = 2_000_000;
@@ -122,7 +126,7 @@ function anomaly(run: RunSnapshot, scope: Scope, wording: Wording): Effect | nul
   return {
     outcome: expected ? "degraded" : "failing",
     headline: headlines[wording],
-    // The list of guarantees names the guarantee, so the evidence is enough here.
+    // Show only the evidence, because the page's list of guarantees already says which one was violated.
     facts: [check?.result[wording] ?? row[wording]],
   };
 }
@@ -136,7 +140,7 @@ function effectOnRequests(
   wording: Wording,
 ): Effect | null {
   const { failed, stuck, ...requests } = requestsIn(run, scope, guide);
-  // A request that was already under way at the change doesn't prove that the system still works.
+  // A request that began before the user's last change doesn't prove that the system still works.
   const succeeded = requests.succeeded.filter(
     ({ began }) => !scope.followsChange || began! >= scope.from,
   );
@@ -220,7 +224,9 @@ function allSucceeded(
   };
 }
 
-/** Reports what the network did, for labs without clients and for the time until a request finishes. */
+/**
+ * Reports how many messages arrived or were lost. It's used when a lab has no clients or no request has finished yet.
+ */
 function effectOnMessages(run: RunSnapshot, guide: LabGuide, scope: Scope): Effect {
   const { delivered, lost, stalled } = messagesIn(run, scope);
   const noRequest = guide.requests ? ["No request has finished in that time."] : [];

@@ -1,2 +1,5 @@
-/** Functions that compute which runs a scene plays and when its beats end, re-exported for the page. */
+/**
+ * Re-exports for the page the functions that compute which runs a lesson scene plays and when each of its steps (beats)
+ * ends.
+ */
 export { findStopTimes, splitIntoSegments, type SceneSegment } from "../../sdk/teaching/stops.ts";

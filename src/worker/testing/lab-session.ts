@@ -1,4 +1,4 @@
-/** A lab without a browser: the real worker host, and what the page would show for its run. */
+/** Runs a lab in tests without a browser. It uses the real worker code and computes what the page would show. */
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { RunSnapshot } from "../messages/activity.ts";
@@ -16,7 +16,7 @@ const TICK = 100_000;
 export class LabSession {
   manifest!: Manifest;
   run!: RunSnapshot;
-  /** The notice that the lab opened with. */
+  /** The message that the page would show when the lab opens, or null if there is none. */
   notice: string | null = null;
   readonly #host: Host;
 
@@ -66,7 +66,7 @@ export class LabSession {
     await this.request({ type: "act", text });
   }
 
-  /** Plays for this long, through any violation. */
+  /** Advances the run by `duration` without stopping at violations. */
   async play(duration: Micros): Promise<void> {
     await this.request({ type: "seek", to: this.run.time + duration });
   }
