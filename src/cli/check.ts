@@ -18,7 +18,9 @@ import { EXIT, type CommandResult } from "./command.ts";
 import type { CheckOptions } from "./commands/check.ts";
 import { tryTo, UsageError } from "./usage.ts";
 
-/** An inconclusive check has its own exit code, so that it can't pass a build. */
+/**
+ * Maps each verdict to an exit code. An inconclusive check exits with a nonzero code so that it can't pass a CI build.
+ */
 const EXIT_CODES = { yes: EXIT.ok, no: EXIT.violation, unknown: EXIT.inconclusive } as const;
 
 const MEGABYTE = 1_000_000;
@@ -33,7 +35,7 @@ export interface CheckJson {
   readonly operations: number;
   /** The operations that together prove a violation. */
   readonly evidence?: readonly OperationJson[];
-  /** The ID of the operation whose result completes the proof. */
+  /** The ID of the offending operation, whose result completes the proof of the violation. */
   readonly highlighted?: number;
   /** A dependency cycle between transactions. `from` and `to` are operation IDs. */
   readonly cycle?: readonly {
@@ -42,9 +44,12 @@ export interface CheckJson {
     readonly type: string;
     readonly reason: string;
   }[];
-  /** An order of the operations that explains every result, if there is a single one. */
+  /**
+   * A valid order of the operations. Present if the history passes and the consistency model is defined by a single
+   * order, as linearizability is.
+   */
   readonly witness?: readonly Pick<OperationJson, "id" | "line">[];
-  /** Options under which this violation would disappear. */
+  /** Command-line flags that would interpret the history differently and make this violation disappear. */
   readonly suggestion?: { readonly message: string; readonly flags: string };
   /** The anomaly's name in the literature. */
   readonly anomaly?: string;
@@ -53,7 +58,7 @@ export interface CheckJson {
   readonly message: string;
   /** The detected file format. */
   readonly format: string;
-  /** Why this model was inferred. Empty if it was specified. */
+  /** Why the checker inferred this data model from the history. Empty if the model was specified. */
   readonly modelReason: string;
   /** Anything else worth knowing about how the file was read. */
   readonly annotation: string;
@@ -143,7 +148,8 @@ export function checkCommand(file: string, options: CheckOptions): CommandResult
 
 function formatCheck(json: CheckJson): string {
   const { consistency, verdict, evidence = [], cycle, anomaly, suggestion, modelReason } = json;
-  // The technical message would repeat the cycle, which is printed below.
+  // If there is a dependency cycle, use the plain-language reason. The technical one would repeat the cycle, which is
+  // printed below.
   const reason = cycle ? json.eli5 : json.message;
   const lines = [
     `${json.format}, ${plural(json.operations, "{n} operation", "{n} operations")}${modelReason === "" ? `, as “${json.model}”` : ""}`,

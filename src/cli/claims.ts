@@ -10,7 +10,7 @@ import { scenarioNamed } from "./lessons.ts";
 import { readScriptFile } from "./script-source.ts";
 import { UsageError } from "./usage.ts";
 
-/** One element of the JSON output of `claims`. */
+/** The results for one script file in the JSON output of `netsplit claims`. */
 interface FileJson {
   readonly file: string;
   readonly claims: readonly ClaimJson[];
@@ -43,7 +43,10 @@ export async function claimsCommand(paths: readonly string[]): Promise<CommandRe
   return { json: files, text: formatClaims(files), code: allHold ? EXIT.ok : EXIT.violation };
 }
 
-/** Checks one script. If a recording with the same name is next to it, the claims can compare the two. */
+/**
+ * Checks the claims that one script file makes about its run. If `x.txt` has a recording `x.jsonl` next to it, the
+ * claims can also compare the simulation with that recording.
+ */
 function checkFile(file: string, text: string, scenario: LessonScenario): CheckedClaim[] {
   const recording = file.replace(/\.txt$/, ".jsonl");
   if (recording === file || !existsSync(recording)) return checkClaims(scenario, text);
@@ -63,7 +66,7 @@ function claimToJson(checked: CheckedClaim): ClaimJson {
   };
 }
 
-/** Formats each file's totals and its false claims. */
+/** Formats the results as text: how many claims hold in each file, followed by the claims that don't. */
 function formatClaims(files: readonly FileJson[]): string {
   return files
     .map(({ file, claims }) => {

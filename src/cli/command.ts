@@ -10,11 +10,14 @@ export interface CommandResult<Json> {
   /** The output without `--json`. */
   readonly text: string;
   readonly code: (typeof EXIT)[keyof typeof EXIT];
-  /** Data that takes over standard output (`--history -`). The normal output then goes to standard error. */
+  /**
+   * Data to print to standard output in place of the normal output, which then goes to standard error. Used by
+   * `--history -`.
+   */
   readonly piped?: string | undefined;
 }
 
-/** How a command's action reaches the terminal. */
+/** The functions that a command uses to print to the terminal. */
 export interface Output {
   /** Prints the result and sets the exit code. */
   print(this: void, result: CommandResult<unknown>, options: { readonly json?: boolean }): void;
@@ -28,7 +31,7 @@ export interface Output {
  */
 export type DefineCommand = (command: Command, output: Output) => Command;
 
-/** Formats examples for the end of a command's help. Each one is what follows `netsplit`. */
+/** Formats the examples at the end of a command's help. Each line is a command line without the leading `netsplit`. */
 export function examples(...lines: readonly string[]): string {
   return `\nExamples:\n${lines.map((line) => `  netsplit ${line}`).join("\n")}`;
 }

@@ -1,4 +1,7 @@
-/** Pins the field names of the JSON output. They are written as text so that renaming a symbol can't change them. */
+/**
+ * Checks that the field names of the JSON output don't change. The expected names are strings, so an automated rename
+ * can't update them along with the code.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -7,13 +7,13 @@ const found = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
   import: "scenario",
 });
 
-/** Loaders for the lessons' recordings and the scripts that simulate them, by path. */
+/** Maps the path of each lesson recording, and of each script that simulates one, to a function that loads the file. */
 export const shelf = import.meta.glob<string>("/src/lessons/*/recordings/*.{jsonl,txt}", {
   query: "?raw",
   import: "default",
 });
 
-/** Loads a lesson's scenario. @throws UsageError that suggests the nearest lesson ID. */
+/** Loads a lesson's scenario. @throws UsageError if the ID is unknown. The message suggests the most similar ID. */
 export async function scenarioNamed(id: string): Promise<LessonScenario> {
   const load = found[`/src/lessons/${id}/scenario.ts`];
   if (!load)

@@ -50,7 +50,7 @@ export const duration: Parser<Micros> = (text, flag) => {
   throw invalidValue(flag, text, "a duration such as 60s, 2.5s, or 200ms (at most one day)");
 };
 
-/** Accepts one of `choices`, and suggests the nearest one otherwise. */
+/** Returns a parser that accepts one of `choices`. For any other value, the error suggests the most similar choice. */
 export function oneOf<T extends string>(choices: readonly T[]): Parser<T> {
   return (text, flag) => {
     const choice = choices.find((candidate) => candidate === text);

@@ -8,7 +8,7 @@ export interface OutcomeJson {
   readonly scenario: string;
   readonly seed: number;
   readonly until: number;
-  /** The run hash. A script has the same hash in the CLI and in the browser. */
+  /** A fingerprint of the run's behavior. A script produces the same hash in the CLI and in the browser. */
   readonly hash: string;
   readonly events: number;
   readonly delivered: number;
@@ -32,7 +32,7 @@ export interface OutcomeJson {
 export interface VerdictJson {
   readonly name: string;
   readonly verdict: "holds" | "violated" | "unknown";
-  /** Whether the system guarantees this property under the final settings. */
+  /** Whether the system is supposed to guarantee this property with the settings in effect at the end of the run. */
   readonly guaranteed: boolean;
   readonly evidence?: {
     readonly message: string;

@@ -45,7 +45,7 @@ describe("bad usage gives one line and exit code 2", () => {
 });
 
 describe("former names", () => {
-  // Each of these fails only after the former name has been accepted.
+  // Each command uses a former name and an invalid value. An error about the value shows that the name was accepted.
   test.each([
     [["hunt", "--lesson", "capp"], /lesson “capp”/],
     [["search", "cap", "--unaided", "--promise", "linear"], /invariant “linear”/],

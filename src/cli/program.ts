@@ -71,7 +71,7 @@ function createProgram(streams: Streams, output: Output): Command {
     .configureOutput({
       writeOut: streams.stdout,
       writeErr: streams.stderr,
-      // Commander puts its suggestion on a second line.
+      // Commander puts its "Did you mean" suggestion on a second line, so join the lines into a one-line error.
       outputError: (text) =>
         output.warn(
           text

@@ -28,9 +28,9 @@ export type RunJson = OutcomeJson & DetailsJson;
 
 /** The JSON output of `replay`. */
 export interface ReplayJson extends RunJson {
-  /** Null if there is no hash to compare. */
+  /** Whether the replayed run has the hash that the script recorded, or null if there is no hash to compare. */
   readonly hashMatches: boolean | null;
-  /** The product and release, for a recording of a real system. */
+  /** The name and version of the recorded software, if the file is a recording of a real system. */
   readonly recorded?: string;
 }
 
@@ -155,7 +155,10 @@ export function applyOptions(
   return { ...base, parameters, rules, steps, seed };
 }
 
-/** Checks that the script's steps are still valid after `--set` has changed start-only parameters. */
+/**
+ * Checks that the script's steps are still valid after `--set` has changed parameters that are fixed at the start of a
+ * run, such as the number of servers.
+ */
 function checkSteps(base: Script, parameters: Script["parameters"], schema: ScriptSchema): void {
   const changed = schema.atStart.filter(
     (parameter) => parameters[parameter] !== base.parameters[parameter],

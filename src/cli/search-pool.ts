@@ -1,4 +1,6 @@
-/** Adapts Node's worker threads to the shared search pool. */
+/**
+ * Runs the counterexample search on Node's worker threads, using the worker pool that the CLI shares with the browser.
+ */
 import { Worker } from "node:worker_threads";
 import type { Explored, Found, Outcome, Report, SearchRequest } from "../search/request.ts";
 import { SearchPool, type SpawnWorker, type WorkerEvent } from "../worker/messages/search-pool.ts";
@@ -21,10 +23,11 @@ export interface PoolResult {
 }
 
 /**
- * Searches with one thread per request until a thread has found and shrunk a counterexample, all threads are done, time
- * runs out, or `signal` aborts. A counterexample that is only partly shrunk by then is still returned.
- * @param file The worker's module.
- * @param timeLimit In wall ms.
+ * Runs one search thread per request. The search ends when a thread has found and minimized a counterexample, all
+ * threads are done, time runs out, or `signal` aborts. If it ends while a counterexample is being minimized, that
+ * counterexample is still returned.
+ * @param file The module that each thread runs.
+ * @param timeLimit In wall-clock ms.
  * @param warn Receives a message when a thread crashes.
  * @throws UsageError if the request is invalid.
  */

@@ -38,7 +38,7 @@ interface SearchJson {
   readonly interrupted: boolean;
 }
 
-/** In wall µs. */
+/** The time limit for a search without `--budget`, in wall-clock µs. */
 const DEFAULT_BUDGET = 60_000_000;
 
 /** Implements `netsplit search`. Ctrl-C ends the search early. @throws UsageError, ScriptError */
@@ -86,7 +86,7 @@ function createRequest(options: SearchOptions, scenario: LessonScenario): Search
   let allowance = neutralFaultBudget(variant);
   for (const limit of options.allow ?? []) allowance = { ...allowance, ...limit };
   return {
-    // `--seed` seeds the search. The run keeps the script's seed.
+    // `--seed` applies only to the search's random choices, so keep the original seed for the simulated run.
     script: { ...script, seed: base.seed },
     from: options.from ?? end,
     allowance,
@@ -125,7 +125,10 @@ export function searchToJson({ found, explored, seconds, interrupted }: PoolResu
   };
 }
 
-/** Formats the result as text. Everything except the script is a comment, so `replay` accepts the whole output. */
+/**
+ * Formats the result as text. Every line except the counterexample's script is a `#` comment, so the whole output can
+ * be passed to `netsplit replay`.
+ */
 export function formatSearch(json: SearchJson): string {
   const { runs, states, depth, seconds, complete } = json.explored;
   const exhaustive = depth > 0 ? `, exhaustive to depth ${depth}` : "";

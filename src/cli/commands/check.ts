@@ -9,14 +9,14 @@ export interface CheckOptions {
   readonly failedCas?: "no-effect" | "mismatch";
   readonly withoutCalls?: boolean;
   readonly html?: string;
-  /** In wall µs. */
+  /** The time limit for the check, in wall-clock µs. */
   readonly budget?: Micros;
-  /** In MB. */
+  /** The memory limit for the checker's visited states, in MB. */
   readonly memory?: number;
   readonly json?: boolean;
 }
 
-/** Above this many MB, Node runs into its own limits first. */
+/** The largest value of `--memory`, in MB. Above this, Node would hit its own memory limits first. */
 const MAX_MEMORY = 2_000;
 
 const timeLimit: Parser<Micros> = (text, flag) => {

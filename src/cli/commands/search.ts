@@ -20,7 +20,7 @@ import {
 import { UsageError } from "../usage.ts";
 
 export interface SearchOptions extends SetupOptions {
-  /** In wall µs. */
+  /** The time limit for the search, in wall-clock µs. */
   readonly budget?: Micros;
   readonly seed?: number;
   readonly runs?: number;
@@ -36,7 +36,7 @@ export interface SearchOptions extends SetupOptions {
 
 const METHODS: readonly Method[] = ["walks", "exhaustive", "both"];
 
-/** Maps each name that `--allow` accepts to the limit it sets. */
+/** Maps each fault name that `--allow` accepts, such as `crashes`, to a function that sets the limit for that fault. */
 const FAULT_LIMITS = new Map<string, (count: number) => Partial<FaultBudget>>([
   ["crashes", (count) => ({ crashes: count })],
   ["cuts", (count) => ({ cuts: count })],

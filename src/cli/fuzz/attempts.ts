@@ -7,13 +7,13 @@ import { drawParameters } from "../../search/draw-parameters.ts";
 /** One of the searches that the fuzzer runs. */
 export interface Attempt {
   readonly scenario: LessonScenario;
-  /** The initial parameters. At least one differs from its default, if the lesson has any. */
+  /** The lesson's parameters at the start of the run. If the lesson has any, at least one differs from its default. */
   readonly parameters: Script["parameters"];
   /** The search's random seed. */
   readonly seed: number;
 }
 
-/** How many times to draw parameters before accepting the defaults. */
+/** How many times to retry picking random parameters when they all come out as the defaults. */
 const MAX_DRAWS = 20;
 
 /** Cycles through the lessons forever, with new parameters each time. The same seed gives the same sequence. */

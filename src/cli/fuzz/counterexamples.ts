@@ -25,7 +25,10 @@ interface Saved {
   readonly changesParameters: boolean;
 }
 
-/** Saves scripts in a folder, keeping the shortest one for each lesson, invariant, and set of parameter names. */
+/**
+ * Saves counterexample scripts in a folder. It keeps only the shortest script for each combination of lesson,
+ * invariant, and names of changed parameters.
+ */
 export class CounterexampleFolder {
   private readonly saved = new Map<string, Saved>();
 
@@ -35,7 +38,10 @@ export class CounterexampleFolder {
     return [...this.saved.values()].map(({ json }) => json);
   }
 
-  /** Returns the invariants that already have a counterexample under this attempt's parameters. */
+  /**
+   * Returns the IDs of the invariants for which a saved counterexample already applies to the given lesson and
+   * parameters.
+   */
   knownViolations({ scenario, parameters: attempted }: Attempt): readonly string[] {
     return [...this.saved.values()]
       .filter(({ json, changesParameters }) => json.lesson === scenario.id && !changesParameters)

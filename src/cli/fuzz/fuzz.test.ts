@@ -21,7 +21,7 @@ const sound: LessonScenario = {
   parameters,
   monitors: planted.monitors.map((monitor) => assuming(monitor, disksSurvive)),
 };
-/** Without its rules, the protocol is wrong for any parameters. */
+/** With its safety rules removed, the protocol has bugs no matter which parameters the fuzzer picks. */
 const faulty: LessonScenario = { ...sound, id: "faulty", rules: [] };
 
 let folder = "";
@@ -103,7 +103,7 @@ describe("counterexamples", () => {
     expect(invariants.toSorted()).toEqual(["in-order", "nothing-forgotten", "nothing-twice"]);
     for (const { file, invariant } of outcome.counterexamples)
       expect(reproduceAgain(faulty, readFileSync(file, "utf8"), invariant)).not.toBe(null);
-    // The parameters are irrelevant to these bugs, so shrinking resets them.
+    // These bugs occur with any parameters, so minimizing the counterexamples resets the parameters to their defaults.
     expect(readdirSync(folder).toSorted()).toEqual(
       invariants.toSorted().map((id) => `faulty-${id}-defaults.txt`),
     );

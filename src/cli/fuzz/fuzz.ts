@@ -32,7 +32,10 @@ interface FuzzConfig {
   readonly signal: AbortSignal;
 }
 
-/** Random walks per attempt. Trying many configurations finds more than searching a few in depth. */
+/**
+ * The number of random runs in each search. It's small because trying many configurations finds more bugs than
+ * searching a few in depth.
+ */
 const WALKS = 60;
 
 /**

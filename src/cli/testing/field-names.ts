@@ -1,4 +1,7 @@
-/** Lists a JSON document's field names, as in `a b{c d}`. An array contributes the fields of all of its elements. */
+/**
+ * Lists a JSON document's field names. For example, `{ a: 1, b: { c: 2, d: 3 } }` gives `a b{c d}`. For an array, it
+ * lists the fields of all the elements.
+ */
 export function fieldNames(json: unknown): string {
   const values = new Map<string, unknown[]>();
   for (const item of [json].flat(2)) {

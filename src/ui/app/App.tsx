@@ -124,7 +124,10 @@ function skipToCanvas(event: { preventDefault(): void }): void {
   document.getElementById("stage")?.focus();
 }
 
-/** Opens the URL hash whenever it changes, keeps the document title up to date, and records each lesson as opened. */
+/**
+ * Opens the page that the URL hash names whenever the hash changes. Also updates the document title and records which
+ * lessons the learner has opened.
+ */
 function useAddress(): void {
   const lab = useLab();
   const [location] = useHashLocation();

@@ -16,7 +16,7 @@ import { CanvasView } from "./CanvasView.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
 import { useRoomyCanvas } from "./use-roomy-canvas.ts";
 
-/** The room that {@link LabOverlay} takes at the canvas's edges, in CSS pixels. */
+/** The height that the controls in {@link LabOverlay} cover at the top and bottom of the canvas, in CSS pixels. */
 const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 74, bottom: 44 } };
 
 /** The canvas and its overlays. */
@@ -24,7 +24,8 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const loading = useInPhase("loading");
   const recording = useRecording();
   const roomy = useRoomyCanvas();
-  // A presentation reports a violation in its caption, and shows the metrics of two runs under their canvases.
+  // Presenter mode hides the violation banner, because the caption reports violations. When it compares two runs, it
+  // also moves the metrics below the canvases.
   const presenter = usePage((page) => page.presenter);
   const compared = usePage((page) => page.compared !== null);
   const embedded = usePage((page) => page.embed !== null);
@@ -54,7 +55,10 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   );
 }
 
-/** The main setting and the headline metrics along the top of the canvas, and the hint and the legend along the bottom. */
+/**
+ * The controls drawn over the canvas. The lesson's main setting and key metrics are at the top, and the gesture hint
+ * and the legend are at the bottom.
+ */
 function LabOverlay({ legend }: { readonly legend: boolean }) {
   const phone = useMedia(PHONE);
   const touch = useMedia("(pointer: coarse)");

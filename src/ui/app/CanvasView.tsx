@@ -8,9 +8,10 @@ import styles from "./App.module.css";
 import { showCanvas } from "./show-canvas.ts";
 
 /**
- * Mounts the canvas. The store sends it every frame, so React only provides its element.
+ * Mounts the canvas. React only provides the container element, and the store redraws the canvas directly on every
+ * frame.
  *
- * @param insets room to keep free of nodes.
+ * @param insets the margins of the canvas in which no nodes are placed.
  */
 export function CanvasView({ insets }: { readonly insets?: Insets | undefined }) {
   const lab = useLab();

@@ -5,7 +5,10 @@ import type { Target } from "../store/target.ts";
 import styles from "./App.module.css";
 import { showCanvas } from "./show-canvas.ts";
 
-/** The comparison run's canvas. It is read-only, because that run follows the main run's script. */
+/**
+ * The canvas for the second run in a side-by-side comparison. It is read-only, because that run follows the main run's
+ * script.
+ */
 export function ComparisonCanvas({ comparisonRun }: { readonly comparisonRun: ComparisonRun }) {
   const lab = useLab();
   const container = useRef<HTMLDivElement>(null);
@@ -35,7 +38,10 @@ export function ComparisonCanvas({ comparisonRun }: { readonly comparisonRun: Co
   return <div ref={container} className={styles.canvas} />;
 }
 
-/** Keeps only the targets that both runs share. Nodes and links are the same, but message and event IDs differ. */
+/**
+ * Returns the hovered or selected item if it exists in both compared runs, or else null. The runs have the same nodes
+ * and links, but different message and event IDs.
+ */
 function inBoth(target: Target | null): Target | null {
   return target?.type === "node" || target?.type === "link" ? target : null;
 }

@@ -16,7 +16,7 @@ export function Drawer() {
   const lab = useLab();
   const { views, chosen: tab } = useViews();
   const open = usePage((page) => page.drawerOpen);
-  // A diagram needs more room than the log.
+  // Keep separate drawer heights for the event log and the diagrams, because a diagram needs more room.
   const kind = tab === "events" ? "log" : "diagram";
   const [sizes, setSizes] = useState(() => ({
     log: Math.round(Math.min(216, window.innerHeight * 0.21)),

@@ -22,14 +22,18 @@ const PhoneTools = lazy(() =>
   import("./PhoneTools.tsx").then((file) => ({ default: file.PhoneTools })),
 );
 
-/** The lab on a phone: the canvas, the playback bar, and the explanation in one scrolling column. Panels open as sheets. */
+/**
+ * The lab's phone layout: the canvas, the playback bar, and the explanation in one scrolling column. Panels open as
+ * bottom sheets.
+ */
 export function PhoneLayout() {
   const lab = useLab();
   const sheet = usePage((page) => page.sheet);
   const moreTools = usePage((page) => page.moreTools);
-  // A window that has just become narrow starts with its canvas uncovered.
+  // Close any bottom sheet when the window switches to the phone layout, so that the canvas is visible.
   useEffect(() => lab.panels.showCanvas(), [lab]);
-  // The button that starts a comparison is far enough down that the canvases would be out of view.
+  // Scroll to the top when a comparison starts. The Compare button is so far down that the canvases would be out of
+  // view.
   const main = useRef<HTMLElement>(null);
   const isCompared = usePage((page) => page.compared !== null);
   useEffect(() => {

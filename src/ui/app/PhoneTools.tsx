@@ -9,7 +9,10 @@ import { useViews } from "../features/view-list.ts";
 import styles from "./App.module.css";
 import { RunButtons } from "./RunButtons.tsx";
 
-/** What “More tools” shows on a phone: a button for each sheet, and the controls that the first screen leaves out. */
+/**
+ * The “More tools” section on a phone. It has a button to open each panel, plus the controls that the basic layout
+ * omits.
+ */
 export function PhoneTools() {
   const lab = useLab();
   const isRecording = useRecording() !== undefined;

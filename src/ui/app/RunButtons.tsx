@@ -3,7 +3,10 @@ import { ClipButton } from "../features/export/ClipButton.tsx";
 import { ExportMenu } from "../features/export/ExportMenu.tsx";
 import { usePage } from "../components/lab-context.ts";
 
-/** Compare, Record, and Export. While two runs are compared, the bar above them has the button that stops it. */
+/**
+ * The Compare, Record, and Export buttons. Compare is hidden during a comparison, which has its own stop button above
+ * the canvases.
+ */
 export function RunButtons() {
   const compared = usePage((page) => page.compared !== null);
   return (

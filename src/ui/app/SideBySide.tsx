@@ -10,7 +10,10 @@ import styles from "./App.module.css";
 import { ComparisonCanvas } from "./ComparisonCanvas.tsx";
 import { CanvasBox } from "./CanvasBox.tsx";
 
-/** Shows two runs side by side, with a few large metrics in a presentation and the full table otherwise. */
+/**
+ * Shows two runs side by side. Presenter mode shows a few key metrics in large type instead of the full table of
+ * metrics.
+ */
 export function SideBySide({
   compared,
   comparisonRun,
@@ -19,7 +22,8 @@ export function SideBySide({
   readonly comparisonRun: ComparisonRun;
 }) {
   const presenter = usePage((page) => page.presenter);
-  // A recording has its own legend, and its metrics differ from those of its simulated counterpart.
+  // When a recording is compared with its simulation, each side gets its own legend. The table of metrics is hidden,
+  // because the two sides have different metrics.
   const recording = useRecording();
   const left = useRun((run) => run);
   const right = useStore(comparisonRun.shown);

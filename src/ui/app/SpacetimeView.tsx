@@ -10,7 +10,10 @@ import type { Lab } from "../store/lab.ts";
 import type { Target } from "../store/target.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 
-/** The space-time diagram and its toolbar. The store sends it every frame, so React only provides its element. */
+/**
+ * The space-time diagram and its toolbar. React only provides the container element, and the store redraws the diagram
+ * directly on every frame.
+ */
 export function SpacetimeView() {
   return <Spacetime mount={mount} maxNodes={MAX_NODES} />;
 }
@@ -23,7 +26,7 @@ function mount(element: HTMLElement, lab: Lab, heard: DiagramListeners): Diagram
   const diagram = mountSpacetime(element, {
     select: (target) => lab.selection.select(target),
     point: (target) => lab.selection.point(target),
-    // As on the timeline, a run that was playing resumes when the user releases the playhead.
+    // Pause while the user drags the playhead, and remember whether to resume on release. The timeline does the same.
     seek: (time) => {
       wasPlaying ||= lab.playbackControls.playing;
       lab.playbackControls.pause();
@@ -62,10 +65,13 @@ function mount(element: HTMLElement, lab: Lab, heard: DiagramListeners): Diagram
   };
 }
 
-/** The most nodes of a large cluster that the diagram shows. */
+/** The maximum number of nodes that the diagram shows for a large cluster. */
 const MAX_NODES = 40;
 
-/** Caches the reduced manifest of a large cluster, so that its identity changes only when the shown nodes do. */
+/**
+ * Caches a copy of a large cluster's manifest that lists only the nodes in the diagram. The same object is reused until
+ * those nodes change.
+ */
 let shown: { readonly of: Manifest; readonly nodes: string; readonly manifest: Manifest } | null =
   null;
 

@@ -7,7 +7,10 @@ import { VerdictsLabel } from "../features/verdicts/VerdictsLabel.tsx";
 import styles from "./App.module.css";
 import { PanelContent } from "./lazy-panels.tsx";
 
-/** The column beside the canvas: every panel while “More tools” is open, and otherwise only the one that was asked for. */
+/**
+ * The column of panels beside the canvas. It offers every panel while “More tools” is open, and otherwise shows only
+ * the panel that the user opened.
+ */
 export function ToolColumn() {
   const lab = useLab();
   const moreTools = usePage((page) => page.moreTools);

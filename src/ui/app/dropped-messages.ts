@@ -1,9 +1,13 @@
-/** Finds the messages that were dropped during a beat, so that they stay visible when the beat ends. */
+/**
+ * Finds the messages that were dropped during one step (beat) of a lesson, so that they stay visible when the step
+ * ends.
+ */
 import type { DroppedMessage } from "../canvas/scene.ts";
 import type { Run } from "../store/run.ts";
 
 /**
- * If a beat drops more messages than this, none are shown. They would be clutter, and the text doesn't discuss them.
+ * If one lesson step drops more messages than this, none are shown. They would clutter the canvas, and the lesson's
+ * text doesn't discuss them.
  */
 const MAX_DROPPED = 6;
 

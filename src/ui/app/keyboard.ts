@@ -42,7 +42,7 @@ export function listenToKeys(lab: Lab): void {
     if (undoes(lab, event)) return;
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === "F5") return presentInFullScreen(lab, event);
-    // An overlay captures all keys, even while its code is still loading.
+    // Ignore shortcuts while the user is typing or a dialog is open, even if the dialog's code is still loading.
     if (isTyping(event.target) || document.querySelector("dialog[open]")) return;
     const { overlay, search } = lab.page.getState();
     if (overlay !== null) {
@@ -54,12 +54,12 @@ export function listenToKeys(lab: Lab): void {
     }
     const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
     if (key === " " && isKeyboardActivated(event.target)) return;
-    // Pages other than the lab have no run to act on.
+    // Most shortcuts act on the simulation, so they don't apply to pages other than the lab.
     const { route } = lab.page.getState();
     if (route.type !== "lesson" && !EVERYWHERE.has(key)) return;
     const action = KEYS[key] ?? presetOf(lab, key);
     if (!action) return;
-    // Let Escape close whatever the browser manages first, such as a popover or full screen.
+    // Keep Escape's default action, so that the browser can still close a popover or exit full screen.
     if (key !== "Escape") event.preventDefault();
     else if (document.querySelector(":popover-open[popover=auto]")) return;
     action(lab);
@@ -87,7 +87,10 @@ function presetOf(lab: Lab, key: string): ((lab: Lab) => void) | null {
   return preset ? () => void lab.interventions.preset(preset.id) : null;
 }
 
-/** Returns the node or link that a key applies to: the one that's hovered or has keyboard focus, or else the selected one. */
+/**
+ * Returns the node or link that a keyboard shortcut acts on. The one that is hovered or focused takes precedence over
+ * the selected one.
+ */
 function keyTarget(lab: Lab): Target | null {
   const { pointed, selected } = lab.page.getState();
   const focused =
@@ -117,7 +120,10 @@ function present(lab: Lab): void {
   if (embed === null) lab.page.setState({ presenter: !presenter });
 }
 
-/** Starts a full-screen presentation instead of reloading the page, because presentation clickers send F5 to start. */
+/**
+ * Handles F5 by starting a full-screen presentation instead of reloading the page. Presentation clickers send F5 to
+ * start a slide show.
+ */
 function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
   const { embed, route } = lab.page.getState();
   if (embed !== null || (route.type !== "lesson" && route.type !== "scenes")) return;
@@ -146,7 +152,10 @@ export function isTyping(target: EventTarget | null): boolean {
   );
 }
 
-/** Returns whether Space should activate the focused control. If a click focused it, Space plays or pauses instead. */
+/**
+ * Returns whether Space should activate the focused control. It shouldn't if the control got focus from a mouse click,
+ * in which case Space plays or pauses the run.
+ */
 export function isKeyboardActivated(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
@@ -156,8 +165,8 @@ export function isKeyboardActivated(target: EventTarget | null): boolean {
 }
 
 /**
- * The element that got focus from a click. `:focus-visible` can't detect this, because the key press itself makes it
- * match.
+ * The element that got focus from a click. `:focus-visible` can't tell us this in a key handler, because pressing a key
+ * makes the focused element match `:focus-visible`.
  */
 let clicked: EventTarget | null = null;
 

@@ -77,7 +77,7 @@ export function PanelContent({ panel }: { readonly panel: Panel }) {
   );
 }
 
-/** The card of a challenge while one is under way. */
+/** Shows the card that describes the current challenge, if the learner is attempting one. */
 export function ChallengeDock() {
   const attempts = usePage((page) => page.attempt !== null);
   return (
@@ -89,7 +89,7 @@ export function ChallengeDock() {
   );
 }
 
-/** What a tab of the drawer shows; the diagrams come when they are first opened. */
+/** The contents of one tab in the drawer below the canvas. A diagram's code loads when its tab is first opened. */
 export function DrawerContent({ tab }: { readonly tab: DrawerTab }) {
   if (tab === "events") {
     return (

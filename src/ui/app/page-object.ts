@@ -22,14 +22,14 @@ export interface PageState {
   }[];
   /** The run hash at the playhead. Runs with the same observable behavior have the same hash. */
   readonly hash: string;
-  /** The ID of the last trace event at the playhead. */
+  /** The ID of the most recent trace event as of the playhead's time. */
   readonly event: number;
   readonly playing: boolean;
 }
 
 /** The events that callers can subscribe to, and their payloads. */
 export interface PageEvents {
-  /** The run at the playhead changed. */
+  /** Fires when the displayed state of the run changes, such as during playback or after a seek. */
   readonly frame: PageState;
   /** The run halted because of a violation or an error. */
   readonly alarm: {
@@ -42,15 +42,16 @@ export interface PageEvents {
 }
 
 /**
- * `window.netsplit`, the lab's API for lecturers' scripts, embedding pages, and tests. It changes a run through the
- * same script lines as the page's own controls.
+ * The type of `window.netsplit`, the JavaScript API for lecturers, embedding pages, and tests. It changes a run with
+ * the same script commands that the page's own controls use.
  */
 export interface PageObject {
   /** Resolves when the first lesson is open. */
   readonly ready: Promise<void>;
   /**
-   * Runs script lines, such as `crash n1; at 5s heal`, at the playhead. A line that sets a start-time parameter, such
-   * as `set servers 3`, starts a new run. Rejects with the parser's error message.
+   * Runs script commands, such as `crash n1; at 5s heal`, at the playhead. Setting a parameter that is fixed at the
+   * start of a run, as in `set servers 3`, starts a new run. If the script is invalid, rejects with the parser's error
+   * message.
    */
   do(script: string): Promise<void>;
   /**
@@ -68,7 +69,7 @@ export interface PageObject {
   search(options?: SearchOptions): Promise<SearchResult>;
   /** Moves the playhead to a time in simulated µs. */
   seek(micros: number): Promise<void>;
-  /** Steps forward (1) or back (-1) by one queue entry or intervention. */
+  /** Steps forward (1) or back (-1) by one entry in the simulator's event queue or by one user intervention. */
   step(by: 1 | -1): Promise<void>;
   play(): void;
   pause(): void;
@@ -118,7 +119,7 @@ export function installPageObject(lab: Lab, opened: Promise<unknown>): void {
         if (event === "frame") send(stateOf(lab));
         else if (run.breakReason) {
           const { type, event: at } = run.breakReason;
-          // The public API calls an error "fault".
+          // The break reason "error" is named "fault" in the public API.
           send({
             kind: type === "error" ? "fault" : type,
             event: at,

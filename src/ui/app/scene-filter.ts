@@ -6,7 +6,9 @@ import type { Manifest } from "../../worker/messages/manifest.ts";
 
 type FilteredScene = Pick<Scene, "manifest" | "nodes" | "network">;
 
-/** Computes a scene's view of a run, and caches it while the inputs are unchanged. */
+/**
+ * Filters a run down to the nodes and links that a lesson's scene shows. The result is cached until the inputs change.
+ */
 export class SceneFilter {
   #ways: SceneView["ways"] | null = null;
   #from: { readonly manifest: Manifest; readonly run: Pick<Run, "nodes" | "network"> } | null =
@@ -25,7 +27,8 @@ export class SceneFilter {
     return (this.#filtered = {
       manifest: old?.manifest ?? filterManifest(manifest, places, ways),
       nodes: new Map([...nodes].filter(([id]) => shown.has(id))),
-      // Hide the link conditions. A scene sets latencies only to control its timing, so they would be a distraction.
+      // Hide link conditions such as latency. A scene sets them only to control its timing, so showing them would be a
+      // distraction.
       network:
         old && before?.run.network === network ? old.network : { ...network, conditions: [] },
     });

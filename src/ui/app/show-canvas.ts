@@ -83,7 +83,8 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   if (inLesson && page.staged === null) return null;
   const staged = inLesson ? page.staged : null;
   const since = staged?.since ?? null;
-  // An event that is selected in another view is highlighted here too, but it doesn't become the target of actions.
+  // Highlight an event that was selected in another view as if it were hovered. Its node or message isn't selected, so
+  // actions don't apply to it.
   const highlighted = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
   const insets = shown.insets?.();
   const actsDirectly = !inLesson && shown.live === lab.live && !manifest.recording;
@@ -118,16 +119,19 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   };
 }
 
-/** Outlines and their labels need room above the topmost node. */
+/** The canvas's margins in a lesson. The top margin leaves room for labeled outlines around the topmost nodes. */
 const SCENE_INSETS = { top: 44, bottom: 0 };
 const PROJECTED_INSETS = { top: 16, bottom: 0 };
 
 const NONE: readonly never[] = [];
-/** The parts of a scene's figures that are drawn on the canvas itself. */
+/** The outlines and arrows that a lesson draws on top of the canvas. */
 type CanvasFigures = Pick<Scene, "outlines" | "arrows">;
 
 const NOTHING: CanvasFigures = { outlines: NONE, arrows: NONE };
-/** Caches the shapes while the run's figures are unchanged, to avoid redrawing. */
+/**
+ * Caches the outlines and arrows for each set of figures, so that the canvas doesn't redraw them when nothing has
+ * changed.
+ */
 const drawn = new WeakMap<Run["figures"], Map<readonly string[], CanvasFigures>>();
 
 function canvasFigures({ figures }: Run, staged: SceneView | null): CanvasFigures {

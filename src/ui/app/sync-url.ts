@@ -2,7 +2,8 @@ import type { Lab } from "../store/lab.ts";
 import type { Page } from "../store/page.ts";
 
 /**
- * The delay before the URL is updated, in wall ms, during playback and while paused. Browsers rate-limit URL changes.
+ * How long to wait before updating the URL during playback (`PLAYING`) and while paused (`PAUSED`), in wall ms.
+ * Browsers limit how often the URL can change.
  */
 const PLAYING = 3_000;
 const PAUSED = 350;

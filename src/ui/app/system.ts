@@ -13,8 +13,8 @@ export function isReduced(): boolean {
 }
 
 /**
- * How long to wait after the page loads, in wall ms. A page looks idle while it waits for its worker, which can take
- * this long on a slow phone.
+ * How long to wait after the page loads before checking whether it is idle, in wall ms. The page looks idle while its
+ * worker starts, which can take this long on a slow phone.
  */
 const STARTUP_DELAY = 2_500;
 

@@ -1,11 +1,12 @@
 import type { Taps } from "../store/taps.ts";
 
 /**
- * Reports touch events to `taps`. The mouse and the keyboard need no such handling, because a press is a single event.
+ * Reports touch events to `taps`, which postpones other rendering until the response to a tap is painted. The mouse and
+ * the keyboard don't need this, because each press is a single event.
  */
 export function watchTaps(taps: Taps): void {
-  // A quick tap never makes a button `:active` for a full frame, so set an attribute for CSS that lasts until the
-  // response is painted.
+  // A quick tap is too short for a button's `:active` style to be painted. Instead, mark the button with `data-touched`
+  // until the page has painted its response.
   let touched: Element | null = null;
   const unmark = (): void => touched?.removeAttribute("data-touched");
   const press = ({ pointerType, target }: PointerEvent): void => {

@@ -6,7 +6,10 @@ interface DialogProps {
   readonly title: string;
   readonly onClose: () => void;
   readonly children: ReactNode;
-  /** `side` slides in from the left, `sheet` from below; `wide` takes most of the window. */
+  /**
+   * Where the dialog appears. `side` slides in from the left, `sheet` slides up from the bottom, and `wide` fills most
+   * of the window.
+   */
   readonly from?: "middle" | "side" | "top" | "sheet" | "wide";
 }
 

@@ -24,7 +24,7 @@ const GLYPHS: Readonly<Record<Glyph, string>> = {
   bar: "M2 6h12v4H2Z",
 };
 
-/** A text-sized icon of a role's shape or a message type's glyph, matching the canvas. */
+/** An inline icon that shows how the canvas draws a node's role or a type of message. */
 export function Mark({ tone, shape, glyph, isLeader }: MarkProps) {
   const color = `var(--${tone === "plain" ? "ink-3" : tone})`;
   return (

@@ -1,7 +1,7 @@
 import { useRef } from "react";
 
 interface SelectProps {
-  /** Leave it out if a `<label>` wraps the list. */
+  /** The accessible name. Omit it if a `<label>` wraps the drop-down list. */
   readonly name?: string;
   readonly choices: readonly { readonly value: string; readonly label: string }[];
   readonly value: string;

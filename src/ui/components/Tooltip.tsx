@@ -4,7 +4,7 @@ import { positionPopover } from "./position-popover.ts";
 
 interface TooltipProps {
   readonly text: ReactNode;
-  /** Renders the anchor. It receives the tooltip's ID, for `aria-describedby`. */
+  /** Renders the element that the tooltip describes. It receives the tooltip's ID, for `aria-describedby`. */
   readonly children: (describedBy: string) => ReactNode;
 }
 

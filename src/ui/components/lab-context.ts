@@ -7,7 +7,7 @@ import type { Run } from "../store/run.ts";
 import { wordingFor, type Wording } from "../../worker/messages/level.ts";
 import type { RecordingFacts } from "../../worker/messages/manifest.ts";
 
-/** Provides the lab to the components below it. */
+/** Provides the `Lab` object, which holds the app's state and actions, to descendant components. */
 export const LabContext = createContext<Lab | null>(null);
 
 export function useLab(): Lab {
@@ -41,7 +41,7 @@ export function useRecording(): RecordingFacts | undefined {
   return usePage((page) => page.manifest?.recording);
 }
 
-/** Returns which of a message's two wordings matches the user's explanation level. */
+/** Returns which version of explanatory text to show, plain or technical, based on the user's explanation level. */
 export function useWording(): Wording {
   return usePage((page) => wordingFor(page.level));
 }

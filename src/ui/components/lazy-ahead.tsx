@@ -10,7 +10,8 @@ export function lazyAhead(load: () => Promise<ComponentType>) {
   const fetch = async () => ({ default: (loaded = await load()) });
   const Lazy = lazy(fetch);
   function Ahead() {
-    // Switching the component's type would reset its state, so keep the first choice while mounted.
+    // Choose between the loaded component and the lazy one only once per mount, because switching would reset the
+    // component's state.
     const [Chosen] = useState(() => loaded ?? Lazy);
     return <Chosen />;
   }

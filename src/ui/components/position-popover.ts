@@ -44,7 +44,8 @@ export function positionPopover(popover: HTMLElement, anchor: Element | Point): 
       ? [
           inline(),
           offset(GAP),
-          // The limit is the room on the larger side. A limit that always fit the current side would prevent the flip.
+          // Limit the height to the space above or below the anchor, whichever is larger. If the popover always shrank
+          // to fit its current side, it would never flip to the other side.
           size({
             padding: MARGIN,
             apply({ availableHeight, rects }) {

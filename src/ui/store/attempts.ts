@@ -3,7 +3,7 @@ import type { AttemptTarget } from "../../worker/messages/index.ts";
 import type { Rejection } from "./rejection.ts";
 import type { Simulation } from "./simulation.ts";
 
-/** Has the worker grade the run as an attempt at an exercise or a challenge. */
+/** Asks the worker to grade the current run as the learner's attempt at an exercise or a challenge. */
 export interface Attempts {
   /** Starts grading, or stops it if `what` is null. Returns null, or the reason why the worker rejected the request. */
   follow(what: AttemptTarget | null): Promise<Rejection | null>;

@@ -59,8 +59,8 @@ export class Challenges {
   }
 
   /**
-   * Grades the open run as an attempt. Does nothing if the invariant is violated without any action, because that isn't
-   * a challenge.
+   * Starts grading the open run as an attempt at the challenge for `rule`. Does nothing if turning the rule off
+   * violates the invariant all by itself, because that leaves the learner nothing to do.
    */
   async gradeOpenRun(rule: string): Promise<void> {
     if (this.#findRecord(rule)?.actions.length) await this.#startAttempt(rule, 0);

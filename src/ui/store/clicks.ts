@@ -6,9 +6,9 @@ import { isCut } from "./scripts.ts";
 import type { Target } from "./target.ts";
 
 export interface ClickAction {
-  /** Completes “Click to …”. */
+  /** What the click does, as a phrase that follows “Click to,” such as “crash n1.” */
   readonly description: string;
-  /** The script line that does it. */
+  /** The script command that the click runs, such as `crash n1`. */
   readonly line: string;
 }
 

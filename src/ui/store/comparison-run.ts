@@ -17,7 +17,7 @@ export class ComparisonRun {
   readonly live: StoreApi<Run> = createStore<Run>(() => emptyRun());
   /** The run's state for panels, updated a few times per second. */
   readonly shown: StoreApi<Run> = createStore<Run>(() => emptyRun());
-  /** The manifest of the script's lesson, or null until the script is open. */
+  /** The static description of the run (its nodes, links, and parameters), or null until the script is open. */
   manifest: Manifest | null = null;
   readonly #port: Port;
   #shownAt = 0;
@@ -52,7 +52,10 @@ export class ComparisonRun {
     return null;
   }
 
-  /** Moves to a time in simulated µs. If several calls arrive during a move, only the latest one is carried out. */
+  /**
+   * Moves this run to a time in simulated µs. If several calls arrive while it is still moving, only the latest one is
+   * carried out.
+   */
   follow(time: number): Promise<void> {
     this.#requestedTime = this.#clock = time;
     this.#following ??= this.#processRequests().finally(() => {
@@ -75,8 +78,8 @@ export class ComparisonRun {
   }
 
   /**
-   * Advances to a time that is slightly ahead, or seeks to any other time. It continues past invariant violations,
-   * because it must stay in sync with the main run.
+   * Moves this run to the time `to`, by advancing if that is slightly ahead and by seeking otherwise. It continues past
+   * invariant violations, because it must stay in sync with the main run.
    */
   async #moveTo(to: number): Promise<void> {
     const { time } = this.live.getState();
@@ -90,14 +93,15 @@ export class ComparisonRun {
       const stopped = reply.type === "frame" && reply.frame.breakReason !== null;
       if (reply.type !== "frame" || now >= to || (now === before && !stopped)) return;
       before = now;
-      // The lab's playhead has since moved to an earlier time.
+      // Give up if a newer request asks for an earlier time.
       if (this.#requestedTime !== null && this.#requestedTime < to) return;
     }
   }
 
   #receive(reply: Reply): void {
     if (reply.type !== "opened" && reply.type !== "frame") return;
-    // Set the manifest before the frame. The canvas can't draw without it, and a paused run sends no more frames.
+    // Store the manifest before applying the frame, which triggers a redraw. The canvas can't draw without the
+    // manifest, and a paused run sends no later frame to trigger another try.
     if (reply.type === "opened") this.manifest = reply.manifest;
     const before = reply.type === "opened" ? emptyRun() : this.live.getState();
     this.live.setState(applyFrame(before, reply.frame, this.now()), true);

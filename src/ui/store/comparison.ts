@@ -7,7 +7,7 @@ import type { ComparisonSource, Compared, ComparisonSlice } from "./slices/compa
 import type { PanelsSlice } from "./slices/panels.ts";
 import type { SessionSlice } from "./slices/session.ts";
 
-/** The comparison of a recording with its simulated counterpart. */
+/** The settings for showing a recording of a real system next to a simulation of the same events. */
 export const COUNTERPART_COMPARISON: Compared = {
   beside: { changes: { counterpart: true } },
   left: "Real system",
@@ -53,8 +53,8 @@ export function createComparisonActions(lab: ComparisonDependencies): Comparison
 }
 
 /**
- * Keeps the comparison run in sync with the lab's run. Its script is derived from the main run's, so every
- * intervention, undo, and branch switch also applies to it, under the other setting.
+ * Keeps the second run of a comparison in sync with the main run. The second run's script is derived from the main
+ * run's, so every intervention, undo, and branch switch applies to both.
  */
 class Comparison {
   readonly comparisonRun: ComparisonRun;

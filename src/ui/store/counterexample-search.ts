@@ -127,7 +127,10 @@ export class CounterexampleSearch {
     };
   }
 
-  /** Loads the open lesson's default fault budget, unless it has already been requested. */
+  /**
+   * Loads the open lesson's default limits on how many faults the search can inject. Does nothing if they were already
+   * requested.
+   */
   prepare(): void {
     const lesson = this.lab.page.getState().manifest?.scenario ?? null;
     if (lesson === null || lesson === this.#preparedLesson) return;
@@ -168,8 +171,8 @@ export class CounterexampleSearch {
   }
 
   /**
-   * The settings to search under, which are those of the run on the canvas. If that run is a counterexample, a random
-   * walk may have changed its parameters, so the parameters of the user's own run apply instead.
+   * The settings to search with, normally those of the run on the canvas. If the canvas shows a counterexample, the
+   * search may have changed its parameters, so the parameters of the user's own run are used instead.
    */
   get settings(): Run["settings"] {
     const { settings } = this.lab.live.getState();
@@ -221,7 +224,8 @@ export class CounterexampleSearch {
     const { found, own } = this.state.getState();
     if (!found) return;
     if (!this.showing) {
-      // Save the current run as the user's own, unless it is a counterexample from an earlier search.
+      // Save the current run so that the user can return to it, unless it is itself a counterexample from an earlier
+      // search.
       const kept = this.#showsAnyResult ? own : await this.#ownRun();
       const rejection = await this.lab.loader.open({ script: found.script, from: "start" });
       if (rejection) return this.lab.notifications.toast(formatRejection(rejection), "wrong");
@@ -231,7 +235,7 @@ export class CounterexampleSearch {
     }
     if (to) {
       this.lab.playbackControls.pause();
-      // An event can't be visited until it has been simulated.
+      // The playhead can't jump to an event that hasn't been simulated yet, so simulate up to it first.
       if (this.lab.live.getState().end < to.at) await this.lab.playbackControls.seek(to.at);
       return this.lab.playbackControls.visit(to.event);
     }
@@ -260,7 +264,7 @@ export class CounterexampleSearch {
     return this.#shown?.opened === this.lab.page.getState().opened;
   }
 
-  /** Restores the user's own run. */
+  /** Closes the counterexample and reopens the run that the user had before. */
   async back(): Promise<void> {
     const { own } = this.state.getState();
     if (!own) return;
@@ -290,14 +294,17 @@ export class CounterexampleSearch {
       : { script: await this.lab.queries.branchScript(branch), time };
   }
 
-  /** Pauses playback at the violation. A run stops by itself only if the violated invariant is guaranteed. */
+  /**
+   * Pauses playback at `time`, when the violation occurs. This is needed because a run pauses by itself only for
+   * invariants that the protocol guarantees.
+   */
   #stopAt(time: number): void {
     this.#unsubscribe?.();
     this.#unsubscribe = this.lab.live.subscribe((run) => {
       if (this.showing && this.lab.playbackControls.playing && run.time < time) return;
       this.#unsubscribe?.();
       this.#unsubscribe = null;
-      // The run has already halted if it has a break reason.
+      // There's no need to pause if the run has already halted by itself, in which case `breakReason` is set.
       if (run.breakReason || !this.showing || run.time < time || !this.lab.playbackControls.playing)
         return;
       this.lab.playbackControls.pause();
@@ -393,8 +400,8 @@ export class CounterexampleSearch {
 }
 
 /**
- * Divides a search among workers. Each one takes its own random walks and explores exhaustively with its own seed. An
- * exhaustive search that starts in the middle of a run has only one seed, so it uses a single worker.
+ * Splits a search into one request per worker. Each worker tries different random runs and uses a different seed for
+ * exhaustive search. An exhaustive search from the middle of a run can't vary the seed, so it gets only one worker.
  */
 function splitRequest(
   request: Omit<SearchRequest, "share">,

@@ -3,7 +3,8 @@ import { linkTo } from "./routes.ts";
 import { pack } from "./link.ts";
 
 /**
- * Returns the URL hash that opens a lesson paused at a deep link's position.
+ * Converts a deep link, which describes a moment in a lesson's simulation, to a URL hash that opens the run paused at
+ * that moment.
  *
  * @throws Error in the same cases as {@link expandDeepLink}.
  */

@@ -53,8 +53,8 @@ export async function extractScript(file: Blob): Promise<ExtractedScript> {
 }
 
 /**
- * Converts another program's trace to a recording that is positioned at its end. Returns null if the text isn't a
- * trace.
+ * Converts another program's trace to a Netsplit recording that opens with the playhead at the end. Returns null if the
+ * text isn't a trace.
  */
 async function convertTrace(text: string): Promise<string | null> {
   const { recordingOfTrace, RecordingError } = await import("../../recordings/traces.ts");
@@ -104,7 +104,10 @@ const LINK = /#\/[\w-]+\?[^\s"'<>)\]]+/g;
 /** The most links to examine in one file. */
 const MAX_LINKS = 20;
 
-/** Returns the script of the first link in the text that has a run or a seed, or null if there is none. */
+/**
+ * Finds the first Netsplit link in the text that has a `run` or `seed` parameter, and returns the script for that run.
+ * Returns null if there is no such link.
+ */
 async function scriptOfLink(text: string): Promise<string | null> {
   const links = text.match(LINK)?.slice(0, MAX_LINKS) ?? [];
   for (const link of links) {

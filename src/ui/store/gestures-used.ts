@@ -1,4 +1,7 @@
-/** Which of the canvas's gestures this reader has already used. The hint line fades once it has nothing left to teach. */
+/**
+ * Tracks which canvas gestures the user has tried. The hint that teaches the gestures fades once they have all been
+ * used.
+ */
 import { createStore } from "zustand/vanilla";
 import { remember, remembered } from "./preferences.ts";
 
@@ -10,7 +13,7 @@ export const gesturesUsed = createStore<readonly Gesture[]>(() =>
   GESTURES.filter((gesture) => remembered(`used.${gesture}`, ["yes"], "") === "yes"),
 );
 
-/** Records the gesture that produced this script line, if it's one that the hint teaches. */
+/** Marks a gesture as used, given the script command that it produced, such as `crash n1`. Ignores other commands. */
 export function recordGesture(line: string): void {
   const gesture = GESTURES.find((name) => line.startsWith(`${name} `));
   if (!gesture || gesturesUsed.getState().includes(gesture)) return;

@@ -1,4 +1,4 @@
-/** Lists the messages on held links and the held timers, which wait for the user to deliver or fire them. */
+/** Lists the messages and timers that are on hold, which means that they wait for the user to deliver or fire them. */
 import { isInReach, type PacketFrame, type TimerFrame } from "../../worker/messages/frame.ts";
 import { isHeld } from "./menu-actions.ts";
 import type { Run } from "./run.ts";

@@ -35,7 +35,10 @@ export interface HistoryCheckState {
   readonly rejection: Rejection | null;
   /** The current step. During `comparing`, the verdict is ready and the other consistency models are being checked. */
   readonly busy: "reading" | "checking" | "comparing" | null;
-  /** The most operations that the checker has managed to order so far, and the total. */
+  /**
+   * The checker's progress: the length of the longest valid order of operations so far, and the total number of
+   * operations.
+   */
   readonly progress: { readonly placed: number; readonly of: number } | null;
   readonly result: Result | null;
   readonly lattice: readonly LatticeResult[] | null;
@@ -102,8 +105,8 @@ export class HistoryCheck {
   }
 
   /**
-   * Parses the same text with different options. An initial value may be only partly typed, so it waits for the next
-   * check.
+   * Parses the same text again with different options. A change to the initial value isn't parsed until the next check,
+   * because the user may still be typing it.
    */
   choose(choice: ParseOptions): void {
     const { parseOptions, question, busy } = this.state.getState();

@@ -40,7 +40,9 @@ export function createInterventions(
     return null;
   };
 
-  /** Restarts the same lesson and seed with new values for parameters that are fixed at the start. */
+  /**
+   * Restarts the run with the same lesson and seed, but with new values for parameters that can't change during a run.
+   */
   const startWith = (
     manifest: Manifest,
     chosen: Readonly<Record<string, string>>,
@@ -58,8 +60,8 @@ export function createInterventions(
   };
 
   /**
-   * Runs script lines at the playhead. A line that sets a start-time parameter starts a new run. Returns null, or the
-   * reason why the lines were rejected.
+   * Runs script commands at the playhead. Setting a parameter that can't change during a run starts a new run. Returns
+   * null on success, or the reason why the commands were rejected.
    */
   const intervene = async (text: string): Promise<Rejection | null> => {
     const reply = await simulation.request({ type: "act", text });
@@ -74,10 +76,12 @@ export function createInterventions(
     return rejection === null;
   };
 
-  /** Like {@link act}, but shows a rejection in a toast. Returns whether the lines were accepted. */
+  /** Like {@link intervene}, but shows a rejection in a toast. Returns whether the commands were accepted. */
   const tryIntervene = async (text: string): Promise<boolean> => succeeded(await intervene(text));
 
-  /** Sets the level of chaos mode. The faults that it injects are recorded in the script like the user's own. */
+  /**
+   * Sets the intensity of chaos mode, which injects random faults. They are recorded in the script like the user's own.
+   */
   const setChaosLevel = async (level: ChaosLevel): Promise<void> => {
     page.setState({ chaosLevel: level });
     succeeded(await simulation.attempt({ type: "chaos", level }));
@@ -104,11 +108,14 @@ export function createInterventions(
       else await tryIntervene(lines);
     },
 
-    /** Turns chaos mode off, or else undoes the last intervention, or else returns to the run that this one replaced. */
+    /**
+     * Undoes one thing. If chaos mode is on, turns it off. Otherwise undoes the last intervention or, if there is none,
+     * returns to the previous run.
+     */
     async undo(): Promise<void> {
       const { chaosLevel, replacedRuns } = page.getState();
       const { undo } = simulation.live.getState().undo;
-      // Chaos mode goes first, or it would inject an undone fault again.
+      // Turn off chaos mode before undoing any faults, or it would inject them again.
       if (chaosLevel > 0) {
         await setChaosLevel(0);
         toast("Chaos mode is off.");
@@ -136,7 +143,7 @@ export function createInterventions(
       succeeded(await startNewRun(lines.join("\n"), preset.label));
     },
 
-    /** Opens the current recording's simulated counterpart on its own, from the start. */
+    /** Replaces the open recording with the simulation that reproduces it, starting from the beginning. */
     async openCounterpart(): Promise<void> {
       const [{ text }, before] = await Promise.all([record(), link()]);
       succeeded(await open({ script: text, changes: { counterpart: true }, before }));

@@ -34,8 +34,8 @@ export interface Environment {
   /** Returns the wall time in ms. */
   readonly now: () => number;
   /**
-   * Navigates to a URL hash. If `before` is given, it first replaces the current history entry, which is where the Back
-   * button will lead.
+   * Navigates to a URL hash. If `before` is given, the current history entry is first changed to `before`, so that the
+   * Back button leads there.
    */
   readonly showAddress: (hash: string, before?: string) => void;
   readonly dark: boolean;
@@ -49,7 +49,7 @@ export interface CanvasImage {
   svg(): Promise<string>;
 }
 
-/** The lab: the page's state, and one member for each feature's actions. */
+/** The app's central object. It holds the page's state and each feature's actions. */
 export interface Lab {
   /** The state that panels show. It changes a few times per second. */
   readonly page: StoreApi<Page>;

@@ -5,7 +5,7 @@ import { getLessonPlayer, type LessonPlayerDependencies } from "./lesson-player.
 import type { NotificationActions } from "./slices/notifications.ts";
 import type { Captions } from "./slices/presenter.ts";
 
-/** The parts of the lab that a lecture uses. */
+/** The parts of the `Lab` object that the lecturer's captions and links depend on. */
 interface LectureDependencies extends LessonPlayerDependencies {
   readonly notifications: NotificationActions;
   readonly queries: Pick<Queries, "link">;
@@ -29,8 +29,8 @@ export async function linkToScreen(
 }
 
 /**
- * Returns the lecturer's caption for the current beat or time, with a setter, or null at the end of a lesson. Setting
- * an empty text removes the caption.
+ * Returns the lecturer's caption for the current lesson step or simulated time, along with a function to change it.
+ * Setting an empty text removes the caption. Returns null at the end of a lesson.
  */
 export function ownCaption(
   lab: LectureDependencies,

@@ -1,5 +1,7 @@
 /**
- * Tracks the learner's position in a lesson and moves between its beats. The run advances only when the learner does.
+ * Tracks the learner's position in a lesson and moves between its steps. A lesson consists of scenes, and each scene
+ * consists of parts. A part is either a question or a beat, which is a narrated step of the simulation. The simulation
+ * advances only when the learner moves on.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import {
@@ -33,20 +35,20 @@ import type { ToolActions, ToolsSlice } from "./slices/tools.ts";
 import type { PlaybackSlice } from "./slices/playback.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 
-/** How long a beat's `halt` move pauses, in wall ms. */
+/** How long playback pauses when a lesson step contains a `halt` instruction, in wall ms. */
 const HALT_DURATION = 900;
 const SLOWER = 0.5;
 
 export interface LessonPlayerState extends Position {
   readonly id: string | null;
   readonly lesson: SceneLesson | null;
-  /** Whether a beat is playing. */
+  /** Whether the simulation is playing the current step (beat) of the lesson. */
   readonly moving: boolean;
   /** Whether the run has reached the state that the caption describes. */
   readonly settled: boolean;
   /** The answer to the current question. `shown` is true if the learner revealed the answer instead of choosing it. */
   readonly answer: { readonly option: number; readonly shown: boolean } | null;
-  /** Whether a presentation shows only the beats on the lecture's playlist. */
+  /** Whether presenter mode skips the lesson steps that aren't on the lesson's playlist for lectures. */
   readonly playList: boolean;
   /** The lecturer's captions, which replace the lesson's during a presentation. */
   readonly captions: Captions;
@@ -70,19 +72,19 @@ const WAITING_PACE = 1;
 /** How long playback stays slow after an action so that the learner can see its effect, in simulated µs. */
 const WATCH_DURATION = 1_000_000;
 
-/** The tools whose controls are next to the text instead of on the canvas. */
+/** The exercise tools that the learner operates with controls next to the text instead of by clicking the canvas. */
 const OFF_CANVAS_TOOLS: ReadonlySet<string> = new Set(["client", "lie", "rule", "set"]);
 
 /** A scene's run, which has already been simulated to its end. */
 interface OpenRun {
   readonly scene: LessonScene;
   readonly segment: SceneSegment;
-  /** The end time of each move in simulated µs, grouped by part. */
+  /** For each step of the scene, the times at which its playback instructions (moves) end, in simulated µs. */
   readonly stops: readonly (readonly number[])[];
   readonly ways: ReadonlySet<string>;
 }
 
-/** The slices that a lesson's scenes read or update. */
+/** The slices of the page's state that the lesson player reads or updates. */
 type State = AppearanceSlice &
   NavigationSlice &
   NotificationsSlice &
@@ -120,7 +122,10 @@ export class LessonPlayer {
     captions: {},
   }));
   #open: OpenRun | null = null;
-  /** Increases with every navigation, so that an older asynchronous playback can tell that it should stop. */
+  /**
+   * A counter that increases whenever the learner navigates. Asynchronous playback stops if the counter has changed
+   * since it began.
+   */
   #generation = 0;
 
   constructor(private readonly lab: LessonPlayerDependencies) {
@@ -149,7 +154,7 @@ export class LessonPlayer {
       lesson,
       ...((present || !known) && { playList, captions }),
     });
-    // When the learner returns from the lab, restore the beat without replaying it.
+    // When the learner returns from the lab, jump to the end of the step that they left instead of replaying it.
     if (known && left?.lesson === id && left.at === at) return this.restore();
     const position = positionOf(lesson, at ?? "");
     await this.#moveTo(position ?? { scene: 0, part: 0 }, "play");
@@ -168,7 +173,7 @@ export class LessonPlayer {
     return withPresentation(hash, { present, playList, captions, level: present ? level : null });
   }
 
-  /** The beat whose caption is shown, as `2.3`. */
+  /** The position of the step whose caption is shown, such as `2.3` for the third step of the second scene. */
   get beat(): string | null {
     const state = this.state.getState();
     return state.lesson && beatAt(state.lesson, state);
@@ -194,7 +199,10 @@ export class LessonPlayer {
     return (exercise && lesson?.scenes[scene]?.turn?.tools) ?? null;
   }
 
-  /** Skips to the end of the playing beat, reveals an unanswered question's answer, or else moves to the next part. */
+  /**
+   * Handles the Next button. If a step is playing, skips to its end. If a question is unanswered, reveals the answer.
+   * Otherwise moves to the next step or question.
+   */
   async next(): Promise<void> {
     const { lesson, moving, answer, scene, part } = this.state.getState();
     if (!lesson || scene >= lesson.scenes.length) return;
@@ -225,7 +233,7 @@ export class LessonPlayer {
     return this.#step(-1);
   }
 
-  /** Replays the current beat at half speed. On a question, replays the beat before it. */
+  /** Replays the current step of the lesson at half speed. On a question, replays the step before it. */
   async again(): Promise<void> {
     const { lesson, scene, part } = this.state.getState();
     const { parts = [] } = lesson?.scenes[scene] ?? {};
@@ -257,7 +265,7 @@ export class LessonPlayer {
     });
   }
 
-  /** Discards the user's interventions and returns to the end of the current part. */
+  /** Discards the user's interventions and returns to the end of the current lesson step. */
   async restore(): Promise<void> {
     this.#open = null;
     const { scene, part } = this.state.getState();
@@ -279,7 +287,8 @@ export class LessonPlayer {
     if (rejection) return lab.page.setState({ notice: formatRejection(rejection) });
     await lab.attempts.follow({ type: "task", task });
     const { shows } = lesson!.scenes[scene]!;
-    // Tools that work by clicking need the canvas, so a figure that normally replaces it moves to the side.
+    // If the exercise requires clicking the canvas, show the canvas, and move any figure that normally replaces it to
+    // the side.
     const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
     lab.page.setState({
       staged: {
@@ -369,7 +378,7 @@ export class LessonPlayer {
     if (generation !== this.#generation) return;
     const last = lesson?.scenes.at(-1);
     if (scene) await this.#play(scene, position.part, how);
-    // A link to the end of the lesson has no run open yet, so show the end of the last scene.
+    // If a link led straight to the end of the lesson, no run is open yet. Show the end of the last scene.
     else if (last && !this.#open) await this.#play(last, last.parts.length - 1, "end");
     if (generation === this.#generation) this.state.setState({ moving: false, settled: true });
   }
@@ -396,14 +405,17 @@ export class LessonPlayer {
       else {
         const pace = (move.pace ?? scene.pace) * (how === "slower" ? SLOWER : 1);
         const arrived = await this.lab.playbackControls.playTo(own[at++]!, pace);
-        // The user interrupted playback. Jump to the end of the beat, because that is what the caption describes.
+        // The user interrupted playback. Jump to the end of the step, because the caption describes that state.
         if (!arrived && generation === this.#generation) return this.#play(scene, index, "end");
       }
       if (generation !== this.#generation) return;
     }
   }
 
-  /** Sets up the canvas for a part, including its highlights. A question keeps the highlights of the beat before it. */
+  /**
+   * Sets up the canvas and its highlights for one step or question of a scene. A question keeps the highlights of the
+   * step before it.
+   */
   #show(
     { stage, parts, figures, shows, rings }: LessonScene,
     part: number,
@@ -427,8 +439,8 @@ export class LessonPlayer {
   }
 
   /**
-   * Opens the run that a part belongs to and computes when its moves end. Reuses the open run if the user hasn't
-   * changed it.
+   * Opens the simulation run for the scene's step at index `part`, and computes the times at which playback pauses.
+   * Reuses the open run if the user hasn't changed it.
    */
   async #openRun(scene: LessonScene, part: number): Promise<OpenRun | null> {
     const { lab } = this;
@@ -440,7 +452,7 @@ export class LessonPlayer {
     const generation = this.#generation;
     this.#open = null;
     const rejection = await lab.loader.open({ script: segment.script, quiet: true });
-    // If another run was opened in the meantime, this one may be incomplete.
+    // Give up if the learner navigated while the run was loading, because the run may be incomplete.
     if (generation !== this.#generation) return null;
     if (rejection) {
       lab.page.setState({ missing: formatRejection(rejection) });

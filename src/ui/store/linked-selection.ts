@@ -1,9 +1,14 @@
-/** Pure functions that map a target that is hovered or selected in one view to its counterpart in the other views. */
+/**
+ * Pure functions that link the views, so that hovering over or selecting an item in one view highlights the matching
+ * item in the others.
+ */
 import type { TraceRow } from "../../worker/messages/frame.ts";
 import type { Run } from "./run.ts";
 import type { Target } from "./target.ts";
 
-/** Returns whether a trace row is the target or involves it. */
+/**
+ * Returns whether a trace event is the hovered or selected item (`target`), or involves that node, link, or message.
+ */
 export function isAbout(row: TraceRow, target: Target | null): boolean {
   switch (target?.type) {
     case "event":
@@ -24,8 +29,8 @@ export function isAbout(row: TraceRow, target: Target | null): boolean {
 }
 
 /**
- * Maps an event to its target on the canvas: its message if that is still in flight, or else the node where it
- * happened. Other targets are returned unchanged.
+ * Returns what to highlight on the canvas for a hovered or selected event: the event's message if it is still in
+ * flight, or else the node where the event happened. A node, link, or message is returned unchanged.
  */
 export function toCanvasTarget(run: Run, target: Target | null): Target | null {
   if (target?.type !== "event") return target;

@@ -33,7 +33,7 @@ export type Openable =
   | { readonly lesson: string; readonly seed?: number }
   /** The current lesson from the start, with the current settings. */
   | { readonly seed: number }
-  /** The current lesson's lab, continuing the scene's run. */
+  /** Switches from the guided lesson to its free-form lab, continuing the run that is on the screen. */
   | { readonly lab: true }
   | OpenableScript;
 
@@ -60,13 +60,13 @@ export interface RunLoader {
    */
   open(what: Openable): Promise<Rejection | null>;
   /**
-   * Updates the URL without adding a history entry, so that Back leaves the lesson instead of stepping through its
-   * beats.
+   * Updates the URL without adding a history entry, so that the Back button leaves the lesson instead of revisiting
+   * each step.
    */
   replaceAddress(hash: string): void;
 }
 
-/** The slices that opening a link or a script reads or updates. */
+/** The slices of the page's state that are read or updated when a link or a script is opened. */
 type State = AppearanceSlice &
   ComparisonSlice &
   ExplanationsSlice &
@@ -115,7 +115,7 @@ export function createRunLoader({
     const { present, level, compared, captions } = readPresentation(hash);
     if (route.type === "scenes") {
       if (routed === address && before.route.type === "scenes") return null;
-      // The lesson player opens each scene's run itself.
+      // Don't load a run here, because the lesson player loads the run for each scene.
       pause();
       address = routed;
       const { lesson } = route;
@@ -142,8 +142,8 @@ export function createRunLoader({
     if (level) page.setState({ level });
     const rejection = await openTarget(target);
     if (address !== routed) return rejection;
-    // Reset the speed and the tool. A beat's speed is too slow for a whole run, and an exercise's tool no longer
-    // applies.
+    // When leaving a guided lesson, reset the speed and the pointer tool. The lesson's speed is too slow for a whole
+    // run, and an exercise's tool no longer applies.
     if (before.route.type === "scenes") page.setState({ speed: defaultSpeed(), tool: "point" });
     const hasCounterpart =
       target.recording !== null && page.getState().manifest?.recording?.differences;
@@ -153,7 +153,7 @@ export function createRunLoader({
         captions,
         ...((compared ?? hasCounterpart) && { drawerOpen: false }),
       });
-    // A presentation waits for the first click.
+    // In presenter mode, stay paused until the lecturer clicks, unless the link asks for autoplay.
     if (target.play === false || (present && target.play === null)) pause();
     else if (target.play && !page.getState().reducedMotion) {
       // A shared run with autoplay starts from the beginning.
@@ -164,17 +164,17 @@ export function createRunLoader({
   }
 
   /**
-   * Loads a lesson in the background for a standalone page: the lesson that the page is about, or the default lesson if
-   * the home page has none open yet.
+   * Loads a lesson in the background while a page without a simulation is shown. A page about a lesson loads that
+   * lesson. The home page loads the default lesson if none is open yet.
    */
   async function openBackgroundLesson(): Promise<Rejection | null> {
     const { route, lesson, manifest } = page.getState();
     const first = route.type === "home" && lesson === null ? DEFAULT_LESSON : lesson;
     const wanted = "lesson" in route ? route.lesson : first;
-    // A lesson's pages describe its simulation, so an open recording doesn't count.
+    // A page about a lesson describes its simulation, so reload the lesson if one of its recordings is open instead.
     const isOpen = wanted === lesson && !("lesson" in route && manifest?.recording);
     if (isOpen || wanted === null || findLesson(wanted) === null) return null;
-    // Clear the address so that navigating to the lesson opens it again.
+    // Forget the last opened URL, so that a later navigation to the lesson isn't skipped as already open.
     address = null;
     return openLesson(wanted);
   }
@@ -183,7 +183,8 @@ export function createRunLoader({
     const named = lesson ?? DEFAULT_LESSON;
     if (recording !== null)
       return openShared(named, `scenario ${named}\nrecording ${recording}\n`, playIfVisible);
-    // A link with a seed names a particular run, so nothing is added to it.
+    // Turn on client traffic only for a plain link to the lab. A link with a seed or a script must reproduce an exact
+    // run.
     if (run === null && seed === null && !embed) return openLab(named);
     if (run === null) return openLesson(named, seed ?? 1);
     try {
@@ -230,15 +231,22 @@ export function createRunLoader({
     return rejection;
   }
 
-  /** Opens a lab with traffic running, on a scene's run or else from the lesson's start. */
+  /**
+   * Opens a lesson's lab with client traffic turned on. It continues the run in `script` if given, and otherwise starts
+   * from the beginning.
+   */
   function openLab(lesson: string, script?: string): Promise<Rejection | null> {
     return openLesson(lesson, 1, script, true);
   }
 
-  /** Leaves the scenes for the lab, which continues the scene's run from the playhead without the rest of the scene's script. */
+  /**
+   * Switches from the guided lesson to the lab. The run continues from the playhead, without the actions that the scene
+   * had scheduled for later.
+   */
   async function continueInLab(): Promise<Rejection | null> {
     const { lesson, manifest, staged } = page.getState();
-    // While a scene is still loading, the open run belongs to something else.
+    // Open the lab for the scenario that the scene runs. If the scene is still loading, the open run is unrelated, so
+    // use the lesson's ID.
     const own = (staged && manifest?.scenario) ?? lesson!;
     const hash = linkToLab(own);
     const left = { type: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
@@ -327,8 +335,8 @@ export function createRunLoader({
     if (generation !== latest) return null;
     const { embed, route, reducedMotion, presenter } = page.getState();
     if (embed === null && route.type === "scenes") page.setState(labState(reply.manifest.scenario));
-    // Playback starts before the link is compressed, so that a late start can't override the user's pause or seek.
-    // A presentation waits for the first click.
+    // Start playback before awaiting the link's compression, or it could override a pause or seek that the user makes
+    // in the meantime. Presenter mode stays paused until the lecturer clicks.
     if (plays || (reply.until === null && !reducedMotion && !presenter)) play();
     if (embed !== null) return null;
     // The URL is updated so that reloading and the Back button lead where the user expects.
@@ -364,7 +372,8 @@ export function createRunLoader({
 }
 
 /**
- * Returns the page state for a lesson's lab. Pass the run's own lesson, even if another lesson's scene was playing it.
+ * Returns the page state that shows a lesson's lab. A scene can borrow another lesson's scenario, in which case
+ * `lesson` must be the lesson that owns the scenario.
  */
 function labState(lesson: string): Pick<State, "route" | "lesson" | "lessonMeta"> {
   return { route: { type: "lesson" }, lesson, lessonMeta: findLesson(lesson) };

@@ -132,7 +132,10 @@ function nodeActions(id: string, run: Run, manifest: Manifest): readonly MenuAct
   ];
 }
 
-/** Converts `[label, line]` pairs to stall actions. Returns none if the lesson doesn't offer stalls. */
+/**
+ * Converts `[label, script command]` pairs to menu actions that stall a link. Returns an empty list if the lesson
+ * doesn't support stalling.
+ */
 function stallActions(
   { stalls }: Manifest,
   all: readonly (readonly [string, string])[],
@@ -218,7 +221,10 @@ export function isHeld({ network }: Run, from: string, to: string): boolean {
   return network.holdAll || network.held.some((link) => link.from === from && link.to === to);
 }
 
-/** Returns the lines that reset both directions of a link to the lesson's defaults, or null if neither has changed. */
+/**
+ * Returns the script commands that reset both directions of a link to the lesson's defaults, or null if neither has
+ * changed.
+ */
 export function resetOf(run: Run, a: string, b: string): string | null {
   const lines = run.network.conditions
     .filter(({ from, to }) => (from === a && to === b) || (from === b && to === a))
@@ -240,8 +246,8 @@ function messageActions(packet: PacketFrame, run: Run): readonly MenuAction[] {
 }
 
 /**
- * Returns the line that makes a message arrive just before the one ahead of it. Returns null if there is no such
- * message, the message is already waiting, or the link is FIFO.
+ * Returns the script command that makes a message overtake the one ahead of it on the same link. Returns null if no
+ * message is ahead, the message is already waiting, or the link is FIFO.
  */
 function overtakeLine(
   { id, from, to, arrives, waits }: PacketFrame,

@@ -42,7 +42,7 @@ const manifestOf = (servers: number): Manifest => ({
   records: [],
 });
 
-/** A lab with a fake worker that stores the script and accepts everything except 11 servers. */
+/** A fake worker that stores the script. It accepts every request except one that sets the number of servers to 11. */
 class FakeWorker implements WorkerLike {
   onmessage: WorkerLike["onmessage"] = null;
   onerror: WorkerLike["onerror"] = null;
@@ -175,7 +175,7 @@ describe("a start-time parameter", () => {
     expect(await runIn(hash)).toContain("set servers 3");
     expect(await runIn(before!)).toContain("at 1s crash n5");
     expect(lab.loader.address).toBe(hash);
-    // The choices accumulate, whether or not the user has intervened in between.
+    // Changing a second setting keeps the first change, whether or not the user has intervened in between.
     await lab.interventions.intervene("set start figure-7");
     expect(worker.opened.at(-1)).toContain("set servers 3\nset start figure-7\nrule pre-vote off");
     expect(lab.page.getState().toast?.text).toBe(

@@ -14,7 +14,7 @@ export interface PartitionPreset {
   readonly script: string;
 }
 
-/** The most cuts in one preset. More would flood the script. */
+/** The maximum number of links that one preset can cut. More would flood the run's script with commands. */
 const MAX_CUTS = 200;
 
 /** Returns the first live node that is marked as a leader or has the leader's color, or null if there is none. */

@@ -39,7 +39,8 @@ export function createPlaybackControls(
   const pause = (): void => {
     const { playing } = simulation;
     playback.send({ type: "PAUSE" });
-    // Frames omit a large cluster's hash during playback. Seeking requests a full frame, which includes it.
+    // During playback, the worker omits the run's hash for a large cluster. Seek to the current time to get a full
+    // update that includes the hash.
     if (playing && page.getState().manifest?.links === "all") void seek(live.getState().time);
   };
 

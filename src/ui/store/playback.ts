@@ -19,7 +19,7 @@ export type PlaybackEvent =
   | { readonly type: "TOGGLE" }
   /** The run stopped because an invariant was violated or a node threw an error. */
   | { readonly type: "ALARM" }
-  /** The playhead is not at a violation or an error. */
+  /** The playhead is at a time with no violation or error, so a halted run can return to normal. */
   | { readonly type: "CALM" }
   /** The worker crashed. */
   | { readonly type: "FAIL"; readonly why: string };

@@ -11,7 +11,7 @@ export interface Presentation {
   readonly present: boolean;
   /** The explanation level, or null to keep the user's choice. */
   readonly level: Level | null;
-  /** Whether to show only the beats on the lecture's playlist. */
+  /** Whether to skip the lesson steps that aren't on the lesson's playlist for lectures. */
   readonly playList: boolean;
   readonly compared: Compared | null;
   readonly captions: Captions;
@@ -52,8 +52,8 @@ function readBeside(text: string): ComparisonSource | null {
 }
 
 /**
- * Adds presentation settings to the link of a run or a scene. To compare with another branch, pass it as a packed
- * script.
+ * Adds presentation settings to the URL hash of a run or a scene. If the settings compare the run with another branch,
+ * that branch must be given as a compressed script.
  */
 export function withPresentation(hash: string, presentation: Partial<Presentation>): string {
   const { present, level, playList, compared, captions = {} } = presentation;

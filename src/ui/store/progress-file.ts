@@ -12,10 +12,13 @@ import {
 /** Explains why a file can't be imported, in a sentence for the learner. */
 export class ProgressFileError extends Error {}
 
-/** In characters. The largest possible progress file is smaller. */
+/** The longest file that can be imported, in characters. Every valid progress file is shorter. */
 const MAX_FILE_LENGTH = 1_000_000;
 
-/** Reads a missing field as null, so that the error is the field's own message instead of valibot's. */
+/**
+ * Wraps a field's schema to treat a missing field as null. Validation then fails with our message for that field
+ * instead of valibot's generic one.
+ */
 const field = <Schema extends v.GenericSchema>(schema: Schema) =>
   v.optional(v.pipe(v.unknown(), schema), null);
 
@@ -24,7 +27,7 @@ const identifier = (message: string) =>
 
 const STARS_MESSAGE = `must have 0 to ${STARS} stars.`;
 
-/** Each message here completes a sentence that starts with "Entry 3". */
+/** The schema for one progress entry. Each error message is appended to a prefix such as "Entry 3". */
 const ENTRY = v.object(
   {
     lesson: identifier("has no valid lesson ID in “lesson”."),

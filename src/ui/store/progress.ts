@@ -25,7 +25,10 @@ export interface Done {
    */
   readonly lesson: string;
   readonly what: Achievement;
-  /** The challenge's ID, the scene's number for `scene` and `turn`, or the lesson's ID for `opened` and `lesson`. */
+  /**
+   * Identifies what was achieved. It is the challenge's ID for a challenge, the scene's number for a scene or its
+   * exercise (`turn`), and the lesson's ID for `opened` and `lesson`.
+   */
   readonly id: string;
   /** The best score over all attempts, from 0 to 3. Absent for achievements that aren't scored. */
   readonly stars?: number;
@@ -47,7 +50,10 @@ const KEY = "netsplit.progress";
 const OWN_KEY = `${KEY}.${PROGRESS_VERSION}`;
 export const PROGRESS_ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
 
-/** Whether a stored value is a valid entry. This runs in the first load, so it can't use the schema in `progress-file.ts`. */
+/**
+ * Returns whether a stored value is a valid entry. It doesn't use the schema in `progress-file.ts`, to keep that code
+ * out of the initial bundle.
+ */
 function isValidEntry(value: unknown): value is Done {
   const { lesson, what, id, stars = 0 } = (value ?? {}) as Partial<Done>;
   return (

@@ -14,7 +14,7 @@ import type { SessionSlice } from "./slices/session.ts";
 
 export type Queries = ReturnType<typeof createQueries>;
 
-/** The slices that a link to the run includes. */
+/** The slices of the page's state that are needed to build a link to the run. */
 type State = AppearanceSlice & ComparisonSlice & PresenterSlice & SessionSlice;
 
 type ReplyOf<K extends Reply["type"]> = Extract<Reply, { readonly type: K }>;
@@ -36,7 +36,7 @@ export function createQueries(simulation: Simulation, page: StoreApi<State>) {
   };
 
   /**
-   * Returns the run's script up to the playhead, as text and packed for a link.
+   * Returns the run's script up to the playhead, both as text and compressed for use in a URL.
    *
    * @throws Error with a message for the user.
    */

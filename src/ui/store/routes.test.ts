@@ -68,7 +68,7 @@ describe("URL hashes", () => {
     expect(linkBackToLesson("quorum", null)).toBe("#/quorum");
     const left = { ...scenes, at: "2.1" };
     expect(linkBackToLesson("quorum", left)).toBe("#/quorum?scene=2.1");
-    // The scene's run used another lesson's lab.
+    // The user went from a `quorum` scene to the `cap` lab, so the link still leads back to `quorum`.
     expect(linkBackToLesson("cap", left)).toBe("#/quorum?scene=2.1");
   });
 

@@ -7,7 +7,7 @@ export const CHECK = "check";
 export const GLOSSARY = "glossary";
 /** The path of a lesson's teaching notes: `#/cap/sheet`. */
 const SHEET = "sheet";
-/** The path of a lesson's deep dive, `#/cap/reference`, and of one section, `#/cap/reference/the-model`. */
+/** The path of a lesson's reference article, `#/cap/reference`, and of one section, `#/cap/reference/the-model`. */
 const REFERENCE = "reference";
 /** A lesson's lab: `#/quorum/lab`. Older links say `#/quorum/laboratory`. */
 const LAB = "lab";
@@ -54,9 +54,12 @@ export interface Address {
   readonly recording: string | null;
   /** A position in the lesson's scenes, such as `2.3`. */
   readonly scene: string | null;
-  /** A packed run. */
+  /** The script of a shared run, compressed and encoded for the URL. */
   readonly run: string | null;
-  /** If the run is a challenge attempt, the rule that is turned off. The attempt is graded by replaying it. */
+  /**
+   * If the link is an attempt at a challenge, the ID of the protocol rule that the challenge turns off. Opening the
+   * link replays and grades the attempt.
+   */
   readonly without: string | null;
   /** The seed for a new run. */
   readonly seed: number | null;
@@ -76,7 +79,8 @@ export function readAddress(hash: string): Address {
   const lesson = own.replace(LAB_SUFFIX, "");
   const challenge = params.get("challenge");
   const [, without = null] = /^without-(.+)$/.exec(challenge ?? "") ?? [];
-  // Challenges from earlier versions are now exercises, so their links lead to the lesson's scenes.
+  // An old link may name a challenge that has since become an exercise. Ignore its run and seed, so that it opens the
+  // lesson's scenes.
   const gone = challenge !== null && without === null;
   const seed = gone ? null : params.get("seed");
   const theme = params.get("theme");
@@ -95,12 +99,12 @@ export function readAddress(hash: string): Address {
   };
 }
 
-/** Returns the URL hash for a packed run, or for the lesson itself if `packed` is null. */
+/** Returns the URL hash for a run, given its compressed script, or for the lesson itself if `packed` is null. */
 export function linkTo(lesson: string, packed: string | null): string {
   return packed === null ? `#/${lesson}` : `#/${lesson}?run=${packed}`;
 }
 
-/** Marks a run's link as an attempt at the challenge for a rule. */
+/** Adds a parameter to a run's link that marks the run as an attempt at the challenge in which `rule` is turned off. */
 export function linkToAttempt(link: string, rule: string): string {
   return `${link}&challenge=without-${rule}`;
 }
@@ -124,8 +128,8 @@ export function linkToScene(lesson: string, at: string | null): string {
 }
 
 /**
- * Returns the link from the lab back to the beat that the user left, or else to the start of the lesson. Returns null
- * if the lesson has no scenes.
+ * Returns the link from the lab back to the lesson step that the user left, or else to the start of the lesson. Returns
+ * null if the lesson has no scenes.
  */
 export function linkBackToLesson(
   lesson: string | null,

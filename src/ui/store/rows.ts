@@ -1,6 +1,6 @@
 import type { TraceRow } from "../../worker/messages/frame.ts";
 
-/** The default number of rows to keep, enough for about an hour of a typical run. */
+/** The default number of trace events (rows) to keep, enough for about an hour of a typical run. */
 const DEFAULT_LIMIT = 200_000;
 
 /**
@@ -22,12 +22,15 @@ export class Rows {
     return this.#all;
   }
 
-  /** The rows whose weight isn't `detail`. */
+  /** The trace events that aren't marked as minor details. */
   get notable(): readonly TraceRow[] {
     return this.#notable;
   }
 
-  /** Removes every row whose ID is `from` or higher, as a fork requires, and then appends `added`. */
+  /**
+   * Removes every row whose ID is `from` or higher, and then appends `added`. Rows need to be removed when the run
+   * branches from an earlier time.
+   */
   replace(from: number, added: readonly TraceRow[]): void {
     this.#all.length = firstFrom(this.#all, from);
     this.#notable.length = firstFrom(this.#notable, from);
@@ -51,7 +54,9 @@ export class Rows {
     return row?.id === id ? row : null;
   }
 
-  /** Returns a row followed by its chain of causes, back to the first row that has no known cause. */
+  /**
+   * Returns the trace event with this ID, then its cause, then that event's cause, and so on, until no cause is known.
+   */
   chain(id: number): readonly TraceRow[] {
     const links: TraceRow[] = [];
     let row = this.find(id);

@@ -92,7 +92,7 @@ export class RunChecker {
   readonly #checker: Checker;
   #watchers = 0;
   #unsubscribe: (() => void) | null = null;
-  /** The key of the history that was checked last or is being checked. */
+  /** Identifies the history that was checked last or is being checked, so that the same history isn't checked twice. */
   #checkedKey = "";
   #busy = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
@@ -139,7 +139,7 @@ export class RunChecker {
     this.#busy = true;
     this.#checkedKey = key;
     const operations = await this.lab.queries.history().catch((error: Error) => error);
-    // The last watcher left while the history was loading, and a newer check may have started since.
+    // Skip this check if every view closed while the history was loading. A newer check may have started since then.
     if (!this.#busy || this.#checkedKey !== key) return;
     const receive = (reply: CheckerReply): void => {
       if (reply.type === "status") this.checked.setState({ status: reply, failed: null });
@@ -159,8 +159,8 @@ export class RunChecker {
   }
 
   /**
-   * Returns a key for the completed operations, made of the run, the branch, and the number of operations that
-   * returned.
+   * Returns a key that changes whenever the history does. It combines the run, the branch, and the number of completed
+   * operations.
    */
   #key(): string {
     const { branches, counters } = this.lab.live.getState();

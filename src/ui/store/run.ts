@@ -24,7 +24,7 @@ export interface DroppedMessage {
 /** The run's full state at the playhead, accumulated from the worker's frames. */
 export interface Run {
   readonly number: number;
-  /** Simulated µs. */
+  /** The time at the playhead, in simulated µs. */
   readonly time: number;
   readonly step: number;
   readonly event: number;
@@ -85,8 +85,8 @@ export function emptyRun(): Run {
 }
 
 /**
- * Applies a frame to a run. Parts that the frame doesn't change keep their identity. `wall` is the current time in wall
- * ms.
+ * Returns the run's state after applying an update (frame) from the worker. Unchanged fields keep their object
+ * identity. `wall` is the current wall time in ms.
  */
 export function applyFrame(run: Run, frame: Frame, wall: number): Run {
   if (frame.rows) run.rows.replace(frame.rows.from, frame.rows.added);

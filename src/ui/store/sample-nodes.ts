@@ -2,7 +2,7 @@
 import { isLargeCluster } from "../../worker/messages/manifest.ts";
 
 /**
- * Returns `most` nodes of a large cluster, or all nodes of any other cluster.
+ * Returns a sample of a large cluster's nodes, limited to `most` nodes. For a smaller cluster, returns all nodes.
  *
  * @param chosen the ID of a node that must be included, or null.
  */

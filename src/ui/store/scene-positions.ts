@@ -8,8 +8,8 @@ export interface Position {
 }
 
 /**
- * Formats a position for links and lectures. `2.3` is the third beat of the second scene, `2.3q` is the question after
- * it, and `end` follows the last scene.
+ * Formats a position in a lesson. `2.3` is the third step (beat) of the second scene, `2.3q` is the question after that
+ * step, and `end` follows the last scene.
  */
 export function formatPosition({ scenes }: SceneLesson, { scene, part }: Position): string {
   const parts = scenes[scene]?.parts;
@@ -23,15 +23,18 @@ export function formatPosition({ scenes }: SceneLesson, { scene, part }: Positio
 const QUESTION = "q";
 const END = "end";
 
-/** Returns the beat whose caption is shown at a position, such as `2.3`, or null at the end of the lesson. */
+/**
+ * Returns the step (beat) whose caption is shown at a position, or null at the end of the lesson. For example, the
+ * question `2.3q` shows the caption of `2.3`.
+ */
 export function beatAt(lesson: SceneLesson, position: Position): string | null {
   const text = formatPosition(lesson, position);
   return text === END ? null : text.replaceAll(QUESTION, "");
 }
 
 /**
- * Returns the next (1) or previous (-1) position, or null if there is none. A question is on the playlist if its beat
- * is.
+ * Returns the next (1) or previous (-1) position, or null if there is none. If `playList` is true, it visits only the
+ * steps on the lesson's playlist and the questions that follow them.
  */
 export function stepFrom(
   lesson: SceneLesson,
@@ -51,7 +54,10 @@ export function stepFrom(
   return beyond.at(by === 1 ? 0 : -1) ?? null;
 }
 
-/** Parses a position. Returns null if the scene doesn't exist, and the scene's start if the part doesn't. */
+/**
+ * Parses a position such as `2.3`. Returns null if the scene doesn't exist. If only the step doesn't exist, returns the
+ * start of the scene.
+ */
 export function positionOf(lesson: SceneLesson, text: string): Position | null {
   if (text === END) return { scene: lesson.scenes.length, part: 0 };
   const scene = lesson.scenes.findIndex((_, i) => i === Number.parseInt(text) - 1);

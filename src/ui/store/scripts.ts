@@ -22,7 +22,7 @@ export function freshScript(
   return `${lines.join("\n")}\n`;
 }
 
-/** Returns the line that restarts a crashed node or crashes any other node. */
+/** Returns the script command that restarts the node if it has crashed, and crashes it otherwise. */
 export function crashOrRestart(run: Run, node: string): string {
   return `${run.nodes.get(node)?.status === "crashed" ? "restart" : "crash"} ${node}`;
 }
@@ -41,12 +41,15 @@ export function isStalled({ network }: Run, from: string, to: string): boolean {
   );
 }
 
-/** Replaces the cuts and partitions in `lines` with stalls if TCP mode is on. */
+/**
+ * If `overTcp` is true, rewrites the cut and partition commands in `lines` to stall the links, so that messages are
+ * queued instead of dropped.
+ */
 export function overTcpIf(overTcp: boolean, lines: string): string {
   return overTcp ? lines.replaceAll(/(^|; )(cut|partition) /g, "$1stall ") : lines;
 }
 
-/** Returns the line that cuts a link, or heals it if both directions are already cut. */
+/** Returns the script command that cuts a link, or heals it if both directions are already cut. */
 export function cutOrHeal(run: Run, from: string, to: string): string {
   const both = isCut(run, from, to) && isCut(run, to, from);
   return `${both ? "heal" : "cut"} ${from}-${to}`;
@@ -59,18 +62,22 @@ export function partitionLine(sides: readonly (readonly string[])[]): string | n
   return `partition ${nonEmpty.map((side) => side.join(" ")).join(" | ")}`;
 }
 
-/** Returns whether manual delivery is on, which holds every message and timer. */
+/**
+ * Returns whether manual delivery is on. In that mode, every message and timer waits for the user to deliver or fire
+ * it.
+ */
 export function isHolding({ network }: Run): boolean {
   return network.holdAll && network.holdTimers;
 }
 
-/** Returns the lines that turn manual delivery on or off. */
+/** Returns the script commands that toggle manual delivery, in which messages and timers wait for the user. */
 export function holdOrRelease(run: Run): string {
   return isHolding(run) ? "release all; release timers" : "hold all; hold timers";
 }
 
 /**
- * Returns the lines that reset one direction of a link to the lesson's defaults, or null if the user hasn't changed it.
+ * Returns the script commands that reset one direction of a link to the lesson's defaults, or null if the user hasn't
+ * changed it.
  */
 export function resetLines({ from, to, usual, ...is }: ConditionsFrame): string | null {
   if (!usual) return null;
@@ -96,7 +103,10 @@ export function clockOffset({ clock }: NodeFrame, time: number): number {
   return local + Math.round(((time - since) * rate) / 1_000_000) - time;
 }
 
-/** Returns the lines that heal every link and bring back every crashed or paused node, or null if there are none. */
+/**
+ * Returns the script commands that heal every link and bring back every crashed or paused node, or null if nothing
+ * needs fixing.
+ */
 export function healAll({ network, nodes }: Run): string | null {
   const lines = network.cut.length > 0 || network.partition ? ["heal"] : [];
   for (const { id, status } of nodes.values())
@@ -104,7 +114,7 @@ export function healAll({ network, nodes }: Run): string | null {
   return lines.length === 0 ? null : lines.join("; ");
 }
 
-/** Returns the lines that clear every active fault, or null if there are none. */
+/** Returns the script commands that clear every active fault, or null if there are no faults. */
 export function clearAllFaults(run: Run): string | null {
   const { network, nodes, time } = run;
   const lines = healAll(run)?.split("; ") ?? [];

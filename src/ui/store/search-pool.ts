@@ -1,4 +1,4 @@
-/** Adapts Web Workers to the shared search pool. */
+/** Runs the counterexample search on Web Workers, using the worker pool that the browser shares with the CLI. */
 import {
   SearchPool,
   type PoolListener,

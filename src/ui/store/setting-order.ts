@@ -1,16 +1,23 @@
-/** The order in which the page lists a setting's values. A scenario lists its default first, wherever that belongs numerically. */
+/**
+ * Sorts a setting's values for display. A scenario lists the default value first, even if that is out of numerical
+ * order.
+ */
 import type { Manifest } from "../../worker/messages/manifest.ts";
 
 type Values = Manifest["parameters"][number]["values"];
 
 const UNITS: Readonly<Record<string, number>> = { "": 1, "%": 1, ms: 0.001, s: 1 };
-/** Words that belong below every number. Any other word (`all`, `unlimited`) follows the numbers. */
+/**
+ * Setting values that sort before all numbers. Any other word, such as `all` or `unlimited`, sorts after the numbers.
+ */
 const LOWEST: ReadonlySet<string> = new Set(["off", "none", "small"]);
 
 /** Levels of traffic, in ascending order. */
 const TRAFFIC = ["off", "light", "on", "busy", "rush"];
 
-/** Sorts numbers and levels of traffic in ascending order. Any other list keeps its order. */
+/**
+ * Sorts a setting's values in ascending order if they are numbers or traffic levels. Any other list keeps its order.
+ */
 export function inDisplayOrder(values: Values): Values {
   if (values.every(({ value }) => TRAFFIC.includes(value)))
     return values.toSorted((a, b) => TRAFFIC.indexOf(a.value) - TRAFFIC.indexOf(b.value));

@@ -21,7 +21,10 @@ import type { PlaybackSlice } from "./slices/playback.ts";
 import { nearestSpeed } from "./speed.ts";
 import type { Taps } from "./taps.ts";
 
-/** The slices that the simulation updates. Opening a run resets parts of most of them in one update. */
+/**
+ * The slices of the page's state that the simulation updates. Opening a run resets fields in most of them at the same
+ * time.
+ */
 type State = ChallengeSlice &
   ExplanationsSlice &
   InterventionsSlice &
@@ -51,7 +54,10 @@ export class Simulation {
   readonly followers = new Set<(status: AttemptStatus) => void>();
   #port: Port;
   #shownAt = 0;
-  /** The script lines that start the open run, or null if no live worker has a run open. */
+  /**
+   * The opening lines of the current run's script, kept to restore the run after a worker crash. Null if no run is open
+   * or the worker has crashed.
+   */
   #start: string | null = null;
   #replacedAt = -Infinity;
 
@@ -161,7 +167,7 @@ function afterOpening(
   const otherLesson =
     page.manifest?.scenario !== manifest.scenario || page.manifest.recording !== manifest.recording;
   const nodes = (of: Manifest | null): string | undefined => of?.nodes.map(({ id }) => id).join();
-  // A scene may use another lesson's scenario, but the learner stays in the current lesson.
+  // A scene may borrow another lesson's scenario. In that case, keep the lesson from the route as the current lesson.
   const lesson = page.route.type === "scenes" ? page.route.lesson : manifest.scenario;
   const sameNodes = !otherLesson && nodes(page.manifest) === nodes(manifest);
   return {

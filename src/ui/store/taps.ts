@@ -50,7 +50,7 @@ export class Taps {
       try {
         callback();
       } catch (error) {
-        // Keep going, because the canvas and the panels still need their updates.
+        // Report the error and run the remaining callbacks, because the canvas and the panels still need their updates.
         reportError(error);
       }
     }

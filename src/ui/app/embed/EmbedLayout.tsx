@@ -39,8 +39,8 @@ function OpenFullApp() {
   const lesson = usePage((page) => page.manifest?.scenario ?? "cap");
   const open = (event: MouseEvent): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    // Browsers allow a new window only during a click, but packing the run is asynchronous. Open the window now and
-    // navigate it later.
+    // Browsers allow a new window only during a click, but compressing the run into a link is asynchronous. Open a
+    // blank window now and set its URL later.
     const whole = window.open("about:blank", "_blank");
     if (!whole) return;
     event.preventDefault();

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import type { PageEvents, PageObject } from "../page-object.ts";
 
-/** In characters. */
+/** The longest script that an embedding page can send, in characters. */
 const MAX_SCRIPT_LENGTH = 256 * 1024;
 const MAX_ID_LENGTH = 200;
 
@@ -87,7 +87,7 @@ const REQUEST = v.object({
   netsplit: v.literal(1, "This page supports only version 1. Send { netsplit: 1, … }."),
   id: ID,
   call: v.optional(v.unknown()),
-  // `v.array` would copy the list, and a sparse one can have billions of elements.
+  // Avoid `v.array`, which copies the array. A malicious page could send a sparse array with billions of elements.
   args: v.optional(v.custom<unknown[]>(Array.isArray, "“args” must be an array."), []),
 });
 
@@ -115,7 +115,7 @@ export function readMessage(data: unknown): Incoming | null {
     : reject(`“args” for ${quote(name)} must be ${call.usage}.`);
 }
 
-/** Formats an untrusted value that should have been a name. */
+/** Formats an untrusted value for an error message about an unknown name. The value might not be a string. */
 function quote(name: unknown): string {
   return typeof name === "string" ? `“${name.slice(0, 40)}”` : `of type ${typeof name}`;
 }

@@ -6,7 +6,7 @@ interface ReferencePageProps {
   readonly section: string | null;
 }
 
-/** A lesson's deep dive, at `#/cap/reference`. */
+/** The page with a lesson's in-depth reference article, at a URL such as `#/cap/reference`. */
 export function ReferencePage({ lesson, section }: ReferencePageProps) {
   return (
     <>

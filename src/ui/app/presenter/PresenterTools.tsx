@@ -12,7 +12,7 @@ import styles from "./Presenter.module.css";
 const IDLE_TIMEOUT = 8_000;
 
 interface Props {
-  /** The presentation's own buttons. */
+  /** The buttons that appear only in presenter mode. */
   readonly children: ReactNode;
   readonly onIdle: () => void;
 }

@@ -9,8 +9,9 @@ import { isViolation } from "./stops.ts";
 const isTurn = ({ weight }: TraceRow): boolean => weight === "turn";
 
 /**
- * Returns the event that makes the current time a stop: a violation, or else a turning point. In a comparison, any
- * notable event counts, because the normal caption covers only the left run.
+ * Returns the event that explains why the presentation paused at the current time: a violation, or else a turning point
+ * such as an election. When two runs are compared, any notable event qualifies, because the normal caption describes
+ * only the left run.
  */
 function reasonToStop({ rows, time, event }: Run, compared: boolean): TraceRow | null {
   const here = rows.notable.filter(

@@ -3,13 +3,17 @@ import type { Lab } from "../../store/lab.ts";
 import type { Run } from "../../store/run.ts";
 import { isViolation, stopsOf } from "./stops.ts";
 
-/** A skip looks for the next stop in steps of `SLICE`, up to `HORIZON` ahead. Both are in simulated µs. */
+/**
+ * To skip to the next point worth pausing at, the clicker simulates ahead in steps of `SLICE`, up to a total of
+ * `HORIZON`. Both are in simulated µs.
+ */
 const SLICE = 2_000_000;
 const HORIZON = 60_000_000;
 
 export class Clicker {
   /**
-   * Whether playback should pause at the next stop, even after a manual pause. If false, only a violation pauses it.
+   * Whether the clicker has asked to play to the next stop (an intervention, a turning point, or a caption). A manual
+   * pause doesn't clear this. If false, playback pauses only at a violation.
    */
   #heading = false;
   /** False once the presentation has ended, so that queued presses can't move the playhead afterward. */
@@ -20,14 +24,18 @@ export class Clicker {
   #presses = Promise.resolve();
 
   /**
-   * @param onBusy is called with true while the playhead is moving to a stop, and with false once the view is final.
+   * @param onBusy is called with true when a button press starts being handled, and with false once all presses are
+   * done.
    */
   constructor(
     private readonly lab: Lab,
     private readonly onBusy: (busy: boolean) => void,
   ) {}
 
-  /** Starts watching the runs for stops during playback. Returns a function that stops watching. */
+  /**
+   * Starts pausing playback automatically at the presentation's stopping points. Returns a function that turns this
+   * off.
+   */
   watch(): () => void {
     const { lab } = this;
     this.#from = this.#time;
@@ -44,7 +52,10 @@ export class Clicker {
     };
   }
 
-  /** Plays to the next stop, or keeps playing if there is none. A second press during playback skips to the stop. */
+  /**
+   * Plays until the next stopping point, such as an election, or indefinitely if there is none. A second press during
+   * playback jumps straight to that point.
+   */
   next(): void {
     this.#press(async () => {
       const skips =
@@ -103,14 +114,17 @@ export class Clicker {
     this.#press(() => this.#goTo(Math.min(...passed)));
   }
 
-  /** Jumps to the next stop. If there is none within the horizon, leaves the playhead in place and returns false. */
+  /**
+   * Jumps to the next stopping point. If there is none within `HORIZON`, leaves the playhead in place and returns
+   * false.
+   */
   async #skip(): Promise<boolean> {
     const from = this.#time;
     const next = (): number | undefined => this.#stops.find((stop) => stop > from);
     for (let to = from + SLICE; next() === undefined && to <= from + HORIZON; to += SLICE)
       await this.#goTo(to);
     await this.#goTo(next() ?? from);
-    // Simulating up to that stop may have revealed an earlier one.
+    // Simulating ahead may have revealed an earlier stopping point, so look again.
     const stop = next();
     if (stop !== undefined && stop < this.#time) await this.#goTo(stop);
     return stop !== undefined;

@@ -8,7 +8,8 @@ export interface KeyHandler {
 }
 
 /**
- * Looks up a key by its lowercase name, such as `shift+f`. Returns null if the presenter doesn't currently handle it.
+ * Returns the handler for a key, given its lowercase name, such as `shift+f`. Returns null if presenter mode doesn't
+ * currently handle that key.
  */
 export type KeyTable = (name: string) => KeyHandler | null;
 
@@ -24,7 +25,7 @@ export function usePresenterKeys(table: KeyTable): void {
       if (event.ctrlKey || event.metaKey || event.altKey) return;
       // Page Up and Page Down come from the clicker, so a focused field must not capture them.
       if (isTyping(event.target) && !event.key.startsWith("Page")) return;
-      // Escape closes an open glossary definition before the explanation around it.
+      // If a glossary definition is open, let Escape close it instead of the explanation pane that contains it.
       if (event.key === "Escape" && document.querySelector("[data-definition]:popover-open"))
         return;
       const name = `${event.shiftKey ? "shift+" : ""}${event.key.toLowerCase()}`;

@@ -2,15 +2,19 @@ import type { Captions } from "../../store/slices/presenter.ts";
 import type { Run } from "../../store/run.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 
-/** Returns whether a row is a node's error or a violation, guaranteed or not. A presentation always pauses on these. */
+/**
+ * Returns whether a trace event is an error in a node or an invariant violation, even of an invariant that the protocol
+ * doesn't guarantee. A presentation always pauses at these events.
+ */
 export function isViolation({ type, verdict }: TraceRow): boolean {
   // A violation outside the protocol's fault model has the verdict `unknown`.
   return type === "error" || verdict === "violated" || verdict === "unknown";
 }
 
 /**
- * Returns the sorted times that a clicker stops at, in simulated µs: interventions, turning points such as elections
- * and verdicts, and the lecturer's captions. Turning points are known only as far as the runs have been simulated.
+ * Returns the times at which a presentation clicker pauses playback, sorted, in simulated µs. It pauses at
+ * interventions, at the lecturer's captions, and at turning points such as elections. Turning points that haven't been
+ * simulated yet are missing.
  */
 export function stopsOf(
   runs: readonly Pick<Run, "branches" | "rows">[],

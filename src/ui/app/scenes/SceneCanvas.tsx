@@ -11,7 +11,10 @@ import styles from "../App.module.css";
 import { LazyCanvasMenu } from "../LazyCanvasMenu.tsx";
 import { showCanvas } from "../show-canvas.ts";
 
-/** A scene's canvas. A click inspects its target, or applies the exercise's tool during an exercise. */
+/**
+ * The canvas in a lesson. Clicking a node, link, or message inspects it. During an exercise, the click performs an
+ * action that the exercise allows instead.
+ */
 export function SceneCanvas() {
   const lab = useLab();
   // An exercise needs the whole canvas, so the node details appear beside it instead.
@@ -35,7 +38,7 @@ export function SceneCanvas() {
         act: (text) => void lab.interventions.tryIntervene(text),
         select: (target) => press(lab, target, pressed),
         point: (target) => lab.selection.point(target),
-        // A paused beat or exercise continues only when the learner says so.
+        // Pause without resuming afterward. In a lesson, playback continues only when the learner asks for it.
         hold() {
           lab.playbackControls.pause();
           return () => undefined;
@@ -60,13 +63,16 @@ export function SceneCanvas() {
   );
 }
 
-/** Handles a click. During an exercise, it performs the only allowed action, or opens a menu if there are several. */
+/**
+ * Handles a click on the canvas. Normally it selects the clicked item. During an exercise, it performs the allowed
+ * action on that item, or opens a menu if several are allowed.
+ */
 function press(lab: Lab, target: Target | null, at: { readonly x: number; readonly y: number }) {
   const tools = getLessonPlayer(lab).tools;
   const { manifest } = lab.page.getState();
   if (!tools || !target || !manifest) return lab.page.setState({ selected: target });
-  // Skip “reset,” so that clicking a link doesn't undo a value set beside the canvas. Skip “wipe,” so that a restart
-  // keeps the disk.
+  // Leave out the “reset” action, so that clicking a link doesn't undo a setting that the learner made beside the
+  // canvas. Leave out “wipe,” so that restarting a node keeps its disk.
   const actions = actionsFor(target, lab.live.getState(), manifest).filter(
     ({ type, line }) =>
       type !== "reset" &&
@@ -77,7 +83,7 @@ function press(lab: Lab, target: Target | null, at: { readonly x: number; readon
   );
   const [first, ...more] = actions;
   if (!first) lab.page.setState({ selected: target });
-  // A link's first action applies to both directions.
+  // A link needs no menu, because its first action covers both directions.
   else if (more.length === 0 || target.type === "link")
     void lab.interventions.tryIntervene(first.line);
   else lab.selection.openMenu(target, at);

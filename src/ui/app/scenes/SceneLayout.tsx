@@ -28,13 +28,14 @@ export function SceneLayout({ route }: SceneLayoutProps) {
     pagedown: { down: () => void getLessonPlayer(lab).next() },
     pageup: { down: () => void getLessonPlayer(lab).back() },
   });
-  // A pointer left resting on the caption must not reveal the buttons on the projector.
+  // Whether the lecturer last used the pointer rather than the keyboard. Hover alone isn't enough to show the caption's
+  // buttons, because a pointer left resting there would keep them on the projector.
   const [pointing, setPointing] = useState(false);
   useEffect(() => {
     const player = getLessonPlayer(lab);
     const { lesson, at } = route;
     void player.enter(lesson, at);
-    // Keep the URL on the current beat, so that a reload returns to it.
+    // Keep the URL pointing at the current step of the lesson, so that a reload returns to it.
     const follow = (): void => {
       if (lab.page.getState().route !== route || player.state.getState().id !== lesson) return;
       const hash = player.link("lecturer");

@@ -1,4 +1,7 @@
-/** Keyboard shortcuts for lessons. Space, the arrow keys, and a clicker navigate, and digits answer questions. */
+/**
+ * Keyboard shortcuts for lessons. Space, the arrow keys, and a presentation clicker move through the lesson. The digit
+ * keys answer questions.
+ */
 import type { Lab } from "../../store/lab.ts";
 import type { LessonPlayer } from "../../store/lesson-player.ts";
 import { isKeyboardActivated, isTyping } from "../keyboard.ts";

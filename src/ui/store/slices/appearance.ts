@@ -13,7 +13,7 @@ export interface AppearanceSlice {
   readonly reducedMotion: boolean;
 }
 
-/** Combines the saved preferences with the operating system's. */
+/** Returns the initial appearance, based on the user's saved preferences and the operating system's settings. */
 export function initialAppearance(systemIsDark: boolean, reducedMotion: boolean): AppearanceSlice {
   const theme = remembered("theme", ["auto", "light", "dark"], "auto");
   return {

@@ -1,6 +1,9 @@
 import type { ScriptChanges } from "../../../worker/messages/index.ts";
 
-/** The second run of a comparison: another branch, a branch packed into a link, or the same script with other settings. */
+/**
+ * Where the second run of a comparison comes from: another branch of the run, a script stored in a link, or the same
+ * script with different settings.
+ */
 export type ComparisonSource =
   | { readonly branch: number }
   | { readonly packed: string }

@@ -6,7 +6,7 @@ import type { PanelActions } from "./panels.ts";
 import type { PresenterSlice } from "./presenter.ts";
 import type { SelectionActions } from "./selection.ts";
 
-/** What the user has asked to have explained about the run. */
+/** Tracks which explanations of the run the user has asked for. */
 export interface ExplanationsSlice {
   /** The consistency model to check the clients' history against, or null for the most informative one. */
   readonly question: Consistency | null;
@@ -45,7 +45,7 @@ export function createExplanationActions(
       page.setState({ question });
     },
 
-    /** Opens the history view on the proof for a consistency model. */
+    /** Opens the history view and shows the evidence for its verdict on a consistency model. */
     showProof(question: Consistency): void {
       page.setState({ question });
       panels.openView("history");

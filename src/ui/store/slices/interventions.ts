@@ -1,13 +1,19 @@
 import type { ChaosLevel } from "../../../worker/messages/index.ts";
 
-/** A run that a change of scenario or of a start-time setting replaced. Undo returns to it. */
+/**
+ * An earlier run that was replaced when the user changed the scenario or a setting that requires a restart. Undo
+ * returns to it.
+ */
 export interface ReplacedRun {
-  /** The change that replaced it. */
+  /** A description of the change that replaced the run, such as `Servers: 3`. */
   readonly change: string;
   readonly script: string;
 }
 
-/** The user's interventions that the run's own script doesn't record. */
+/**
+ * The state of the user's interventions that isn't stored in the run's script: chaos mode and the runs that Undo can
+ * restore.
+ */
 export interface InterventionsSlice {
   /** The level of chaos mode, where 0 is off. */
   readonly chaosLevel: ChaosLevel;

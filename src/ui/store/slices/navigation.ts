@@ -5,7 +5,7 @@ import type { Theme } from "./appearance.ts";
 export interface NavigationSlice {
   /** The current route. The open run is paused while the route is neither a lab nor a lesson. */
   readonly route: Route;
-  /** The beat from which the user entered the lab. The link back to the lesson leads there. */
+  /** The lesson step that the user was on before opening the lab. The link back to the lesson leads there. */
   readonly left: Extract<Route, { type: "scenes" }> | null;
   /** The embedding page's options, or null if the page isn't in an iframe. */
   readonly embed: { readonly theme: Theme } | null;

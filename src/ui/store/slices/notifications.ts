@@ -12,7 +12,7 @@ export interface NotificationsSlice {
   readonly toast: Toast | null;
   /** A warning that stays until the user closes it, such as for a damaged link or a replay that differs. */
   readonly notice: string | null;
-  /** The error message for something that failed to load and has no place of its own to report it. */
+  /** The error message for a load failure that no particular panel can display. */
   readonly missing: string | null;
 }
 

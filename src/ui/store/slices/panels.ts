@@ -12,14 +12,17 @@ export type DrawerTab =
   | "sequence"
   | "history"
   | "plots";
-/** What a phone shows in a sheet: a panel, the drawer's views, or the pending messages. */
+/**
+ * What a bottom sheet shows on a phone: a panel, the event log and diagrams (`views`), or the pending messages
+ * (`hold`).
+ */
 export type Sheet = Panel | "views" | "hold";
 
 /** Which of the panels around the canvas are open. */
 export interface PanelsSlice {
-  /** Whether the lab shows all of its tools, or only its first screen. */
+  /** Whether “More tools” is open, so that the lab shows all of its tools instead of only the basic ones. */
   readonly moreTools: boolean;
-  /** The panel beside the canvas. If this is null, the first panel shows while “More tools” is open, and none otherwise. */
+  /** The panel beside the canvas. Null means the first panel if “More tools” is open, and no panel otherwise. */
   readonly panel: Panel | null;
   readonly drawer: DrawerTab;
   readonly drawerOpen: boolean;
@@ -55,7 +58,7 @@ export function createPanelActions(page: StoreApi<PanelsSlice>) {
       page.setState({ panel });
     },
 
-    /** Opens one of the drawer's views, and “More tools” around it. */
+    /** Opens a tab of the drawer, such as the event log. Also opens “More tools,” which contains the drawer. */
     openView(drawer: DrawerTab): void {
       page.setState({ drawer, drawerOpen: true, moreTools: true, sheet: "views" });
     },

@@ -1,4 +1,4 @@
-/** The lecturer's captions, keyed by a beat such as `2.3` or by a simulated time in µs. */
+/** The lecturer's captions. Each key is either a lesson step, such as `2.3`, or a simulated time in µs. */
 export type Captions = Readonly<Record<string, string>>;
 
 /** Presenter mode. */

@@ -3,13 +3,13 @@ import type { LessonScene, Highlight } from "../../../lessons/catalog/lesson-sce
 /** How the canvas shows a lesson's scene. */
 export interface SceneView {
   readonly places: LessonScene["stage"];
-  /** The links that messages use in this run, such as `c1>n1`. A client is drawn with only these links. */
+  /** The directed links that carry messages in this run, such as `c1>n1`. A client's other links aren't drawn. */
   readonly ways: ReadonlySet<string>;
   readonly light: Highlight | null;
   readonly rings: LessonScene["rings"];
   /** The scene's start and end, in simulated µs. */
   readonly span: { readonly from: number; readonly to: number };
-  /** The start of the current beat in simulated µs, or null during an exercise. */
+  /** The time at which the current lesson step starts, in simulated µs, or null during an exercise. */
   readonly since: number | null;
   /** The names of the figures beside the text. */
   readonly figures: readonly string[];

@@ -12,7 +12,7 @@ export interface Menu {
 /** The node, link, message, or event that the user is working with. All views share it. */
 export interface SelectionSlice {
   readonly selected: Target | null;
-  /** The target under the pointer. */
+  /** The node, link, message, or event that the pointer is hovering over. */
   readonly pointed: Target | null;
   readonly menu: Menu | null;
 }

@@ -4,7 +4,10 @@ import type { Tool } from "../target.ts";
 /** The pointer's tool on the canvas, and its options. */
 export interface ToolsSlice {
   readonly tool: Tool;
-  /** Whether a new partition line subdivides the existing groups instead of replacing them. */
+  /**
+   * Whether drawing a line with the partition tool splits the existing groups of nodes further instead of replacing
+   * them.
+   */
   readonly divide: boolean;
   /** Whether the cut and partition tools stall links instead of cutting them, in lessons that offer it. */
   readonly overTcp: boolean;
