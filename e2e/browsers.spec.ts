@@ -6,7 +6,8 @@ import { Lab } from "./pages/lab.ts";
 async function useStrictClipboard(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const write = async ([item]: ClipboardItem[]): Promise<void> => {
-      // The palette dispatches its own event from inside the key press.
+      // The command palette responds to a key press by dispatching `cmdk-item-select`, so treat that event as the key
+      // press.
       if (!/^(click|cmdk-item-select)$/.test(window.event?.type ?? ""))
         throw new Error("Not allowed");
       document.documentElement.dataset["copied"] = await (await item!.getType("text/plain")).text();

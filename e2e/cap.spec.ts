@@ -100,7 +100,8 @@ test.describe("the CAP lesson", () => {
     await page.keyboard.press("p");
     const dialog = page.getByRole("dialog");
     await expect(dialog).toBeVisible();
-    // Each node starts in the group that matches its position. Move n3 to the left group and back with the arrow keys.
+    // The dialog initially groups the nodes by their position on the canvas. Use the arrow keys to move n3 to the left
+    // group and back.
     await dialog
       .getByRole("group", { name: "Group for n3" })
       .getByRole("radio", { name: "Group B" })

@@ -1,10 +1,10 @@
-/** Tests the lab's challenges, in which the learner turns off a rule and violates a guarantee. */
+/** Tests the lab's challenges, in which the learner turns off a protocol rule and tries to make a guarantee fail. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations, PANELS } from "./pages/scan.ts";
 
-/** Returns the interventions in the saved counterexample for a rule. */
+/** Returns the timed commands (`at …` lines) of the saved counterexample that violates a guarantee with `rule` off. */
 function recordOf(rule: string): readonly string[] {
   const found = JSON.parse(
     readFileSync("src/lessons/raft-election/counterexamples.json", "utf8"),

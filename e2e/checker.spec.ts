@@ -1,4 +1,4 @@
-/** Tests consistency checking, both of live runs and of imported histories. */
+/** Tests consistency checking, both of a running simulation and of imported operation histories. */
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect, test, type Page } from "@playwright/test";
@@ -55,7 +55,7 @@ test("in AP mode, a partition violates linearizability, and the page highlights 
   );
   expect(newer).toBeDefined();
   await expect(history).toContainText(`${client} read ${value}`);
-  // Clicking the bar seeks to the time when the read returned.
+  // Clicking the read's bar in the history chart moves the simulation to the time when that read returned.
   await last.click();
   await expect.poll(async () => (await lab.state()).time).toBe(read.returned);
 });
@@ -73,7 +73,9 @@ test("in CP mode, linearizability holds during a partition until the user switch
   await expect(model(page, "Linearizable")).toHaveAccessibleName("Linearizable: no");
 });
 
-/** Without write-back, c2 reads the new value from one side and then the old value from the other. */
+/**
+ * A script that violates linearizability: with the write-back rule off, c2 reads the new value and then the old one.
+ */
 const NEW_THEN_OLD = `scenario cap
 seed 1
 rule write-back off
@@ -133,7 +135,7 @@ test("a pasted history with a violation is reported with its operations and line
   await expect(check.evidence).toContainText("read → 1");
   await expect(check.evidence).toContainText("line 6");
   await expect(check.model("Sequential")).toHaveAccessibleName("Sequential: yes");
-  // Clicking an operation in the evidence selects its source line.
+  // Clicking an operation in the proof of the violation selects its line in the history's text.
   await check.evidence.getByRole("button", { name: /line 6/ }).click();
   expect(
     await check.field.evaluate((field: HTMLTextAreaElement) =>
@@ -242,7 +244,8 @@ test("invalid input is rejected with a message and line number, and the text is 
 test("a slow check can be stopped and another one started", async ({ page }) => {
   const check = new CheckPage(page);
   await check.open();
-  // No subset of these even amounts has an odd sum, and there are far too many subsets to try.
+  // Build a history that takes very long to check. No subset of these even amounts adds up to the odd value that is
+  // read, and there are far too many subsets to try.
   const adds = Array.from({ length: 60 }, (_, i) => `${i + 1} :invoke :add ${2 * i + 2}`);
   await check.paste([...adds, "0 :invoke :read nil", "0 :ok :read 1801"].join("\n"));
   await check.check();
@@ -297,7 +300,7 @@ test("the keyboard alone can go from the palette to a result and through its bar
   await expect(check.verdict.locator("button[data-operation='0']")).toBeFocused();
   await page.keyboard.press("ArrowRight");
   await expect(check.verdict.locator("button[data-operation='1']")).toBeFocused();
-  // The lab's run was kept while the checker was open.
+  // The simulation in the lab should have kept its state while the checker page was open.
   await page.getByRole("link", { name: "Netsplit home" }).press("Enter");
   await lab.ready("cap");
   await expect(lab.canvas).toBeVisible();

@@ -1,4 +1,4 @@
-/** Tests branches and side-by-side comparison of two runs. */
+/** Tests branching a simulation run and comparing two runs side by side. */
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 
@@ -55,7 +55,7 @@ test.describe("branches", () => {
     const right = page.getByRole("region", { name: "before you crash n1" });
     await expect(left.getByRole("button", { name: "Node n1, down" })).toBeAttached();
     await expect(right.getByRole("button", { name: /^Node n1, (leader|follower)/ })).toBeAttached();
-    // A new intervention applies only to the current branch.
+    // A new intervention, such as this crash, applies only to the current branch of the run.
     await intervene(page, "crash n2");
     await expect(left.getByRole("button", { name: "Node n2, down" })).toBeAttached();
     await expect(right.getByRole("button", { name: /^Node n2, (leader|follower)/ })).toBeAttached();

@@ -1,4 +1,4 @@
-/** Tests a lab's dashboard, and a parameter that holds the learner's answer. */
+/** Tests the observability lab, where the learner studies a dashboard and then picks the faulty service in Settings. */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations } from "./pages/scan.ts";

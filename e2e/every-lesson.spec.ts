@@ -11,7 +11,7 @@ import { LESSONS } from "./pages/lessons.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 
-/** Steps through a lesson from its first beat to its end with the Next key, answering each question incorrectly first. */
+/** Steps through a whole lesson with the keyboard. For each question, it picks a wrong answer before the right one. */
 async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
   const { keyboard } = reader.page;
   for (const { parts, stage } of lesson.scenes) {
@@ -44,7 +44,7 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
 }
 
 for (const lesson of LESSONS) {
-  // One lesson stands in for the rest in the fast tier.
+  // Only the CAP lesson is tagged `@fast`, so the quick subset of the tests checks just that lesson.
   test(lesson === "cap" ? `${lesson} @fast` : lesson, async ({ page }) => {
     const lab = new Lab(page);
     const reader = new Reader(page);

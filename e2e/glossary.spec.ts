@@ -1,4 +1,4 @@
-/** Glossary terms in lesson text open in place, at the learner's explanation level. */
+/** Tests that a glossary term in a lesson opens a definition next to it, at the learner's chosen explanation level. */
 import { expect, test, type Page } from "@playwright/test";
 import { terms } from "../src/lessons/glossary/terms.ts";
 
@@ -30,7 +30,7 @@ test("the definition follows the reader's level, also in the teaching notes", as
   await page.getByRole("button", { name: "leaders", exact: true }).first().click();
   const popover = page.locator("[data-definition]:popover-open");
   await expect(popover).toContainText(leader.expert);
-  // E cycles through the levels: Student, Expert, Like I'm five.
+  // The E key cycles through the explanation levels: Student, Expert, and “Like I'm five.”
   await page.keyboard.press("e");
   await page.keyboard.press("e");
   await expect(popover).toContainText(leader.eli5);
@@ -73,7 +73,7 @@ test("in a presentation, Escape closes the definition before the explanation", a
 test("a definition that outgrows the room below its term moves above it", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   const { term, popover } = await open(page);
-  // This leaves room below the term for “Loading…”, but not for the definition.
+  // Move the term near the bottom of the screen, so that “Loading…” fits below it but the full definition doesn't.
   await term.evaluate((element) => {
     Object.assign(element.style, { position: "fixed", left: "20px", bottom: "80px" });
   });

@@ -28,7 +28,10 @@ test.describe("manual delivery", () => {
     for (let i = 0; i < 80 && !(await inList()); i++) await page.keyboard.press("Tab");
     expect(await inList()).toBe(true);
 
-    /** Moves to a row with the arrow keys, then delivers its message or fires its timer. */
+    /**
+     * Moves to the first matching item in the “Pending messages” list, and presses Enter to deliver that message or
+     * fire that timer.
+     */
     const take = async (wanted: (name: string) => boolean) => {
       const all = await names();
       const at = all.findIndex(wanted);

@@ -27,7 +27,7 @@ test.describe("the home page", () => {
     await page.goBack();
     await expect(home.lesson("cap")).toBeVisible();
     expect((await lab.state()).playing).toBe(false);
-    // The map now marks the lesson as opened, and the page offers to continue it.
+    // The lesson map now marks the lesson as opened, and the home page offers to continue it.
     await expect(home.lesson("raft-election")).toHaveAccessibleName(
       /Prerequisites: The CAP theorem.*opened\.$/,
     );

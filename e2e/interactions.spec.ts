@@ -59,7 +59,7 @@ test.describe("canvas interactions", () => {
       `duplicate m${three}`,
     );
     await expect.poll(async () => (await lab.messages()).length).toBe(before.length + 1);
-    // The ×2 drop target is on whichever side of the link has more room.
+    // The “×2” target, which duplicates a message dragged onto it, can be on either side of the link, so try both.
     const sides = [
       await lab.pointNearMessage(three, 0, 69),
       await lab.pointNearMessage(three, 0, -69),
@@ -81,7 +81,7 @@ test.describe("canvas interactions", () => {
     await page.evaluate((line) => window.netsplit.do(line), `duplicate m${id}; move m${id} 10%`);
     const duplicate = (await lab.messages()).at(-1)!;
     const at = async () => [await lab.arrivalOf(id), await lab.arrivalOf(duplicate)] as const;
-    // Find out which of the two messages is behind.
+    // Find out whether the original message or its duplicate will arrive later.
     const [mine, other] = await at();
     const [behind, ahead] = mine > other ? [id, duplicate] : [duplicate, id];
     await lab.arrivalOf(behind);
@@ -299,7 +299,7 @@ test.describe("canvas interactions", () => {
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut/);
     await split(`Bridged by ${leader}`);
     await expect.poll(async () => (await cut()).some((name) => name.includes(leader!))).toBe(false);
-    // The node list can separate any pair.
+    // The “Pick nodes…” dialog can cut the link between any two nodes.
     await split("Pick nodes…");
     const dialog = page.getByRole("dialog");
     await dialog.getByRole("combobox", { name: /^Nodes/ }).selectOption("n4");

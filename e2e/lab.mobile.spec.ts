@@ -1,4 +1,4 @@
-/** A newcomer's first minutes in the lab, by touch on a small phone. */
+/** Tests what a new user does first in the lab, using touch on a small phone. */
 import { expect, test, type CDPSession } from "@playwright/test";
 import { Lab, type Point } from "./pages/lab.ts";
 

@@ -1,4 +1,4 @@
-/** A newcomer's first minutes in the lab, with a mouse and a keyboard. */
+/** Tests what a new user does first in the lab, using a mouse and a keyboard. */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -72,7 +72,7 @@ test("a click on a passing message cuts its link, and a second click heals it", 
   page,
 }) => {
   await lab.open("cap");
-  // No other link crosses this one, so the click can't be meant for anything else.
+  // Use a message on the link from n1 to n3. No other link crosses that link, so the click's target is unambiguous.
   await lab.goTo(0.12);
   const message = page.getByRole("button", { name: /^Message .* from n1 to n3/ });
   const { x, y } = await lab.centerOf(message);

@@ -1,6 +1,6 @@
 /**
- * Builds the real page with a fake catalog as large as the full curriculum, to check that the map stays readable and
- * navigable.
+ * Builds the site with as many fake lessons as the full curriculum has, to check that the home page's lesson map stays
+ * readable and navigable.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -77,7 +77,7 @@ test("with 70 lessons, nothing overlaps, no title is cut off, and the arrow keys
       );
   }
 
-  // Do a breadth-first search of the map with the four arrow keys.
+  // Find every lesson on the map that the four arrow keys can reach, using a breadth-first search.
   const reached = await page.evaluate(() => {
     const at = () => (document.activeElement as HTMLElement).dataset["lesson"]!;
     const go = (id: string) =>

@@ -1,4 +1,4 @@
-/** Tests lectures that are prepared as a link and presented with only a clicker's keys. */
+/** Tests presenting a lecture that was prepared as a URL, using only the keys of a presentation remote. */
 import { expect, test } from "@playwright/test";
 import { pack } from "../src/ui/store/link.ts";
 import { Lab } from "./pages/lab.ts";
@@ -14,7 +14,7 @@ async function present(lab: Lab, lesson: string, lines = "", query = ""): Promis
   await expect(lab.page.locator("[data-node]").first()).toBeAttached();
 }
 
-/** Advances one stop at a time until the caption matches. */
+/** Presses Page Down, as a presentation remote does, until the caption matches `expected`. */
 async function clickUntil(lab: Lab, expected: RegExp): Promise<void> {
   for (let clicks = 0; clicks < 20; clicks++) {
     const before = await timeOf(lab);
@@ -103,7 +103,7 @@ test("the steps in the teaching notes play in order to the end of the lesson", a
   await page.goto(`${page.url()}&scene=5.3&caption.7.1=Look+at+n4`);
   await expect(page).toHaveURL(/\?scene=5\.3&present=1/);
   await page.keyboard.press("F5");
-  // Scene 6 is homework.
+  // The teaching notes leave scene 6 as homework, so the presentation skips to scene 7.
   await page.keyboard.press("PageDown");
   await reader.waitForBeat("Look at n4");
   for (let clicks = 0; clicks < 4; clicks++) await page.keyboard.press("PageDown");

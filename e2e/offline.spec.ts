@@ -93,7 +93,7 @@ test("after one visit, the page opens offline and produces the same run", async 
   await page.getByRole("radio", { name: "Expert" }).check();
   await expect(page.getByRole("heading", { name: "The guarantee" })).toBeVisible();
 
-  // Neither diagram was drawn while the page was online.
+  // Check that the state machine and sequence diagrams work offline, even though neither was opened while online.
   await lab.inspect(lab.node("n1"));
   await lab.openView("State machine");
   await expect(page.locator("svg .statediagram-state").first()).toBeVisible();
@@ -104,7 +104,7 @@ test("after one visit, the page opens offline and produces the same run", async 
   await page.goto(`${site}#/quorum?embed=1`);
   await expect(lab.node("n1")).toBeAttached();
 
-  // This lesson and its text weren't opened while the page was online.
+  // Check that the CAP lesson works offline, even though it was never opened while online.
   await page.goto(`${site}#/cap/lab`);
   await lab.ready("cap");
   await lab.pause();

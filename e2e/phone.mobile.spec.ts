@@ -56,7 +56,7 @@ test("a partition can be drawn with a finger @fast", async ({ page }) => {
       type,
       touchPoints: y === undefined ? [] : [{ x, y }],
     });
-  // The line runs upward, because the main setting covers the top edge.
+  // Start the drag at the bottom, because the control for the lab's main setting covers the canvas's top edge.
   await touch("touchStart", stage.y + stage.height - 4);
   for (let share = 0.9; share > 0.05; share -= 0.1)
     await touch("touchMove", stage.y + stage.height * share);

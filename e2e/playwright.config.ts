@@ -7,9 +7,9 @@ import { installedBrowser } from "../tools/scripts/browser.mjs";
 
 const executablePath = installedBrowser();
 
-// Each run uses its own port, so that concurrent runs never test each other's build. Workers also load this file and
-// inherit the port. Chromium blocks some ports (such as 5060, 6000, 6667, and 10080) but none from 20000 up, and
-// ephemeral ports start at 32768.
+// Each test run picks its own port, so that concurrent runs never test each other's build. Playwright's workers inherit
+// it through the environment. The range 20000–29999 avoids the ports that Chromium blocks (such as 5060, 6000, 6667,
+// and 10080) and the ephemeral ports, which start at 32768.
 const port = (process.env["E2E_PORT"] ??= String(20_000 + (process.pid % 10_000)));
 // E2E_DIST selects a build other than `dist`, so that two people on one machine don't overwrite each other's.
 const dist = process.env["E2E_DIST"] ?? "dist";
@@ -21,7 +21,7 @@ export default defineConfig({
   forbidOnly: !!process.env["CI"],
   retries: 0,
   workers: 2,
-  // No test depends on wall time. These timeouts only stop tests that hang, and they allow for a busy machine.
+  // No test depends on how fast the machine is. These timeouts only stop tests that hang, so they are generous.
   timeout: 120_000,
   reporter: [["list"], ["./no-skips.ts"]],
   snapshotPathTemplate: "{testDir}/screenshots/diagrams/{arg}{ext}",
@@ -31,8 +31,8 @@ export default defineConfig({
   },
   use: {
     baseURL,
-    // Tracing every test adds 10% to the run time, and failures include a page snapshot anyway. Trace screenshots make
-    // tests 1.5–3 times slower on two cores without a GPU, but DOM snapshots don't.
+    // Tracing is off by default, because it adds 10% to the run time and failures include a page snapshot anyway.
+    // Traces omit screenshots, which make tests 1.5–3 times slower on two cores without a GPU. DOM snapshots are cheap.
     trace: process.env["E2E_TRACE"]
       ? { mode: "retain-on-failure", screenshots: false, snapshots: true, sources: true }
       : "off",
@@ -67,7 +67,7 @@ export default defineConfig({
     { name: "mobile", use: { ...devices["Pixel 7"] }, testMatch: /\.mobile\.spec\.ts$/ },
   ],
   webServer: {
-    // dist is built with base "./"; --base only mounts it under the sub-path.
+    // The site is built with relative URLs (base "./"), so `--base` only changes the path at which it's served.
     command: `npx vite preview --base /some/sub/path/ --host 127.0.0.1 --port ${port} --strictPort --outDir ${dist}`,
     cwd: "..",
     url: baseURL,

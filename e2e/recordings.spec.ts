@@ -39,7 +39,7 @@ test("OpenTelemetry spans open in the space-time diagram and play to the end", a
   await lab.ready("recording");
   expect((await lab.state()).nodes.map(({ id }) => id)).toEqual(["frontend", "cart", "payment"]);
   await expect(page.getByRole("tab", { name: "Space-time diagram", selected: true })).toBeVisible();
-  // The recording opens at its end. Play restarts it, and it stops at the end automatically.
+  // A recording opens at its end. Clicking Play replays it from the start, and playback stops at the end again.
   const { time: end } = await lab.state();
   await lab.play();
   await expect.poll(async () => (await lab.state()).time).toBeLessThan(end);

@@ -1,6 +1,6 @@
 /**
- * Tests the player behavior that all lessons share, on a typical lesson, one driven by a figure, and one with a large
- * cluster.
+ * Tests the lesson player's shared behavior on three lessons: a typical one, one built around a figure, and one with a
+ * large cluster.
  */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
@@ -62,7 +62,8 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
       expect(await reader.waitForBeat(caption)).toEqual(beat);
       expect(page.url()).toBe(address);
 
-      // The lab's run was the beat's run, plus a last action that started traffic.
+      // The lab continued the lesson's run and added one command to start traffic. Removing that command from the
+      // script should reproduce the state that the lesson was in.
       const withoutTraffic = script.replace(/^at .*\n(until .*\n)hash .*/m, "$1");
       await lab.open(lesson);
       await page.evaluate((text) => window.netsplit.open(text), withoutTraffic);

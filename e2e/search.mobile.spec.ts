@@ -16,7 +16,7 @@ test("on a phone, the user can turn off a rule and watch the counterexample", as
   const last = search.found.getByRole("listitem").last().getByRole("button");
   expect((await last.boundingBox())?.height).toBeGreaterThanOrEqual(44);
   await last.tap();
-  // The sheet closes to reveal the canvas.
+  // The search panel, which covers the canvas on a phone, closes so that the canvas is visible.
   await expect(page.getByRole("dialog")).toBeHidden();
   await expect(page.getByRole("region", { name: "What happens" })).toContainText(
     "Guarantee violated",

@@ -1,6 +1,6 @@
 /**
- * Tests the counterexample search. Anything that it finds can be replayed, and finding nothing is never presented as
- * proof.
+ * Tests the counterexample search. Every counterexample must be replayable, and a search that finds none must not claim
+ * that the protocol is correct.
  */
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
@@ -39,7 +39,7 @@ test("with a rule turned off, the search finds a counterexample that shows why t
   const steps = bad.found.getByRole("listitem");
   await expect(steps.last()).toContainText("Guarantee violated");
 
-  // The replay stops at the violation, and its description matches what happens.
+  // The replay should stop at the violation, and the counterexample's description should match what happens.
   await bad.found.getByRole("button", { name: "Replay", exact: true }).click();
   await page.getByRole("combobox", { name: "Speed" }).selectOption("2");
   const breakReason = page.getByRole("alert").filter({ hasText: "Election Safety" });
@@ -49,13 +49,13 @@ test("with a rule turned off, the search finds a counterexample that shows why t
   expect(state.verdicts.find(({ name }) => name === "election-safety")?.verdict).toBe("violated");
   await expect(steps.last().getByRole("button")).toHaveAttribute("aria-current", "step");
 
-  // Clicking a step seeks to its time.
+  // Clicking a step of the counterexample moves the simulation to the time of that step.
   const first = steps.first();
   const at = Number.parseFloat((await first.locator("time").textContent()) ?? "");
   await first.getByRole("button").click();
   await expect.poll(async () => Math.abs((await lab.state()).time / 1e6 - at)).toBeLessThan(0.01);
 
-  // The user's own run is still there.
+  // The run that the user had open before replaying the counterexample can be restored.
   await bad.found.getByRole("button", { name: "Back to my run" }).click();
   await expect.poll(async () => (await lab.state()).time).toBe(own.time);
   expect((await lab.state()).seed).toBe(own.seed);

@@ -49,7 +49,7 @@ test("a link with a hash in the earlier format plays without a warning, also as 
   page,
   baseURL,
 }) => {
-  // This run was recorded by an earlier release. Never regenerate it.
+  // This link was created by an earlier release. Never regenerate it, because it checks that old links still work.
   const link =
     "#/raft-election?run=PcpNCsQgDEDhfU6RC3SoP2WY40SNVBCFJPb80266evDxNPMgaROFqm3cOVubAy4WvYsOlLlg_LodZHXGsoRS5-2axjhrBTL0H6-YhfTE4V4QViOxh9aw1m8Nv3C4qHA-a8k-paPEGJLzdU_wBw";
   const lab = new Lab(page);

@@ -47,7 +47,7 @@ test.describe("the space-time diagram", () => {
     await page.evaluate(() => window.netsplit.do("hold all"));
     await lab.goTo(10);
     await expect.poll(async () => (await view.viewport()).held).toBeGreaterThan(0);
-    // Branching the run removes the old branch's lines from the diagram.
+    // Rewinding and then crashing a node starts a new branch of the run, so the old branch's messages should disappear.
     await lab.goTo(3);
     await page.evaluate(() => window.netsplit.do("crash n2"));
     await expect.poll(async () => (await view.viewport()).held).toBe(0);

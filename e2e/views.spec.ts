@@ -192,7 +192,7 @@ test("the event log can be filtered by text, node, and event type", async ({ pag
   for (const text of await rows.allInnerTexts()) expect(text).toContain("n2");
   await page.getByRole("searchbox", { name: "Search the event log" }).fill("no such word");
   await expect(page.getByText("No events match.")).toBeVisible();
-  // Clicking “why?” outside the log clears the filter, so that the answer is visible.
+  // Clicking “why?” in the caption clears the event log's search filter, which would otherwise hide the explanation.
   await lab.caption.getByRole("button", { name: "why?" }).click();
   await expect(page.getByRole("searchbox", { name: "Search the event log" })).toHaveValue("");
   await expect(page.getByRole("button", { name: /^Why\?/, expanded: true })).toBeVisible();
@@ -212,7 +212,7 @@ test("charts compare a run's measurements with published values, if the lesson h
   await expect(seen.getByRole("row").nth(1)).toContainText(/\d/);
   await seen.getByRole("img").hover();
   await expect(seen.getByRole("list")).toContainText(/\d %/);
-  // The chart reflects the current time, so there are no measurements at the start of the run.
+  // The chart shows only measurements up to the current time, so rewinding to the start of the run should change it.
   const before = await seen.getByRole("row").allInnerTexts();
   await lab.goTo(0.1);
   await expect.poll(() => seen.getByRole("row").allInnerTexts()).not.toEqual(before);
@@ -237,7 +237,7 @@ test("an invalid setting is rejected with a reason and keeps its old value", asy
   await expect(lab.toast).toContainText("N = 3");
   await expect(answers).toHaveValue("2");
   expect((await lab.state()).hash).toBe(hash);
-  // Opening a script with those settings also fails, with an explanation.
+  // Opening a script with the same invalid read quorum also fails, with an explanation.
   const why = await page.evaluate(() =>
     window.netsplit.open("scenario quorum\nset r 5\n").then(
       () => null,

@@ -6,11 +6,14 @@ export interface FirstScreen {
   readonly controls: readonly string[];
   /** The fraction of the window that the canvas covers. */
   readonly canvasShare: number;
-  /** The nodes that the main setting, a metric, the hint, or the legend overlaps. */
+  /** The IDs of the nodes that are covered by an overlay: the lab's main setting, a metric, the hint, or the legend. */
   readonly coveredNodes: readonly string[];
 }
 
-/** A segmented switch counts as one control. Nodes, links, and links inside text don't count. */
+/**
+ * Measures the visible controls and the canvas. A group of options in a `fieldset` counts as one control. Nodes,
+ * network links, messages, and hyperlinks inside text don't count as controls.
+ */
 export function measureFirstScreen(page: Page): Promise<FirstScreen> {
   return page.evaluate(() => {
     const all = (selector: string): Element[] => [...document.querySelectorAll(selector)];
@@ -27,7 +30,7 @@ export function measureFirstScreen(page: Page): Promise<FirstScreen> {
       .map((control) => control.closest("fieldset") ?? control);
     const overlays = all("[data-main-setting], #stage dl > div, #stage p > span, #stage li")
       .filter(isOnScreen)
-      // A metric that doesn't fit wraps below its list, which clips it.
+      // Ignore metrics that don't fit in their list. They wrap onto an extra row, which is clipped and can't be seen.
       .filter(
         (overlay) =>
           overlay.getBoundingClientRect().top <

@@ -14,7 +14,7 @@ export class Home {
     await this.page.getByRole("radio", { name: view }).check();
   }
 
-  /** A lesson on the map. */
+  /** Locates a lesson on the home page's lesson map. */
   lesson(id: string): Locator {
     return this.page.locator(`[data-lesson="${id}"]`);
   }

@@ -1,4 +1,4 @@
-/** What every lab must offer on its first screen, on a laptop and on a phone. */
+/** Assertions about what every lab must show when it first opens, on a laptop and on a phone. */
 import { expect } from "@playwright/test";
 import { measureFirstScreen } from "./first-screen.ts";
 import type { Lab } from "./lab.ts";

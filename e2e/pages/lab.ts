@@ -117,7 +117,7 @@ export class Lab {
 
   // ── Canvas interactions ───────────────────────────────────────────────────────────────────────────────────
 
-  /** Draws a line from the top of the canvas to its bottom, between two groups of nodes. */
+  /** Partitions the network by dragging a vertical line across the canvas, between two groups of nodes. */
   async drawPartition(left: readonly string[], right: readonly string[]): Promise<void> {
     const stage = await boxOf(this.canvas);
     const boxes = (ids: readonly string[]) => Promise.all(ids.map((id) => boxOf(this.node(id))));
@@ -125,7 +125,7 @@ export class Lab {
       (Math.max(...(await boxes(left)).map((box) => box.x + box.width)) +
         Math.min(...(await boxes(right)).map((box) => box.x))) /
       2;
-    // The line runs upward, because the main setting may cover the top edge.
+    // Start the drag at the bottom, because the control for the lab's main setting may cover the canvas's top edge.
     await this.page.mouse.move(x, stage.y + stage.height - 8);
     await this.page.mouse.down();
     await this.page.mouse.move(x, stage.y + 8, { steps: 12 });
@@ -139,7 +139,7 @@ export class Lab {
   }
 
   /**
-   * Returns a point relative to a message: `forward` pixels along its link (negative for backward) and `right` pixels
+   * Returns a point near a message: `forward` pixels ahead of it on its link (negative for behind) and `right` pixels
    * to its right.
    */
   async pointNearMessage(id: number, forward: number, right: number): Promise<Point> {
@@ -152,7 +152,7 @@ export class Lab {
     return { x: here.x + dx * forward - dy * right, y: here.y + dy * forward + dx * right };
   }
 
-  /** Returns the point on a message's link that is `pixels` short of its receiver. */
+  /** Returns the point on a message's link that is `pixels` pixels before the receiving node. */
   async pointBeforeReceiver(id: number, pixels: number): Promise<Point> {
     const name = (await this.message(id).getAttribute("aria-label")) ?? "";
     const [, to = ""] = / to (\w+)/.exec(name) ?? [];
@@ -195,7 +195,7 @@ export class Lab {
     return Number.parseFloat(arrivalText ?? "");
   }
 
-  /** Returns the run's script up to the current time, as shown in the share dialog. */
+  /** Returns the script that reproduces the run up to the current time, as shown in the share dialog. */
   async script(): Promise<string> {
     await this.button("Share").click();
     const dialog = this.page.getByRole("dialog");
@@ -213,7 +213,7 @@ export class Lab {
     await expect(this.page.getByRole("region", { name: "Inspector" })).toBeVisible();
   }
 
-  /** Chooses a value of the main setting. */
+  /** Chooses a value for the lab's main setting, which is the control shown on top of the canvas. */
   async chooseMainSetting(value: string): Promise<void> {
     const radio = this.page.locator("[data-main-setting]").getByRole("radio", { name: value });
     await radio.check();
@@ -227,7 +227,9 @@ export class Lab {
     await expect(this.page.getByRole("region", { name: "Tools", exact: true })).toBeVisible();
   }
 
-  /** Opens a panel under “More tools”, such as Faults or Settings. On a phone it's a sheet. */
+  /**
+   * Opens a panel under “More tools,” such as Faults or Settings. On a phone, the panel opens as a sheet (a dialog).
+   */
   async openPanel(name: string): Promise<void> {
     await this.moreTools();
     const tools = this.page.getByRole("region", { name: "Tools", exact: true });
@@ -254,7 +256,7 @@ export class Lab {
     return this.page.getByLabel("Headline metrics");
   }
 
-  /** Types a line of script into the palette. */
+  /** Runs a script command, such as `crash n2`, by typing it into the command palette. */
   async run(line: string): Promise<void> {
     await this.page.keyboard.press("Control+k");
     const field = this.page.getByRole("dialog").getByRole("combobox");

@@ -26,7 +26,7 @@ export class Reader {
     return this.page.getByRole("button", { name });
   }
 
-  /** Waits for the beat with this caption to finish playing, and returns the run's time and hash. */
+  /** Waits for the lesson step (beat) with this caption to finish playing. Returns the simulation's time and hash. */
   async waitForBeat(caption: string): Promise<Pick<PageState, "time" | "hash">> {
     await expect(this.caption).toHaveText(caption);
     await expect(this.caption).toHaveAttribute("aria-busy", "false");

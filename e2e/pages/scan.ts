@@ -9,8 +9,8 @@ export const PANELS = '[role="tabpanel"]';
 
 interface Scope {
   /**
-   * A selector that limits the scan. Scanning the whole page takes seconds, so scan its unchanging parts only once per
-   * test.
+   * A selector for the part of the page to scan. A scan of the whole page takes seconds, so use this to avoid
+   * rescanning parts that haven't changed.
    */
   readonly within?: string;
   /** Whether to scan iframes too. */
@@ -25,7 +25,8 @@ export async function axeViolations(page: Page, { within, frames }: Scope = {}):
   const found: string[] = [];
   for (const colorScheme of ["dark", "light"] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    // Legacy mode avoids opening an extra page to merge the results, which is needed only for iframes.
+    // Unless iframes are scanned, use axe's legacy mode, which doesn't open an extra page to merge results across
+    // frames.
     const scan = new AxeBuilder({ page }).setLegacyMode(frames !== true);
     if (within !== undefined) scan.include(within);
     if (colorScheme === "light") scan.withRules(["color-contrast"]);

@@ -14,7 +14,7 @@ export function drawArrows(
 ): void {
   const isIn = ({ from, to }: Arrow): boolean => isDirectionHighlighted(highlight, from, to);
   const ways = new Set(arrows.map(({ from, to }) => `${from}>${to}`));
-  // Offset two opposite arrows, or they would look like one arrow with two heads.
+  // If two arrows join the same nodes in opposite directions, shift them apart so they don't look like one arrow.
   const draw = (arrow: Arrow, colors: Palette): void =>
     drawArrow(
       ctx,

@@ -1,4 +1,4 @@
-/** Draws the row of cells under a node, such as its log entries or stored values. */
+/** Draws the row of small boxes (cells) under a node, which show data such as its log entries or stored values. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import { hatch, truncateText, type DrawContext } from "./draw-context.ts";
 import { termColor, type Palette } from "./colors.ts";
@@ -7,9 +7,9 @@ import type { NodePosition } from "./layout.ts";
 
 type Cell = NodeFrame["view"]["cells"][number];
 
-/** The maximum number of cells under a node. If there are more, the last ones are shown. */
+/** The maximum number of data cells (such as log entries) drawn under a node. If there are more, the last are shown. */
 const MAX_CELLS = 8;
-/** The minimum radius, in pixels, at which a node has room for cells. */
+/** The minimum node radius, in pixels, at which data cells (such as log entries) are drawn under the node. */
 export const MIN_RADIUS_FOR_CELLS = 11;
 
 interface PlacedCell extends Box {
@@ -40,7 +40,7 @@ export function placeCells(
     }
     return { shown, total };
   };
-  // Include the cells' values only if every cell still fits.
+  // Show each cell's value after its name only if all the cells still fit in the row. Otherwise, show only the names.
   const whole = cells.some(({ value }) => value !== undefined)
     ? fit(({ text, value = "" }) => `${text} ${value}`.trim(), position.r * 4.4)
     : null;
@@ -58,7 +58,7 @@ export function placeCells(
   });
 }
 
-/** Draws the row of cells and returns how far it extends below the node's ring, in pixels. */
+/** Draws a node's row of data cells. Returns how far the row extends below the node's timer ring, in pixels. */
 export function drawCells(
   ctx: DrawContext,
   palette: Palette,
@@ -100,7 +100,8 @@ function drawCell(
   const color = termColor(palette, cell.epoch);
   ctx.beginPath();
   ctx.roundRect(box.x, box.y, box.width, box.height, round);
-  // Settled cells are solid, unsettled cells are outlined and hatched, and a crashed node's cells are faint.
+  // Settled cells (such as committed log entries) are solid, and the others are outlined and hatched. All the cells of
+  // a crashed node are faint.
   ctx.fillStyle = cell.settled && !down ? color.fill : color.faint;
   ctx.fill();
   if (!cell.settled) {

@@ -26,7 +26,7 @@ export interface Palette {
   readonly hairline: string;
   readonly dot: string;
   readonly terms: readonly TermColor[];
-  /** The color of a cell that belongs to no epoch. */
+  /** The color of a data cell (such as a stored value) that has no term, epoch, or view number. */
   readonly neutral: TermColor;
   readonly text: string;
   readonly mono: string;
@@ -36,7 +36,9 @@ export interface TermColor {
   readonly fill: string;
   /** A text color that is readable on `fill`. */
   readonly ink: string;
-  /** A pale version of `fill`, for the background of an unsettled entry. */
+  /**
+   * A pale version of `fill`, for the background of an entry that isn't final yet, such as an uncommitted log entry.
+   */
   readonly faint: string;
   /** The outline color. */
   readonly edge: string;

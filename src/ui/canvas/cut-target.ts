@@ -1,19 +1,24 @@
-/** Decides what the cut tool targets: one direction near either end of a link, or both directions in the middle. */
+/**
+ * Decides what a click with the cut tool affects. Near either end of a link it cuts one direction, and in the middle it
+ * cuts both.
+ */
 import type { Point } from "./geometry.ts";
 import { nearestOn, type LinkPath } from "./link-paths.ts";
 
 export interface CutTarget {
   readonly path: LinkPath;
-  /** `there`: from a to b; `back`: from b to a. */
+  /** Which directions to cut. `there` is from the link's node `a` to its node `b`, and `back` is the reverse. */
   readonly way: "both" | "there" | "back";
 }
 
-/** A link shorter than this, in pixels, is too short to divide into three target zones. */
+/**
+ * On a link shorter than this, in pixels, a plain click cuts both directions, because the ends are too small to aim at.
+ */
 const MIN_ZONED_LENGTH = 72;
 
 /**
  * Returns the direction or directions of a link that a cut at this point would affect.
- * @param oneWay Picks the direction from the nearer end even in the middle of the link, as when Shift is down.
+ * @param oneWay If true (as when Shift is down), always picks one direction: the one that leaves the nearer node.
  */
 export function cutTargetAt(path: LinkPath, at: Point, oneWay: boolean): CutTarget {
   const { pair } = path;

@@ -121,7 +121,7 @@ export function drawCutPreview(
   const p = pointOn(path, t);
   const along = headingOn(path, t);
   const h = way === "there" ? along : { x: -along.x, y: -along.y };
-  // An arrow that runs into a bar.
+  // Draw an arrow that runs into a bar, to show which direction would be blocked.
   const tip = { x: p.x + h.x * half * 0.9, y: p.y + h.y * half * 0.9 };
   ctx.beginPath();
   ctx.moveTo(p.x - h.x * half * 1.6, p.y - h.y * half * 1.6);

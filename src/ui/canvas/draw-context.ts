@@ -29,7 +29,10 @@ export function circle(ctx: DrawContext, x: number, y: number, r: number): void 
   ctx.arc(x, y, r, 0, 2 * Math.PI);
 }
 
-/** Fills a box with diagonal lines, which mark something as crashed or unsettled. The caller must clip to the shape. */
+/**
+ * Fills a box with diagonal lines, which mark a crashed node or data that isn't final. The caller must clip to the
+ * shape.
+ */
 export function hatch(ctx: DrawContext, box: Box, gap: number, color: string, width: number): void {
   ctx.beginPath();
   for (let at = box.x - box.height; at < box.x + box.width; at += gap) {

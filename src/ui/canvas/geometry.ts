@@ -26,14 +26,14 @@ export function distanceToSegment(p: Point, a: Point, b: Point): number {
   return Math.hypot(p.x - a.x - t * dx, p.y - a.y - t * dy);
 }
 
-/** Returns a positive number if `c` is clockwise from the ray from `a` to `b`, as seen on the screen. */
+/** Returns a positive number if the points `a`, `b`, and `c` make a clockwise turn on the screen. */
 function orientation(a: Point, b: Point, c: Point): number {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 }
 
 /**
- * Returns whether two segments cross. An endpoint that only touches the other segment counts as being on one side of
- * it, so crossing a polyline at a vertex counts once.
+ * Returns whether segment `ab` crosses segment `cd`. An endpoint that lies exactly on the other segment is treated as
+ * slightly to one side of it. That way, a line through a polyline's vertex counts as one crossing instead of two.
  */
 export function segmentsCross(a: Point, b: Point, c: Point, d: Point): boolean {
   return (

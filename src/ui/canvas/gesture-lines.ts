@@ -1,4 +1,4 @@
-/** Translates gestures on the canvas into script lines. */
+/** Translates gestures on the canvas into script commands, such as `cut n1>n2`. */
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import type { CutTarget } from "./cut-target.ts";
 import type { Box, Point } from "./geometry.ts";
@@ -6,7 +6,10 @@ import { isCut, MANY_LINKS, scriptName, type LinkPath, type PairState } from "./
 import type { Plan } from "./plan.ts";
 import { crossedBy, splitBy } from "./stroke.ts";
 
-/** Returns the script line that cuts or stalls the targeted link or direction, or heals it if it's already cut. */
+/**
+ * Returns the command that toggles a link or one direction of it: `heal` if it's already cut, and otherwise `cut` (or
+ * `stall` with `overTcp`).
+ */
 export function cutOrHeal(
   { path, way }: CutTarget,
   state: PairState | undefined,
@@ -20,7 +23,10 @@ export function cutOrHeal(
   return `${dead ? "heal" : cut} ${there ? `${pair.a}>${pair.b}` : `${pair.b}>${pair.a}`}`;
 }
 
-/** Returns the links that a cut stroke crosses, except those already cut. With many links, only visible ones count. */
+/**
+ * Returns the working links that a line drawn by the user crosses. If there are too many links to draw them all, only
+ * the visible ones count.
+ */
 export function linksToCut(stroke: readonly Point[], plan: Plan): LinkPath[] {
   const { listed } = plan.paths;
   const all = listed.length === 0 || listed.length > MANY_LINKS ? plan.shown : listed;
@@ -28,8 +34,8 @@ export function linksToCut(stroke: readonly Point[], plan: Plan): LinkPath[] {
 }
 
 /**
- * Returns the script line for the partition that a stroke draws, or null if every node is on the same side. With
- * `within`, the stroke subdivides the groups of the current partition instead of replacing them.
+ * Returns the command that partitions the network along a line drawn by the user, or null if every node is on the same
+ * side. If `within` holds the current partition's groups, the line subdivides them instead of replacing them.
  */
 export function partitionLine(
   stroke: readonly Point[],

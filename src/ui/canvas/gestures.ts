@@ -1,9 +1,12 @@
-/** Turns mouse, pen, and touch input into clicks, strokes, and drags. It doesn't know what a cut or a partition is. */
+/**
+ * Turns mouse, pen, and touch input into clicks, drawn lines (strokes), and message drags. The host decides what they
+ * do to the simulation.
+ */
 import type { Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
 import type { Target, Tool } from "./scene.ts";
 
-/** What gestures need to know about the canvas, and the callbacks that they report to. */
+/** The interface that the canvas implements to answer the gesture recognizer's questions and to receive gestures. */
 export interface GestureHost {
   tool(): Tool;
   /** Whether one finger scrolls the surrounding page instead of drawing. */
@@ -16,18 +19,18 @@ export interface GestureHost {
   click(at: Point, touch: boolean, shift: boolean): void;
   /** Whether a drag from this point draws a line. */
   draws(at: Point): boolean;
-  /** The line as it grows, or null when it's finished or abandoned. */
+  /** Called with the points so far while the user draws a line, and with null when the line is finished or canceled. */
   stroke(points: readonly Point[] | null): void;
   drawn(points: readonly Point[], shift: boolean): void;
-  /** A drag ended that neither drew a line nor moved a message. */
+  /** Called at the end of a drag that neither drew a line nor moved a message. */
   missed(): void;
-  /** Called on a press. Returns whether there is a message here that a drag would move. */
+  /** Called when the pointer goes down. Returns whether there is a draggable message at this point. */
   startDrag(at: Point, touch: boolean): boolean;
-  /** The message is being dragged. `copy` is true while the duplicate key is down. */
+  /** Called as the user drags a message. `copy` is true while Alt or Ctrl is down, which duplicates the message. */
   drag(at: Point, copy: boolean): void;
-  /** The message is released at this point, or put back if it's null. */
+  /** Called when the user releases a dragged message. `at` is null if the drag was canceled. */
   release(at: Point | null, copy: boolean): void;
-  /** A right click or a long press, also in client coordinates. Returns whether a menu opened. */
+  /** Called on a right click or a long press. `client` is `at` in client coordinates. Returns whether a menu opened. */
   menu(at: Point, touch: boolean, client: Point): boolean;
 }
 
@@ -40,24 +43,30 @@ export interface Gestures {
 interface Press {
   readonly id: number;
   readonly touch: boolean;
-  /** Where it began, in canvas coordinates and in client coordinates. */
+  /** Where the press began, in canvas coordinates. `client` is the same point in client coordinates. */
   readonly at: Point;
   readonly client: Point;
-  /** Whether it began on a message. */
+  /** Whether the press began on a message. */
   readonly onMessage: boolean;
-  /** The line so far, if a drag from here draws one. */
+  /** The points of the line that the user is drawing, or null if this press can't draw one. */
   readonly line: Point[] | null;
-  /** How far the pointer has been from where it began, in client pixels. */
+  /** The farthest that the pointer has moved from where the press began, in client pixels. */
   reach: number;
 }
 
 /** A press becomes a drag once it moves this far, in client pixels. */
 const DRAG_THRESHOLD = { mouse: 5, touch: 12 };
-/** A shorter stroke is a click that slipped, so it must not partition the network. In client pixels. */
+/**
+ * The minimum drag distance for drawing a line, in client pixels. Anything shorter counts as a click, so that a shaky
+ * click doesn't partition the network.
+ */
 const MIN_STROKE = 24;
-/** A finger that rests this long opens the menu, in wall ms. */
+/** How long a finger must stay down to open the context menu, in milliseconds. */
 const LONG_PRESS = 550;
-/** Either key duplicates, because Alt moves windows on some systems and Ctrl opens menus on others. */
+/**
+ * The keys that duplicate a dragged message. Both work, because some systems reserve Alt for moving windows and others
+ * reserve Ctrl for menus.
+ */
 const COPY_KEYS: ReadonlySet<string> = new Set(["Alt", "Control"]);
 
 const clientPoint = ({ clientX, clientY }: MouseEvent): Point => ({ x: clientX, y: clientY });
@@ -73,7 +82,7 @@ export function listen(surface: HTMLElement, host: GestureHost): Gestures {
   const stop = new AbortController();
   const { signal } = stop;
 
-  /** Ends the press. A dragged message is released at `at`, or put back. */
+  /** Ends the current press. A message being dragged is released at `at`, or put back if `at` is null. */
   const finish = (at: Point | null = null, copy = false): void => {
     const ended = press;
     press = null;
@@ -84,7 +93,7 @@ export function listen(surface: HTMLElement, host: GestureHost): Gestures {
   };
 
   const down = (event: PointerEvent): void => {
-    // A second finger starts a pinch or a pan.
+    // A second finger starts a pinch or a pan, so cancel the first finger's gesture.
     if (press || !event.isPrimary) return finish();
     // Ctrl-click is a right click on a Mac.
     if (event.button !== 0 || (event.ctrlKey && /Mac/.test(navigator.userAgent))) return;
@@ -110,7 +119,7 @@ export function listen(surface: HTMLElement, host: GestureHost): Gestures {
     const { line, onMessage } = current;
     current.reach = Math.max(current.reach, distance(clientPoint(event), current.client));
     if (line) {
-      // Older Safari doesn't coalesce events.
+      // Older versions of Safari don't have `getCoalescedEvents`.
       const events = event.getCoalescedEvents?.() ?? [];
       for (const point of (events.length > 0 ? events : [event]).map((one) =>
         host.toCanvasPoint(one),
@@ -151,7 +160,7 @@ export function listen(surface: HTMLElement, host: GestureHost): Gestures {
   surface.addEventListener("pointerup", up, { signal });
   surface.addEventListener("pointercancel", () => finish(), { signal });
   surface.addEventListener("pointerleave", () => host.hover(null, null), { signal });
-  // A press that isn't captured can end outside the canvas.
+  // Without pointer capture, the canvas misses a release that happens outside it, so listen on the window too.
   window.addEventListener("pointerup", () => press && finish(), { signal });
   // A finger on a message must not scroll the page.
   surface.addEventListener("touchstart", (event) => press?.onMessage && event.preventDefault(), {
@@ -167,7 +176,7 @@ export function listen(surface: HTMLElement, host: GestureHost): Gestures {
   surface.addEventListener(
     "contextmenu",
     (event) => {
-      // Long presses use the timer above, and the Menu key is handled by the focused button.
+      // Only handle right clicks here. Long presses have their own timer, and the focused button handles the Menu key.
       const byMouse = event.button === 2 || event.ctrlKey;
       if (!byMouse || host.menu(host.toCanvasPoint(event), false, clientPoint(event)))
         event.preventDefault();

@@ -5,12 +5,12 @@ import { pathBetween } from "./plan.ts";
 import { fadeStep, onLane, type Ghost } from "./messages.ts";
 import type { DroppedMessage, Scene } from "./scene.ts";
 
-/** How long a dropped message takes to fade out, in wall ms. */
+/** How long a dropped message takes to fade out, in wall-clock ms. */
 const FADE_DURATION = 900;
 /** While the run is paused, messages dropped within this many simulated µs stay visible. */
 const RECENT = 150_000;
 
-/** Remembers when each drop was first seen, because the fade runs in wall time regardless of the playback speed. */
+/** Tracks when each dropped message first appeared on screen, so that it fades in real time at any playback speed. */
 export class DropAnimations {
   private readonly seen = new Map<DroppedMessage, number>();
 
@@ -72,7 +72,10 @@ function toGhost(
   };
 }
 
-/** Returns a string that changes only when the ghosts need to be redrawn. They fade in a few discrete steps. */
+/**
+ * Returns a string that changes only when the fading dropped messages (ghosts) need to be redrawn. Their opacity
+ * changes in a few discrete steps.
+ */
 export function ghostFingerprint(ghosts: readonly Ghost[]): string {
   return ghosts.map((ghost) => `${ghost.mark.id}:${fadeStep(ghost)}`).join(" ");
 }

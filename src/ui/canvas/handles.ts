@@ -1,7 +1,7 @@
 /**
- * Overlays a real button on each item on the canvas, for keyboards, screen readers, and tests. The canvas is a single
- * tab stop. The arrow keys move between nodes by position, and Shift with up or down switches between nodes, links,
- * and messages.
+ * Places an HTML button (a handle) over each item on the canvas, for keyboards, screen readers, and tests. The canvas
+ * is a single tab stop. The arrow keys move between nodes by position, and Shift with up or down switches between
+ * nodes, links, and messages.
  */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { Point } from "./geometry.ts";
@@ -33,17 +33,17 @@ export interface Handle {
   /** The rotation, in radians. */
   readonly angle: number;
   readonly pressed: boolean;
-  /** What activating it does, if that's more than selecting it: `crash n1`. */
+  /** What pressing the button does, such as `crash n1`. Null or absent if it only selects the item. */
   readonly action?: string | null;
 }
 
-/** With more links than this, only the selected link and the selected node's links get handles. */
+/** With more links than this, only the selected link and the selected node's links get accessible buttons. */
 const MANY_PAIRS = 60;
 const MANY_MESSAGES = 40;
 /** The minimum size of a touch target in WCAG 2.2, in pixels. */
 const MIN_TARGET_SIZE = 24;
 
-/** Returns all the handles for a scene, with the nodes first. */
+/** Describes the accessible button (handle) for each node, link, and message in a scene, with the nodes first. */
 export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Handle[] {
   const handles: Handle[] = [];
   for (const frame of plan.layout.largeCluster ? neighbors(scene, plan) : scene.nodes.values()) {
@@ -70,7 +70,7 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
   const focus = scene.selected?.type === "node" ? scene.selected.id : null;
   const { listed } = plan.paths;
   const few = listed.length <= MANY_PAIRS;
-  // A large cluster doesn't list its links, so only the visible links and the selected link get handles.
+  // A large cluster has too many links to list, so only the visible links and the selected link get buttons.
   const links =
     listed.length > 0 ? listed : [...new Set([...plan.shown, ...(chosen ? [chosen] : [])])];
   for (const path of links.slice(0, Math.max(listed.length, MANY_PAIRS))) {
@@ -106,12 +106,15 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
   return handles;
 }
 
-/** In a large cluster, nodes within this many pixels of the current node get handles, so the arrow keys always find one. */
+/**
+ * In a large cluster, only nodes within this many pixels of the current node get buttons. That's enough for the arrow
+ * keys to always find a neighbor.
+ */
 const NEAR = 70;
 
 /**
- * Returns the nodes near the current node of a large cluster. A thousand buttons would cost more than the drawing
- * itself.
+ * Returns the nodes of a large cluster that get buttons: those near the hovered or selected node. Creating a thousand
+ * buttons would take longer than drawing the canvas.
  */
 function neighbors(scene: Scene, { layout }: Plan): NodeFrame[] {
   const at = [scene.pointed, scene.selected].find((target) => target?.type === "node");
@@ -122,7 +125,10 @@ function neighbors(scene: Scene, { layout }: Plan): NodeFrame[] {
   return [...scene.nodes.values()].filter(({ id }) => ids.has(id));
 }
 
-/** Returns a position on a link, from 0 to 1, that is close to its anchor and isn't covered by a message's handle. */
+/**
+ * Returns where to put a link's button, from 0 to 1 along the link. It's as close to the preferred position (`anchor`)
+ * as it can be without being covered by a message's button.
+ */
 function uncoveredPosition(path: LinkPath, marks: readonly Mark[]): number {
   const near = marks.filter((mark) => distanceToPath(mark, path) < MIN_TARGET_SIZE);
   const free = (t: number): boolean =>
@@ -155,10 +161,10 @@ export function nodeName(frame: NodeFrame): string {
   return parts.filter((part) => part !== "").join(", ");
 }
 
-/** The maximum number of cells or nodes that an accessible name lists. */
+/** The maximum number of stored values or node IDs that a screen reader label lists. */
 const MAX_LISTED = 4;
 
-/** Describes a node's cells (`holds x Oslo`) and its caption for screen readers. */
+/** Describes a node's stored data (such as `holds x Oslo`) and its caption for screen readers. */
 function describeContents({ view: { cells, caption } }: NodeFrame): readonly string[] {
   const last = cells.slice(-MAX_LISTED).map(({ text, value = "" }) => `${text} ${value}`.trim());
   const holds = `holds ${cells.length > MAX_LISTED ? "entries ending with " : ""}${last.join("; ")}`;
@@ -192,7 +198,7 @@ export function linkName({ pair }: LinkPath, state: PairState | undefined): stri
   return parts.join(", ");
 }
 
-/** The callbacks for when a keyboard or a screen reader uses a handle. */
+/** The callbacks for keyboard and screen reader input on the buttons that cover the canvas's items. */
 export interface HandleCallbacks {
   focus(target: Target | null): void;
   activate(target: Target, shift: boolean): void;
@@ -211,19 +217,19 @@ interface Shown {
 export class Handles {
   readonly layer = document.createElement("div");
   private readonly shown = new Map<string, Shown>();
-  /** The most recently focused handle of each target type. */
+  /** For each type of item (node, link, or message), the key of the button that most recently had the focus. */
   private readonly stops = new Map<Target["type"], string>();
-  /** The last button of each target type, keyed by {@link ORDER}. A new button is inserted after it. */
+  /** The last button in the DOM for each type of item, keyed by {@link ORDER}. New buttons of that type go after it. */
   private readonly last = new Map<number, HTMLElement>();
-  /** The one button that Tab reaches. */
+  /** The only button in the canvas that is in the Tab order. */
   private tabStop: HTMLElement | undefined;
   private removing = false;
 
   constructor(private readonly callbacks: HandleCallbacks) {
     this.layer.className = styles["handles"] ?? "";
     this.layer.addEventListener("click", (event) => {
-      // Pointer clicks are handled as gestures, which hit-test more precisely. Only handle keyboards and screen
-      // readers here.
+      // Only handle clicks from keyboards and screen readers. Pointer clicks go to the gesture code, which finds their
+      // target more precisely.
       if (event.detail !== 0) return;
       const found = this.of(event.target);
       if (found) this.callbacks.activate(found.handle.target, event.shiftKey);
@@ -235,7 +241,7 @@ export class Handles {
       if (found.button.matches(":focus-visible")) this.callbacks.focus(found.handle.target);
     });
     this.layer.addEventListener("focusout", () => {
-      // Removing the focused button also fires this event, but then another button is about to get the focus.
+      // Ignore the `focusout` caused by removing the focused button, because another button is about to get the focus.
       if (!this.removing) this.callbacks.focus(null);
     });
     this.layer.addEventListener("keydown", (event) => this.key(event));
@@ -265,8 +271,8 @@ export class Handles {
       if (!this.stops.has(handle.target.type)) this.stops.set(handle.target.type, keyOf(handle));
     const first = this.shown.get(this.stops.get("node") ?? "");
     if (first && !this.tabStop?.parentNode) this.stop(first);
-    // If the focused message is delivered, move the focus to another handle so that it doesn't jump to the top of the
-    // page.
+    // If the focused button was removed (say, its message was delivered), focus another one. Otherwise, the focus would
+    // jump to the top of the page.
     if (lost !== undefined) {
       const next = this.stops.get(lost) ?? this.stops.get("node");
       const successor = next === undefined ? undefined : this.shown.get(next);
@@ -287,7 +293,8 @@ export class Handles {
     button.setAttribute("aria-label", handle.name);
     describe(button, handle);
     this.shown.set(key, { button, handle });
-    // Keep nodes before links and messages in reading order. The z-index still puts links below nodes.
+    // Put node buttons first in the DOM, so that screen readers reach them first. The z-index keeps them on top of
+    // links.
     const order = ORDER[handle.target.type];
     button.style.zIndex = String(DEPTH[handle.target.type]);
     let before: HTMLElement | undefined;
@@ -309,7 +316,7 @@ export class Handles {
     return target instanceof HTMLElement ? this.shown.get(target.dataset["key"] ?? "") : undefined;
   }
 
-  /** Makes this handle the one that Tab reaches. */
+  /** Makes this button the canvas's only tab stop. */
   private stop({ handle, button }: Shown): void {
     this.stops.set(handle.target.type, keyOf(handle));
     if (this.tabStop) this.tabStop.tabIndex = -1;
@@ -343,7 +350,7 @@ export class Handles {
     const type = here.handle.target.type;
     const same = [...this.shown.values()].filter(({ handle }) => handle.target.type === type);
     const next = type === "node" ? inDirection(here, same, heading) : inOrder(here, same, heading);
-    // The page also has arrow key shortcuts, but here the arrows move between handles.
+    // Keep the page's own arrow key shortcuts from running, because here the arrows move between the canvas's buttons.
     event.preventDefault();
     event.stopPropagation();
     next?.button.focus();
@@ -399,7 +406,10 @@ function updateButton(shown: Shown, handle: Handle): void {
   shown.handle = handle;
 }
 
-/** A button that acts says what it does and marks its selection as current. One that only selects is a toggle. */
+/**
+ * Sets a button's ARIA attributes. A button with an action describes that action and uses `aria-current` when selected.
+ * A button that only selects uses `aria-pressed`.
+ */
 function describe(button: HTMLElement, { action, pressed }: Handle): void {
   button.removeAttribute(action ? "aria-pressed" : "aria-description");
   if (action) button.setAttribute("aria-description", `Press to ${action}`);

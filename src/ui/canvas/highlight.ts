@@ -4,9 +4,11 @@ import type { Palette } from "./colors.ts";
 
 export interface Highlight {
   readonly nodes: ReadonlySet<string>;
-  /** The highlighted directions, written as `n1>n2`. */
+  /** The highlighted link directions, such as `n1>n2`. */
   readonly ways: ReadonlySet<string>;
-  /** If true, a direction is highlighted only when it's listed, and not just because both of its nodes are. */
+  /**
+   * If true, only the link directions in `ways` are highlighted. If false, so are all links between highlighted nodes.
+   */
   readonly only: boolean;
 }
 
@@ -17,7 +19,7 @@ export function isNodeHighlighted(highlight: Highlight | null, node: string): bo
   return highlight === null || highlight.nodes.has(node);
 }
 
-/** Returns whether a direction is highlighted, either because it's listed or because both of its nodes are. */
+/** Returns whether a link direction is highlighted, either explicitly or because both of its nodes are highlighted. */
 export function isDirectionHighlighted(
   highlight: Highlight | null,
   from: string,

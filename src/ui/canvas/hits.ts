@@ -34,7 +34,7 @@ export function nearestHitPoint(
   ).find(p.x, p.y, reach);
 }
 
-/** Returns the node nearest to a point, if its ring is within `reach` pixels. */
+/** Returns the node nearest to a point, if the point is within `reach` pixels of the ring around that node. */
 export function nearestNode(p: Point, layout: Layout, reach: number): NodePosition | undefined {
   let best: NodePosition | undefined;
   let min = reach;
@@ -59,7 +59,10 @@ export function nearestPath(
   return best;
 }
 
-/** Returns the target at a point. A node's interior has priority, followed by messages, a node's edge, and links. */
+/**
+ * Returns the item at a point. If several match, the order of priority is: the inside of a node, a message, the edge of
+ * a node, and a link.
+ */
 export function hit(
   p: Point,
   things: {

@@ -18,12 +18,12 @@ export interface InteractionHost {
   readonly scene: Scene | null;
   readonly plan: Plan | null;
   box(): Box;
-  /** What lies at this point, messages included unless `skipMessages` is set. */
+  /** Returns the node, link, or message at this point. Messages are ignored if `skipMessages` is set. */
   under(at: Point, touch: boolean, skipMessages?: boolean): Target | null;
   point(target: Target | null): void;
   /** Shows a hint at the edge of the canvas. An empty string clears it. */
   hint(text: string): void;
-  /** Redraws after the pointer has changed a preview, even though the scene is the same. */
+  /** Requests a redraw because a gesture's preview has changed, even though the simulation's state hasn't. */
   redraw(): void;
   /** Updates the message positions before a hit test, because the drawing may be a frame behind. */
   catchUp(): void;
@@ -31,10 +31,10 @@ export interface InteractionHost {
 
 /** How far one key press moves a message, as a fraction of its link. */
 const NUDGE = 0.1;
-/** A cut stroke that crosses more links than this was probably meant as a partition. */
+/** If a line drawn with the cut tool crosses more links than this, nothing is cut and a hint suggests a partition. */
 const MAX_CUT_LINKS = 60;
 
-/** With more nodes than this, a stroke may start on a node. */
+/** With more nodes than this, the user can start drawing a partition line on top of a node, not just on empty space. */
 const MAX_SPARSE_NODES = 30;
 
 const MESSAGE_KEYS: Readonly<Record<string, string>> = {
@@ -49,9 +49,12 @@ export class Interactions {
   private dragState: DragState | null = null;
   private intent: DragIntent | null = null;
   private cutTarget: CutTarget | null = null;
-  /** Lets the run continue after a held message is released. */
+  /** Resumes the simulation, which is paused while the user drags a message. */
   private resume: (() => void) | null = null;
-  /** The message that the last key press moved, as it was before the move, and its destination in percent of the link. */
+  /**
+   * The last message move made with the keyboard. `packet` is the message before the move, and `to` is its new position
+   * as a percentage of the link.
+   */
   private nudged: { readonly packet: PacketFrame; readonly to: number } | null = null;
 
   constructor(private readonly host: InteractionHost) {}
@@ -87,7 +90,10 @@ export class Interactions {
     this.host.redraw();
   }
 
-  /** Returns what a click here acts on. With the `direct` tool, a click on a passing message counts as a click on its link. */
+  /**
+   * Returns the item that a click at this point acts on. With the `direct` tool, clicking a moving message counts as
+   * clicking its link.
+   */
   clickTarget(at: Point, touch: boolean): Target | null {
     const { scene, plan } = this.host;
     const target = this.host.under(at, touch, scene?.tool === "cut");
@@ -110,7 +116,7 @@ export class Interactions {
     else this.act(target);
   }
 
-  /** A node, link, or message button was activated by a keyboard or a screen reader. */
+  /** Handles a keyboard or screen reader press on the button for a node, link, or message. */
   activate(target: Target, shift: boolean): void {
     const { scene, plan } = this.host;
     const path = plan ? pathOfTarget(plan, target) : undefined;
@@ -130,7 +136,7 @@ export class Interactions {
     const held: Target | null = this.dragState && { type: "message", id: this.dragState.packet.id };
     const target = held ?? this.host.under(at, touch, touch);
     if (!target) return false;
-    // The run stays paused, or the message would arrive while its menu is open.
+    // Pause the simulation and leave it paused, so that the message isn't delivered while its menu is open.
     if (target.type === "message" && !held) this.host.handlers.hold();
     this.resume = null;
     this.host.handlers.menu(target, client);
@@ -140,7 +146,7 @@ export class Interactions {
   draws(at: Point): boolean {
     const tool = this.host.scene?.tool ?? "point";
     if (tool !== "direct") return tool !== "point";
-    // A large cluster leaves hardly any empty canvas to start from.
+    // A large cluster has almost no empty space, so let the user start drawing on top of a node.
     const isPacked = this.host.scene!.nodes.size > MAX_SPARSE_NODES;
     return isPacked || this.host.under(at, false, true)?.type !== "node";
   }
@@ -149,7 +155,8 @@ export class Interactions {
     const { scene, plan } = this.host;
     if (!scene || !plan || scene.tool === "cut" || scene.tool === "partition") return false;
     this.host.catchUp();
-    // While messages are moving, a finger's wide reach would catch one at the start of most strokes.
+    // During playback, use the smaller mouse tolerance for touch too. Otherwise, most attempts to draw a line would
+    // grab a passing message.
     const target = this.host.under(at, touch && !scene.playing);
     if (target?.type !== "message") return false;
     const packet = scene.packets.get(target.id);
@@ -170,7 +177,7 @@ export class Interactions {
       );
     }
     this.intent = this.dragIntent(dragState, at, copy, plan, scene);
-    // Expose the pending intervention for tests, which can't read it from the canvas.
+    // Expose the command that releasing the message would run, because tests can't read it from the canvas.
     this.host.root.dataset["hand"] = this.intent.action ?? "";
     this.host.redraw();
   }
@@ -249,7 +256,7 @@ export class Interactions {
     });
   }
 
-  /** Returns a preview of what the stroke would do if the user ended it here. */
+  /** Returns a preview of the cut or partition that would result if the user stopped drawing the line now. */
   private strokePreview(points: readonly Point[], plan: Plan, scene: Scene): Stroke | null {
     if (scene.tool === "point") return null;
     return scene.tool === "cut"

@@ -1,6 +1,6 @@
 /**
- * Positions and sizes the nodes. A lesson gives positions as fractions of the canvas, and the free space determines
- * the size, so that names are readable from the back of a lecture hall and still fit on a phone.
+ * Positions and sizes the nodes. A lesson gives their positions as fractions of the canvas. Their size depends on the
+ * free space, so that names are readable in a lecture hall and still fit on a phone.
  */
 import { quadtree, type Quadtree } from "d3";
 import { isLargeCluster, type Manifest } from "../../worker/messages/manifest.ts";
@@ -54,7 +54,8 @@ export function layOut(
     Math.max(16, Math.min(width * 0.03 + 16, height * 0.09)) * (presenter ? 1.5 : 1);
   const area = { width, height, insets };
   const fill = !exact && (presenter || width < 560);
-  // Margins grow with the radius and leave less room between nodes, so binary search for the largest radius that fits.
+  // Binary search for the largest node radius that fits. A larger radius needs wider margins, which in turn leave less
+  // room for the nodes.
   const largeCluster = isLargeCluster(nodeInfos);
   const smallest = largeCluster ? MIN_COMPACT_RADIUS : MIN_RADIUS;
   let low = smallest;
@@ -86,7 +87,10 @@ export function layOut(
   return { width, height, insets, r, largeCluster, positions };
 }
 
-/** Returns the largest radius at which no two nodes, including their cells and captions, are too close together. */
+/**
+ * Returns the largest node radius that leaves enough room between nodes, including for the data and captions below
+ * them.
+ */
 function maxRadius(
   nodeInfos: Manifest["nodes"],
   points: readonly Point[],
@@ -103,7 +107,7 @@ function maxRadius(
       const clients =
         Number(nodeInfos[i]?.kind === "client") + Number(nodeInfos[j]?.kind === "client");
       const wide = [3, 2.5, 2][clients] ?? 3;
-      // The upper node's cells and caption need room below it.
+      // Require extra vertical distance, because the upper node's data cells and caption are drawn below it.
       const high = upper?.kind === "client" ? 2.6 - 0.4 * clients : 3.8 - 0.6 * clients;
       room = Math.min(room, Math.max(Math.abs(a.x - b.x) / wide, Math.abs(a.y - b.y) / high));
     }
@@ -153,7 +157,7 @@ function computePoints(
   return nodeInfos.map((_, i) => ({ x: xs[i] ?? 0, y: ys[i] ?? 0 }));
 }
 
-/** Fits values within the bounds, preserving their order and proportions. `fill` stretches them to reach both bounds. */
+/** Scales coordinates linearly so that they lie between `low` and `high`. With `fill`, they span that whole range. */
 function fit(values: readonly number[], low: number, high: number, fill: boolean): number[] {
   if (high <= low) return values.map(() => (low + high) / 2);
   const min = Math.min(...values);
@@ -191,7 +195,9 @@ export function nodesNear(layout: Layout, { x, y }: Point, half: number): NodePo
   return found;
 }
 
-/** Returns the height of a node's annotation label and its gap above the node's ring, in pixels. */
+/**
+ * Returns the height of the label above a node (such as `stale`) and the gap between it and the node's ring, in pixels.
+ */
 export function annotationSize({ r, client }: NodePosition): {
   readonly gap: number;
   readonly height: number;
@@ -221,7 +227,9 @@ export interface Decorations {
   readonly isLeader: boolean;
 }
 
-/** Returns the box that message labels should avoid: the node, its crown, its cells, and its caption. */
+/**
+ * Returns the box that message labels should avoid: the node, the crown on a leader, and the data and caption below.
+ */
 export function occupiedBox(position: NodePosition, decorations: Decorations): Box {
   const { r, ring } = position;
   const wide = Math.max(

@@ -6,7 +6,7 @@ import type { Layout, NodePosition } from "./layout.ts";
 
 /** Two linked nodes. `a` comes before `b` in the lesson's node order. */
 export interface Pair {
-  /** The link's name in scripts and on its handle, such as `n1-n2`. */
+  /** The link's name, such as `n1-n2`, as used in scripts and on the link's accessible button. */
   readonly key: string;
   readonly a: string;
   readonly b: string;
@@ -24,7 +24,9 @@ export interface LinkPath {
   readonly to: Point;
   readonly bent: boolean;
   readonly length: number;
-  /** Where the link's icon and handle go, from 0 to 1. It's chosen to be away from other links. */
+  /**
+   * Where the link's icon and button go, as a fraction of its length. The spot is chosen to be away from other links.
+   */
   readonly anchor: number;
 }
 
@@ -56,7 +58,10 @@ interface Ends {
   readonly to: string;
 }
 
-/** Returns both directions of every link in a large cluster that the user has cut, held, or changed. */
+/**
+ * Returns both directions of each link that the user has cut, reconfigured, or set to hold messages. It's used for
+ * large clusters, which have too many links to list.
+ */
 export function changedDirections({ cut, held, conditions }: NetworkFrame): Ends[] {
   return [...cut, ...held, ...conditions].flatMap(({ from, to }) => [
     { from, to },
@@ -65,8 +70,8 @@ export function changedDirections({ cut, held, conditions }: NetworkFrame): Ends
 }
 
 /**
- * Groups the manifest's link directions into pairs of nodes.
- * @param touched The directions to use for a large cluster, whose manifest doesn't list its links.
+ * Groups the lesson's one-way links by the pair of nodes that they connect.
+ * @param touched The one-way links to use for a large cluster, whose manifest doesn't list its links.
  */
 export function pairsOf(manifest: Manifest, touched: readonly Ends[] = []): Pair[] {
   const links = manifest.links === "all" ? touched : manifest.links;
@@ -102,7 +107,10 @@ export function pathsOf(pairs: readonly Pair[], layout: Layout): LinkPaths {
 /** The maximum number of cached paths for a large cluster. */
 const MAX_CACHED_PATHS = 20_000;
 
-/** Returns on-demand paths for a fully connected large cluster. Keys must name the two nodes in the lesson's order. */
+/**
+ * Returns link paths for a fully connected large cluster, computing each one when it's first requested. A key such as
+ * `n1-n2` must name the nodes in the order in which the lesson lists them.
+ */
 export function largeClusterPaths(layout: Layout): LinkPaths {
   const made = new Map<string, LinkPath>();
   const order = new Map([...layout.positions.keys()].map((id, i) => [id, i]));
@@ -135,7 +143,7 @@ function spread(pairs: readonly Pair[], layout: Layout): readonly LinkPath[] {
   return straight.map((one) => anchored(one, straight, positions));
 }
 
-/** Links end a little outside the timer ring. */
+/** The gap between the end of a link and the timer ring around its node, in pixels. */
 const GAP = 4;
 
 function pathOf(pair: Pair, a: NodePosition, b: NodePosition, bulge: number): LinkPath {
@@ -168,8 +176,8 @@ function toward(from: Point, to: Point, by: number): Point {
 function bend(a: NodePosition, b: NodePosition, positions: readonly NodePosition[]): number {
   const size = Math.max(a.ring, b.ring);
   const length = Math.max(1, distance(a, b));
-  // Try curving up first, because cells are below nodes. Longer links curve farther so that they don't overlap
-  // shorter ones.
+  // Try curving up first, because a node's data is drawn below it. Longer links curve farther so that they don't
+  // overlap shorter ones.
   const up = b.x >= a.x ? -1 : 1;
   for (const by of [0, 0.4, -0.4, 0.8, -0.8, 1.25, -1.35, 1.8, -2, 2.6, -2.8]) {
     const bulge = up * by * (size + length * 0.035);
@@ -201,7 +209,9 @@ function curve(a: Point, control: Point, b: Point, t: number): Point {
   };
 }
 
-/** Returns the path with its anchor at the point that is farthest from other links and nodes. */
+/**
+ * Returns a copy of the path with its icon position (`anchor`) moved to a spot that is clear of other links and nodes.
+ */
 function anchored(
   one: LinkPath,
   all: readonly LinkPath[],
@@ -211,7 +221,7 @@ function anchored(
   let max = -1;
   for (const t of [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74]) {
     const here = pointOn(one, t);
-    // Users look at the middle first, so another position must have clearly more room to win.
+    // Prefer the middle of the link, where users look first. Another position wins only if it has clearly more room.
     let room = 26 - Math.abs(t - 0.5) * 12;
     for (const other of all) {
       if (other !== one) room = Math.min(room, distanceToPath(here, other));
@@ -279,7 +289,7 @@ export function nearestOn(path: LinkPath, p: Point): { readonly t: number; reado
   return best;
 }
 
-/** Returns the state of each pair, by key. Pairs that aren't cut, held, or changed have no entry. */
+/** Returns the state of each link, keyed by a name such as `n1-n2`. Links that work normally have no entry. */
 export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<string, PairState> {
   const cut = new Set(network.cut.map((one) => `${one.from}>${one.to}`));
   const stalled = new Set(network.stalls?.directions.map((one) => `${one.from}>${one.to}`));
@@ -313,7 +323,7 @@ export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<str
   return states;
 }
 
-/** Describes the conditions of a direction that differ from the lesson's defaults. */
+/** Describes how a one-way link's network conditions differ from the lesson's defaults, such as `500ms, 20% loss`. */
 function describeChanges(current: Conditions, usual: Conditions): string {
   const parts: string[] = [];
   if (current.latency !== usual.latency) parts.push(current.latency.replace("..", "–"));

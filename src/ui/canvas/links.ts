@@ -101,7 +101,9 @@ function offsetPoint(path: LinkPath, t: number, there: boolean, by: number): Poi
   return { x: p.x - h.y * side, y: p.y + h.x * side };
 }
 
-/** Draws a link that is cut in one direction. Each direction gets its own lane and arrow, and the cut one ends at a bar. */
+/**
+ * Draws a link that is cut in only one direction as two parallel arrows. The arrow for the cut direction ends at a bar.
+ */
 function drawHalf(
   ctx: DrawContext,
   palette: Palette,
@@ -200,7 +202,7 @@ function drawScissors(ctx: DrawContext, palette: Palette, r: number, p: Point, h
   ctx.strokeStyle = palette.broken;
   ctx.lineWidth = 1.2;
   ctx.stroke();
-  // The blades open across the link.
+  // Rotate the scissors so that they look like they're cutting across the link.
   ctx.rotate(Math.atan2(h.y, h.x) - Math.PI / 2);
   ctx.beginPath();
   const eye = size * 0.22;
@@ -238,7 +240,10 @@ function drawHourglass(ctx: DrawContext, palette: Palette, r: number, { x, y }: 
   ctx.stroke();
 }
 
-/** Draws a gate in front of the receiver of each held direction: two bars, or one if `sparing` is set. */
+/**
+ * Marks each direction of a link that holds messages for manual delivery, with two bars in front of its receiver. With
+ * `sparing`, it draws one bar to reduce clutter.
+ */
 function drawGates(
   ctx: DrawContext,
   palette: Palette,
@@ -265,7 +270,7 @@ function drawGates(
   }
 }
 
-/** Returns the box and font for the label of a changed link. */
+/** Returns the box and font for the label on a link whose conditions (such as latency or loss) the user has changed. */
 export function alteredLabel(
   ctx: DrawContext,
   palette: Palette,
@@ -282,7 +287,7 @@ export function alteredLabel(
   return { box: { x: p.x - width / 2, y: p.y + Math.min(11, r * 0.19) + 3, width, height }, font };
 }
 
-/** With more changed links than this, their labels would cover the canvas, so each link gets only an icon. */
+/** If the user has changed the conditions of more links than this, they get icons without labels, to avoid clutter. */
 export const MAX_ALTERED_LABELS = 6;
 
 /** Draws a wave icon on a link whose latency, loss, or ordering the user has changed, with an optional label. */

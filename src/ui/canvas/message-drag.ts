@@ -1,4 +1,4 @@
-/** Computes where a dragged message would land and which intervention that would be. */
+/** Computes what releasing a dragged message would do: move, deliver, drop, or duplicate it. */
 import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
 import { distance, type Point } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
@@ -14,24 +14,26 @@ export interface DragState {
   readonly origin: Point;
   /** The pointer's position when the drag began. */
   readonly from: Point;
-  /** The center of the drop target that duplicates the message. */
+  /** The center of the “×2” circle. Releasing the message there duplicates it. */
   readonly duplicateTarget: Point;
 }
 
 /** What would happen if the user released the message now. */
 export interface DragIntent {
   readonly does: "nothing" | "move" | "deliver" | "drop" | "duplicate";
-  /** The script line, or null if nothing would change. */
+  /**
+   * The command that releasing the dragged message would run, such as `drop m4`, or null if releasing it does nothing.
+   */
   readonly action: string | null;
   readonly label: string;
-  /** Where the message would be. */
+  /** Where to draw the preview of the dragged message. */
   readonly at: Point;
   readonly heading: Point;
 }
 
 /** A message released farther than this from its link, in pixels, is dropped. */
 const DROP_DISTANCE = 40;
-/** The radius of the drop target that duplicates a message, in pixels. */
+/** The radius, in pixels, of the “×2” circle that duplicates a message dragged onto it. */
 export const DUPLICATE_RADIUS = 17;
 const DUPLICATE_REACH = 24;
 /** A move shorter than this fraction of the link is ignored. */
@@ -58,7 +60,7 @@ export function createDragState(
 
 /**
  * Returns what releasing the dragged message at this point would do.
- * @param copy Whether the duplicate key is down.
+ * @param copy Whether Alt or Ctrl is down, which duplicates the message.
  */
 export function dragIntentAt(
   dragState: DragState,
@@ -98,7 +100,7 @@ export function dragIntentAt(
         : ["deliver", formatShift(around.time - packet.arrives)].join(", ");
     return { does: "deliver", action: `deliver m${id}`, label, at: point, heading };
   }
-  // Scripts use whole percentages, which is more precise than a user can drag.
+  // Round to a whole percentage, as scripts require. Users can't drag more precisely than that anyway.
   const fraction = Math.round(to * 100) / 100;
   if (Math.abs(fraction - dragState.progress) < MIN_MOVE)
     return { does: "nothing", action: null, label: packet.view.label, at: point, heading };
@@ -112,7 +114,7 @@ export function dragIntentAt(
   };
 }
 
-/** Describes how moving a message to a fraction of its link changes its arrival time and its order among other messages. */
+/** Describes how moving a message along its link would change its arrival, such as `22 ms sooner, before m4`. */
 function describeMove(
   { packet, progress }: DragState,
   fraction: number,
@@ -173,7 +175,7 @@ function clamp(fraction: number): number {
   return Math.max(0, Math.min(1, fraction));
 }
 
-/** Positions the duplicate target beside the link, on the side that is farther from nodes and the canvas's edges. */
+/** Positions the “×2” circle that duplicates a message. It goes on whichever side of the link has more free space. */
 function placeDuplicateTarget(point: Point, path: LinkPath, layout: Layout): Point {
   const { heading } = onLane(path, path.pair.a, nearestOn(path, point).t, 0);
   const away = DROP_DISTANCE + DUPLICATE_RADIUS + 12;

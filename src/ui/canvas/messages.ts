@@ -17,14 +17,14 @@ export interface Mark extends Point {
   /** The direction of travel, as a unit vector. */
   readonly dx: number;
   readonly dy: number;
-  /** The distance traveled so far, in pixels, which limits the length of the trail. */
+  /** The distance traveled so far, in pixels. The trail drawn behind the message can't be longer than this. */
   readonly traveled: number;
   readonly waits: PacketFrame["waits"];
-  /** Set if the lane is so busy that its messages are drawn small and without labels. */
+  /** Set if so many messages are traveling the same way on this link that they are drawn small and without labels. */
   readonly inFlood?: true;
 }
 
-/** With more messages than this, trails aren't drawn. */
+/** With more messages than this on the canvas, the motion trails behind them aren't drawn. */
 export const MANY_MESSAGES = 150;
 
 /** Returns how far along its link a message is, from 0 to 1. With `steps`, it advances in that many jumps. */
@@ -37,8 +37,8 @@ export function progressAt(packet: PacketFrame, time: number, steps: number | nu
 }
 
 /**
- * Returns a point and heading on a direction's lane. Lanes are offset to the right, which keeps the two directions
- * apart.
+ * Returns the position and heading of a message on a link. Messages keep `lane` pixels to the right, like cars on a
+ * road, so that the two directions don't overlap.
  */
 export function onLane(
   path: LinkPath,
@@ -61,10 +61,10 @@ export function glyphSize(r: number, count: number): number {
   return count > 400 ? Math.max(3, size * 0.6) : size;
 }
 
-/** The size of a message in a large cluster or on a very busy lane, in pixels. */
+/** The size of a message in a large cluster or on a very busy link, in pixels. */
 const DOT_SIZE = 3.4;
 
-/** Caches each message's path for as long as the layout stays the same. */
+/** Caches the link path that each message travels along, for as long as the layout stays the same. */
 const pathCache = new WeakMap<
   PacketFrame,
   { readonly among: unknown; readonly path: LinkPath | undefined }
@@ -78,7 +78,7 @@ function pathOf(packet: PacketFrame, paths: LinkPaths): LinkPath | undefined {
   return path;
 }
 
-/** The space that a queued message takes, including its ring, as a multiple of the glyph size. */
+/** The space that each message in a queue takes, including the ring around it, as a multiple of the message's size. */
 const QUEUE_SPACING = 3.7;
 /** With more waiting messages than this, the check for overlapping queues is skipped. */
 const MANY_WAITING = 80;
@@ -91,8 +91,8 @@ function inQueue(packets: readonly PacketFrame[]): PacketFrame[] {
 }
 
 /**
- * Positions waiting messages in queues. The first to arrive is nearest to its receiver, and the rest line up behind
- * it, in extra rows beside the link if needed. The queues of links that meet at one receiver avoid each other.
+ * Positions the messages that are waiting at their receivers. The first to arrive is nearest to the receiver, and the
+ * rest line up behind it, in extra rows beside the link if needed. Queues on different links avoid overlapping.
  */
 function queuePositions(
   packets: readonly PacketFrame[],
@@ -112,7 +112,7 @@ function queuePositions(
     if (!path) continue;
     const direction = `${packet.from}>${packet.to}`;
     const { heading } = onLane(path, packet.from, 1, lane);
-    // A message that arrives from below stops short of the receiver's cells and caption.
+    // If a message arrives from below, stop it early so that it doesn't cover the data and caption under the receiver.
     const first = size * 2 + (heading.y < -0.4 ? (r * 0.62) / -heading.y : 0);
     const inRow = Math.max(1, Math.floor((path.length * 0.9 - first) / step) + 1);
     for (let at = next.get(direction) ?? 0; ; at++) {
@@ -136,8 +136,8 @@ function queuePositions(
 }
 
 /**
- * Positions every message at a time in simulated µs. Waiting messages queue at their receiver, or at their sender if
- * stalled.
+ * Returns where to draw every message at `time`, in simulated µs. Waiting messages line up at their receiver, or at
+ * their sender if the link is stalled.
  */
 export function positionMessages(
   packets: Iterable<PacketFrame>,
@@ -178,7 +178,9 @@ export function positionMessages(
   return size > DOT_SIZE && marks.length <= MANY_MESSAGES ? withFloods(marks) : marks;
 }
 
-/** This many messages in flight on one lane would cover each other at full size. */
+/**
+ * When at least this many messages travel the same way on one link, they're drawn as dots so that they don't overlap.
+ */
 const FLOOD = 8;
 
 function withFloods(marks: readonly Mark[]): Mark[] {
@@ -191,7 +193,7 @@ function withFloods(marks: readonly Mark[]): Mark[] {
   );
 }
 
-/** Draws all messages, with one fill for each combination of glyph and tone. */
+/** Draws all messages. Those with the same shape and color are batched into one canvas call. */
 export function drawMessages(
   ctx: DrawContext,
   palette: Palette,
@@ -298,7 +300,7 @@ export function glyph(
       circle(ctx, x, y, size * 0.78);
       break;
     case "circle":
-      // At small sizes an octagon looks the same and costs a third of an arc.
+      // At small sizes, an octagon looks like a circle and takes a third of the time to draw.
       if (size < 4)
         for (const [ahead, aside] of OCTAGON) corner(ahead, aside, ahead === OCTAGON[0]![0]);
       else circle(ctx, x, y, size * 0.92);
@@ -306,7 +308,10 @@ export function glyph(
   }
 }
 
-/** Draws a tapering trail behind each glyph. A few flat segments look like a gradient and can be batched by tone. */
+/**
+ * Draws a tapering trail behind each message. It uses a few solid segments instead of a gradient, so that trails of the
+ * same color can be batched.
+ */
 function drawTrails(
   ctx: DrawContext,
   palette: Palette,
@@ -372,20 +377,23 @@ function drawWaits(ctx: DrawContext, palette: Palette, marks: readonly Mark[], s
 export interface Ghost {
   readonly mark: Mark;
   readonly faded: number;
-  /** Whether it's fading now. If not, it stays visible while the run is paused. */
+  /** Whether the message is fading out now. If false, it stays visible for as long as the simulation is paused. */
   readonly fading: boolean;
   /** Why the message was dropped, or null if its label already says why. */
   readonly reason: string | null;
 }
 
-/** The number of opacity levels. It's small so that a thousand drops still take only a few strokes. */
+/**
+ * The number of opacity levels for fading messages. Each level is drawn as a batch, so a few levels keep drawing fast
+ * even with a thousand dropped messages.
+ */
 const FADE_STEPS = 6;
 
 export function fadeStep(ghost: Ghost): number {
   return Math.min(FADE_STEPS - 1, Math.floor(ghost.faded * FADE_STEPS));
 }
 
-/** Draws each dropped message as its glyph plus a cross where it stopped. */
+/** Draws each dropped message with a cross at the point where it was lost. */
 export function drawGhosts(
   ctx: DrawContext,
   palette: Palette,
@@ -446,7 +454,10 @@ function drawTrailsAt(
 /** A text label next to a point on the canvas. */
 export interface Tag extends Point {
   readonly text: string;
-  /** Set if the label describes a queue centered on this point. It then goes directly above or below, if possible. */
+  /**
+   * Set if the label describes a queue of messages centered on this point. Such a label goes directly above or below
+   * the point, if there is room.
+   */
   readonly centered?: true;
   /** A fallback for when `text` doesn't fit. */
   readonly shorter?: string;

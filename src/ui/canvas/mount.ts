@@ -1,7 +1,7 @@
 /**
- * The canvas that shows a scene, with a layer of real buttons on top. `mountCanvas(element, handlers, taps)` adds it
- * to an element, `update(scene)` shows a scene, and `destroy()` removes it. It redraws only when something has
- * changed.
+ * The canvas that draws the simulated network, with a layer of accessible HTML buttons on top. `mountCanvas(element,
+ * handlers, taps)` adds it to an element, `update(scene)` shows a new state, and `destroy()` removes it. It redraws
+ * only when something has changed.
  */
 import type { Box, Point } from "./geometry.ts";
 import { listen, type Gestures } from "./gestures.ts";
@@ -17,9 +17,9 @@ import styles from "./canvas.module.css";
 import { Tooltip, type Anchor } from "./tooltip.ts";
 import type { Zooming } from "./zooming.ts";
 
-/** The minimum interval between handle updates during playback, in wall ms. */
+/** The minimum interval between updates of the canvas's accessible buttons during playback, in wall-clock ms. */
 const HANDLE_INTERVAL = 130;
-/** How long a hint stays visible, in wall ms. */
+/** How long a hint stays visible, in wall-clock ms. */
 const HINT_DURATION = 4_000;
 
 const KEYS =
@@ -50,7 +50,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
   private readonly interactions = new Interactions(this);
   private readonly painter: Painter;
   private readonly hintElement = document.createElement("div");
-  /** The tooltip that explains the badge or cell under the pointer. */
+  /** The tooltip that explains the node badge or data cell under the pointer. */
   private readonly badgeTooltip = document.createElement("div");
   private readonly tooltip: Tooltip;
   private readonly resetView = document.createElement("button");
@@ -63,7 +63,10 @@ class MountedCanvas implements CanvasView, InteractionHost {
   private width = 0;
   private height = 0;
   private zoom: Zoom = { k: 1, x: 0, y: 0 };
-  /** A projected canvas is laid out smaller by this factor and then scaled up by it. `zoom` includes this factor. */
+  /**
+   * The magnification used on a projector. The layout is computed for a smaller canvas and then scaled up by this
+   * factor, which `zoom` already includes.
+   */
   private magnified = 1;
   private zooming: Zooming | null = null;
   private handlesAt = -Infinity;
@@ -193,7 +196,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
     this.root.remove();
   }
 
-  // InteractionHost
+  // Methods that implement `InteractionHost`
 
   box(): Box {
     return { x: 0, y: 0, width: this.width / this.magnified, height: this.height / this.magnified };
@@ -220,19 +223,19 @@ class MountedCanvas implements CanvasView, InteractionHost {
 
   private click(at: Point, touch: boolean, shift: boolean): void {
     if (this.stop.signal.aborted) return;
-    // Touch screens have no hover, so tapping a badge or a cell explains it instead.
+    // Touch screens have no hover, so tapping a node's badge or data cell shows its tooltip instead.
     const onNode = this.under(at, false, true)?.type === "node";
     if (onNode || !this.explain(at) || (!touch && this.under(at, false)))
       this.interactions.click(at, touch, shift);
   }
 
-  /** Returns what a click on the target does (`crash n1`), or null if it only selects. */
+  /** Describes what a click on the target does, such as `crash n1`. Returns null if the click only selects it. */
   private describeClick(target: Target): string | null {
     if (this.scene?.tool !== "direct") return null;
     return this.handlers.clickAction?.(target)?.description ?? null;
   }
 
-  /** The tooltip sits above a node, and beside the point of a link that's nearest to the pointer. */
+  /** Returns where to put the tooltip: above a node, or beside a link at the point nearest to the pointer. */
   private anchorOf(target: Target | null, pointer: Point): Anchor | null {
     const { plan, zoom } = this;
     const position = target?.type === "node" ? plan?.layout.positions.get(target.id) : undefined;
@@ -251,7 +254,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
     return { x: x * zoom.k + zoom.x, y: y * zoom.k + zoom.y };
   }
 
-  /** Shows the tooltip for the badge or cell at a point. Returns whether there is one. */
+  /** Shows the tooltip for the node badge or data cell at a point. Returns whether there is one. */
   private explain(at: Point | null): boolean {
     const { badgeTooltip, width, zoom } = this;
     const explains = this.scene?.tool === "point" || this.scene?.tool === "direct";
@@ -339,7 +342,10 @@ class MountedCanvas implements CanvasView, InteractionHost {
     this.painter.zoomTo(this.zoom);
   }
 
-  /** Updates the handles immediately while paused. During playback it's throttled, because every update forces a layout. */
+  /**
+   * Updates the accessible buttons on top of the canvas. During playback, updates are throttled because each one forces
+   * a browser layout.
+   */
   private updateHandles(): void {
     const { scene } = this;
     if (!scene || !this.plan) return;
@@ -354,7 +360,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
     clearTimeout(this.handlesDue);
     this.handlesDue = undefined;
     this.handlesAt = performance.now();
-    // The drawing may be a frame behind, so put the message handles where the next frame will show the messages.
+    // The canvas may be a frame behind, so compute the current message positions for their buttons.
     const marks = scene.playing ? [] : this.painter.marksAt(scene.time);
     this.handles.update(
       handlesOf(scene, this.plan, marks).map((handle) => ({

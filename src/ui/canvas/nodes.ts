@@ -53,7 +53,7 @@ export function drawNode(
   ctx.fillStyle = palette.body[tone];
   ctx.fill();
   if (down) {
-    // Start the path again after `save`, because the SVG context clips only to what was drawn since then.
+    // Rebuild the path after `save`, because the context used for SVG export can't clip to a path that began before it.
     ctx.save();
     ctx.beginPath();
     outline(ctx, x, y, r, view.shape, position.client);
@@ -93,7 +93,7 @@ export function drawNode(
     drawAnnotation(ctx, palette, position, frame.annotation);
 }
 
-/** Draws an observer's comment on a node's last response, as a label above the node. */
+/** Draws a label above a node with a one-word note on its last operation, such as `stale`. */
 function drawAnnotation(
   ctx: DrawContext,
   palette: Palette,
@@ -226,7 +226,7 @@ export function badgeBox(
   const high = badgeRadius(position);
   ctx.font = `700 ${Math.max(10, high * 1.14)}px ${palette.text}`;
   const half = Math.max(high, ctx.measureText(text).width / 2 + high * 0.45);
-  // A long badge grows away from the node, but not past the margin that the layout leaves beside the outermost nodes.
+  // A wide badge extends outward from the node. Limit how far, so that it isn't cut off at the edge of the canvas.
   const reach = position.ring + Math.max(11, position.r * 0.3);
   const x = position.x + Math.min(position.ring * 0.72 + (half - high), reach - half);
   const y = position.y - position.ring * 0.72;

@@ -6,7 +6,10 @@ import type { Palette } from "./colors.ts";
 import { boxesOverlap, type Box } from "./geometry.ts";
 import { occupiedBox, type Layout, type NodePosition } from "./layout.ts";
 
-/** The distance from a node's center to an outline, in node radii. It's large enough to enclose the cells and caption. */
+/**
+ * The distance from a node's center to the outline around its group, in node radii. It's large enough to enclose the
+ * data and caption under the node.
+ */
 const AROUND = 2.05;
 const LOWER = 0.36;
 const CORNERS = 40;
@@ -87,7 +90,7 @@ export function placeOutlineLabels(
   return names;
 }
 
-/** A label avoids the nodes themselves, but may overlap their decorations. */
+/** An outline's label must avoid the nodes themselves, but it may overlap their data cells, captions, and crowns. */
 const NO_DECORATIONS = { cells: 0, caption: false, isLeader: false };
 
 const sizeOf = ({ r }: Layout): number => Math.max(12, r * 0.36);

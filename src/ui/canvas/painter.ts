@@ -16,15 +16,18 @@ import type { Scene } from "./scene.ts";
 import { PixelRatio } from "./pixel-ratio.ts";
 import { signAt, type Sign } from "./signs.ts";
 
-/** The maximum extrapolation past the last update of a playing scene, in wall ms. */
+/** How far the animation may run ahead of the last simulation update during playback, in wall-clock ms. */
 const MAX_EXTRAPOLATION = 60;
-/** With reduced motion, a message crosses its link in `messages` steps, and frames are at least `pause` wall ms apart. */
+/**
+ * Settings for reduced motion. A message crosses its link in `messages` jumps, and frames are drawn at least `pause`
+ * milliseconds apart.
+ */
 const STEPS = { messages: 6, pause: 200 };
-/** The maximum number of simultaneous pulses. In a large cluster, too many nodes change at once to animate them all. */
+/** The maximum number of nodes that pulse at once to show a state change. A large cluster has too many to animate. */
 const MAX_PULSES = 60;
 /**
- * The delay before a low-resolution canvas is redrawn at full resolution after it stops, in wall ms. It lets the page
- * respond to the click that paused the run first.
+ * How long to wait after the animation stops before redrawing at full resolution, in wall-clock ms. The delay lets the
+ * page respond first to the click that paused the simulation.
  */
 const SHARPEN_DELAY = 250;
 
@@ -48,11 +51,11 @@ export class Painter {
   private ghosts: Ghost[] = [];
   private pulses: Pulse[] = [];
   private readonly pixelRatio = new PixelRatio();
-  /** When the canvas last animated, in wall ms. */
+  /** When the canvas last animated, in wall-clock ms. */
   private movedAt = -Infinity;
   private sharpenDue: ReturnType<typeof setTimeout> | undefined;
   private readonly dropAnimations = new DropAnimations();
-  /** What the last drawn frame shows. */
+  /** The inputs of the most recently drawn frame. */
   private shown: RenderFrame | null = null;
 
   /**
@@ -84,7 +87,7 @@ export class Painter {
     return changed;
   }
 
-  /** Sets the plan to draw and the size of the canvas, in CSS pixels. */
+  /** Sets the geometry of the nodes and links (`plan`) and the size of the canvas, in CSS pixels. */
   setPlan(plan: Plan, width: number, height: number): void {
     this.plan = plan;
     this.width = width;
@@ -114,7 +117,7 @@ export class Painter {
     this.redraw();
   }
 
-  /** Brings the message positions up to date, even if the drawing is a frame behind. */
+  /** Recomputes the message positions used for hit testing if the latest scene hasn't been drawn yet. */
   catchUp(): void {
     const { scene, plan } = this;
     if (this.dirty && scene && plan) this.marks = this.marksAt(scene.time);
@@ -130,7 +133,7 @@ export class Painter {
     return positionMessages(scene.packets.values(), paths, time, layout.r, size, steps);
   }
 
-  /** Returns the badge or cell at a point, or null if there is none. */
+  /** Returns the node badge or data cell at a point, or null if there is none. */
   signAt(at: Point): Sign | null {
     const { scene, plan, palette } = this;
     if (!scene || !plan || !palette) return null;
@@ -151,7 +154,7 @@ export class Painter {
 
   private addPulses(before: Scene, scene: Scene): void {
     const step = scene.time - before.time;
-    // Don't pulse for changes that come from jumping to another time.
+    // Skip the pulse animation if the nodes changed only because the user jumped to another time.
     if (scene.reducedMotion || step <= 0 || step > 2_000_000 || before.nodes === scene.nodes)
       return;
     for (const [id, frame] of scene.nodes) {
@@ -207,8 +210,8 @@ export class Painter {
     const pixels = this.canvas.width;
     if (this.dirty || (changed && !early)) this.draw(now);
     const more =
-      // Chromium copies a resized canvas once more in the next frame. Request that frame now so that it doesn't delay
-      // the next tap.
+      // After a resize, Chromium makes an extra copy of the canvas in the next frame. Request that frame now, so that
+      // the copy doesn't delay the response to the user's next tap.
       this.canvas.width !== pixels ||
       (scene.playing && moving) ||
       this.pulses.length > 0 ||

@@ -24,8 +24,8 @@ const fiveNodes = byIds({
 });
 
 /**
- * Checks that the boundary is crossed an odd number of times between groups, and an even number of times within a
- * group.
+ * Checks that a line between two nodes crosses the boundary an odd number of times if they're in different groups, and
+ * an even number of times if they're in the same group.
  */
 function expectSeparated(groups: readonly (readonly string[])[], layout: Layout): void {
   const lines = boundaryLines(groups, layout);

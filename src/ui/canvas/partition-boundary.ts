@@ -1,7 +1,7 @@
 /**
- * Computes the boundary between the groups of a partition. Each group defines a field, the soft minimum of the
- * distances to its nodes, and the boundary runs where two fields are equal. That keeps it smooth, clear of every
- * node, and correct for any layout. A group that isn't contiguous gets islands.
+ * Computes the line drawn between the groups of a network partition. The line runs through the points that are equally
+ * far from two groups. The distance to a group is a smoothed minimum of the distances to its nodes, which keeps the
+ * line smooth and clear of every node in any layout. A scattered group gets several separate regions.
  */
 import type { Box, Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
@@ -17,8 +17,8 @@ export function boundaryLines(groups: readonly (readonly string[])[], layout: La
   const present = new Set(samples.map((sample) => sample.group));
   if (present.size < 2) return [];
   const field = fieldOf(samples, groups.length, layout);
-  // With three groups, the boundary between the second and third must stop at the first group's region. So each group
-  // is separated only from later groups, and only outside the regions of earlier groups.
+  // Separate each group only from the groups after it, and skip the regions of the groups before it. For example, the
+  // line between the second and third groups must stop where the first group's region begins.
   const lines: Point[][] = [];
   for (let group = 0; group < groups.length - 1; group++) {
     if (present.has(group)) lines.push(...joinSegments(segments(field, group)));
@@ -34,7 +34,8 @@ function samplesOf(groups: readonly (readonly string[])[], layout: Layout): Samp
       const position = layout.positions.get(id);
       if (!position) continue;
       centers.push({ x: position.x, y: position.y, group });
-      // Add a sample below the node so that the boundary also goes around its cells.
+      // Treat a point below the node as part of its group too, so that the boundary avoids the data drawn under the
+      // node.
       if (!position.client && !layout.largeCluster)
         below.push({ x: position.x, y: position.y + position.ring * 1.35, group });
     }
@@ -50,7 +51,7 @@ interface Field {
   readonly rows: number;
   readonly step: number;
   readonly origin: Point;
-  /** For each group, its soft distance at every grid point. */
+  /** For each group, the smoothed distance from every grid point to the group's nearest node. */
   readonly distances: readonly Float64Array[];
 }
 
@@ -63,7 +64,8 @@ function fieldOf(samples: readonly Sample[], count: number, layout: Layout): Fie
   }
   const area = layout.width * layout.height;
   const step = Math.max(3, Math.min(12, nearest / 6, Math.max(5, Math.sqrt(area / 9_000))));
-  // A softer minimum gives a smoother line. If it's too soft, a big group pushes the line past a lone node next to it.
+  // How much to smooth the distances. More smoothing gives a rounder boundary, but too much lets a big group push the
+  // boundary past a lone node next to it.
   const soft = Math.min(
     Math.min(layout.width, layout.height) * 0.09,
     (nearest * 0.55) / Math.log(samples.length + 2),
@@ -78,7 +80,8 @@ function fieldOf(samples: readonly Sample[], count: number, layout: Layout): Fie
       const y = origin.y + row * step;
       const at = row * columns + column;
       for (const field of distances) field[at] = Infinity;
-      // Compute log-sum-exp relative to the smaller distance, so that far corners don't underflow.
+      // Compute the smoothed minimum distance (log-sum-exp). Subtracting the smaller distance first keeps the
+      // exponential from underflowing far from the nodes.
       for (const { x: sx, y: sy, group } of samples) {
         const field = distances[group];
         if (!field) continue;
@@ -96,7 +99,10 @@ function fieldOf(samples: readonly Sample[], count: number, layout: Layout): Fie
 
 type Segment = readonly [Point, Point];
 
-/** Uses marching squares to find the boundary segments between a group and all later groups. */
+/**
+ * Finds the segments of the boundary between a group and all later groups, using the marching squares contour
+ * algorithm.
+ */
 function segments(field: Field, group: number): Segment[] {
   const { columns, rows, distances } = field;
   const own = distances[group];
@@ -129,7 +135,8 @@ function segments(field: Field, group: number): Segment[] {
         const va = value[a] ?? 0;
         const vb = value[b] ?? 0;
         if (va < 0 === vb < 0) continue;
-        // Both cells that share an edge must compute exactly the same point on it, or the segments won't join.
+        // The two grid squares that share an edge must compute exactly the same point on it, or their segments won't
+        // join.
         const [low, high, vl, vh] = a < b ? [a, b, va, vb] : [b, a, vb, va];
         crossed.push(mix(gridPoint(field, low), gridPoint(field, high), vl / (vl - vh)));
       }

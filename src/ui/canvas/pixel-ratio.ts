@@ -2,10 +2,10 @@
 const MAX_RATIO = 3;
 /** The pixel ratio that a slow device uses while animating. It looks the same in motion and takes a third of the work. */
 const SLOW_RATIO = 1.5;
-/** A device is slow if most of this many consecutive frames each take longer than `LATE` wall ms. */
+/** The number of frames to time. If most of them take longer than `LATE` milliseconds, the device counts as slow. */
 const SAMPLE_SIZE = 12;
 const LATE = 25;
-/** A longer gap between frames, in wall ms, counts as idle time and not as a slow frame. */
+/** A gap between frames longer than this, in milliseconds, counts as idle time and not as a slow frame. */
 const IDLE_GAP = 500;
 
 /** Chooses the canvas's pixel ratio. It uses the screen's ratio, but lowers it during animation on a slow device. */
@@ -15,7 +15,7 @@ export class PixelRatio {
   private frames = 0;
   private late = 0;
 
-  /** Records an animation frame that was drawn at `now`, in wall ms. */
+  /** Records an animation frame that was drawn at `now`, in wall-clock ms. */
   count(now: number): void {
     const gap = now - this.last;
     this.last = now;

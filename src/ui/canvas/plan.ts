@@ -1,4 +1,7 @@
-/** The geometry of a scene on a canvas of a given size, which is computed once and drawn many times. */
+/**
+ * Computes the plan for drawing a scene: the positions of its nodes, links, and partition boundary. A plan is computed
+ * once and reused for many frames.
+ */
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { layOut, type Layout } from "./layout.ts";
 import {
@@ -19,7 +22,7 @@ import type { Scene, Target } from "./scene.ts";
 
 export interface Plan {
   readonly layout: Layout;
-  /** The links. For a large cluster, only those that the user has changed. */
+  /** The pairs of linked nodes. For a large cluster, it includes only the links that the user has changed. */
   readonly pairs: readonly Pair[];
   readonly paths: LinkPaths;
   readonly states: ReadonlyMap<string, PairState>;
@@ -39,7 +42,7 @@ interface PlanInputs {
   readonly focus: string | null;
 }
 
-/** Computes the plan for each new scene, reusing every part whose inputs haven't changed. */
+/** Computes the geometry of each new scene, reusing every part whose inputs haven't changed. */
 export class Planner {
   private inputs: PlanInputs | null = null;
   private plan: Plan | null = null;
@@ -111,7 +114,7 @@ function visibleLinks(
   });
 }
 
-/** Returns the path of a link target, whichever order it names the nodes in. */
+/** Returns the path of the link that `target` refers to. The order of the target's two nodes doesn't matter. */
 export function pathOfTarget(plan: Plan, target: Target | null): LinkPath | undefined {
   if (target?.type !== "link") return undefined;
   return pathBetween(plan, target.from, target.to);

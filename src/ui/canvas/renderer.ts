@@ -1,7 +1,7 @@
 /**
- * Renders the canvas in three layers. The backdrop (dots, links, and partition boundary) and the ground (the backdrop
- * plus the static parts of nodes) are cached offscreen. Each frame copies the ground and adds whatever moves. When a
- * node changes, only its own area is repainted.
+ * Renders the canvas in three layers. The backdrop has the background dots, links, and partition boundary. The ground
+ * layer adds the static parts of the nodes. Both are cached offscreen, so each frame just copies the ground layer and
+ * draws whatever moves on top. When a node changes, only its own area is repainted.
  */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
@@ -56,9 +56,9 @@ export interface Zoom {
 export interface Stroke {
   readonly tool: "cut" | "partition";
   readonly points: readonly Point[];
-  /** The links it would cut. */
+  /** The links that the line would cut. */
   readonly cuts: readonly LinkPath[];
-  /** The segments that extend the stroke to the edges of the canvas. */
+  /** The segments that extend the drawn line to the edges of the canvas. */
   readonly extensions: readonly (readonly [Point, Point])[];
 }
 
@@ -68,7 +68,7 @@ export interface RenderFrame {
   readonly plan: Plan;
   readonly palette: Palette;
   readonly time: number;
-  /** Wall time in ms. */
+  /** The current wall-clock time, in ms. */
   readonly now: number;
   readonly marks: readonly Mark[];
   readonly ghosts: readonly Ghost[];
@@ -76,11 +76,11 @@ export interface RenderFrame {
   readonly stroke: Stroke | null;
   /** The message being dragged. */
   readonly dragPreview: DragPreview | null;
-  /** The link or direction under the cut tool. */
+  /** The link, or one direction of it, that the cut tool is hovering over. */
   readonly cutTarget: CutTarget | null;
   /**
-   * With reduced motion, the number of steps in which messages advance. Otherwise null, and timer rings are also
-   * smooth.
+   * With reduced motion, the number of jumps in which a message crosses its link. If null, messages and timer rings
+   * move smoothly.
    */
   readonly steps: number | null;
 }
@@ -242,7 +242,7 @@ export class Renderer {
     drawSceneNode(this.ground.ctx, frame, renderFrame);
   }
 
-  /** Repaints one node's area of the ground layer: first the backdrop, and then every node that overlaps the area. */
+  /** Repaints one node's area of the cached image: first the background, and then every node that overlaps the area. */
   private repaint(id: string, renderFrame: RenderFrame): void {
     const { largeCluster, positions } = renderFrame.plan.layout;
     const own = positions.get(id);
@@ -285,7 +285,9 @@ function near(own: NodePosition, { plan, scene }: RenderFrame): NodeFrame[] {
   return nodesNear(plan.layout, own, within).flatMap(({ id }) => scene.nodes.get(id) ?? []);
 }
 
-/** Returns whether two frames of a node have the same static appearance. Timers and clocks change without a repaint. */
+/**
+ * Returns whether two snapshots of a node look the same. Timers and clocks are ignored, because they need no repaint.
+ */
 function looksSame(a: NodeFrame, b: NodeFrame): boolean {
   if (a.status !== b.status || a.annotation !== b.annotation) return false;
   if (a.slow > 0 !== b.slow > 0 || a.traitor !== b.traitor) return false;
@@ -467,8 +469,8 @@ function drawNodeHighlight(
 }
 
 /**
- * Returns the labels to draw. Hovered and selected items always get one, and messages do when playback is slow or
- * paused.
+ * Returns the text labels to draw. Hovered and selected items always get a label. Other messages get one only when
+ * playback is slow or paused.
  */
 function collectTags({
   scene,

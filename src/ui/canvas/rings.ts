@@ -28,7 +28,7 @@ interface Arc {
   readonly to: number;
 }
 
-/** The badge's angle, in radians clockwise from the top. */
+/** The position of the badge on a node's timer ring, in radians clockwise from the top. */
 const BADGE = Math.PI / 4;
 
 function badgeGap(position: NodePosition): number {
@@ -59,11 +59,11 @@ export function drawRings(
     let fraction = remainingFraction(timer, time, frame.view.ringSpan);
     if (steps !== null) fraction = Math.ceil(fraction * steps) / steps;
     if (fraction <= 0.004) continue;
-    // Briefly thicken a timer that was just set. Otherwise a restart is easy to miss, because the ring only fills up
-    // again.
+    // Briefly thicken the ring when its timer has just been set, because a ring that merely refills is easy to miss.
     const fresh = playing && steps === null ? Math.max(0, 1 - (1 - fraction) / 0.09) : 0;
     const key = `${toneOf(frame)} ${frame.status === "paused" ? "paused" : ""} ${Math.round(fresh * 3)}`;
-    // The badge covers part of the ring, so run the ring from one side of the badge to the other to keep its end visible.
+    // Start and end the ring on either side of the node's badge, so that the badge never hides the end of the
+    // countdown.
     const gap = badgeGap(position);
     const from = frame.view.badge ? BADGE + gap : 0;
     const whole = 2 * Math.PI - (frame.view.badge ? 2 * gap : 0);
@@ -111,7 +111,7 @@ export function drawHalo(
 export interface Pulse {
   readonly node: string;
   readonly tone: Tone;
-  /** Wall time in ms. */
+  /** The wall-clock time at which the animation began, in ms. */
   readonly began: number;
 }
 

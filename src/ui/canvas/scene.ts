@@ -12,8 +12,9 @@ export type Target =
   | { readonly type: "event"; readonly id: number };
 
 /**
- * What the pointer does on the canvas. With `direct`, a click acts on a node or a link and a stroke partitions the network. With
- * `point`, a click only selects. With `cut` and `partition`, a stroke can start anywhere.
+ * What the pointer does on the canvas. With `direct`, a click acts on a node or link, and drawing a line partitions the
+ * network. With `point`, a click only selects. With `cut` and `partition`, the user draws a line, which can start
+ * anywhere, to cut links or partition the network.
  */
 export type Tool = "direct" | "point" | "cut" | "partition";
 
@@ -49,20 +50,22 @@ export interface Scene {
   /** The nodes involved in a violation. */
   readonly highlighted: readonly string[];
   readonly tool: Tool;
-  /** The canvas sits in someone else's page, which one finger must still be able to scroll. */
+  /** Whether the canvas is embedded in another site's page. If so, dragging one finger must still scroll that page. */
   readonly embedded?: boolean;
-  /** Whether a partition stroke subdivides the existing groups instead of replacing them. */
+  /** Whether drawing a partition line subdivides the existing groups instead of replacing them. */
   readonly divide: boolean;
-  /** Whether cuts and partitions stall links instead of cutting them. */
+  /** Whether cuts and partitions delay messages until the link heals, as with TCP, instead of dropping them. */
   readonly overTcp?: boolean;
-  /** Simulated seconds per wall second. Message labels appear when playback is slow or paused. */
+  /**
+   * The playback speed, in simulated seconds per real second. Message labels appear when playback is slow or paused.
+   */
   readonly speed: number;
   readonly playing: boolean;
   readonly dark: boolean;
   readonly reducedMotion: boolean;
   /** Whether to draw everything 50% larger, for a lecture hall. */
   readonly presenter: boolean;
-  /** Whether the canvas is projected. If so, the smallest text scales with the screen, regardless of the node size. */
+  /** Whether the canvas is shown on a projector. If so, the minimum text size depends on the screen's size. */
   readonly projected?: boolean;
   /** What the lesson's scene highlights while the rest is dimmed, or null to dim nothing. */
   readonly highlight: Highlight | null;
@@ -70,7 +73,7 @@ export interface Scene {
   readonly rings: "all" | readonly string[];
   readonly outlines: readonly Outline[];
   readonly arrows: readonly Arrow[];
-  /** Whether the node positions were chosen for this canvas, so that they must not be stretched to fill it. */
+  /** Whether to use the node positions exactly as given, instead of spreading the nodes out to fill the canvas. */
   readonly exact?: boolean;
   /** The height of the overlays (metrics, legend) at the top and bottom edges, in CSS pixels. Nodes stay clear of them. */
   readonly insets?: Insets;
@@ -81,11 +84,11 @@ export interface CanvasHandlers {
   act(text: string): void;
   select(target: Target | null): void;
   point(target: Target | null): void;
-  /** With the `direct` tool: what a click on the target does, or null if it only selects. */
+  /** Returns what a click on the target does with the `direct` tool, or null if the click only selects it. */
   clickAction?(target: Target): { readonly description: string; readonly line: string } | null;
-  /** Opens the inspector. Without it, the hover tooltip has no button. */
+  /** Opens the inspector. If this callback is omitted, the hover tooltip has no “Inspect” button. */
   inspect?(target: Target): void;
-  /** Stops the run while the user holds a message. Returns a function to call when the message is released. */
+  /** Pauses the simulation while the user drags a message. Returns a function to call when the message is released. */
   hold(): () => void;
   /** Opens the target's context menu at a point in client coordinates. */
   menu(target: Target, at: Point): void;
@@ -100,10 +103,10 @@ export interface CanvasView {
   destroy(): void;
 }
 
-/** Lets the canvas give priority to the frame that shows feedback for a tap. */
+/** Lets the canvas postpone its work until the page has visibly responded to a tap. */
 export interface Taps {
-  /** Whether a tap's feedback has yet to be painted. Nothing else is drawn until then. */
+  /** Whether the page has yet to paint its response to a tap. The canvas draws nothing until it has. */
   readonly answering: boolean;
-  /** Calls `act` immediately, or after the pending tap feedback has been painted. */
+  /** Calls `act` once the page has painted its response to a tap, or immediately if no response is pending. */
   after(act: () => void): void;
 }

@@ -1,4 +1,4 @@
-/** Finds the badge or cell under the pointer, along with its explanation. */
+/** Finds the node badge or data cell (such as a log entry) under the pointer, and the tooltip text that explains it. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import { MIN_RADIUS_FOR_CELLS, placeCells } from "./cells.ts";

@@ -1,7 +1,6 @@
 /**
- * A uniform cubic B-spline (de Boor 1978), which is smooth and stays inside the convex hull of its control points.
- * It's implemented here because importing a library's version would add all of its other curves to the initial
- * bundle.
+ * Draws a smooth curve guided by a list of points, as a uniform cubic B-spline (de Boor 1978). The curve stays inside
+ * the points' convex hull. Importing a library's version would add all of its other curves to the initial bundle.
  */
 import type { DrawContext } from "./draw-context.ts";
 import type { Point } from "./geometry.ts";

@@ -2,9 +2,11 @@
 import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Mark, Tag } from "./messages.ts";
 
-/** The position of the oldest waiting message, as a fraction of its link. It's just short of the icon in the middle. */
+/**
+ * Where the oldest waiting message is drawn, as a fraction of its link. This is just before the link's hourglass icon.
+ */
 const FRONT = 0.36;
-/** The space that each message takes, as a multiple of the glyph size. */
+/** The space that each waiting message takes on the link, as a multiple of the message's size. */
 const ROOM = 2.3;
 
 /**
@@ -51,7 +53,7 @@ export function queueTags(
     if (queue[0] !== front) return [];
     const { x, y } = queue[Math.floor(queue.length / 2)]!;
     const countText = `${waiting.filter(here).length} waiting`;
-    // A recording does not say when its connections retry.
+    // The time of the next retry may be missing, because an imported recording doesn't say when its connections retry.
     const next = stalls?.stuck.find(here);
     const left = (Math.max(0, (next?.due ?? 0) - time) / 1_000_000).toFixed(1);
     const text = next

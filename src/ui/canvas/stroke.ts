@@ -2,7 +2,7 @@
 import { crossings, distance, insidePolygon, lengthOf, type Box, type Point } from "./geometry.ts";
 import { toPolyline, type LinkPath } from "./link-paths.ts";
 
-/** Returns the links that a stroke crosses. */
+/** Returns the links that a line drawn by the user (a stroke) crosses. */
 export function crossedBy(stroke: readonly Point[], paths: Iterable<LinkPath>): LinkPath[] {
   const crossed: LinkPath[] = [];
   for (const path of paths) {
@@ -19,7 +19,7 @@ export function crossedBy(stroke: readonly Point[], paths: Iterable<LinkPath>): 
   return crossed;
 }
 
-/** Returns whether a stroke is a lasso, meaning that it ends near where it began. */
+/** Returns whether a line drawn by the user is a lasso, meaning that it ends near where it began. */
 export function isLasso(stroke: readonly Point[]): boolean {
   const first = stroke[0];
   const last = stroke.at(-1);
@@ -29,9 +29,9 @@ export function isLasso(stroke: readonly Point[]): boolean {
 }
 
 /**
- * Returns the nodes on each side of a stroke, or null if one side is empty. Nodes keep their order, and the first
- * node's side comes first. An open stroke is extended to the edges of the canvas, and a closed one separates inside
- * from outside.
+ * Splits the nodes into two groups along a line drawn by the user, or returns null if one group would be empty. An open
+ * line is extended to the edges of the canvas, and a closed loop separates inside from outside. Nodes keep their order,
+ * and the group with the first node comes first.
  */
 export function splitBy(
   stroke: readonly Point[],
@@ -57,7 +57,7 @@ function sides(
   return within[0] === nodes[0]?.id ? [within, without] : [without, within];
 }
 
-/** Returns the segments that extend both ends of an open stroke to the edges of the box. A lasso has none. */
+/** Returns the segments that extend both ends of a drawn line to the edges of the box. A closed loop has none. */
 export function extensions(stroke: readonly Point[], box: Box): [Point, Point][] {
   const first = stroke[0];
   const last = stroke.at(-1);
@@ -69,8 +69,8 @@ export function extensions(stroke: readonly Point[], box: Box): [Point, Point][]
 }
 
 /**
- * Returns the polygon on one side of an open stroke, by extending the stroke to the box's edges and following them
- * back.
+ * Returns a polygon that covers one side of a drawn line. It extends both ends of the line to the edges of the box, and
+ * then joins them along those edges.
  */
 function closePolygon(stroke: readonly Point[], box: Box): Point[] | null {
   const first = stroke[0];
@@ -95,7 +95,7 @@ function closePolygon(stroke: readonly Point[], box: Box): Point[] | null {
   return [start, ...stroke, end, ...passed];
 }
 
-/** Returns where the stroke meets the edge of the box when it's extended backward from its first point. */
+/** Returns where a drawn line would meet the edge of the box if it were extended backward from its first point. */
 function extendToEdge(stroke: readonly Point[], from: Point, box: Box): Point {
   // The pointer jitters at the start of a stroke, so measure the direction over a longer distance.
   const sampleLength = Math.max(1, Math.min(40, lengthOf(stroke) / 3));
@@ -112,7 +112,10 @@ function extendToEdge(stroke: readonly Point[], from: Point, box: Box): Point {
   return { x: from.x + dx * by, y: from.y + dy * by };
 }
 
-/** Returns the distance along the box's perimeter, clockwise from the upper left corner, to the point nearest to `p`. */
+/**
+ * Finds the point on the box's perimeter that is nearest to `p`. Returns how far along the perimeter it is, measured
+ * clockwise from the upper left corner.
+ */
 function perimeterOffset(p: Point, box: Box): number {
   const x = Math.max(0, Math.min(box.width, p.x - box.x));
   const y = Math.max(0, Math.min(box.height, p.y - box.y));

@@ -4,16 +4,22 @@ import { sameTarget } from "./hits.ts";
 import type { Target } from "./scene.ts";
 import styles from "./canvas.module.css";
 
-/** Where the tooltip points: at a point on the canvas, from a distance, along a unit vector. In the root's pixels. */
+/**
+ * The tooltip's placement: `gap` pixels from the point `at`, along the unit vector `direction`. Coordinates are in
+ * pixels, relative to the canvas's root element.
+ */
 export interface Anchor {
   readonly at: Point;
   readonly gap: number;
   readonly direction: Point;
 }
 
-/** The tooltip changes only after the pointer has rested this long, so it stays put while the pointer heads for its button. In wall ms. */
+/**
+ * How long the pointer must rest before the tooltip changes, in milliseconds. The delay lets the user reach the
+ * tooltip's button without the tooltip moving away.
+ */
 const REST = 180;
-/** It disappears immediately once the pointer is this far from it and off its target, in pixels. */
+/** The tooltip hides immediately when the pointer has left its target and is this many pixels from the tooltip. */
 const MAX_DISTANCE = 60;
 const MARGIN = 6;
 
@@ -34,7 +40,7 @@ export class Tooltip {
     const { element } = this;
     const button = document.createElement("button");
     button.type = "button";
-    // Keyboard users find “Inspect” in the context menu.
+    // Leave the button out of the Tab order, because keyboard users have “Inspect” in the context menu.
     button.tabIndex = -1;
     button.textContent = "Inspect";
     button.addEventListener("click", () => {
@@ -53,7 +59,9 @@ export class Tooltip {
     element.append(this.#text, ...(inspect ? [button] : []));
   }
 
-  /** Follows the pointer, which is at `pointer` in the root's pixels and over `target`. */
+  /**
+   * Updates the tooltip after the pointer moves over `target`. `pointer` is in pixels, relative to the root element.
+   */
   hover(pointer: Point, target: Target | null, anchor: Anchor | null): void {
     clearTimeout(this.#timer);
     const away = this.#distanceTo(pointer);
@@ -89,7 +97,7 @@ export class Tooltip {
     element.hidden = false;
     const { offsetWidth: width, offsetHeight: height } = element;
     const { at, gap, direction } = anchor;
-    // The box sits entirely on one side of the line through the anchor, so it never covers the target.
+    // Move the tooltip far enough along `direction` that even its nearest corner doesn't cover the target.
     const reach = gap + (Math.abs(direction.x) * width + Math.abs(direction.y) * height) / 2;
     const corner = (sign: number): Point => ({
       x: at.x + sign * direction.x * reach - width / 2,

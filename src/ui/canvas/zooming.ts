@@ -29,7 +29,7 @@ export class Zooming {
     select(root).call(this.zoomer).on("dblclick.zoom", null);
     const { signal } = this.stop;
     root.addEventListener("wheel", (event) => this.panByWheel(event), { signal, passive: false });
-    // Otherwise the middle button starts the browser's autoscroll.
+    // Prevent the middle button, which pans the canvas, from starting the browser's autoscroll.
     root.addEventListener(
       "mousedown",
       (event) => event.button === MIDDLE_BUTTON && event.preventDefault(),
@@ -68,7 +68,10 @@ export class Zooming {
   }
 }
 
-/** The left button and a single finger are left for drawing. A pinch on a touchpad holds Ctrl. */
+/**
+ * Returns whether an event starts a zoom or a pan. The left button and a single finger don't, because they draw.
+ * Browsers report a touchpad pinch as a wheel event with Ctrl down.
+ */
 function startsZoom(event: Event): boolean {
   if (event instanceof WheelEvent) return event.ctrlKey || event.metaKey;
   if (event instanceof MouseEvent) return event.button === MIDDLE_BUTTON;

@@ -7,7 +7,7 @@ import { findFirstIndex, type Band, type Track } from "./trace-index.ts";
 import { xToTime, timeToX, type Layout } from "./layout.ts";
 import type { View } from "./view.ts";
 
-/** Bands narrower than this many pixels are merged. */
+/** The colored bands that show a node's states are merged if they're narrower than this, in pixels. */
 const MIN_BAND_WIDTH = 0.75;
 /** Timelines closer together than this, in pixels, have no room for labels between them. */
 export const MIN_LABEL_PITCH = 23;
@@ -18,14 +18,14 @@ interface Bar {
   readonly width: number;
 }
 
-/** A state's name beside its band. */
+/** A label with the name of a node's state, drawn beside that part of the node's timeline. */
 export interface BandLabel {
   readonly text: string;
   readonly x: number;
   readonly y: number;
 }
 
-/** Draws the visible bands. Returns their count and the labels that fit. */
+/** Draws the colored bands that show each node's states over time. Returns their count and the labels that fit. */
 export function drawBands(ctx: DrawContext, view: View): { count: number; labels: BandLabel[] } {
   const { traceIndex, layout, palette, cone } = view;
   const groups = new Map<string, Bar[]>();
@@ -49,7 +49,7 @@ export function drawBands(ctx: DrawContext, view: View): { count: number; labels
       if (group) group.push({ x, y, width });
       else groups.set(key, [{ x, y, width }]);
       count++;
-      // A client's timeline is labeled with its operations instead.
+      // Omit state names on a client's timeline, which is labeled with its operations instead.
       const text = band.status === "crashed" ? "down" : track.spans.length > 0 ? "" : band.name;
       if (width < 24 || text === "" || layout.pitch < MIN_LABEL_PITCH || x < labelEnd) continue;
       const wide = ctx.measureText(text).width;

@@ -1,6 +1,6 @@
 /**
- * Provides accessible elements for the diagram: a button next to each node's timeline, a slider for the playhead, and
- * a button for one event at a time, from which the arrow keys move to other events.
+ * Provides the diagram's accessible HTML elements: a button next to each node's timeline, a slider for the playhead,
+ * and a button for the current event. The arrow keys move that button from event to event.
  */
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import type { Target } from "../scene.ts";
@@ -19,7 +19,7 @@ export interface HandleCallbacks {
   select(target: Target): void;
   point(target: Target | null): void;
   why(event: number): void;
-  /** Moves the playhead by simulated µs, or to one of its ends. */
+  /** Moves the playhead by an offset in simulated µs, or to the start or end of the run. */
   move(by: number | "first" | "last"): void;
   pan(fraction: number): void;
   zoom(factor: number): void;
@@ -49,7 +49,10 @@ export class Handles {
   readonly names = document.createElement("div");
   readonly playhead = document.createElement("div");
   readonly events = document.createElement("div");
-  /** Two buttons alternate, because a screen reader announces a name when the focus moves but not when the name changes. */
+  /**
+   * Two buttons take turns representing the current event. Screen readers announce a focus change, but they wouldn't
+   * announce a new name on the same button.
+   */
   readonly #pair = [document.createElement("button"), document.createElement("button")] as const;
   #activeIndex = 0;
   #row: TraceRow | null = null;
@@ -199,7 +202,7 @@ export class Handles {
     if (step) this.#go(this.callbacks.step(this.#row.id, step));
     else if (event.key === "w") this.callbacks.why(this.#row.id);
     else return;
-    // The page also has shortcuts for these keys, but here they belong to the diagram.
+    // Keep the page's own shortcuts for these keys from running while the diagram has the focus.
     event.preventDefault();
     event.stopPropagation();
   }

@@ -59,8 +59,8 @@ function trackAt(at: Point, { layout }: View, within: number): number {
 }
 
 /**
- * Returns the ID of the nearest event. Deliveries win over the events that they trigger, because their glyphs are
- * visible.
+ * Returns the ID of the event nearest to a point. A message delivery is preferred over the events that it triggers at
+ * the same time, because the delivery is the one with a visible symbol.
  */
 function eventAt(at: Point, view: View, reach: number): number | null {
   const { traceIndex, layout, range } = view;
@@ -92,7 +92,10 @@ function eventAt(at: Point, view: View, reach: number): number | null {
   return (best as TraceRow | null)?.id ?? null;
 }
 
-/** A hit-test bonus for each event type, in pixels, so that the most visible of several simultaneous events wins. */
+/**
+ * A bonus for each event type, in pixels, that makes it count as closer to the pointer. When events overlap, a click
+ * then selects the most visible one.
+ */
 const HIT_PRIORITY: Readonly<Partial<Record<TraceRow["type"], number>>> = {
   deliver: 2,
   drop: 2,

@@ -7,7 +7,10 @@ export interface Layout {
   /** The left and right edges of the area that scrolls with time. */
   readonly left: number;
   readonly right: number;
-  /** The y-coordinate of the row of interventions and verdicts. */
+  /**
+   * The y-coordinate of the row above the timelines, which shows user interventions and the results of guarantee
+   * checks.
+   */
   readonly interventionsY: number;
   /** The top and bottom edges of the area that holds the timelines. */
   readonly top: number;
@@ -15,7 +18,7 @@ export interface Layout {
   /** The y-coordinate of each node's timeline, in manifest order. `pitch` is the distance between timelines. */
   readonly tracks: readonly number[];
   readonly pitch: number;
-  /** The thickness of a state band. */
+  /** The thickness of the colored band that shows a node's state along its timeline. */
   readonly band: number;
 }
 

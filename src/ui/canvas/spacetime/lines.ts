@@ -1,6 +1,6 @@
 /**
  * Draws each message as a slanted line from its send event to its delivery or drop. Lines that are too close to tell
- * apart are merged into ribbons, so drawing a whole run takes no more strokes than there are pixels.
+ * apart are merged into filled shapes (ribbons), which keeps drawing fast even for a long run.
  */
 import { circle, type DrawContext } from "../draw-context.ts";
 import { CONCURRENT, FUTURE, ITSELF, PAST } from "../../../worker/messages/happened-before.ts";
@@ -10,13 +10,13 @@ import type { Line } from "./trace-index.ts";
 import { timeToX } from "./layout.ts";
 import type { Side, View } from "./view.ts";
 
-/** With more lines than this, they are drawn as ribbons. */
+/** With more message lines than this in view, neighboring lines are merged into filled shapes (ribbons). */
 const MAX_LINES = 900;
-/** With more lines than this, glyphs aren't drawn. */
+/** With more message lines than this in view, the symbols that show each message's type aren't drawn. */
 const MAX_GLYPHS = 450;
-/** With up to this many lines, they are labeled. */
+/** Message lines get labels only if at most this many are in view. */
 const MAX_LABELS = 36;
-/** Lines whose ends are nearer than this, in pixels, become one ribbon. */
+/** Message lines whose endpoints are closer than this, in pixels, are merged into one filled shape. */
 const NEAR = 2;
 
 export interface Ends {
@@ -37,7 +37,7 @@ export function endsOf(line: Line, { layout, range, scene }: View): Ends {
   // A duplicate made in flight starts where the original was at that time.
   const began = line.of ? progressAt(line.of, line.sent, now) : 0;
   const end = line.end ?? now;
-  // A message that waits for the user is drawn just beside its receiver's timeline.
+  // A message that is waiting for the user to deliver it is drawn just beside its receiver's timeline.
   const beside = Math.sign(from - to) * (layout.band / 2 + 3);
   const left = departureOf(line);
   if (left === null) {
@@ -53,7 +53,9 @@ export function endsOf(line: Line, { layout, range, scene }: View): Ends {
   };
 }
 
-/** Returns when a message last left its sender, or null while it's stalled there. */
+/**
+ * Returns when a message was last sent or retransmitted, or null while it's waiting at its sender on a stalled link.
+ */
 function departureOf({ stalls, sent }: Line): number | null {
   return stalls.length % 2 === 1 ? null : (stalls.at(-1)?.time ?? sent);
 }
@@ -104,7 +106,7 @@ export function visibleLines(view: View): Drawn[] {
   return all;
 }
 
-/** Returns whether there are enough lines to draw them as ribbons. */
+/** Returns whether there are so many message lines that neighboring ones should be merged into filled shapes. */
 export function needsRibbons(all: readonly Drawn[]): boolean {
   return all.length > MAX_LINES;
 }
@@ -169,8 +171,8 @@ interface Ribbon {
 }
 
 /**
- * Merges adjacent lines with the same sender and receiver into polygons. They all have the same winding, so overlaps
- * stay filled.
+ * Merges adjacent message lines with the same sender and receiver into polygons. All the polygons wind in the same
+ * direction, so that overlapping areas don't become holes.
  */
 function drawRibbons(ctx: DrawContext, { palette, layout }: View, drawn: readonly Drawn[]): void {
   ctx.globalAlpha *= 0.4;
@@ -254,7 +256,10 @@ function drawGlyphs(ctx: DrawContext, view: View, drawn: readonly Drawn[], size:
   }
 }
 
-/** Draws each held message as a dashed line beside its receiver's timeline, with a ring where it began to wait. */
+/**
+ * Draws each message that waits for manual delivery as a dashed line beside its receiver's timeline. A ring marks when
+ * the wait began.
+ */
 function drawHeld(ctx: DrawContext, view: View, held: readonly Drawn[]): void {
   const { palette } = view;
   ctx.strokeStyle = palette.act;
@@ -275,7 +280,10 @@ function drawHeld(ctx: DrawContext, view: View, held: readonly Drawn[]): void {
   }
 }
 
-/** Draws each stalled message as a line beside its sender's timeline, from a dot at the send event until it leaves. */
+/**
+ * Draws the time that each message spent waiting on a stalled link, as a line beside its sender's timeline. A dot marks
+ * the send event.
+ */
 function drawStalled(ctx: DrawContext, view: View, all: readonly Drawn[]): void {
   const { palette, layout, range } = view;
   const stalled = all.filter(({ line }) => line.stalls.length > 0);
@@ -331,7 +339,7 @@ function labelLines(
   { layout, palette, scene }: View,
   drawn: readonly Drawn[],
 ): void {
-  // A recorded trace already has span brackets with the same labels in that position.
+  // Skip the labels for an imported trace, because the brackets for its spans already show the same text there.
   if (scene.manifest.recording?.model === "none") return;
   ctx.font = `400 10.5px ${palette.mono}`;
   ctx.textAlign = "left";

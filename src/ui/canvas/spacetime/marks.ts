@@ -1,4 +1,7 @@
-/** Draws the events other than messages on the timelines, and the interventions and verdicts above them. */
+/**
+ * Draws events such as timers, crashes, and client operations on the nodes' timelines. Also draws the row above them,
+ * which shows user interventions and the results of guarantee checks.
+ */
 import type { DrawContext } from "../draw-context.ts";
 import { CONCURRENT } from "../../../worker/messages/happened-before.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
@@ -109,7 +112,8 @@ export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
     const y = layout.tracks[i]! + layout.band / 2 + 4;
     const begins = (k: number): number => traceIndex.rows[spans[k]!.rowIndex]!.time;
     const isSeen = (k: number): boolean => (spans[k]!.end ?? Infinity) >= range.from;
-    // A recording's spans can be nested, so binary search doesn't work for them.
+    // Binary search for the first visible operation. In an imported recording, operations can be nested, so their end
+    // times aren't sorted and the scan starts at 0.
     const first = scene.manifest.recording ? 0 : findFirstIndex(spans.length, isSeen);
     let labelEnd = -Infinity;
     let last = -Infinity;
@@ -121,7 +125,7 @@ export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
       last = x1;
       brackets.push({ x0, x1, y, outcome: span.outcome });
       const next = k + 1 < spans.length ? timeToX(layout, range, begins(k + 1)) : Infinity;
-      // A pending operation ends at the playhead, and its label must too.
+      // A pending operation's bracket ends at the playhead, so its label must not extend past that point.
       const room = span.end === null ? x1 : Math.min(next - 4, layout.right);
       if (layout.pitch < MIN_LABEL_PITCH || room - x0 < MIN_LABEL_WIDTH) continue;
       const row = traceIndex.rows[span.endRowIndex < 0 ? span.rowIndex : span.endRowIndex]!;
@@ -138,11 +142,11 @@ export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
   return scene.manifest.recording ? [...labels, ...logLines(ctx, view)] : labels;
 }
 
-/** Returns labels for a recording's log lines, each truncated to fit before the next mark. */
+/** Returns labels for the log lines of an imported recording. Each is truncated to fit before the node's next event. */
 function logLines(ctx: DrawContext, { traceIndex, layout, range }: View): BandLabel[] {
   if (layout.pitch < MIN_LABEL_PITCH) return [];
   return traceIndex.tracks.flatMap(({ marks, bands, spans }, i) => {
-    // A timeline with bands or spans already has labels.
+    // Skip timelines that are already labeled with node states or client operations.
     if (bands.length + spans.length > 0) return [];
     const xs = marks.map((rowIndex) => timeToX(layout, range, traceIndex.rows[rowIndex]!.time));
     return xs.flatMap((x, k) => {
@@ -188,7 +192,7 @@ function drawBrackets(ctx: DrawContext, { palette }: View, brackets: readonly Br
   }
 }
 
-/** A mark in the row of interventions. It represents one event, or several that are close together. */
+/** An icon in the row of user interventions above the timelines. It stands for one event, or several close together. */
 export interface InterventionMark {
   readonly x: number;
   readonly rows: readonly TraceRow[];
@@ -196,7 +200,7 @@ export interface InterventionMark {
 
 const MIN_MARK_GAP = 17;
 
-/** Returns marks for the visible interventions and verdicts, grouping those that are too close to tell apart. */
+/** Returns icons for the visible interventions and guarantee check results, grouping those too close to tell apart. */
 export function visibleInterventions(view: View): InterventionMark[] {
   const { traceIndex, layout, range } = view;
   const to = xToTime(layout, range, layout.right);

@@ -26,9 +26,12 @@ import {
 import type { Spacetime, SpacetimeHandlers, SpacetimeScene, View } from "./view.ts";
 import { lastBefore, walk } from "./walk.ts";
 
-/** The length of the initial time range, in wall seconds at the lesson's default speed. */
+/** How much time the diagram initially shows, measured in seconds of playback at the lesson's default speed. */
 const INITIAL_SPAN = 14;
-/** The minimum interval between updates of the handles and the causal counts during playback, in wall ms. */
+/**
+ * During playback, the minimum interval between updates of the accessible buttons and of the counts of causally related
+ * events, in wall-clock ms.
+ */
 const NOTIFY_INTERVAL = 200;
 
 /** Mounts a diagram that fills the element. */
@@ -151,7 +154,7 @@ class MountedSpacetime implements Spacetime {
     this.#layout = null;
   }
 
-  /** Indexes any new trace rows. Returns whether the rows changed. */
+  /** Adds any new trace events (rows) to the index. Returns whether the trace changed. */
   #indexRows(scene: SpacetimeScene): boolean {
     const traceIndex = this.#traceIndex;
     if (!traceIndex) return false;
@@ -159,7 +162,7 @@ class MountedSpacetime implements Spacetime {
     const last = traceIndex.rows.at(-1);
     const grown = traceIndex.follow(scene.rows, scene.revision);
     traceIndex.expect(scene.packets.values());
-    // The causal cone stays valid when rows are appended, but not when they are replaced.
+    // Discard the selected event's cached causal past and future if trace events were replaced, not just appended.
     if (grown && (traceIndex.rows.length < length || traceIndex.rows[length - 1] !== last))
       this.#cone = null;
     return grown;
@@ -228,8 +231,8 @@ class MountedSpacetime implements Spacetime {
           const { layout, range, scene } = shown;
           const reach = touch ? 14 : 5;
           const head = Math.abs(timeToX(layout, range, scene.time) - at.x) <= reach;
-          // A touch on the playhead's line may be aimed at an event under it, so touches seek only above or below the
-          // timelines.
+          // On a touch screen, the playhead can be dragged only above or below the timelines. A touch between them may
+          // be aimed at an event behind the playhead.
           return at.y > layout.bottom - 2 || (head && (!touch || at.y < layout.top));
         },
         seek: (x) => {
@@ -344,7 +347,9 @@ class MountedSpacetime implements Spacetime {
     this.#notify(view);
   }
 
-  /** Updates the handles and notifies the listeners: immediately while paused, and throttled during playback. */
+  /**
+   * Updates the accessible buttons and notifies the listeners. This is immediate while paused and throttled otherwise.
+   */
   #notify(view: View): void {
     const { scene, layout, range, traceIndex } = view;
     const now = performance.now();

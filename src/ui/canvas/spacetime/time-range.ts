@@ -6,7 +6,10 @@ export interface TimeRange {
   readonly span: number;
 }
 
-/** The zoom limits, in simulated µs: from one millisecond across the full width to slightly more than the whole run. */
+/**
+ * The shortest time range that the user can zoom in to, in simulated µs. Zooming out stops at slightly more than the
+ * whole run, or than `LEAST_WHOLE` if the run is shorter.
+ */
 const SHORTEST = 1_000;
 const LEAST_WHOLE = 5_000_000;
 /** The playhead's position while the diagram follows it, as a fraction of the width. */
@@ -17,7 +20,7 @@ export function whole(end: number): TimeRange {
   return { from: 0, span: Math.max(end * 1.02, 1_000_000) };
 }
 
-/** Clamps a range to the zoom limits, and so that it starts no earlier than 0 and no later than the end of the run. */
+/** Clamps a range's length to the zoom limits, and keeps its start between time 0 and the end of the run. */
 export function bounded(range: TimeRange, end: number): TimeRange {
   const span = Math.min(
     Math.max(range.span, SHORTEST),
@@ -38,7 +41,7 @@ export function panned(range: TimeRange, by: number): TimeRange {
   return { from: range.from + by, span: range.span };
 }
 
-/** Shifts a range only as far as needed to keep the playhead in view. During playback, it stays near the right edge. */
+/** Shifts a range just enough to keep the playhead in view. During playback, the playhead stays near the right edge. */
 export function following(range: TimeRange, time: number): TimeRange {
   const fraction = (time - range.from) / range.span;
   if (fraction > NEAR_RIGHT) return { ...range, from: time - NEAR_RIGHT * range.span };

@@ -34,7 +34,7 @@ const row = (id: number, kind: TraceRow["type"], more: Partial<TraceRow> = {}): 
   ...more,
 });
 
-/** Generates runs with every kind of row that the index distinguishes, and with both short and long message delays. */
+/** Generates random traces with every type of event that the index handles, and with short and long message delays. */
 const runs: fc.Arbitrary<TraceRow[]> = fc
   .array(
     fc.record({
@@ -103,7 +103,7 @@ describe("a trace index", () => {
           rows.push(...first.slice(at, at + 1 + (step % 7)));
           traceIndex.follow(rows, ++revision);
         }
-        // The new branch is a prefix of the first run, followed by different rows.
+        // Simulate branching the run: keep a prefix of the first trace, and then append different events.
         rows.length = first.length === 0 ? 0 : cut % first.length;
         const from = rows.at(-1);
         rows.push(

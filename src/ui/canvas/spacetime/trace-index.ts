@@ -1,13 +1,14 @@
 /**
- * Indexes a run's trace rows for the diagram: state bands and events for each node, a line for each message, and the
- * interventions and verdicts. The index is updated incrementally as rows are appended or discarded by a fork.
+ * Organizes a run's trace events (rows) for the space-time diagram: each node's states and events, a line for each
+ * message, and the user's interventions and guarantee check results. The index is updated incrementally when events are
+ * appended, or discarded because the run has branched.
  */
 import type { PacketFrame, TraceRow } from "../../../worker/messages/frame.ts";
 import { HappenedBefore, processOf } from "../../../worker/messages/happened-before.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import type { Glyph, Tone } from "../colors.ts";
 
-/** A period that a node spent in one state, from `time` until the next band. */
+/** A period that a node spent in one state, from `time` until the node's next `Band` begins. */
 export interface Band {
   readonly rowIndex: number;
   /** Simulated µs. */
@@ -22,9 +23,9 @@ export interface Band {
 /** A client's operation from its call to its return. */
 export interface Span {
   readonly rowIndex: number;
-  /** The ID of its `call` event. */
+  /** The ID of the `call` event that started the operation. */
   readonly call: number;
-  /** When it returned, in simulated µs, or null while it's pending. */
+  /** When the operation returned, in simulated µs, or null while it's pending. */
   end: number | null;
   endRowIndex: number;
   outcome: "ok" | "fail" | "unknown" | null;
@@ -35,9 +36,9 @@ export interface Track {
   readonly id: string;
   readonly kind: string;
   readonly bands: Band[];
-  /** The row indexes of the node's events. */
+  /** The node's events, as indexes into the trace's rows. */
   readonly events: number[];
-  /** The row indexes of the events that are drawn with their own mark. */
+  /** The node's events that get their own symbol (such as timers and crashes), as indexes into the trace's rows. */
   readonly marks: number[];
   readonly spans: Span[];
 }
@@ -47,18 +48,23 @@ const NO_STALLS: Line["stalls"] = [];
 /** A message, from its send event to its delivery or drop. */
 export interface Line {
   readonly id: number;
-  /** The track indexes of the sender and the receiver. */
+  /** The index of the sender's timeline in `tracks`. `to` is the index of the receiver's. */
   readonly from: number;
   readonly to: number;
   readonly label: string;
   readonly tone: Tone;
   readonly glyph: Glyph;
-  /** The row index of the send or duplicate event. `sent` is its time, in simulated µs. */
+  /**
+   * The position in the trace of the event that sent or duplicated the message. `sent` is its time, in simulated µs.
+   */
   readonly rowIndex: number;
   readonly sent: number;
   /** The original message, if this one was duplicated in flight. */
   readonly of: Line | null;
-  /** Alternating entries for when the message stalled at its sender and when it was resent. */
+  /**
+   * The message's history on a stalled link. Even entries are when it got stuck at its sender, and odd entries are when
+   * it was resent.
+   */
   stalls: readonly { readonly rowIndex: number; readonly time: number }[];
   /** When the message began to wait for the user to deliver it, in simulated µs. */
   held: number | null;
@@ -69,19 +75,27 @@ export interface Line {
   /** How far the message got, from 0 to 1. */
   progress: number;
   lost: boolean;
-  /** The latest expected arrival time while the message is in flight, in simulated µs. */
+  /**
+   * The most recent estimate of when the message will arrive, in simulated µs. It's used while the message is in
+   * flight.
+   */
   arrives: number | null;
 }
 
 const NOT_FOUND = -1;
-/** Lines that last longer than this, in simulated µs, are stored separately so that the rest can be found by start time. */
+/**
+ * Messages that take longer than this, in simulated µs, are kept in a separate list. All other messages in a time range
+ * can then be found by searching on their send time.
+ */
 const LONG_DURATION = 1_500_000;
 
 export class TraceIndex {
   readonly rows: TraceRow[] = [];
   readonly tracks: readonly Track[];
   readonly lines: Line[] = [];
-  /** The row indexes of the interventions, and of the verdicts. */
+  /**
+   * The positions in `rows` of the user's interventions. `verdicts` does the same for the results of guarantee checks.
+   */
   readonly interventions: number[] = [];
   readonly verdicts: number[] = [];
   readonly order: HappenedBefore = new HappenedBefore();
@@ -134,7 +148,7 @@ export class TraceIndex {
     return this.#messages.get(message);
   }
 
-  /** Yields every line that may be visible between two times, in no particular order. */
+  /** Yields every message line that may be visible between two times, in no particular order. */
   *between(from: number, to: number): Generator<Line> {
     const { lines } = this;
     for (
@@ -151,7 +165,7 @@ export class TraceIndex {
     for (const line of this.#open.values()) if (line.sent < from - LONG_DURATION) yield line;
   }
 
-  /** Returns how many leading rows are already indexed. */
+  /** Returns how many events at the start of `rows` are already in the index. */
   #commonPrefix(rows: readonly TraceRow[]): number {
     const most = Math.min(rows.length, this.rows.length);
     if (most === 0 || rows[0] !== this.rows[0]) return 0;
@@ -292,7 +306,8 @@ export class TraceIndex {
     const { time } = row;
     if (row.type === "stateName") {
       const { from, to } = row.stateName ?? { from: "", to: "" };
-      // The earlier rows have been discarded, but this transition tells us which state they led to.
+      // The start of the trace was discarded, so infer the node's earlier state from the state that this transition
+      // leaves.
       if (!last && from !== "") bands.push(this.#band(track, rowIndex, 0, "up", from));
       bands.push(
         this.#band(track, rowIndex, time, last?.status === "paused" ? "paused" : "up", to),
@@ -322,7 +337,10 @@ export class TraceIndex {
     };
   }
 
-  /** Returns a state's tone, or that of its nearest ancestor with one. For parallel regions, the first with a tone wins. */
+  /**
+   * Returns a state's color (tone). A nested state without a color inherits its nearest ancestor's. For parallel states
+   * such as `a+b`, the first one with a color wins.
+   */
   #toneOf(kind: string, stateName: string): Tone {
     const tones = this.#tones.get(kind);
     for (const region of stateName.split("+")) {
@@ -344,8 +362,8 @@ const MARKED_TYPES: ReadonlySet<TraceRow["type"]> = new Set([
 ]);
 
 /**
- * Closes the span that a return belongs to. A recording's return names its call, and other clients finish in call
- * order.
+ * Marks the client operation that a return event belongs to as finished. In an imported recording, the return event
+ * identifies its call. Otherwise, it belongs to the oldest pending operation.
  */
 function closeSpan(track: Track, row: TraceRow, rowIndex: number): void {
   const span =

@@ -10,13 +10,16 @@ import type { TimeRange } from "./time-range.ts";
 /** The current state of everything that the diagram shows. Immutable parts can be compared by reference. */
 export interface SpacetimeScene {
   readonly manifest: Manifest;
-  /** Every row of the branch, including those after the playhead. The array may grow in place, which changes `revision`. */
+  /**
+   * All trace events of the run's current branch, including those after the playhead. The array may grow in place, in
+   * which case `revision` changes.
+   */
   readonly rows: readonly TraceRow[];
   readonly revision: number;
-  /** The playhead and the end of what has been played, in simulated µs. */
+  /** The playhead's time, in simulated µs. `end` is the latest time that the simulation has reached. */
   readonly time: number;
   readonly end: number;
-  /** The last event at the playhead. */
+  /** The ID of the last event that has happened as of the playhead. */
   readonly event: number;
   readonly packets: ReadonlyMap<number, PacketFrame>;
   readonly selected: Target | null;
@@ -37,14 +40,14 @@ export interface ConeCounts {
 export interface SpacetimeHandlers {
   select(target: Target | null): void;
   point(target: Target | null): void;
-  /** Seeks to a time in simulated µs. The user is dragging the playhead until `rest` is called. */
+  /** Called with a time in simulated µs as the user drags the playhead. `rest` is called when the drag ends. */
   seek(time: number): void;
   rest(): void;
   /** Seeks to just after an event. */
   visit(event: number): void;
-  /** Requests an event's causal chain. */
+  /** Asks the page to show the chain of events that caused this event. */
   why(event: number): void;
-  /** Called when the selected event's causal counts change, or with null when no event is selected. */
+  /** Reports how many events are before, after, and concurrent with the selected event, or null if none is selected. */
   cone(counts: ConeCounts | null): void;
   /** Called when the diagram starts or stops following the playhead. */
   follows(on: boolean): void;

@@ -4,7 +4,10 @@ import { findFirstIndex, type TraceIndex } from "./trace-index.ts";
 
 export type Step = "back" | "on" | "up" | "down" | "first" | "last";
 
-/** Returns the event that a step from event `from` leads to, or null if there is none. */
+/**
+ * Returns the event that keyboard navigation reaches from event `from` in the direction `step`, or null if there is
+ * none.
+ */
 export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow | null {
   const { rows, tracks, order } = traceIndex;
   const here = rows[order.indexOf(from)];
