@@ -17,7 +17,7 @@ import { historyText, type Workload } from "./histories.ts";
 const TIMEOUT = 5;
 /** The argument that this script passes when it runs itself as a child process. */
 const CHILD = "--check-stdin";
-/** The absolute path of the external suites, as described in docs/testing.md. */
+/** The absolute path of the folder with other projects' test data, as described in docs/testing.md. */
 const CASES = process.env["NETSPLIT_CASES"];
 
 const GENERATED: Readonly<Record<string, Workload>> = {
@@ -105,7 +105,7 @@ else console.log("Set NETSPLIT_CASES to also measure the external histories.");
 for (const [name, workload] of Object.entries(GENERATED))
   reportAll(name, [inProcess([historyText(workload)])]);
 
-// The remaining measurements are skipped when comparing against an older build.
+// Skip the remaining measurements under `npm run bench -- --against COMMIT`, which runs this file as a child process.
 if (!process.send) {
   for (const object of ["set", "counter", "bank", "lists"] as const)
     reportAll(`${object}, 20,000`, [

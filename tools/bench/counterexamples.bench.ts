@@ -13,7 +13,7 @@ import { search } from "../../src/search/search.ts";
 import { report } from "./report.ts";
 
 const WORKERS = 2;
-/** A search that takes this many seconds counts as a miss. */
+/** The time limit for one search, in seconds. A search that reaches it counts as having found nothing. */
 const MAX_SECONDS = 30;
 
 interface SearchJob {

@@ -1,7 +1,7 @@
 /**
- * Measures the core search algorithm in states per second, on Gray and Lamport's TwoPhase with six resource managers.
- * The goal is 50,000, and the browser-based TLA+ interpreter reaches about 100. A round takes only about 30 ms, so
- * warming up takes many rounds.
+ * Measures the core search algorithm in states per second, on Gray and Lamport's TwoPhase specification with six
+ * resource managers. The goal is 50,000 states per second. For comparison, the browser-based TLA+ interpreter reaches
+ * about 100. One search takes only about 30 ms, so it's repeated many times to warm up the JIT compiler.
  */
 import { exploreAll } from "../../src/search/breadth-first.ts";
 import { twoPhaseCommit } from "../../src/search/testing/commit-models.ts";

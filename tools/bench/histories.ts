@@ -10,7 +10,10 @@ type Draw = (n: number) => number;
 /** An operation's name, its argument, and a function that applies it and returns the result (undefined if it fails). */
 type Request = readonly [f: string, value: unknown, apply: () => unknown];
 
-/** One factory per data type. Each creates an object and returns a function that generates its nth request. */
+/**
+ * A request generator for each data type, such as a register. Each factory creates a fresh instance of its type and
+ * returns a function that generates the nth request to it.
+ */
 const OBJECTS = {
   register(draw: Draw) {
     let state: number | null = null;

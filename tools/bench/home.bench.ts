@@ -18,7 +18,7 @@ for (let visit = 0; visit <= VISITS; visit++) {
   const lesson = page.locator('[data-lesson="raft-election"]');
   await lesson.waitFor();
   const seen = await page.evaluate(() => performance.now());
-  // A real user doesn't click instantly, and by then the first lesson has loaded in the background.
+  // Wait as a real user would before clicking. This gives the first lesson time to load in the background.
   await page.waitForTimeout(700);
   const began = await page.evaluate(() => performance.now());
   await lesson.click();

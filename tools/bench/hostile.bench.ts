@@ -90,8 +90,9 @@ async function send(request: Request): Promise<boolean> {
 }
 
 /**
- * Tries `count` inputs and prints the totals. @param accept Returns whether the input was accepted, or throws a
- * rejection.
+ * Tries `count` generated inputs and prints how many were accepted, crashed, or hung.
+ * @param accept Feeds one input to the app and returns whether it was accepted. It can also reject the input by
+ * throwing one of `REJECTION_ERRORS`.
  */
 async function fuzz<T>(
   name: string,

@@ -1,9 +1,10 @@
 /**
- * Measures every lab's first screen at 1440 × 900, and how quickly the lab responds to a fault. The goals are at most
- * 16 controls, a canvas that covers 60% of the window, and a visible effect within a few simulated seconds.
+ * Measures what every lab shows when it opens at 1440 × 900, and how quickly the lab responds to a fault. The goals are
+ * at most 16 controls, a canvas that covers 60% of the window, and a visible effect within a few simulated seconds.
  *
- * The pane names a fault immediately. What is timed here is the effect: the first measured outcome in the pane, such as a lost
- * message, a failed request, or requests and messages that still get through. If the system falls silent, the figure is Infinity.
+ * The explanation pane names a fault immediately, so this times how long the pane takes to report a consequence. That
+ * can be a lost message, a failed request, or traffic that still gets through. If it never reports one, the result is
+ * Infinity.
  */
 import { measureFirstScreen } from "../../e2e/pages/first-screen.ts";
 import { scenarioIds } from "../../src/worker/scenarios.ts";
@@ -59,7 +60,7 @@ async function open(lab: string): Promise<void> {
   await page.evaluate((time) => window.netsplit.seek(time), FAULT_AT);
 }
 
-/** Injects a fault and returns the simulated seconds until the pane reports an outcome. */
+/** Injects a fault and returns the simulated seconds until the lab's explanation pane reports a consequence of it. */
 function secondsUntilEffect(fault: string): Promise<number> {
   return page.evaluate(
     async ({ line, from, step, limit }) => {

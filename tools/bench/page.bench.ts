@@ -1,11 +1,13 @@
 /**
  * Measures the main-thread time per frame for the whole page (CDP's TaskDuration, in headless Chromium without a GPU,
- * at 1280×720). The cases are five servers (goal 6 ms), 100 nodes with 1,000 messages in flight (goal 9 ms), the same
- * run paused (nothing should be drawn), and the gossip lesson with 1,000 members (goal 9 ms). The baseline is an empty
- * page that only requests animation frames.
+ * at 1280×720). The baseline is an empty page that only requests animation frames. The cases are:
+ * - Five servers (goal 6 ms).
+ * - 100 nodes with 1,000 messages in flight (goal 9 ms).
+ * - The same run, paused (nothing should be drawn).
+ * - The gossip lesson with 1,000 members (goal 9 ms).
  *
- * Between gossip rounds nothing is drawn but the clock keeps running, so that case counts display frames instead of
- * draws.
+ * The gossip case counts display frames instead of canvas draws, because nothing is drawn between gossip rounds even
+ * though the clock keeps running.
  */
 import { deflateRawSync } from "node:zlib";
 import type { CDPSession, Page } from "@playwright/test";

@@ -30,7 +30,7 @@ console.log(
   `  memory: ${((heap() - before) / minutes).toFixed(2)} MB per simulated minute (${((heap() - before) / (run.trace.last / 1000)).toFixed(2)} MB per 1,000 events), ${(heap() - before).toFixed(0)} MB total`,
 );
 
-// The jumps are the same in every run of this benchmark.
+// Seek to times that are scattered across the run but are the same every time the benchmark runs.
 const times = Array.from({ length: JUMPS }, (_, i) => {
   const to = Math.floor(((i * 0.618_033_988_75) % 1) * end);
   const start = performance.now();

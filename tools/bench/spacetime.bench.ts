@@ -44,7 +44,7 @@ async function measure(
     tab?.click();
     while (!document.querySelector("canvas[data-spacetime]"))
       await new Promise(requestAnimationFrame);
-    // The next frame starts once the frame that drew the diagram is on screen.
+    // Wait one more animation frame, so that the measured time includes painting the diagram.
     await new Promise(requestAnimationFrame);
     return performance.now() - began;
   });

@@ -8,8 +8,8 @@ import { scenarioAt } from "../../src/sim/variant.ts";
 import { bestRate, report } from "./report.ts";
 
 /**
- * Reports messages delivered per wall second while simulating `span` µs, first for the bare engine and then for a full
- * run as the page plays it.
+ * Simulates `span` µs and reports how many messages are delivered per real second. It measures the engine alone, and
+ * then a full run with the trace, checkpoints, and invariant checks that the page uses.
  */
 export function reportThroughput(
   name: string,

@@ -9,8 +9,8 @@ import { defineConfig } from "vite";
 import { texts } from "../vite/texts.ts";
 
 function benchmarks(): Record<string, string> {
-  // Two builds must have the same entries to be comparable, because the entries determine how code is split into
-  // chunks.
+  // NETSPLIT_BENCHMARKS lets two builds that are being compared use the same entry files. The entries determine how
+  // code is split into chunks, which can affect the results.
   const files = process.env["NETSPLIT_BENCHMARKS"]?.split(",") ?? readdirSync("tools/bench");
   return Object.fromEntries(
     files

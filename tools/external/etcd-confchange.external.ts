@@ -14,7 +14,10 @@ import { parseCases } from "./datadriven.ts";
 
 const CHANGE_TYPES = { v: "voter", l: "learner", r: "absent", u: "update" } as const;
 
-/** Parses changes such as `v1 l2 r3`. etcd uses server ID 0 for a change that was canceled. */
+/**
+ * Parses membership changes such as `v1 l2 r3` (make 1 a voter, make 2 a learner, remove 3). etcd uses server ID 0 for
+ * a change that was canceled.
+ */
 function parseChanges(input: string): MemberChange[] {
   return input.split(/\s+/).flatMap((token) => {
     if (token === "") return [];
@@ -24,7 +27,7 @@ function parseChanges(input: string): MemberChange[] {
   });
 }
 
-/** Formats a configuration and its progress the way etcd prints them. */
+/** Formats a cluster configuration and each member's replication progress the way etcd prints them. */
 function formatMembership({ configuration, progress }: Membership): string {
   const set = (servers: readonly string[]) => `(${servers.join(" ")})`;
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;

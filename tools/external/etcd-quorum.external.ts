@@ -14,8 +14,8 @@ function cases(file: string): DataDrivenCase[] {
 }
 
 /**
- * Parses a case's two voter sets. `byVoter` maps each voter to its index or vote, which the case lists in order of
- * first mention.
+ * Parses the two voter sets of a test case's joint configuration. `byVoter` maps each voter to its log index or its
+ * vote. The test case lists those values in the order in which the voters first appear.
  */
 function parseQuorum({ given }: DataDrivenCase): {
   voters: string[];

@@ -145,7 +145,10 @@ function server(size: number, disk: Disk = {}, rules: Record<string, boolean> = 
   };
 }
 
-/** Creates a scenario with one server per disk and two clients that send requests only when the script says to. */
+/**
+ * Creates a Raft cluster with one server for each initial disk state in `disks`. Its two clients send requests only
+ * when the script tells them to.
+ */
 function cluster(disks: readonly Disk[]): LessonScenario {
   const config: RaftClientConfig = {
     servers: "server",

@@ -33,7 +33,7 @@ describe("external histories", () => {
     const verdict = check(history);
     expect(verdict.answer).toBe(answer);
     if (verdict.answer !== "no") return;
-    // The evidence must be nonlinearizable by itself.
+    // The operations that the checker reports as evidence must be nonlinearizable even without the rest of the history.
     const alone = verdict.evidence!.map((id) => history.operations[id]!);
     expect(alone.length).toBeGreaterThan(0);
     expect(alone.map((op) => op.id)).toContain(verdict.last);

@@ -110,7 +110,7 @@ const imports = {
       /** @param {Node} node */
       CallExpression({ callee, arguments: [patterns] = [] }) {
         const isGlob = callee?.object?.type === "MetaProperty" && callee.property?.name === "glob";
-        // A test may glob whatever it examines.
+        // Tests are exempt from this check, so they can use `import.meta.glob` on any files.
         if (!isGlob || isTest(file)) return;
         for (const pattern of patterns?.elements ?? [patterns]) check(pattern);
       },

@@ -1,6 +1,6 @@
 /**
- * Proves that the linter enforces the architecture. A rule that matches nothing would look green, so these tests plant
- * violations in a temporary project that uses the repository's own lint configuration.
+ * Tests that the linter enforces the architecture. A broken lint rule that matches nothing would pass silently, so
+ * these tests put deliberate violations in a temporary project that uses the repository's own lint configuration.
  */
 import { spawnSync } from "node:child_process";
 import { appendFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from "vitest";
 
 const ROOT = resolve(import.meta.dirname, "../..");
 
-/** A line of code, and the file under `src/` that it's planted in. */
+/** A line of code to lint, and the file under `src/` to put it in. */
 type Line = readonly [file: string, code: string];
 
 interface Report {
@@ -44,7 +44,7 @@ function rejected(lines: readonly Line[]): Line[] {
 }
 
 const VIOLATIONS: readonly Line[] = [
-  // Every form of import counts.
+  // The layer rules apply to every import syntax.
   ["sim/up.ts", 'import { a } from "../checker/verdict.ts";'],
   ["sim/up.ts", 'import type { B } from "../checker/verdict.ts";'],
   ["sim/up.ts", 'import "../checker/verdict.ts";'],
@@ -54,7 +54,7 @@ const VIOLATIONS: readonly Line[] = [
   ["sim/up.ts", 'export const e = () => import("../checker/verdict.ts");'],
   ["sim/up.ts", 'export type F = import("../checker/verdict.ts").Verdict;'],
   ["sim/up.ts", 'export const g = import.meta.glob(["./*.ts", "/src/lessons/*/meta.ts"]);'],
-  // Packages are limited by layer.
+  // Each layer can import only certain npm packages.
   ["sim/packages.ts", 'import "d3";'],
   ["sim/packages.ts", 'import "node:fs";'],
   ["sim/packages.ts", 'import "vitest";'],
@@ -79,7 +79,7 @@ const VIOLATIONS: readonly Line[] = [
   ["sim/up.test.ts", 'import "../../tools/vite/offline.ts";'],
   ["sim/library.ts", 'export * from "./time.test.ts";'],
   ["utils/anything.ts", "export const outsideEveryLayer = 1;"],
-  // Nothing may make two runs differ.
+  // Simulation code must be deterministic, so it can't use APIs such as the real clock or real timers.
   ...["sim", "checker", "sdk", "search", "recordings", "protocols/raft", "lessons/cap"].flatMap(
     (folder) =>
       [
@@ -115,7 +115,10 @@ test("the linter rejects every planted violation, and nothing else", () => {
   expect(rejected([...VIOLATIONS, ...ALLOWED])).toEqual(VIOLATIONS);
 });
 
-/** What each folder may import, written from the design rather than from `layers.mjs`. `type` means types only. */
+/**
+ * The folders that each folder can import. This is written independently of `layers.mjs`, so that it catches mistakes
+ * there. `type` means that only type imports are allowed.
+ */
 const DESIGN: Readonly<Record<string, readonly string[]>> = {
   sim: [],
   checker: ["sim"],

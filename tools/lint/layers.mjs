@@ -134,7 +134,10 @@ export const LAYERS = [
   },
 ];
 
-/** The protocols that build on another protocol. No other protocol may import one. */
+/**
+ * Maps a protocol to the one other protocol that it builds on and can import. All other imports between protocols are
+ * forbidden.
+ */
 export const BASE_PROTOCOLS = new Map([
   ["three-phase-commit", "two-phase-commit"],
   ["session-guarantees", "consistency-models"],
@@ -143,5 +146,8 @@ export const BASE_PROTOCOLS = new Map([
 /** The packages that every test and test helper may import. */
 export const TEST_PACKAGES = ["node:", "vitest", "vite", "fast-check"];
 
-/** The files outside `src/` that tests may import: the size of the current tier, and the parser for `lesson.md`. */
+/**
+ * The files outside `src/` that tests can import: the helpers that scale tests for the fast or full suite, and the
+ * parser for `lesson.md`.
+ */
 export const TEST_TOOLS = ["../tools/vite/test-tiers.ts", "../tools/vite/lessons.ts"];

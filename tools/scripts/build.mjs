@@ -7,7 +7,10 @@ import { join } from "node:path";
 import { ROOT } from "./install.mjs";
 import { runTool } from "./tool.mjs";
 
-/** Each target's Vite config, its output folder, and the file whose modification time dates the build. */
+/**
+ * Each build target's Vite config and output folder. The modification time of the `entry` file says when the target was
+ * last built.
+ */
 const TARGETS = {
   page: { config: "vite.config.ts", folder: "dist", entry: "index.html" },
   cli: { config: "tools/config/vite.node.config.ts", folder: "dist-cli", entry: "netsplit.js" },
@@ -82,7 +85,7 @@ function replaceBuild(fresh, folder) {
 export function build(target, { quiet = false } = {}) {
   const { config, folder, entry } = TARGETS[target];
   const fresh = `${folder}-${process.pid}`;
-  // Date the build by its start, so that a source that changes during the build counts as newer.
+  // Use the start of the build as its timestamp, so that a source file edited during the build triggers another build.
   const started = new Date();
   const status = runTool(
     "vite",

@@ -120,7 +120,8 @@ for (const { lesson, name, flags } of cases) {
     sentence: outcome.message,
     script,
   };
-  // Learners try to beat the saved run's intervention count, so keep that run if it's shorter and still valid.
+  // Keep the previously saved counterexample if it still works and needs fewer interventions than the new one. Its
+  // count is the score that learners try to beat.
   const isComparable =
     replayed && (invariantOptions.length === 0 || replayed.breaks === found.breaks);
   if (isComparable && replayed.interventions < found.interventions)

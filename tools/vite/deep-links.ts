@@ -3,9 +3,9 @@
  *
  *     [two leaders](open:seed 1; at 5s partition n1 n2 | n3 n4 n5; until 9s)
  *
- * CommonMark ends a link's destination at the first space, so before the text is compiled every `](open:…)` outside code is
- * percent-encoded. Encoding, rather than wrapping in `<…>`, also carries the `>` of one-way links and the `|` of partitions, in
- * tables too.
+ * CommonMark ends a link's destination at the first space, so this plugin percent-encodes every `](open:…)` outside
+ * code before the text is compiled. Wrapping the destination in `<…>` wouldn't be enough, because scripts can contain
+ * `>` (one-way links) and `|` (partitions), which would end the link or a table cell.
  */
 import type { Plugin } from "vite";
 

@@ -64,7 +64,10 @@ export class LessonError extends Error {
 
 /** A scene's default playback speed, in simulated seconds per wall second. A 0.1 s network hop takes one second. */
 const DEFAULT_PACE = 0.1;
-/** The default playback speed of a `fast` directive, which skips through a wait. */
+/**
+ * The default playback speed for the `fast` directive, which fast-forwards through a wait. It's in simulated seconds
+ * per real second.
+ */
 const FAST_PACE = 1;
 
 const markdown = unified().use(remarkParse).use(remarkGfm).use(remarkMath);
@@ -76,8 +79,8 @@ const html = unified()
   .use(rehypeStringify);
 
 /**
- * Marks glossary terms, written `[quorum](term:quorum)`, for the page to turn into popovers. Also colors a word to match what it
- * names on the canvas, written `[read quorum](tone:read)`.
+ * Converts two kinds of Markdown links. `[quorum](term:quorum)` becomes a glossary term, which the page shows with a
+ * popover. `[read quorum](tone:read)` becomes text in the same color as the thing that it names on the canvas.
  */
 function linkTerms() {
   const walk = (node: {
@@ -242,7 +245,10 @@ function parsePositions(text: string, line: number): readonly SceneNodePosition[
 
 const WAYS = ["leaves", "half-way", "arrives"] as const;
 
-/** Parses a stopping point: `1.4s`, `c1 returns`, `n5 becomes leader`, `n1>n2 half-way`, or `n1>n2 arrives write x`. */
+/**
+ * Parses the point at which a lesson step pauses playback, such as `1.4s`, `c1 returns`, `n5 becomes leader`, `n1>n2
+ * half-way`, or `n1>n2 arrives write x`.
+ */
 function stop(text: string, line: number): Stop {
   const at = parseDuration(text);
   if (at !== null) return { at };
@@ -281,8 +287,8 @@ const LEVEL_LABELS: Readonly<Record<string, Level>> = {
 };
 
 /**
- * Splits a beat's text by explanation level. A label such as `**Expert:**` applies to its paragraph and the ones after
- * it.
+ * Splits the text of a lesson step (beat) by explanation level. A label such as `**Expert:**` applies to its own
+ * paragraph and the following ones, up to the next label.
  */
 function textsByLevel(body: readonly Node[]): Beat["texts"] {
   const found = new Map<Level, Node[]>();
@@ -394,10 +400,13 @@ function defaultEnd(script: string): Micros {
   );
 }
 
-/** Extra time for a late intervention to take effect, in simulated µs. */
+/**
+ * How long an exercise continues after its script ends, in simulated µs. This gives the learner's last action time to
+ * take effect.
+ */
 const GRACE_PERIOD = 5_000_000;
 
-/** How long the learner has if the script has no end time, in simulated µs. */
+/** How long the learner has to solve an exercise whose script has no end time, in simulated µs. */
 const DEFAULT_DURATION = 30_000_000;
 
 /**
@@ -520,8 +529,8 @@ function parseExam({ body }: Section): readonly ExamQuestion[] {
 }
 
 /**
- * Returns the beats listed in the lecture table's “Play” column (`1.1, 1.3` or `2.1 to 3.2`), or all beats if there's
- * no table.
+ * Returns the lesson steps (beats) to show in a lecture. They come from the lecture table's “Play” column, such as
+ * `1.1, 1.3` or `2.1 to 3.2`. If there's no table, returns all steps.
  */
 function parsePlayList(
   lecture: Section | undefined,

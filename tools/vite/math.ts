@@ -75,7 +75,8 @@ const textOf = (node: Element): string =>
 
 function typeset(tex: string, displayMode: boolean): Element {
   const markup = temml.renderToString(tex, { displayMode, throwOnError: true, xml: true });
-  // The wrapper scrolls when the formula is too wide. A tab stop lets the keyboard scroll a displayed one.
+  // Wrap the formula in a span that scrolls if it's too wide. A block formula is focusable, so that it can be scrolled
+  // by keyboard.
   return {
     type: "element",
     tagName: "span",

@@ -8,7 +8,8 @@ export function noSkips(): Reporter {
       vitest = instance;
     },
     onTestRunEnd(modules, _errors, reason) {
-      // Vitest also reports tests as skipped when `-t` filters them out or a failure prevents them.
+      // Don't check a run that failed or was filtered with `-t`, because Vitest also reports the tests that didn't run
+      // as skipped.
       if (reason !== "passed" || vitest.getGlobalTestNamePattern()) return;
       for (const module of modules)
         for (const test of module.children.allTests("skipped")) {

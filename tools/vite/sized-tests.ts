@@ -1,4 +1,7 @@
-/** Finds the test files that run in both tiers. */
+/**
+ * Finds the test files that run twice: at a small size in the fast tier (`npm test`), and at full size in the slow
+ * tier.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 
@@ -8,7 +11,7 @@ const TIERS = resolve(import.meta.dirname, "test-tiers.ts");
 /** Whether a file imports `test-tiers.ts`, either directly or through helpers in a `testing` folder. */
 function usesTiers(file: string, known: Map<string, boolean>): boolean {
   if (!known.has(file)) {
-    // Recording the file first ends import cycles.
+    // Add the file to `known` before following its imports, so that an import cycle can't cause infinite recursion.
     known.set(file, false);
     const imports = [...readFileSync(file, "utf8").matchAll(/ from "(\.[^"]+\.ts)";$/gm)].map(
       ([, path]) => resolve(dirname(file), path!),

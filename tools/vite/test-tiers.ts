@@ -1,6 +1,6 @@
 /**
- * Sizes tests for the two tiers. A test file that imports this module runs small in the
- * fast tier (`npm test`) and again at full size in the slow tier (`npm run test:full`).
+ * Helpers that scale a test's workload. A test file that imports this module runs twice: at a small size in the fast
+ * tier (`npm test`), and at full size in the slow tier (`npm run test:full`).
  */
 
 /** Whether the test is running in the slow tier. `vite.config.ts` sets the variable. */

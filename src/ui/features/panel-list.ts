@@ -14,7 +14,10 @@ const PANELS: readonly PanelEntry[] = [
   { id: "search", label: "Counterexamples" },
 ];
 
-/** Returns the panels under “More tools”, in order. A recording can only be inspected and checked. */
+/**
+ * Returns the panels under “More tools,” in order. A recording of a real system gets only the Inspector and Checks
+ * panels.
+ */
 export function panelsFor(isRecording: boolean): readonly PanelEntry[] {
   return isRecording ? PANELS.filter(({ id }) => id === "inspect" || id === "verdicts") : PANELS;
 }

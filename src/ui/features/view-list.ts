@@ -7,7 +7,7 @@ interface View {
   readonly label: string;
 }
 
-/** Returns the drawer's views that this run has, in order. */
+/** Returns the views available for this run, such as the event log and the space-time diagram, in tab order. */
 export function viewsFor(manifest: Manifest | null): readonly View[] {
   return [
     ...(manifest?.dashboard ? [{ id: "dashboard", label: "Dashboard" } as const] : []),
@@ -21,7 +21,10 @@ export function viewsFor(manifest: Manifest | null): readonly View[] {
   ];
 }
 
-/** Returns the open run's views and the chosen one. A run that lacks the chosen view shows the event log. */
+/**
+ * Returns the views available for the open run, and the selected one. If the selected view isn't available for this
+ * run, the event log is selected instead.
+ */
 export function useViews(): { readonly views: readonly View[]; readonly chosen: DrawerTab } {
   const views = viewsFor(usePage((page) => page.manifest));
   const drawer = usePage((page) => page.drawer);

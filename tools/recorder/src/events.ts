@@ -60,8 +60,8 @@ export function overlap(some: readonly Span[], others: readonly Span[]): number 
 }
 
 /**
- * Returns a value that a script needs in order to summarize its run. @throws if it's undefined because the event didn't
- * happen.
+ * Returns `found`, the result of looking up an event that should have happened during the run.
+ * @throws if `found` is undefined. The error uses `what` to describe the missing event.
  */
 export function expected<T>(what: string, found: T | undefined): T {
   if (found === undefined) throw new Error(`The run didn't go as expected: it's missing ${what}.`);
@@ -69,8 +69,8 @@ export function expected<T>(what: string, found: T | undefined): T {
 }
 
 /**
- * A complete run, before any messages are thinned out. Times are relative to its start, and the lists are sorted by
- * time.
+ * Everything that happened in a recorded run, including the routine messages that are later dropped to save space.
+ * Times are relative to the start of the run, and the lists are sorted by time.
  */
 export class Timeline {
   constructor(
@@ -89,7 +89,10 @@ export class Timeline {
     return this.events.filter((e): e is Mode => e.kind === "mode" && nodes.includes(e.node));
   }
 
-  /** Returns the time ranges that a node spent in a mode, ignoring changes of term or detail. */
+  /**
+   * Returns the time ranges during which a node had a given role (`mode`), such as leader. A change of term or detail
+   * alone doesn't start a new range.
+   */
   spans(node: string, mode: string): Span[] {
     const changes = this.modes(node).filter((entry, i, all) => entry.mode !== all[i - 1]?.mode);
     return changes.flatMap((change, i) =>
@@ -107,7 +110,7 @@ export class Timeline {
     return this.operations(client).filter(({ outcome }) => outcome === "ok");
   }
 
-  /** Returns the messages that were sent before the heal and arrived after it. */
+  /** Returns the messages that were sent before the network healed and arrived afterward. */
   kept(): Message[] {
     const heal = this.when("heal");
     return this.messages.filter((m) => m.took !== null && m.time < heal && endOf(m) > heal);

@@ -10,7 +10,7 @@ import { messagesIn, type Protocol } from "./messages.ts";
 import { sendQueueSampler, type SendQueue } from "./send-queues.ts";
 import { apply } from "./switch.ts";
 
-/** How often the send queues are sampled, in µs. */
+/** How often the hosts' TCP send queues are sampled, in µs. */
 export const POLLING = 20 * MS;
 
 export class Lab {
@@ -100,9 +100,11 @@ export class Lab {
   }
 
   /**
-   * Performs and records a client operation. A query's result becomes the operation's value. After an error, a query
-   * has failed, but any other operation's outcome is unknown unless the error matches `rejection`. If `timeout` is set,
-   * the client gives up after that many µs.
+   * Performs and records a client operation. For a read-only operation, the result of `act` is recorded as its value.
+   *
+   * If `act` throws, a read-only operation counts as failed. Any other operation might still have taken effect, so its
+   * outcome is unknown unless the error matches `rejection`. If `timeout` is set, the client gives up after that many
+   * µs.
    */
   async perform(
     client: string,

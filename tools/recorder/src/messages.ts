@@ -59,7 +59,7 @@ export function messagesIn(
     const read = protocol.connection?.(out.bytes(), back.bytes(), Number(out.to.split(":")[1]));
     return (["out", "back"] as const).flatMap((direction) => {
       const stream = connection[direction];
-      // Bytes that never reached the wire can't be parsed, so they're labeled by size.
+      // Bytes that were stuck in the sender's TCP queue were never captured and can't be parsed, so label them by size.
       const unread = piecesOf(stream, read ? stream.bytes().length : 0);
       return [...(read?.[direction] ?? []), ...unread].map((frame) =>
         message(stream, frame, stream.sentAt(frame.end), stream.arrivedAt(frame.end)),
@@ -86,7 +86,10 @@ export function messagesIn(
   return [...streamed, ...single].sort((a, b) => a.time - b.time);
 }
 
-/** Splits the stream from offset `start` into the sender's writes, each labeled “N bytes”. */
+/**
+ * Splits a TCP stream, from offset `start` onward, into one message per socket write. Each message is labeled “N
+ * bytes.”
+ */
 function piecesOf(stream: Stream, start: number): Frame[] {
   const ends = stream.pieces().filter((end) => end > start);
   return ends.map((end, i) => ({ ...sized(end - (ends[i - 1] ?? start)), end }));
@@ -95,13 +98,18 @@ function piecesOf(stream: Stream, start: number): Frame[] {
 /** Says which messages are routine and how many of them to keep, so that the file stays small. */
 export interface Thinning {
   readonly types: RegExp;
-  /** A description of those messages for the header, such as “heartbeats and their replies”. */
+  /** A description of the routine messages for the recording file's header, such as “heartbeats and their replies.” */
   readonly called: string;
-  /** One message of each type is kept per link direction in each period of this many µs. */
+  /**
+   * The sampling period, in µs. In each period, one routine message of each type is kept for each sender and receiver.
+   */
   readonly period: number;
 }
 
-/** Drops most routine messages. A message is kept if its term or outcome (lost, late, or on time) is new in its period. */
+/**
+ * Drops most routine messages, such as heartbeats, to keep the recording small. In each period, it keeps the first
+ * message with each combination of sender, receiver, type, term, and outcome (lost, late, or on time).
+ */
 export function thin(messages: readonly Message[], { types, period }: Thinning): Message[] {
   const kept = new Set<string>();
   return messages.filter(({ time, from, to, took, type, term }) => {

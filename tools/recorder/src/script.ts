@@ -23,7 +23,10 @@ export interface Script {
     readonly model?: string;
     readonly initial?: number;
   };
-  /** How roles are observed and how the clients behave, for the header's `capture` field. */
+  /**
+   * A description of how the recorder observes node roles and how the clients behave. It goes in the `capture` field of
+   * the recording's header.
+   */
   readonly observed: string;
   readonly protocol: Protocol;
   readonly thinning?: Thinning;

@@ -15,7 +15,7 @@ export const RECORDER_ADDRESS = "10.77.0.254";
 /** Creates the switch and a host for each name. The network has no route to the outside. */
 export function buildNetwork(names: readonly string[]): Host[] {
   const ip = (words: string) => run("ip", ...words.split(" "));
-  // Small connection tables are fast to list, which `send-queues.ts` does many times per second.
+  // Keep the kernel's TCP connection tables small, because `send-queues.ts` lists them many times per second.
   writeFileSync("/proc/sys/net/ipv4/tcp_child_ehash_entries", "128");
   ip("link set lo up");
   ip("link add switch type bridge");

@@ -9,7 +9,7 @@ interface Mark {
   readonly end: number;
 }
 
-/** Adds a mark if the stream has advanced past the last one. */
+/** Records that the stream reached byte offset `end` at `time`, unless it had already gotten that far. */
 function advance(marks: Mark[], time: number, end: number): void {
   if (end > (marks.at(-1)?.end ?? 0)) marks.push({ time, end });
 }
@@ -24,7 +24,10 @@ export class Stream {
   private readonly queued: Mark[] = [];
   private readonly transmitted: Mark[] = [];
   private readonly arrived: Mark[] = [];
-  /** `accepted` tracks acknowledgments as the receiver sends them, and `confirmed` as they reach the sender. */
+  /**
+   * How many bytes were acknowledged over time. `accepted` uses the time when the receiver sent each ACK, and
+   * `confirmed` uses the time when the ACK reached the sender.
+   */
   private readonly accepted: Mark[] = [];
   private readonly confirmed: Mark[] = [];
 
@@ -61,8 +64,8 @@ export class Stream {
   }
 
   queue({ time, bytes }: SendQueue): void {
-    // The queue starts after the last acknowledged byte. The sender might not have processed a recent acknowledgment
-    // yet, so only older ones count. This can make a send time too late, but never too early.
+    // The sender's total bytes written are its acknowledged bytes plus its send queue. Ignore ACKs from the last 50 ms,
+    // which it might not have processed yet. This can make an estimated send time too late, but never too early.
     const confirmed = this.confirmed.findLast((mark) => mark.time < time - 50 * MS)?.end ?? 0;
     advance(this.queued, time, confirmed + bytes);
   }
@@ -74,7 +77,10 @@ export class Stream {
     return all;
   }
 
-  /** Returns the end offsets of the program's writes, as far as they can be distinguished. */
+  /**
+   * Returns the byte offset at which each of the sender's socket writes ended. Writes that can't be told apart count as
+   * one.
+   */
   pieces(): number[] {
     const ends = [...this.transmitted, ...this.queued].sort((a, b) => a.time - b.time);
     const pieces: Mark[] = [];

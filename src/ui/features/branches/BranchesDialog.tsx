@@ -13,8 +13,8 @@ export function BranchesDialog() {
   const lab = useLab();
   const played = useRun((run) => run.end);
   const reported = useRun((run) => run.branches);
-  // The worker only reports each branch's end time when the branches change, so use the live end time for the current
-  // branch.
+  // The end time that the worker reported for the current branch goes stale during playback, so replace it with the
+  // live one.
   const branches = reported.map((branch) => (branch.current ? { ...branch, end: played } : branch));
   const end = Math.max(1, ...branches.map((branch) => branch.end));
   return (
@@ -100,8 +100,8 @@ function BranchLine({ branch, end }: { readonly branch: BranchFrame; readonly en
 }
 
 /**
- * An editable branch name. Clearing it restores the default name, which describes the intervention that started the
- * branch.
+ * A text field for renaming a branch of the run. Clearing it restores the default name, which describes the
+ * intervention that started the branch.
  */
 function Name({ branch }: { readonly branch: BranchFrame }) {
   const lab = useLab();

@@ -3,7 +3,10 @@ import { create } from "zustand";
 import { remember, remembered } from "../../store/preferences.ts";
 import { usePhase } from "../../components/lab-context.ts";
 
-/** The announcement rates: wall seconds between captions during playback, or "paused" to announce only while paused. */
+/**
+ * How often a screen reader can announce captions during playback: every 2, 5, or 15 real seconds, or only while
+ * paused.
+ */
 const RATES = ["2", "5", "15", "paused"];
 const useRate = create(() => remembered("announce", RATES, "2"));
 

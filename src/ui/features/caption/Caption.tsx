@@ -70,8 +70,8 @@ type CaptionText = Pick<CaptionFrame, "event" | "time" | "eli5" | "expert" | "so
 const captionCache = new WeakMap<TraceRow, CaptionText>();
 
 /**
- * Returns the frame's caption. A frame may have none after a long seek, so this falls back to the last notable event
- * at or before the playhead.
+ * Returns the caption for the run's current moment. The worker may not supply one after a long seek, so this falls back
+ * to the last notable event at or before the playhead.
  */
 export function captionOf(run: Run): CaptionText | null {
   if (run.caption) return run.caption;

@@ -9,7 +9,10 @@ import styles from "./Challenges.module.css";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { useChallenges } from "./use-challenges.ts";
 
-/** Lists one challenge per protocol rule: turn the rule off and violate an invariant. */
+/**
+ * Lists one challenge per protocol rule. In each challenge, the rule is turned off and the user tries to violate an
+ * invariant.
+ */
 export function Challenges() {
   const lab = useLab();
   const challenges = useChallenges();

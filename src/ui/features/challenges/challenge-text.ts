@@ -6,11 +6,17 @@ interface ChallengeText {
   readonly goal: string;
   /** Ordered so that each hint reveals more than the previous one. */
   readonly hints: readonly string[];
-  /** Explains why the attempt worked, in simple and in expert wording. */
+  /**
+   * The text shown when the user solves the challenge. It explains why the solution worked, in simple and in expert
+   * wording.
+   */
   readonly done: { readonly eli5: string; readonly expert: string };
 }
 
-/** Builds the text of a challenge from the search's best known counterexample for its rule. */
+/**
+ * Builds a challenge's text from the best known counterexample, a run that violates an invariant when the challenge's
+ * rule is off.
+ */
 export function challengeText(record: SearchRecord, manifest: Manifest): ChallengeText {
   const {
     label,

@@ -9,7 +9,7 @@ interface AnswerProps {
   readonly lattice: readonly LatticeResult[];
   readonly operations: readonly HistoryOperation[];
   readonly running: boolean;
-  /** Called when the user clicks an operation in the evidence. */
+  /** Called when the user clicks one of the operations listed as evidence of a violation. */
   readonly onShow: (op: HistoryOperation) => void;
 }
 

@@ -10,7 +10,10 @@ interface EvidenceProps {
   readonly onShow: (op: HistoryOperation) => void;
 }
 
-/** Lists the operations that together have no valid order, numbered as in the bar chart. */
+/**
+ * Lists the evidence of a consistency violation: a set of operations that can't be put in any valid order. Each has the
+ * same number as in the history chart.
+ */
 export function Evidence({ verdict, operations, onShow }: EvidenceProps) {
   const evidence = (verdict.evidence ?? []).flatMap(
     (id) => operations.find((op) => op.id === id) ?? [],

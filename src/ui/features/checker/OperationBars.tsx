@@ -16,18 +16,24 @@ interface OperationBarsProps {
   readonly operations: readonly HistoryOperation[];
   /** Faults to draw as bands behind the bars. */
   readonly faults?: readonly Fault[] | undefined;
-  /** The verdict to illustrate. Its evidence is outlined, or its witness order is numbered. */
+  /**
+   * The checker's verdict. For a violation, the operations that prove it are outlined. Otherwise, the operations are
+   * numbered in a valid order that the checker found.
+   */
   readonly verdict: Verdict | null;
   /** The playhead time in simulated µs, or null if the history doesn't come from a run. */
   readonly until: number | null;
   /** The ID of the operation to highlight and scroll to. */
   readonly shown: number | null;
   readonly onShow: (op: HistoryOperation) => void;
-  /** Renders an overlay on the bars, given the range of the time axis. */
+  /** Renders an overlay on the bars, such as the playhead. It receives the start and end of the time axis. */
   readonly cursor?: (scale: { readonly from: number; readonly to: number }) => ReactNode;
 }
 
-/** The width in pixels that at least three quarters of the bars get for their labels. */
+/**
+ * The room that a bar's label needs, in pixels. The chart widens until at least three quarters of the bars have this
+ * much.
+ */
 const LABEL_WIDTH = 112;
 /** The width of the process name column, in pixels. */
 const NAME_COLUMN_WIDTH = 84;
@@ -166,7 +172,10 @@ function OperationBar({ bar, isUnexplained, dim, shown, stop, onShow }: Operatio
   );
 }
 
-/** Returns a bar's accessible name: the process, operation, outcome, time, and its role in the verdict. */
+/**
+ * Returns the screen reader text for an operation's bar: its process, request, outcome, time, and part in the checker's
+ * verdict.
+ */
 function describeBar({ op, evidenceNumber, order }: Bar, isUnexplained: boolean): string {
   const parts = [`${processName(op.process)} ${operationText(op)}`];
   if (outcomeText(op) !== "") parts.push(outcomeText(op));

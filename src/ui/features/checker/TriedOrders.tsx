@@ -7,7 +7,9 @@ interface TriedOrdersProps {
   readonly operations: readonly HistoryOperation[];
 }
 
-/** Lists the orders of operations that the checker tried, each up to the point where it got stuck. */
+/**
+ * Lists the orderings of operations that the checker tried. Each one ends where no operation could validly come next.
+ */
 export function TriedOrders({ verdict, operations }: TriedOrdersProps) {
   const byId = new Map(operations.map((op) => [op.id, op]));
   const evidence = new Map((verdict.evidence ?? []).map((id, i) => [id, i + 1]));

@@ -6,7 +6,10 @@ import type {
   Verdict,
 } from "../../../worker/messages/checking.ts";
 
-/** An icon for each answer, so that answers don't differ by color alone. */
+/**
+ * The icon for each answer that the checker can give, such as "yes" or "no," so that answers don't differ by color
+ * alone.
+ */
 export const ANSWER_ICONS: Readonly<Record<Answer, LucideIcon>> = {
   yes: Check,
   no: X,
@@ -14,8 +17,8 @@ export const ANSWER_ICONS: Readonly<Record<Answer, LucideIcon>> = {
 };
 
 /**
- * Returns the label for an answer. During a run, a "no" for eventual consistency is "not yet," because the replicas
- * can still converge.
+ * Returns the label that says whether a consistency model holds. While the run is in progress, a "no" for eventual
+ * consistency is shown as "not yet," because the replicas can still converge.
  */
 export function answerLabel(answer: Answer, consistency: Consistency, running: boolean): string {
   if (answer === "no" && consistency === "eventual" && running) return "not yet";
@@ -31,8 +34,8 @@ export function selectedResult(
 }
 
 /**
- * Finds the reason for a "no" that the checker inferred without checking: the nearest weaker model that was checked
- * and violated. Returns null if there is none.
+ * Returns the nearest weaker consistency model that was checked and found violated, or null if there is none. Violating
+ * a weaker model proves that the model in `result` is violated too.
  */
 export function provenBy(
   lattice: readonly LatticeResult[],
@@ -50,7 +53,10 @@ export function provenBy(
   return null;
 }
 
-/** Returns the verdict behind a result: its own, or that of the weaker model whose violation implies it. */
+/**
+ * Returns the checker's verdict for a consistency model. If the model wasn't checked because a weaker one is already
+ * violated, returns the weaker model's verdict.
+ */
 export function proofOf(lattice: readonly LatticeResult[], result: LatticeResult): Verdict | null {
   return (
     result.verdict ?? (result.answer === "no" ? (provenBy(lattice, result)?.verdict ?? null) : null)

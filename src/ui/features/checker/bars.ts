@@ -5,11 +5,14 @@ export interface Bar {
   readonly op: HistoryOperation;
   readonly from: number;
   readonly to: number;
-  /** The position where the label must end: the start of the next bar, or 1 for the last bar. */
+  /**
+   * The position that the bar's label must not extend past: the start of the next bar in the row, or 1 (the right edge)
+   * for the last bar.
+   */
   readonly labelEnd: number;
-  /** The operation's 1-based position in the verdict's evidence, or null if it isn't part of it. */
+  /** The operation's number, from 1, among the operations that prove a violation. Null if it isn't one of them. */
   readonly evidenceNumber: number | null;
-  /** The operation's 1-based position in the witness order, or null if it has none. */
+  /** The operation's position, from 1, in the valid order that the checker found. Null if it isn't in such an order. */
   readonly order: number | null;
 }
 
@@ -21,15 +24,16 @@ export interface Line {
 export interface Bars {
   readonly lines: readonly Line[];
   /**
-   * The range of the axis: simulated µs if every operation has timestamps, and otherwise indexes into the sequence of
-   * calls and returns.
+   * The start and end of the time axis, in simulated µs. If any operation lacks timestamps, the axis counts calls and
+   * returns instead.
    */
   readonly from: number;
   readonly to: number;
   readonly timed: boolean;
   /**
-   * The label space of a narrow bar, as a fraction of the total width. It's the first quartile over all bars, reduced
-   * by up to half if a bar in the evidence is narrower.
+   * The room for a label on one of the narrower bars, as a fraction of the chart's width. It's the 25th percentile over
+   * all bars. If a bar that proves a violation has less room, its room is used instead, down to half of that
+   * percentile.
    */
   readonly narrow: number;
 }

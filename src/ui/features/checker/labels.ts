@@ -51,7 +51,10 @@ export function outcomeText(op: HistoryOperation): string {
   return op.returned === null && op.line === undefined ? "no answer yet" : "outcome unknown";
 }
 
-/** Returns the source line of the operation's completion, or else of its call. Returns 0 if it has neither. */
+/**
+ * Returns the number of the line in the history file where the operation completed. Falls back to the line of its call,
+ * and then to 0.
+ */
 export function sourceLine(op: HistoryOperation): number {
   return op.endLine ?? op.line ?? 0;
 }

@@ -1,6 +1,9 @@
 import type { Consistency, LatticeResult } from "../../../worker/messages/checking.ts";
 
-/** The left edge of each consistency model's box, in columns from 0. Every box is one column wide. */
+/**
+ * The horizontal position of each consistency model's box in the lattice diagram. The number is its left edge, measured
+ * in box widths.
+ */
 const COLUMN: Readonly<Record<Consistency, number>> = {
   linearizable: 1,
   sequential: 1,
@@ -23,7 +26,10 @@ const COLUMN: Readonly<Record<Consistency, number>> = {
 };
 export const COLUMNS = 4;
 
-/** For an edge that skips a row, the column where it passes between that row's boxes. */
+/**
+ * Some edges of the diagram skip a row of boxes. This maps each such edge ("stronger weaker") to the horizontal
+ * position where it passes between that row's boxes.
+ */
 const BYPASS_COLUMNS: Readonly<Record<string, number>> = {
   "linearizable eventual": 3.5,
   "causal-memory writes-follow-reads": 1,

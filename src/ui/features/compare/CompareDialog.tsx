@@ -8,8 +8,8 @@ import { comparisonChoices } from "./choices.ts";
 import styles from "./Compare.module.css";
 
 /**
- * Lets the user pick the comparison run: the same script with a different setting, seed, or protocol, or another
- * branch.
+ * Lets the user pick a second run to compare with the current one. It can be another branch, or the same script with a
+ * different setting, seed, or protocol.
  */
 export function CompareDialog() {
   const lab = useLab();

@@ -5,7 +5,10 @@ import type { Manifest } from "../../../worker/messages/manifest.ts";
 
 /** The comparison runs that the user can choose from. */
 export interface Choices {
-  /** One group per parameter with its other values, plus one group that toggles each rule. */
+  /**
+   * The runs that differ in one setting, in groups. Each parameter has a group that lists its other values, and one
+   * more group lists the protocol rules to toggle.
+   */
   readonly settings: readonly { readonly label: string; readonly choices: readonly Compared[] }[];
   readonly branches: readonly Compared[];
   readonly lessons: readonly Compared[];
@@ -65,7 +68,7 @@ export function comparisonChoices(
   };
 }
 
-/** Prefixes a value with its parameter's label, unless it's an acronym: `CP` is clear by itself, but `5 s` isn't. */
+/** Returns `parameter: value`, or just the value if it's an acronym. `CP` is clear by itself, but `5 s` isn't. */
 function qualifiedLabel(parameter: string, value: string): string {
   return /^[A-Z]{2}/.test(value) ? value : `${parameter}: ${value}`;
 }

@@ -10,7 +10,10 @@ import { Presets } from "./Presets.tsx";
 import { PartitionPresets } from "./PartitionPresets.tsx";
 import styles from "./Controls.module.css";
 
-/** Every way to inject faults other than a click on the canvas. @param onDone called after a fault was injected. */
+/**
+ * The panel of fault controls, for everything that isn't done by clicking the canvas.
+ * @param onDone Called after a fault is injected.
+ */
 export function FaultsPanel({ onDone = () => undefined }: { readonly onDone?: () => void }) {
   return (
     <ScrollRegion label="Inject faults" className={`${styles.panel} ${styles.roomy}`}>

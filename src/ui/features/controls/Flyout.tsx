@@ -8,7 +8,10 @@ interface FlyoutProps {
   readonly name: string;
   readonly button: Omit<ButtonProps, "children">;
   readonly face: ReactNode;
-  /** Called only while the panel is open, so a closed panel costs nothing to render during playback. */
+  /**
+   * Renders the panel's content. It's called only while the panel is open, so a closed panel doesn't slow down
+   * playback.
+   */
   readonly children: (close: () => void) => ReactNode;
 }
 

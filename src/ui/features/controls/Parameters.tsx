@@ -10,7 +10,10 @@ import styles from "./Controls.module.css";
 
 type Parameter = Manifest["parameters"][number];
 
-/** The Settings panel has room for this many characters of choices side by side, padding included. */
+/**
+ * The maximum width of a segmented control in the Settings panel, in characters. It counts all labels and their
+ * padding.
+ */
 const MAX_SEGMENTED_WIDTH = 40;
 
 interface ParametersProps {

@@ -3,7 +3,10 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Controls.module.css";
 
-/** Lists the partition presets, centered on the selected node or else on the leader. */
+/**
+ * Lists ready-made ways to partition the network. They're built around the selected node, or around the leader if no
+ * node is selected.
+ */
 export function PartitionPresets({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);

@@ -5,7 +5,10 @@ import styles from "./Controls.module.css";
 
 type Preset = Manifest["presets"][number];
 
-/** Lists the lesson's fault presets, which act on the current state, and its scenarios, which start a new run. */
+/**
+ * Lists the lesson's fault presets and scenarios. A preset injects faults into the current run, and a scenario starts a
+ * new run.
+ */
 export function Presets({ onDone }: { readonly onDone: () => void }) {
   const presets = usePage((page) => page.manifest?.presets) ?? [];
   const scenarios = presets.filter((preset) => preset.opens);

@@ -1,6 +1,6 @@
 import type { Page } from "../../store/page.ts";
 
-/** Returns the levels of chaos mode, with their labels. */
+/** Returns the intensity levels of chaos mode, which injects random faults, with their labels. */
 export const chaosLevels = (): readonly {
   readonly level: Page["chaosLevel"];
   readonly label: string;

@@ -11,7 +11,9 @@ import { Segmented } from "../../components/Segmented.tsx";
 import { OverTcp } from "../controls/OverTcp.tsx";
 import styles from "./Dialogs.module.css";
 
-/** A group's letter, or `all` for a node that stays connected to every group. */
+/**
+ * The side of the partition that a node is on: a group's letter, or `all` if the node stays connected to every group.
+ */
 type Side = string;
 
 const LETTERS: readonly Side[] = ["A", "B", "C", "D", "E", "F", "G", "H"];

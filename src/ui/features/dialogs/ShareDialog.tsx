@@ -11,12 +11,15 @@ import { Dialog } from "../../components/Dialog.tsx";
 import styles from "./Share.module.css";
 
 interface Share {
-  /** Null if the run is too long for a link. */
+  /** The URL that reproduces the run, or null if the run is too long to fit in a URL. */
   readonly address: string | null;
   readonly script: string;
 }
 
-/** Shows the link and script that `shareRun` made. Open it with that function, which also copies the link. */
+/**
+ * The dialog that shows a link to the run and its script. Open it by calling `shareRun`, which prepares both and copies
+ * the link.
+ */
 export function ShareDialog() {
   const lab = useLab();
   const lesson = usePage((page) => page.manifest?.scenario ?? null);

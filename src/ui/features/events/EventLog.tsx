@@ -12,12 +12,18 @@ import { FilterBar } from "./FilterBar.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { visibleRange, rowOffset, totalHeight, type Layout } from "./window.ts";
 
-/** Row heights in pixels. In a log narrower than `NARROW`, each row has two lines of text. */
+/**
+ * The heights of the log's rows, in pixels. If the log is less than `NARROW` pixels wide, each row has two lines of
+ * text.
+ */
 const ROW = 30;
 const TALL_ROW = 48;
 const NARROW = 560;
 
-/** How many buttons each arrow key moves the focus by. Every row has two: the event and "Why?". */
+/**
+ * Maps each arrow key to the number of buttons that it moves the focus by. Every row has two buttons: the event and
+ * "Why?".
+ */
 const ARROWS: Readonly<Record<string, number>> = {
   ArrowUp: -2,
   ArrowDown: 2,
@@ -57,7 +63,8 @@ export function EventLog() {
   const shownWhy = why === null ? null : rows.find(why);
   const [filter, setFilter] = useState(NO_FILTER);
   const [filtered] = useState(() => new FilterCache());
-  // Filters also search the low-level events.
+  // Low-level events are normally hidden. Include them in verbose mode, while filtering, or when the user asks "Why?"
+  // about one.
   const showsAll = details || isFiltering(filter) || shownWhy?.weight === "detail";
   const list = filtered.of(showsAll ? rows.all : rows.notable, filter);
   const whyAt = shownWhy ? firstFrom(list, shownWhy.id) : -1;

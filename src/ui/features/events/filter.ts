@@ -29,7 +29,10 @@ export type Category = (typeof CATEGORIES)[number]["id"];
 export interface Filter {
   /** Space-separated words that must all appear in the row's text, label, nodes, or message ID (such as `m17`). */
   readonly text: string;
-  /** Matches events whose node or peer is this node. Null matches all nodes. */
+  /**
+   * Keeps only the events that involve this node, either directly or as the other end of a message. Null keeps all
+   * events.
+   */
   readonly node: string | null;
   readonly category: Category;
 }

@@ -8,7 +8,7 @@ import { useLab } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./AfterText.module.css";
 
-/** Links to the next steps after a lesson's text: the challenges and the next lesson. */
+/** The links at the end of a lesson's text, which lead to its challenges and to the next lesson. */
 export function AfterText({ lesson }: { readonly lesson: string }) {
   const lab = useLab();
   const done = useStore(progress.list);

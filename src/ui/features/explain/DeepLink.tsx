@@ -56,7 +56,10 @@ export function CounterexampleLink({ rule, children }: CounterexampleLinkProps) 
   );
 }
 
-/** Returns the lesson that an article belongs to: the one in the route, or else the open lesson. */
+/**
+ * Returns the ID of the lesson whose article is being shown. That's the lesson in the URL if there is one, and
+ * otherwise the open lesson.
+ */
 export function lessonAt({ route, lesson }: Page): string | null {
   return "lesson" in route ? route.lesson : lesson;
 }

@@ -24,7 +24,7 @@ const AfterText = lazy(() =>
 interface ExplainProps {
   /** Whether the pane shows the legend, because the canvas has no room for it. */
   readonly legend?: boolean;
-  /** Whether it shows the latest event. A presentation has its own caption for that. */
+  /** Whether the pane describes the latest event. Presenter mode turns this off because it has its own caption. */
   readonly caption?: boolean;
 }
 

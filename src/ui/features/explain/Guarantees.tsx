@@ -11,7 +11,7 @@ export function Guarantees() {
   if (guarantees.length === 0) return null;
   const isViolated = (id: string): number =>
     Number(verdicts.some((check) => check.id === id && check.result.verdict === "violated"));
-  // A long list scrolls, so the violated ones come first.
+  // Put violated guarantees first, so that they're visible without scrolling.
   const sorted = guarantees.toSorted((a, b) => isViolated(b.id) - isViolated(a.id));
   return (
     <section aria-label="Guarantees" className={styles.guarantees}>

@@ -15,7 +15,9 @@ interface LevelSwitchProps {
   readonly onChange?: () => void;
 }
 
-/** Chooses the explanation level for the whole site. */
+/**
+ * Lets the user choose how advanced the explanations are (“Like I’m five,” Student, or Expert) across the whole site.
+ */
 export function LevelSwitch({ wide = false, onChange }: LevelSwitchProps) {
   const lab = useLab();
   const level = usePage((page) => page.level);

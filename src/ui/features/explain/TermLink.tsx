@@ -61,7 +61,7 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
     const close = (): void => now(false);
     const onKey = (event: KeyboardEvent): void => {
       if (event.key !== "Escape") return;
-      // Escape closes only the popover.
+      // Keep Escape from also closing whatever is behind the popover.
       event.preventDefault();
       event.stopPropagation();
       if (element.contains(document.activeElement)) anchor.current?.focus();
@@ -94,7 +94,7 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
           soon(false, CLOSE_DELAY);
       }}
       onKeyDown={(event) => {
-        // The lesson must not move on while the user is in a definition.
+        // Space and the arrow keys normally step through the lesson. Block that while the definition is open.
         if (open && (event.key === " " || event.key.startsWith("Arrow"))) event.stopPropagation();
       }}
       onBlur={(event) => leaves(event.relatedTarget) && now(false)}

@@ -7,8 +7,11 @@ import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { TermLink } from "./TermLink.tsx";
 
 /**
- * Renders a link in an article. `term:` shows a glossary definition, `scene:2.3` opens a beat of the lesson, `open:`
- * opens the run that the link describes, and `without:` opens the stored counterexample for a rule.
+ * Renders a link in an article. These URL schemes are special:
+ * - `term:` shows a glossary definition.
+ * - `scene:2.3` opens the lesson at scene 2, step 3.
+ * - `open:` opens the run that the rest of the link describes.
+ * - `without:` opens a saved run that shows what breaks when a protocol rule is off.
  */
 function TextLink({ href = "", children, ...rest }: AnchorHTMLAttributes<HTMLAnchorElement>) {
   if (href.startsWith("term:")) {

@@ -10,7 +10,7 @@ import { exportFileName } from "./exports.ts";
 
 const GOOD_FOR: Readonly<Record<ClipFormat, string>> = { MP4: "for slides", WebM: "for web pages" };
 
-/** Starts and stops a video of the canvas. The button is hidden if the browser has no video format. */
+/** Starts and stops recording the canvas as a video. The button is hidden if the browser can't record video. */
 export function ClipButton() {
   const lab = useLab();
   const [recording, setRecording] = useState<Recording | null>(null);

@@ -13,7 +13,10 @@ const RATE = 30;
 
 const EMPTY = "The recording was empty. Record while the simulation plays, or try another browser.";
 
-/** The MIME types for each format, best first. Presentation software plays MP4 with H.264. */
+/**
+ * The MIME types to try for each video format, best first. H.264 is preferred for MP4 because presentation software can
+ * play it.
+ */
 const TYPES = {
   MP4: ["video/mp4;codecs=avc1", "video/mp4"],
   WebM: ["video/webm;codecs=vp9", "video/webm;codecs=vp8", "video/webm"],
@@ -60,7 +63,7 @@ export function record(
       const clip = new Blob(parts, { type });
       end(clip.size > 0 ? clip : EMPTY);
     };
-    // One-second slices let the browser move the video out of memory as it grows.
+    // Record in one-second chunks, so that the browser can move finished chunks out of memory.
     recorder.start(1_000);
     limit = window.setTimeout(stop, MAX_CLIP_DURATION);
     return { stop };

@@ -1,7 +1,9 @@
 /**
- * Copies text to the clipboard and returns a message for the user: `done`, the result of `blocked`, or the error that `text`
- * rejected with. Safari only allows a write that starts during the click, so call this before any `await` and pass a promise if
- * the text isn't ready.
+ * Copies text to the clipboard and returns a message for the user. The message is `done` on success, the result of
+ * `blocked` if the browser refuses, or the error's message if the `text` promise rejects.
+ *
+ * Safari only allows a copy that starts during a click. Call this before any `await`, and pass a promise if the text
+ * isn't ready.
  */
 export async function copyText(
   text: string | Promise<string>,
@@ -25,12 +27,15 @@ async function write(blob: Promise<Blob>): Promise<void> {
   await navigator.clipboard.write([new ClipboardItem({ "text/plain": blob })]);
 }
 
-/** Returns the full URL for one of the app's hashes. */
+/** Returns this page's full URL with its hash replaced by `hash`. */
 export function urlOf(hash: string): string {
   return location.href.replace(/#.*$/, "") + hash;
 }
 
-/** Copies a link that isn't shown anywhere else, so the message includes the link if copying is blocked. */
+/**
+ * Copies a link to the clipboard and returns a message for the user. If the browser blocks copying, the message
+ * includes the link so that the user can copy it by hand.
+ */
 export function copyLinkText(hash: Promise<string>, done: string): Promise<string> {
   return copyText(
     hash.then(urlOf),

@@ -6,7 +6,7 @@ export const LINK_COPIED = "Copied. The link opens exactly this run, up to this 
 /** What the share dialog shows: the run's script, its link (null if there is none), and the result of copying the link. */
 type Share = readonly [script: { readonly text: string }, url: string | null, status: string];
 
-/** The latest share in each lab. */
+/** Holds what `shareRun` most recently prepared for each lab, so that the share dialog can show it. */
 export const shares = new WeakMap<Lab, Promise<Share>>();
 
 /** Copies a link to the run and opens the share dialog. Call it directly from a click or key handler, or Safari won't copy. */
@@ -17,7 +17,7 @@ export function shareRun(lab: Lab): void {
     url.catch(() => null),
     copyText(url, LINK_COPIED),
   ]);
-  // The dialog reports a failure once its code has loaded.
+  // Avoid an unhandled rejection. The share dialog reports the error once its code has loaded.
   share.catch(() => undefined);
   shares.set(lab, share);
   lab.overlays.setOverlay("share");

@@ -68,7 +68,10 @@ export function Header({ phone }: { readonly phone: boolean }) {
   );
 }
 
-/** Before a link leaves the lab, writes the user's run into the address, so that the browser's Back button returns to it. */
+/**
+ * Saves the current run in the URL before a link navigates away from the lab, so that the browser's Back button
+ * restores the run.
+ */
 function keepRunInHistory(lab: Lab, event: MouseEvent<HTMLAnchorElement>): void {
   const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey;
   if (opensElsewhere || lab.live.getState().undo.undo === null) return;
@@ -77,7 +80,7 @@ function keepRunInHistory(lab: Lab, event: MouseEvent<HTMLAnchorElement>): void 
   void lab.queries
     .link()
     .then((run) => lab.loader.replaceAddress(run))
-    // A run that is too long for a link can't be kept.
+    // If the run is too long to fit in a URL, navigate without saving it.
     .catch(() => undefined)
     .then(() => location.assign(hash));
 }

@@ -9,7 +9,7 @@ import { brief } from "../times.ts";
 import styles from "./Hold.module.css";
 import { timerName } from "../../../sim/text/timer-name.ts";
 
-/** The maximum number of rows to render. The rest are only counted. */
+/** The maximum number of pending messages and timers to list. Any others appear only as a count. */
 const MAX_ROWS = 100;
 
 /**
@@ -52,7 +52,8 @@ export function HoldList() {
       const row = target instanceof Element ? target.closest("li") : null;
       focused.current = row && element ? [...element.children].indexOf(row) : 0;
     };
-    // Forget the row only if the focus moved outside the list. When a row is removed, there is no related target.
+    // Forget which row had the focus only if the user moved the focus outside the list. Removing the focused row
+    // doesn't count, and `relatedTarget` is null in that case.
     const onFocusOut = ({ relatedTarget }: FocusEvent): void => {
       if (relatedTarget instanceof Node && !element?.contains(relatedTarget))
         focused.current = null;
@@ -126,7 +127,7 @@ export function HoldList() {
 interface RowProps {
   readonly row: HeldItem;
   readonly time: number;
-  /** Whether this row is the list's tab stop. */
+  /** Whether this is the one row in the list that the Tab key focuses. */
   readonly stop: boolean;
   readonly onFocus: () => void;
   readonly onAct: (action: "deliver" | "drop" | "duplicate") => void;

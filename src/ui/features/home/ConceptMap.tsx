@@ -130,7 +130,7 @@ function describePrerequisites(
 function curve({ from, to }: Arrow): string {
   const [x1, y1] = [from.x + BOX.width, from.y + BOX.height / 2];
   const [x2, y2] = [to.x - 3, to.y + BOX.height / 2];
-  // Keep the curve in the gap before the target box, so that the arrow crosses fewer other arrows.
+  // Run the arrow horizontally and bend it only just before the target box, so that it crosses fewer other arrows.
   const bend = Math.min(48, (x2 - x1) / 2);
   const level = x2 - bend * 2;
   return [

@@ -18,7 +18,7 @@ type View = (typeof VIEWS)[number];
 
 const SORTED_LESSONS = byChapter(lessons);
 
-/** Common goals, each with the learning path that fits it. */
+/** Common reasons for visiting the site, each paired with a suggested sequence of lessons (a learning path). */
 const GOALS = [
   { path: "exam", label: "pass an exam in three weeks" },
   { path: "interview", label: "prepare for an interview" },

@@ -72,7 +72,7 @@ describe("the concept map", () => {
     expect(lessons).toHaveLength(70);
     expectReadable(lessons);
     expectNavigable(lessons);
-    // A readable map also can't be too wide.
+    // The map must also be narrow enough to read.
     expect(conceptMap(lessons).width).toBeLessThan(1_800);
   });
 

@@ -1,7 +1,6 @@
 /**
- * Lays out the concept map, with a column for each prerequisite depth and a horizontal band for each chapter. Every
- * arrow points right, the lessons of a chapter stay together, and boxes never overlap, whatever the number of
- * lessons.
+ * Lays out the concept map, a graph of lessons and their prerequisites. Each lesson is to the right of its
+ * prerequisites, and each chapter gets a horizontal band. Boxes never overlap, however many lessons there are.
  */
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 
@@ -148,7 +147,7 @@ function columns(
   const depth = (id: string, above: ReadonlySet<string>): number => {
     const found = known.get(id);
     if (found !== undefined) return found;
-    // A cycle would be a mistake in the lesson metadata, but it must not hang the page.
+    // Skip prerequisites that form a cycle, so that a mistake in the lesson metadata can't hang the page.
     const deeper = (before.get(id) ?? [])
       .filter((prerequisite) => !above.has(prerequisite))
       .map((prerequisite) => 1 + depth(prerequisite, new Set([...above, id])));

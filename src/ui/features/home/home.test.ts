@@ -55,7 +55,7 @@ test("chapters are sorted in teaching order with unknown ones last, and lessons 
     of("y", "Nowhere"),
   ];
   expect(byChapter(mixed).map(({ id }) => id)).toEqual(["c", "a", "b", "x", "y"]);
-  // A lesson with a misspelled chapter would end up alone at the end.
+  // A lesson whose chapter is unknown, such as a misspelled one, is sorted last.
   const known = byChapter([...lessons, of("z", "Elsewhere")]);
   expect(known.at(-1)?.id).toBe("z");
 });

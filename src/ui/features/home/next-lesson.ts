@@ -4,8 +4,8 @@ import { progressMark } from "./marks.ts";
 import type { Done } from "../../store/progress.ts";
 
 /**
- * Returns the lesson to continue with: the last one in progress, or else the first new one whose prerequisites have
- * all been started.
+ * Returns the lesson to continue with. That's the last lesson in progress, if any. Otherwise, it's the first unopened
+ * lesson whose prerequisites have all been started.
  */
 export function nextLesson(
   lessons: readonly LessonMeta[],
@@ -25,8 +25,8 @@ export function nextLesson(
 }
 
 /**
- * Returns the lesson to suggest after `lesson`. Prefers a new lesson that builds on it, then the next new lesson on
- * the map, then any lesson that builds on it.
+ * Returns the lesson to suggest after `lesson`. The first choice is an unopened lesson that builds on it. The fallbacks
+ * are the next unopened lesson on the concept map, and then any lesson that builds on it.
  */
 export function lessonAfter(
   lessons: readonly LessonMeta[],

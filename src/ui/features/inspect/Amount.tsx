@@ -4,7 +4,10 @@ import { Setting } from "./Setting.tsx";
 
 interface AmountProps {
   readonly label: string;
-  /** `text` is the value shown next to the slider, and `hint` is an example of its format. */
+  /**
+   * `text` is the formatted value in the text field next to the slider. `hint` is an example of the format that the
+   * field accepts.
+   */
   readonly text: string;
   readonly hint: string;
   readonly onText: (text: string) => void;
@@ -19,8 +22,8 @@ interface AmountProps {
 }
 
 /**
- * A slider with a text field. The value is committed only when the slider is released, so a drag adds just one line
- * to the script.
+ * A slider with a text field. The value is committed only when the slider is released, so that a drag is recorded as a
+ * single command in the run's script.
  */
 export function Amount(props: AmountProps) {
   const { label, text, value, onText, write } = props;

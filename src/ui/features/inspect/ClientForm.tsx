@@ -8,7 +8,9 @@ interface ClientFormProps {
   readonly clients: readonly string[];
   /** The operations to offer, or null for all of them. */
   readonly only?: readonly string[] | null;
-  /** Requests to prefill the form with, one after another. */
+  /**
+   * Suggested requests. The form starts with the first one, and fills in the next each time the user sends a request.
+   */
   readonly suggests?: readonly ClientRequest[];
 }
 

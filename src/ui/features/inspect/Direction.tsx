@@ -147,7 +147,10 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
   );
 }
 
-/** Moves a latency's midpoint to `to`. Jitter scales proportionally, but a tail stays the same. */
+/**
+ * Returns a link's latency settings with the typical latency (`middle`) changed to `to`. `jitter` scales in proportion,
+ * unless it describes a long tail (`tail`), in which case it isn't scaled.
+ */
 function scaled(
   { middle, jitter, tail }: { middle: number; jitter: number; tail: boolean },
   to: number,

@@ -5,7 +5,10 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./Inspect.module.css";
 
 interface LieFormProps {
-  /** The IDs of the nodes and topics to offer. If it lists no nodes, all nodes are offered, and likewise for topics. */
+  /**
+   * Limits which nodes can lie and which topics they can lie about, by ID. If the list names no nodes, all nodes are
+   * offered. The same goes for topics.
+   */
   readonly only: readonly string[];
 }
 
@@ -21,7 +24,10 @@ export function LieForm({ only }: LieFormProps) {
   const open = all.filter(({ id }) => offered(all.map((info) => info.id)).includes(id));
   const liars = offered([...new Set(open.flatMap(({ from }) => from))]);
   const [chosen, choose] = useState({ liar: "", topic: "" });
-  /** The claims that haven't been applied yet, keyed by the start of their script line (`lie FROM>TO TOPIC`). */
+  /**
+   * The lies that the user has chosen but not yet submitted. Each key is the start of a script command (`lie FROM>TO
+   * TOPIC`), and its value is what the node will claim.
+   */
   const [drafts, setDrafts] = useState<Readonly<Record<string, string>>>({});
   const liar = liars.includes(chosen.liar) ? chosen.liar : (liars[0] ?? "");
   const nodes = useRun((run) => run.nodes);

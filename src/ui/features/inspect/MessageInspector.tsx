@@ -17,7 +17,8 @@ export function MessageInspector({ id }: { readonly id: number }) {
   const [delay, setDelay] = useState(200_000);
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
-  // The canvas slows down a recording's messages, so show the message's events, which have the real times.
+  // In a recording of a real system, the canvas slows messages down to make them visible. Show the message's trace
+  // events instead of its progress, because they have the real times.
   if (!packet || manifest?.recording) return <MessageHistory id={id} />;
   const { view, from, to, waits } = packet;
   const percent = Math.round(progressAt(packet, time) * 100);

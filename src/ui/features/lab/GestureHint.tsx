@@ -5,11 +5,13 @@ import styles from "./GestureHint.module.css";
 
 interface GestureHintProps {
   readonly touch: boolean;
-  /** False when the system has too many links to draw. */
+  /** Whether the canvas draws the links between nodes. It doesn't when there are too many. */
   readonly showsLinks: boolean;
 }
 
-/** One line that teaches the canvas's gestures, and fades once the user has used them all. */
+/**
+ * A one-line hint that explains the mouse or touch gestures for the canvas. It fades once the user has tried them all.
+ */
 export function GestureHint({ touch, showsLinks }: GestureHintProps) {
   const used = useStore(gesturesUsed);
   const hasClients = usePage((page) => page.manifest?.lab?.requests !== undefined);

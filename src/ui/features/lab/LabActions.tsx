@@ -4,7 +4,10 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./LabActions.module.css";
 import { TrafficSlider } from "./TrafficSlider.tsx";
 
-/** The controls that change the whole run: traffic, Undo, and “Heal all”. A recording can't be changed, so it has none. */
+/**
+ * The controls that affect the whole run: traffic, Undo, and “Heal all.” They're hidden for a recording of a real
+ * system, which can't be changed.
+ */
 export function LabActions({ redo }: { readonly redo: boolean }) {
   const lab = useLab();
   if (useRecording()) return null;
@@ -69,7 +72,7 @@ export function RedoButton() {
   );
 }
 
-/** Shows or hides everything that isn't on the lab's first screen. */
+/** The “More tools” button, which shows or hides the lab's advanced panels and views. */
 export function MoreToolsButton() {
   const lab = useLab();
   const open = usePage((page) => page.moreTools);

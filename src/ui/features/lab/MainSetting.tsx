@@ -10,11 +10,14 @@ interface Setting {
   readonly help: string;
   readonly choices: Manifest["parameters"][number]["values"];
   readonly captions: Readonly<Record<string, string>>;
-  /** The script line that changes it, without the value. */
+  /** The script command that changes the setting, such as `set mode`. The new value is appended to it. */
   readonly command: string;
 }
 
-/** Choices fit side by side if their labels and padding take at most this many characters. */
+/**
+ * The maximum width, in characters, at which the setting's choices are shown side by side. It includes labels and
+ * padding.
+ */
 const MAX_WIDTH = { narrow: 42, wide: 66 };
 const PADDING = 4;
 
@@ -23,7 +26,7 @@ const ON_OFF = [
   { value: "on", label: "On" },
 ];
 
-/** The lesson's most important choice, such as CP or AP. */
+/** The control for the lesson's most important setting, such as the choice between CP and AP. */
 export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
@@ -37,7 +40,7 @@ export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
   if (!setting) return null;
   const { label, help, choices, captions, command } = setting;
   const change = (next: string): void => void lab.interventions.tryIntervene(`${command} ${next}`);
-  // Captions explain the choices by themselves, so a narrow screen can do without the setting's name.
+  // On a narrow screen, omit the setting's name if its choices have captions that explain them.
   const showName = !narrow || Object.keys(captions).length === 0;
   const width = choices.reduce(
     (sum, choice) => sum + choice.label.length + (captions[choice.value]?.length ?? 0) + PADDING,

@@ -13,7 +13,9 @@ import styles from "./Lecture.module.css";
 import { fullUrl } from "./QrCode.tsx";
 import { useLink } from "./use-link.ts";
 
-/** Lets a lecturer write a caption for this step and copy a link to the presentation in its current state. */
+/**
+ * Lets a lecturer write a caption for the current moment of a run, and copy a link that opens the presentation there.
+ */
 export function PrepareDialog() {
   const lab = useLab();
   const player = getLessonPlayer(lab);

@@ -3,7 +3,10 @@ import { linkToScreen } from "../../store/lecture.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { useLab } from "../../components/lab-context.ts";
 
-/** Returns the URL hash for the current view, or an error message. Both are null until the first link is ready. */
+/**
+ * Returns the URL hash that links to the current view, and an error message if the link can't be made. Both are null
+ * until the first attempt finishes.
+ */
 export function useLink(audience: "lecturer" | "class") {
   const lab = useLab();
   const [link, setLink] = useState<Record<"hash" | "error", string | null>>({

@@ -22,8 +22,8 @@ function OpenMenu({ target, at }: Menu) {
   const inLesson = usePage((page) => page.route.type === "scenes");
   const canInspect = usePage((page) => inLesson || (!page.presenter && page.embed === null));
   const list = useRef<HTMLDivElement>(null);
-  // The tap that opens the menu ends with a click event, which must not activate the item that appears under the
-  // finger.
+  // Whether the user has pressed inside the menu. The tap that opens the menu ends with a click event, which must not
+  // activate the item that appears under the finger.
   const pressed = useRef(false);
   const actions = manifest ? actionsFor(target, run, manifest) : [];
 

@@ -10,7 +10,7 @@ let offer: InstallOffer | null = null;
 /** Saves the browser's install prompt so that it can be shown when the user asks for it. */
 export function watchInstall(lab: Lab): void {
   window.addEventListener("beforeinstallprompt", (event) => {
-    // Otherwise, some browsers show their own banner on top of the lesson.
+    // Stop the browser from showing its own install banner on top of the lesson.
     event.preventDefault();
     offer = event as InstallOffer;
     lab.page.setState({ installable: true });

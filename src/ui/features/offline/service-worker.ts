@@ -25,8 +25,8 @@ export async function registerServiceWorker(lab: Lab): Promise<void> {
       if (next.state === "installed") offer();
     });
   });
-  // Check for updates explicitly, because some browsers wait hours. Skip the check if a version is already waiting,
-  // because a check at that point can keep it from activating.
+  // Check for a new version of the app explicitly, because some browsers wait hours to do so. Skip the check if a new
+  // version is already waiting, because checking again can keep it from activating.
   const checkForUpdate = (): void => {
     if (!registration.waiting) registration.update().catch(() => undefined);
   };

@@ -5,17 +5,17 @@ import styles from "./Overlays.module.css";
 /** The number of metrics that fit in the corner without covering a node. */
 const MAX_IN_CORNER = 3;
 
-/** Shows the metrics of the run on the canvas. */
+/** Shows the current run's metrics as an overlay on the canvas. */
 export function Metrics() {
   return <MetricList metricValues={useRun((run) => run.metricValues)} />;
 }
 
-/** Shows a few metrics in the corner of the canvas, or many in a row above it. */
+/** Lists metrics in the corner of the canvas, or in a row above the canvas if there are too many for the corner. */
 export function MetricList({ metricValues: all }: { readonly metricValues: Run["metricValues"] }) {
   const large = usePage((page) => page.presenter);
   if (all.length === 0) return null;
   const many = large || all.length > MAX_IN_CORNER;
-  // The row wraps, so save space by omitting metrics that have no value yet.
+  // A long row of metrics wraps onto more lines, so omit the ones that have no value yet.
   const metricValues = many ? all.filter((metric) => metric.value !== null) : all;
   return (
     <dl aria-label="Metrics" className={many ? styles.line : styles.metrics}>
@@ -37,7 +37,7 @@ export function shortNumber(value: number): string {
   return String(Number(value.toFixed(2)));
 }
 
-/** Returns a unit as it follows a number: `60%`, but `60 ms`. */
+/** Returns the unit to append to a number, with a leading space if it needs one (`60 ms`, but `60%`). */
 export function unitText(unit: string): string {
   return unit === "%" || unit === "" ? unit : ` ${unit}`;
 }

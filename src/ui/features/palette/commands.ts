@@ -344,7 +344,10 @@ function sheetCommand(
   ];
 }
 
-/** The lab's panels and views, whether or not “More tools” is open. Choosing one opens it and moves focus to its tab. */
+/**
+ * Returns a command for each of the lab's panels and views, including those hidden under “More tools.” Each command
+ * opens its panel or view and focuses its tab.
+ */
 export function panelCommands(lab: Lab): readonly PaletteCommand[] {
   const { manifest, route, embed } = lab.page.getState();
   if (!manifest || route.type !== "lesson" || embed !== null) return [];
@@ -416,7 +419,10 @@ function pageCommands(lab: Lab): readonly PaletteCommand[] {
   ];
 }
 
-/** Returns whether the input starts with a script verb, and so is probably a script line rather than a search. */
+/**
+ * Returns whether the user's input looks like a script command rather than a search. It does if it starts with a verb
+ * such as `crash`.
+ */
 export function isLine(words: string, manifest: Manifest | null): boolean {
   const [verb = ""] = words.trim().toLowerCase().split(/\s/, 1);
   return manifest?.verbs.includes(verb) ?? false;

@@ -53,7 +53,7 @@ const ICONS: Readonly<Record<string, LucideIcon>> = {
 interface Props {
   readonly group: InterventionGroup;
   readonly left: string;
-  /** Whether a click jumps to the action. Otherwise the mark isn't interactive. */
+  /** Whether clicking the timeline mark jumps to its intervention. If false, the mark isn't interactive. */
   readonly isButton: boolean;
 }
 

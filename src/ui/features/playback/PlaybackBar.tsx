@@ -10,7 +10,7 @@ import { Timeline } from "./Timeline.tsx";
 import styles from "./PlaybackBar.module.css";
 
 interface PlaybackBarProps {
-  /** Adds stepping, branches, and a more precise clock. */
+  /** Whether to also show the step buttons, the run's branches, and a more precise clock. */
   readonly detailed?: boolean;
   /** More controls for the end of the bar. */
   readonly children?: ReactNode;

@@ -49,8 +49,8 @@ export function Seed() {
 }
 
 /**
- * Returns a random seed other than `current`. It uses real randomness, which is safe because it runs outside the
- * simulator.
+ * Returns a random seed other than `current`. Unseeded randomness is safe here, because this code runs outside the
+ * deterministic simulator.
  */
 function randomSeed(current: number): number {
   const [drawn = 0] = crypto.getRandomValues(new Uint32Array(1));

@@ -12,7 +12,7 @@ import {
 import styles from "./Timeline.module.css";
 
 const BINS = 150;
-/** Keys that move the playhead, in simulated µs. */
+/** Maps each key to how far it moves the playhead, in simulated µs. */
 const KEYS: Readonly<Record<string, number>> = {
   ArrowRight: 100_000,
   ArrowUp: 100_000,
@@ -22,7 +22,10 @@ const KEYS: Readonly<Record<string, number>> = {
   PageDown: -1_000_000,
 };
 
-/** The playhead and the user's actions. When `detailed`, it also shows how busy the run was and its other branches. */
+/**
+ * The run's timeline, with the playhead and a mark for each user action. When `detailed` is set, it also shows a
+ * histogram of events and the run's other branches.
+ */
 export function Timeline({ detailed }: { readonly detailed: boolean }) {
   const lab = useLab();
   const branches = useRun((run) => run.branches);
@@ -39,7 +42,7 @@ export function Timeline({ detailed }: { readonly detailed: boolean }) {
   const played = useRef<HTMLDivElement>(null);
   const slider = useSlider(span);
   useEffect(() => {
-    // Use only transforms, because the playhead moves 60 times per second and must not trigger layout.
+    // Position the playhead with CSS transforms only, because it moves 60 times per second and must not trigger layout.
     let placed = -1;
     const minMove = 0.25 / innerWidth;
     const moveHead = (run: { readonly time: number }): void => {
@@ -91,7 +94,10 @@ export function Timeline({ detailed }: { readonly detailed: boolean }) {
   );
 }
 
-/** Draws an inactive branch as a dashed line from its fork point, with its label wherever there is room. */
+/**
+ * Draws one of the run's other branches as a dashed line that starts where it diverges from the current branch. Its
+ * label goes wherever there is room.
+ */
 function Branch({ branch, span }: { readonly branch: InactiveBranch; readonly span: number }) {
   const lab = useLab();
   const from = (branch.from / span) * 100;

@@ -10,8 +10,8 @@ export function timelineSpan(time: number, branches: readonly BranchFrame[], end
 }
 
 /**
- * Returns a histogram of events over `bins` equal parts of the span. Each value is the square root of the bin's count
- * divided by the largest count.
+ * Returns a histogram of event times, dividing the timeline's length (`span`) into `bins` equal parts. Each value is
+ * `sqrt(count / largest count)`, so it's between 0 and 1.
  */
 export function density(rows: readonly TraceRow[], span: number, bins: number): readonly number[] {
   const counts = Array.from({ length: bins }, () => 0);
@@ -25,13 +25,16 @@ export function density(rows: readonly TraceRow[], span: number, bins: number): 
 
 type Action = BranchFrame["interventions"][number];
 
-/** Interventions that are close enough together to share one mark. */
+/** Interventions that are so close in time that they share one mark on the timeline. */
 export interface InterventionGroup {
   readonly at: number;
   readonly actions: readonly Action[];
 }
 
-/** Marks that are closer than this fraction of the timeline would overlap. */
+/**
+ * The minimum distance between two intervention marks, as a fraction of the timeline's width. Closer marks would
+ * overlap.
+ */
 const MIN_MARK_GAP = 0.022;
 
 /** Groups time-ordered interventions whose marks would overlap. */
@@ -48,7 +51,7 @@ export function groupInterventions(
   return groups;
 }
 
-/** An inactive branch, as drawn on the timeline. */
+/** A branch of the run other than the current one, as drawn on the timeline. */
 export interface InactiveBranch {
   readonly id: number;
   /** The time at which it diverges from the current branch, in simulated µs. */

@@ -3,10 +3,13 @@ import type { Plot, Series } from "../../../worker/messages/plots.ts";
 import { axisTitle, layOutChart, endLabels, FRAMES, type Variant } from "./chart.ts";
 import styles from "./Chart.module.css";
 
-/** Markers alternate between these heights above the plot area, so that close neighbors stay legible. */
+/**
+ * The labels of vertical marker lines alternate between these two heights above the plot area, so that neighboring
+ * labels don't overlap.
+ */
 const MARKER_ROWS = [11, 25];
 
-/** The theme's colors in the order that each variant assigns them to its series. */
+/** For each chart variant, the numbers of the theme colors to use for its first series, second series, and so on. */
 const PALETTES: Record<Variant, readonly number[]> = {
   panel: [1, 2, 3, 4, 5, 6, 7, 8],
   figure: [5, 1, 3, 2, 4, 6, 7, 8],
@@ -25,7 +28,9 @@ interface ChartProps {
   readonly markers?: readonly Marker[];
   /** The x value at which to draw the cursor. */
   readonly pointed?: number | null;
-  /** Receives the data's x value that is nearest to the pointer, or null when the pointer leaves. */
+  /**
+   * Called with the x value of the data point nearest to the pointer, or with null when the pointer leaves the chart.
+   */
   readonly onPoint?: (x: number | null) => void;
 }
 
@@ -34,7 +39,7 @@ export function Chart({ plot, variant, markers = [], pointed = null, onPoint }: 
   const { width, height, area, maxTicks } = FRAMES[variant];
   const chart = layOutChart(plot, area);
   const isFigure = variant === "figure";
-  // A figure's time axis has the unit on every tick instead of a title.
+  // In a lesson figure, a time axis has no title. Each tick label includes the unit instead.
   const unitOnTicks = isFigure && plot.x.unit === "s";
   const tickStep = Math.ceil(chart.xTicks.length / maxTicks);
   const labels = isFigure ? endLabels(chart.series, area) : [];

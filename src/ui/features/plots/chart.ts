@@ -66,7 +66,10 @@ interface ChartLayout {
   readonly xTicks: readonly Tick[];
   readonly yTicks: readonly Tick[];
   readonly series: readonly Drawn[];
-  /** Maps an x value to its position. `nearest` maps a position to the closest x value in any series. */
+  /**
+   * `x` converts a data value to a horizontal position. `nearest` converts a position back to the x value of the
+   * closest data point.
+   */
   readonly x: (value: number) => number;
   readonly nearest: (position: number) => number | null;
 }
@@ -96,7 +99,7 @@ export function layOutChart(plot: Plot, area: Area): ChartLayout {
     return {
       series: entry,
       path: lined && drawn.length > 1 ? path : null,
-      // A line with only one point would be invisible, so `points` draws it as a dot.
+      // A line with only one point would be invisible, so that point goes in `points` below and is drawn as a dot.
       end: drawn.at(-1) ?? null,
       points: entry.shape === "points" || (lined && drawn.length === 1) ? drawn : [],
       bars:

@@ -7,7 +7,8 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./Recording.module.css";
 
 /**
- * Replaces the toolbar for a recording. A recording can't be changed, so the bar links to its simulated counterpart.
+ * The bar that replaces the toolbar while a recording of a real system is open. The user can't inject faults into a
+ * recording, so the bar links to a simulation of the same scenario.
  */
 export function RecordingBar({ recording }: { readonly recording: RecordingFacts }) {
   const lab = useLab();

@@ -2,7 +2,10 @@ import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
 import styles from "./RecordingTag.module.css";
 import { isStretched, formatDuration, systemOf } from "./labels.ts";
 
-/** Labels the canvas as a recording. It appears in every layout. */
+/**
+ * A tag that tells the user that the canvas shows a recording of a real system, not a simulation. It appears in every
+ * layout.
+ */
 export function RecordingTag({ recording }: { readonly recording: RecordingFacts }) {
   return (
     <p role="note" className={styles.tag}>

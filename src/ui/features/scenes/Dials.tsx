@@ -4,7 +4,10 @@ import inspect from "../inspect/Inspect.module.css";
 import { ClockOffset, ClockSpeed } from "../inspect/NodeClock.tsx";
 import { usePage, useRun } from "../../components/lab-context.ts";
 
-/** Shows an exercise's numeric controls for the node or link that the learner has selected on the canvas. */
+/**
+ * Shows the sliders that an exercise allows: clock offset and rate for the selected node, or latency for the selected
+ * link.
+ */
 export function Dials({ tools }: { readonly tools: readonly string[] }) {
   const chosen = usePage((page) => page.selected);
   const links = usePage((page) => page.manifest?.links) ?? [];

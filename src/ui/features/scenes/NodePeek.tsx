@@ -9,13 +9,13 @@ const NodeInspector = lazy(() =>
 );
 
 interface NodePeekProps {
-  /** Whether to offer interventions on the node. An exercise provides its own tools instead. */
+  /** Whether to show buttons that act on the node, such as crashing it. An exercise provides its own tools instead. */
   readonly acts: boolean;
 }
 
 /**
- * Inspects the selected node. It floats over the canvas so that the text doesn't move, or sits below an exercise's
- * task.
+ * Shows the selected node's state during a lesson. The panel floats over the canvas so that the lesson text doesn't
+ * move. In an exercise, it sits below the task instead.
  */
 export function NodePeek({ acts }: NodePeekProps) {
   const lab = useLab();

@@ -12,7 +12,7 @@ interface SceneCaptionProps {
   readonly lecture: ReactNode;
 }
 
-/** Shows the caption for the current beat, and the buttons that move through the lesson. */
+/** Shows the caption for the current step (beat) of the lesson, and the buttons that move forward and back. */
 export function SceneCaption({ lecture }: SceneCaptionProps) {
   const { taps } = useLab();
   const player = useLessonPlayer();
@@ -25,7 +25,8 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   const finished = !parts;
   const step = (way: "next" | "back") => (): void => {
     const { hash } = location;
-    // The learner may have navigated away by the time the tap's feedback is painted.
+    // The step is delayed until the browser has painted the button press. Skip it if the learner has navigated away by
+    // then.
     taps.after(() => location.hash === hash && void player[way]());
   };
   const next = step("next");

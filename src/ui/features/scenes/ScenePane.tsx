@@ -82,7 +82,10 @@ export function ScenePane({ brief }: ScenePaneProps) {
   );
 }
 
-/** Shows a beat's text. The expert text builds on the student text, so it appears below it. */
+/**
+ * Shows the explanation for one step (beat) of the lesson. At the Expert level, the student text comes first and the
+ * expert text follows.
+ */
 function BeatText({ texts, level }: { readonly texts: Beat["texts"]; readonly level: Level }) {
   const { student = "", five = student, expert } = texts;
   return (

@@ -4,7 +4,10 @@ import type { Html } from "../../../lessons/catalog/lesson-scenes.ts";
 import { TermLink } from "../explain/TermLink.tsx";
 import styles from "./Scenes.module.css";
 
-/** A glossary term in the HTML: the emptied element that marked it, and the markup that was inside. */
+/**
+ * A glossary term found in the lesson's HTML. It holds the term's element, emptied so that React can render into it,
+ * and the markup that was inside.
+ */
 interface TermSlot {
   readonly element: HTMLElement;
   readonly label: Html;

@@ -4,8 +4,8 @@ import { useLayoutEffect, type RefObject } from "react";
 const SIZES = [1, 0.9, 0.8, 0.7];
 
 /**
- * While `on`, sets the element's `--fit` to the largest scale that shows all its content, because a clicker can't
- * scroll.
+ * While `on` is true, shrinks the element's text until it fits, by setting the CSS variable `--fit` to a font scale. A
+ * lecturer with a presentation remote can't scroll.
  */
 export function useFit(ref: RefObject<HTMLElement | null>, on: boolean): void {
   useLayoutEffect(() => {

@@ -13,7 +13,7 @@ import { useSearch } from "./use-search.ts";
 
 interface MethodInfo {
   readonly label: string;
-  /** The label as it appears in the middle of a sentence. */
+  /** The search method's name in lowercase, for use in the middle of a sentence. */
   readonly word: string;
   readonly help: string;
 }

@@ -16,7 +16,10 @@ function phaseLabel(phase: NonNullable<SearchState["progress"]>["phase"]): strin
   }[phase];
 }
 
-/** Shows the search's progress, and its statistics once it ends. It never claims that no violation is possible. */
+/**
+ * Shows the counterexample search's progress, and its statistics once it ends. If nothing is found, the text avoids
+ * claiming that the protocol is correct.
+ */
 export function SearchProgress({ searching }: { readonly searching: SearchState }) {
   const { phase, progress, elapsed, choices, workerErrors, found, workers, shortening } = searching;
   const explored = progress?.explored ?? null;

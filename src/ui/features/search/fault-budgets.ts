@@ -1,4 +1,4 @@
-/** The UI text for one type of fault that a search can inject. */
+/** The UI text for each type of fault that the counterexample search can inject. */
 import { plural } from "../../../sim/text/plural.ts";
 import type { FaultBudget } from "../../../worker/messages/searching.ts";
 

@@ -10,8 +10,8 @@ export type Draft = Partial<Record<keyof FaultBudget | "seconds" | "seed", strin
 const MAX_SEARCH_SECONDS = 3_600;
 
 /**
- * Applies the edited fields to the choices. Returns the new values, or an error message for the first invalid field.
- * The search itself validates the range of each fault limit.
+ * Parses the number fields that the user edited in the search form. Returns the updated search options, or an error
+ * message for the first invalid field. Fault limits are range-checked later, by the search itself.
  */
 export function readNumbers(choices: SearchChoices, draft: Draft): Partial<SearchChoices> | string {
   const allowance: Record<string, number> = { ...choices.allowance };

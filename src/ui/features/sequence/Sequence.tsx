@@ -16,7 +16,7 @@ export function Sequence() {
   const time = useRun((run) => run.time);
   const rows = usePage((page) => page.shown.rows);
   const nodes = usePage((page) => page.manifest?.nodes) ?? [];
-  // The range doesn't follow the playhead, because a diagram that keeps changing is unreadable.
+  // The diagram's time range stays fixed during playback, because a diagram that keeps changing is unreadable.
   const [from, setFrom] = useState(() => Math.max(0, time - DEFAULT));
   const [to, setTo] = useState(time);
   const range = { from, to: Math.max(from, to) };

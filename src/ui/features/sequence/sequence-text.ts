@@ -4,14 +4,14 @@ import type { TraceRow } from "../../../worker/messages/frame.ts";
 export const MAX_ARROWS = 120;
 
 export interface TimeRange {
-  /** In simulated µs. Both ends are inclusive. */
+  /** The start and end of the time range, in simulated µs. Both are inclusive. */
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * Returns the rows in a time range that a sequence diagram shows: deliveries, drops, node status changes, and key
- * events.
+ * Returns the trace events in a time range that belong in a sequence diagram: deliveries, drops, node status changes,
+ * and key events.
  */
 export function rowsInRange(
   rows: readonly TraceRow[],
@@ -48,15 +48,15 @@ export function sequenceText(
 
 function line(row: TraceRow): string {
   const label = escapeLabel(row.label);
-  // A delivery row belongs to the receiver, but a drop row belongs to the sender.
+  // `row.node` is the receiver for a delivered message, but the sender for a dropped one.
   if (row.type === "deliver") return `${row.peer}->>${row.node}: ${label}`;
   if (row.type === "drop") return `${row.node}-x${row.peer}: ${label}`;
   return `Note over ${row.node}: ${label}`;
 }
 
 /**
- * Escapes a label for Mermaid, where `;` ends a line, and `#`, `%%`, `$$`, and `<` start an entity, directive,
- * formula, or tag.
+ * Escapes the characters that are special in a Mermaid label: `;` (end of line), `#` (entity), `%%` (directive), `$$`
+ * (formula), and `<` (tag).
  */
 function escapeLabel(text: string): string {
   const plain = text

@@ -2,8 +2,8 @@ import type { Html, SceneLesson } from "../../../lessons/catalog/lesson-scenes.t
 import { linkToScene } from "../../store/routes.ts";
 
 /**
- * Adds links to the “Play” column of a lecture plan's table, so that a step such as `2.1` opens the lesson at that
- * beat.
+ * Turns the step numbers in a lecture plan's “Play” column into links. For example, `2.1` opens the lesson at scene 2,
+ * step 1.
  */
 export function playList(
   lecture: Html,

@@ -28,7 +28,7 @@ export interface DiagramListeners {
 interface SpacetimeProps {
   /** Mounts a diagram of the lab's run in an element. */
   readonly mount: (element: HTMLElement, lab: Lab, listeners: DiagramListeners) => Diagram;
-  /** The maximum number of nodes that get a timeline in a large cluster. */
+  /** The maximum number of nodes that the diagram draws. In a larger cluster, the other nodes are omitted. */
   readonly maxNodes: number;
 }
 

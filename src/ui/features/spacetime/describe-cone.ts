@@ -17,8 +17,8 @@ export function describeCone({ past, future, concurrent }: ConeCounts): string {
 }
 
 /**
- * Returns an event's name, such as `n2’s RequestVote 4`. Interventions and verdicts have no node, so they use only a
- * label.
+ * Returns an event's name, such as `n2’s RequestVote 4`. An event that has no node, such as an intervention or an
+ * invariant's result, is named by its label alone.
  */
 export function eventName({
   node,

@@ -25,14 +25,14 @@ export interface Row {
   readonly role: TrackedValue;
   readonly cells: ReadonlyMap<string, TrackedCell>;
   readonly fields: ReadonlyMap<string, TrackedValue>;
-  /** The columns whose cells the last step removed. */
+  /** The log indexes or store keys that this node lost in the last simulation step. */
   readonly lost: ReadonlySet<string>;
 }
 
 /** The table for all nodes of one kind. */
 export interface Table {
   readonly kind: string;
-  /** The columns of a log or a store, in order. */
+  /** The column headings for the nodes' data, in order: indexes for a log, or keys for a store. */
   readonly contents: readonly string[];
   /** The names of the fields on disk. `volatile` lists the fields that are only in memory. */
   readonly durable: readonly string[];
@@ -69,7 +69,10 @@ export function buildTables(
   });
 }
 
-/** Returns the nodes' columns in natural order: indexes and numbered names numerically, and keys alphabetically. */
+/**
+ * Returns the log indexes or store keys of all the nodes, sorted alphabetically but with numbers in numeric order (2
+ * before 10).
+ */
 function columnsOf(nodes: readonly NodeFrame[]): string[] {
   const columns = new Set(nodes.flatMap((node) => node.view.cells.map(columnOf)));
   return [...columns].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));

@@ -9,7 +9,8 @@ import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 export function usePreviousNodes(): ReadonlyMap<string, NodeFrame> | null {
   const lab = useLab();
   const paused = usePhase() !== "playing";
-  // Two branches can have the same run hash but different private state, so the key includes the branch.
+  // This key identifies the current moment of the run. It includes the branch ID, because two branches can have the
+  // same hash even though their nodes' internal state differs.
   const hash = useRun(
     (run) => `${run.hash} ${run.step} ${run.branches.find(({ current }) => current)?.id}`,
   );

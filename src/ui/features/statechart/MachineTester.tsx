@@ -25,7 +25,10 @@ interface TesterState {
 
 type TesterEvent = { readonly type: "begin" } | { readonly type: "press"; readonly offer: Offer };
 
-/** An actor that runs a node's machine on the user's inputs. It ignores XState's own events, such as the stop event. */
+/**
+ * An XState actor that feeds the user's inputs to a node's state machine. It ignores XState's own events, such as the
+ * stop event.
+ */
 const testerLogic = fromTransition<
   TesterState,
   TesterEvent,
@@ -48,8 +51,8 @@ interface MachineTesterProps {
 }
 
 /**
- * Runs a node's machine in isolation, with the run's rules and parameters. The user supplies messages, timers, and
- * requests.
+ * Lets the user test one node's state machine in isolation by giving it messages, timer events, and client requests. It
+ * uses the current run's rules and parameters.
  */
 export function MachineTester(props: MachineTesterProps) {
   const lab = useLab();

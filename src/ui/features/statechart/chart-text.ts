@@ -5,13 +5,13 @@ export function mermaidId(state: string): string {
   return state.replaceAll(/\W/g, "_");
 }
 
-/** Converts a state path to the chart's display names, such as `up.leader`. */
+/** Replaces each state ID in a path such as `up.leader` with that state's display name. */
 export function displayStateName({ states }: Chart, stateName: string): string {
   const names = new Map(states.map(({ id, name }) => [id.split(".").at(-1), name]));
   return stateName.replaceAll(/[^.+]+/g, (state) => names.get(state) ?? state);
 }
 
-/** The placeholder state that is the source of transitions that apply in every state. */
+/** The ID of a placeholder state in the diagram. Transitions that apply in every state are drawn as arrows from it. */
 const ANYWHERE = "any_state";
 
 /** Returns a statechart as Mermaid `stateDiagram-v2` source. Parallel arrows between the same two states are merged. */
@@ -42,8 +42,8 @@ function hasChildren(chart: Chart, state: ChartState): boolean {
 }
 
 /**
- * Groups transition labels by arrow. Self-transitions are omitted, because they would hide other arrows and the log
- * shows them.
+ * Collects the transition labels for each pair of source and target states. Self-transitions are omitted, because they
+ * would hide other arrows and the event log already shows them.
  */
 function arrows(chart: Chart): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();

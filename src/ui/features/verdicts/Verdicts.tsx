@@ -110,7 +110,8 @@ function Verdict({ invariant, verdict }: VerdictProps) {
 function Metrics() {
   const metricValues = useRun((run) => run.metricValues);
   const counters = useRun((run) => run.counters);
-  // Omit the byte count for recordings, which don't include the JSON size of their messages.
+  // Hide the byte count for a recording of a real system. The count is based on each message's size as JSON, which
+  // recordings don't include.
   const unknown = useRecording() && "bytes";
   if (Object.keys(counters).length === 0) return null;
   return (

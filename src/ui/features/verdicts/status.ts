@@ -2,7 +2,10 @@ import { Check, CircleHelp, X } from "lucide-react";
 
 export const VERDICT_ICONS = { holds: Check, violated: X, unknown: CircleHelp } as const;
 
-/** Returns a check's result in words. @param guaranteed whether the system guarantees it under the current settings. */
+/**
+ * Returns the label that says whether an invariant has held.
+ * @param guaranteed Whether the system guarantees the invariant under the current settings.
+ */
 export function verdictLabel(verdict: keyof typeof VERDICT_ICONS, guaranteed: boolean): string {
   return {
     holds: guaranteed ? "Holds so far" : "Holds, but not guaranteed",

@@ -7,9 +7,11 @@ import styles from "./Why.module.css";
 
 interface WhyProps {
   readonly explanation: Explanation;
-  /** Jumps to the event behind a fact. */
+  /** Called when the user clicks one of the events listed in the explanation, to jump to it. */
   readonly onShow: (fact: StoryStep) => void;
-  /** Called after the replay has replaced the run on the canvas. */
+  /**
+   * Called once the user has started the replay without the violation's cause, which replaces the run on the canvas.
+   */
   readonly onDone?: () => void;
 }
 
@@ -58,7 +60,7 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
   );
 }
 
-/** How long before the first fact the replay starts, in simulated µs. */
+/** The replay starts this long before the first event in the explanation, in simulated µs. */
 const LEAD_IN = 1_000_000;
 
 /** Renders `Why` once the explanation has been computed, and suspends until then. */

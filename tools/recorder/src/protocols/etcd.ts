@@ -11,7 +11,10 @@ const [TYPE, TO, TERM, ENTRIES, REJECT] = [1, 2, 4, 7, 10];
 
 export const PEER_PORT = 2380;
 
-/** Each member requests two long-lived streams from a peer. Until they're open, the peer sends each message as a POST. */
+/**
+ * The parser for traffic between etcd members. Each member opens two long-lived HTTP streams to receive a peer's
+ * messages. Until they're open, the peer sends each message as a POST request.
+ */
 export const rafthttp: Protocol = {
   ports: [PEER_PORT],
   connection: (out, back) => ({ out: posted(out), back: streamed(out, back) }),
@@ -42,7 +45,8 @@ function* streamed(requests: Buffer, response: Buffer): Generator<Frame> {
   let last: Label | null = null;
   try {
     while (at < body.length) {
-      // In the append stream, 0 is a keepalive, 1 continues the previous message, and 2 is a complete message.
+      // In the `msgapp` stream, each record starts with a type byte: 0 for a keepalive, 1 for more entries that
+      // continue the previous message, or 2 for a complete message.
       const form = kind === "message" ? 2 : take(1)[0];
       if (form === 0) continue;
       if (form === 1) {

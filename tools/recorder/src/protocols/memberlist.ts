@@ -22,8 +22,8 @@ function whole(bytes: Buffer) {
 }
 
 /**
- * Labels a datagram by its parts, such as `ping + suspect n5`. If exactly one part has an incarnation number, that's
- * the term.
+ * Labels a datagram with the messages that it contains, such as `ping + suspect n5`. If exactly one of them has an
+ * incarnation number, that number becomes the label's `term`.
  */
 function labelOf(datagram: Buffer): Label {
   const parts = partsOf(datagram);

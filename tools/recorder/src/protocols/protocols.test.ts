@@ -164,7 +164,8 @@ describe.each(CONVERSATIONS)("$name", ({ protocol, port = protocol.ports[0]!, ou
     expect(read("back").map(formatFrame)).toEqual(back.slice(1));
   });
 
-  // A cut can end a stream at any byte, and `end` determines when a message counts as delivered.
+  // A network cut can end a stream at any byte. Each message's `end` offset must be exact, because it determines when
+  // the message counts as delivered.
   test("returns only the complete messages when truncated at any byte", () => {
     for (const direction of ["out", "back"] as const)
       for (let length = 0; length < whole[direction].length; length++)

@@ -11,7 +11,10 @@ export const resp: Protocol = {
   },
 };
 
-/** Parses the replies. They match the commands in order, until a command turns the connection into a stream. */
+/**
+ * Parses a server's replies, pairing them with `commands` in order. The pairing stops after `PSYNC` or `SUBSCRIBE`,
+ * because the server then streams data without being asked.
+ */
 function* answers(back: Buffer, commands: readonly Label[]): Generator<Frame> {
   let answered = 0;
   let replicating = false;

@@ -133,7 +133,8 @@ function failover(run: Timeline, cut: number) {
   );
   const old = run.spans("n1", "leader").slice(0, 1);
   const both = overlap(old, run.spans(next.node, "leader"));
-  // Each election uses a new term, so skipped terms count the elections that had no winner.
+  // Each election uses a new term, so the number of terms between the old and new leaders is the number of failed
+  // elections.
   const failed = next.term! - run.modes("n1")[0]!.term! - 1;
   const rounds =
     failed > 0

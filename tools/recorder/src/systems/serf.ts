@@ -1,4 +1,7 @@
-/** An experiment on five Serf agents with LAN timing. A node's mode is the number of members that it considers alive. */
+/**
+ * An experiment on five Serf agents with LAN timing. Serf has no roles, so each node's recorded state (`mode`) is the
+ * number of members that it considers alive.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { seconds, until } from "../clock.ts";
 import { expected } from "../events.ts";

@@ -14,7 +14,8 @@ export function Check() {
   const [check] = useState(() => new HistoryCheck(() => lab.makeChecker()));
   useEffect(() => () => check.close(), [check]);
   const checking = useStore(check.state);
-  // Used as a key, so that a new verdict resets the selection in the result.
+  // The React key of `CheckResult`. When a different consistency model is checked, the component remounts and its
+  // selection resets.
   const checked = useStore(check.state, ({ result }) => result?.verdict.consistency ?? "none");
   const field = useRef<HTMLTextAreaElement>(null);
   const [over, setOver] = useState(false);

@@ -32,8 +32,8 @@ interface CheckResultProps {
 const HEADINGS = { yes: "Yes", no: "No", unknown: "Unknown" } as const;
 
 /**
- * Shows the verdict with its evidence (a summary, the source lines, and a bar chart), followed by the results for all
- * other models.
+ * Shows whether the history satisfies the chosen consistency model, with a summary, the relevant input lines, and a
+ * chart. The results for all other models follow.
  */
 export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
   const wording = useWording();
@@ -143,7 +143,7 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
   );
 }
 
-/** Quotes the input lines of the operations in the evidence. */
+/** Quotes the lines of the user's history that contain the operations that prove the violation. */
 function Lines({ quotes }: { readonly quotes: readonly Quote[] }) {
   if (quotes.length === 0) return null;
   return (

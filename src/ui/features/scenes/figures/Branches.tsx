@@ -15,7 +15,10 @@ const LINE = 0.95;
 /** The font can shrink to this fraction of its size before the oldest blocks are omitted. */
 const MIN_FONT_SCALE = 0.82;
 
-/** Draws a block tree with a column for each height and a row for each branch. Each tip lists the nodes that follow it. */
+/**
+ * Draws a blockchain and its forks, with a column for each block height and a row for each branch. The last block of a
+ * branch lists the nodes that follow that branch.
+ */
 export function Branches({ figure }: { readonly figure: Tree }) {
   const container = useRef<HTMLDivElement>(null);
   const [{ width, fontSize }, setSize] = useState({ width: 360, fontSize: 15 });
@@ -150,7 +153,10 @@ export function Branches({ figure }: { readonly figure: Tree }) {
   );
 }
 
-/** Returns the scene's nodes that follow a block, or “all” if none of them follows another branch. */
+/**
+ * Returns the names of the visible nodes whose chain ends at this block, or `["all"]` if there are several and no
+ * node's chain ends elsewhere.
+ */
 function followersOf(
   { followers }: TreeBlock,
   { blocks }: Tree,

@@ -2,7 +2,7 @@ import type { Table } from "../../../../worker/messages/frame.ts";
 import styles from "./Cells.module.css";
 import { colors } from "./colors.ts";
 
-/** Draws a table figure, with one row of cells for each label. */
+/** Draws a table figure, in which each row has a label (such as a node's name) followed by its cells. */
 export function Cells({ figure }: { readonly figure: Table }) {
   const { columns, rows } = figure;
   const width = Math.max(...rows.map(({ cells }) => cells.length));

@@ -11,7 +11,7 @@ interface CurveProps {
   readonly className: string | undefined;
 }
 
-/** Charts a metric over the scene's time range up to the current time, with each line labeled at its end. */
+/** Charts a metric from the start of the scene to the current time. Each line is labeled at its right end. */
 export function Curve({ name, className }: CurveProps) {
   const plot = usePlots()?.find(({ id }) => id === name);
   if (!plot) return null;
@@ -25,7 +25,10 @@ export function Curve({ name, className }: CurveProps) {
   );
 }
 
-/** Limits a plot over time to the scene's time range, and marks the interventions on it. */
+/**
+ * Draws a plot in a lesson scene. If the x-axis is time, it shows only the scene's time range and marks the
+ * interventions.
+ */
 function SceneChart({ plot }: { readonly plot: Plot }) {
   const run = useRun((shown) => shown);
   const span = usePage((page) => page.staged!.span);

@@ -15,8 +15,8 @@ import { Spans } from "./Spans.tsx";
 const NONE: readonly string[] = [];
 
 /**
- * Shows the scene's figures for the current state of the run, except for one that replaces the canvas. Outlines and
- * arrows are drawn on the canvas itself.
+ * Shows the scene's figures for the current state of the run. It skips the large figure that replaces the canvas (see
+ * `ShownFigure`), and the outlines and arrows that the canvas draws itself.
  */
 export function Figures() {
   const names = usePage((page) => page.staged?.figures ?? NONE);

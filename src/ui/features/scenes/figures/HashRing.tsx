@@ -6,19 +6,22 @@ import { arcPath, clockwise, assignRows, SIZE, pointAt } from "./ring-layout.ts"
 import { RingMessages } from "./RingMessages.tsx";
 
 /**
- * With up to this many points on the ring, each is labeled with its node's name. `MAX_LABELED_KEYS` is the same limit for
- * keys.
+ * Node positions on the hash ring are labeled with node names only if there are at most this many. `MAX_LABELED_KEYS`
+ * is the corresponding limit for keys.
  */
 const MAX_LABELED_POINTS = 12;
-/** With up to this many points, each gets a tick mark. More would hide the arcs. */
+/**
+ * Node positions on the hash ring get tick marks only if there are at most this many. More ticks would hide the colored
+ * arcs.
+ */
 const MAX_MARKED_POINTS = 120;
 const MAX_LABELED_KEYS = 24;
 
-/** Half the width of a node, of a labeled key, and of an unlabeled key. */
+/** Half the width of each symbol on the ring, in view box units: a node, a labeled key, and an unlabeled key. */
 const NODE = 48;
 const KEY = 31;
 const DOT = 11;
-/** How far inside the ring the path from a key to its node runs. */
+/** The distance between the ring and the arrow inside it that leads from a key to its node, in view box units. */
 const BAND = 32;
 
 /**
@@ -102,7 +105,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
                   data-moved={key.moved}
                   data-shown={key === shown}
                   style={colorOf(key.node)}
-                  // Don't take the focus on a click, so that the space bar still advances to the next beat.
+                  // Don't take the focus on a click, so that the space bar still advances the lesson.
                   onMouseDown={(event) => event.preventDefault()}
                   onPointerEnter={() => setPointed(key.id)}
                   onPointerLeave={({ pointerType }) => {
@@ -149,7 +152,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
 
 const DOWN: React.CSSProperties = { ["--color" as string]: "var(--crashed)" };
 
-/** Converts a ring position to the number shown for it: hundredths of the circle, starting from 0 at the top. */
+/** Converts a position on the ring to the number that the user sees, from 0 at the top clockwise to 99. */
 const hundredths = (at: number): number => Math.floor(100 * at);
 
 interface KeyPathProps {
@@ -160,7 +163,10 @@ interface KeyPathProps {
   readonly node: number;
 }
 
-/** Draws an arrow from a key clockwise to its node, or on to the last node that holds a replica. */
+/**
+ * Draws an arrow from a key clockwise to the node that owns it. If the key is replicated, the arrow continues to the
+ * last replica.
+ */
 function KeyPath({ of: { at, to }, points, radius, node: half }: KeyPathProps) {
   const tip = useId();
   const ahead = points.toSorted((a, b) => clockwise(at, a.at) - clockwise(at, b.at));

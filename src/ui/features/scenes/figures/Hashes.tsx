@@ -2,8 +2,12 @@ import type { HashTree } from "../../../../worker/messages/frame.ts";
 import styles from "./Hashes.module.css";
 
 /**
- * In view box units: a leaf's column width, a box's width, a line's height, a level's height, and the margin for
- * owner names.
+ * The dimensions of the Merkle tree drawing, in view box units:
+ * - `COLUMN` is the horizontal space for each leaf.
+ * - `WIDE` is the width of a box.
+ * - `LINE` is the height of a line of text.
+ * - `LEVEL` is the vertical distance between tree levels.
+ * - `MARGIN` is the room on the left for the replicas' names.
  */
 const COLUMN = 46;
 const WIDE = 40;
@@ -12,8 +16,8 @@ const LEVEL = 62;
 const MARGIN = 22;
 
 /**
- * Draws a Merkle tree as boxes that hold each owner's hash. The differing path is highlighted, and compared boxes are
- * filled.
+ * Draws several replicas' Merkle trees as one tree, in which each box lists every replica's hash. Paths where the
+ * hashes differ are highlighted, and the boxes that the replicas have compared are filled.
  */
 export function Hashes({ figure }: { readonly figure: HashTree }) {
   const { owners, levels, leaves } = figure;

@@ -6,7 +6,10 @@ import { colors } from "./colors.ts";
 import styles from "./Lines.module.css";
 import { placeLabels } from "./span-labels.ts";
 
-/** Draws a timeline for each label, with spans that show how long things lasted. */
+/**
+ * Draws labeled horizontal timelines, such as one per node. Bars on them show how long things such as roles or
+ * operations lasted.
+ */
 export function Lines({ figure: { from, to, lines } }: { readonly figure: Timelines }) {
   const now = useRun((run) => run.time);
   const { ref, letters } = useCharacterCapacity();

@@ -13,7 +13,7 @@ interface RingMessagesProps {
 
 /** The distance from a node's center at which a message starts and ends. */
 const EDGE = 52;
-/** The lowest position for a client at which its caption isn't cut off. */
+/** The largest y-coordinate at which a client can be drawn without its caption being cut off at the bottom. */
 const LOWEST = SIZE - 84;
 
 /** Draws the scene's clients beside the ring, and the messages in flight between clients and nodes. */
@@ -38,7 +38,7 @@ export function RingMessages({ points, radius }: RingMessagesProps) {
         if (!start || !end) return null;
         const elapsed = waits === "retransmission" ? 0 : (run.time - since) / (arrives - since);
         const fraction = Math.min(1, progress + (1 - progress) * elapsed);
-        // Travel from edge to edge so that the message doesn't cover the node names.
+        // Move the message between the edges of the two nodes, not their centers, so that it doesn't cover their names.
         const edge = EDGE / Math.hypot(end.x - start.x, end.y - start.y);
         const on = (part: number): Point => ({
           x: start.x + part * (end.x - start.x),

@@ -42,7 +42,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
           const { progress, lit, lost, control, label, sending } = messages[i]!;
           const [dx, dy] = [end.x - start.x, end.y - start.y];
           const angle = (Math.atan2(dy, dx) * 180) / Math.PI;
-          // The arrow ends at the dot's edge.
+          // Stop the message's arrow at the edge of the receive event's dot, not at its center.
           const part = Math.min(progress, 1 - (0.4 * em) / Math.hypot(dx, dy));
           const head = { x: start.x + part * dx, y: start.y + part * dy };
           return (

@@ -2,7 +2,10 @@ import type { Waterfall } from "../../../../worker/messages/frame.ts";
 import { colors } from "./colors.ts";
 import styles from "./Spans.module.css";
 
-/** Draws a trace as a waterfall, with a bar for each span and its name indented below its parent's. */
+/**
+ * Draws a distributed trace as a waterfall chart, with one bar per span. Each span's name is indented under its
+ * parent's name.
+ */
 export function Spans({ figure: { spans, length } }: { readonly figure: Waterfall }) {
   const fraction = (time: number): string => `${(100 * time) / length}%`;
   return (

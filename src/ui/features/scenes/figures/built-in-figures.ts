@@ -41,7 +41,7 @@ function contents(run: Run, manifest: Manifest, staged: SceneView): Table {
   });
   const holds = ({ view }: (typeof members)[number]): boolean =>
     view.cells.some(({ column }) => column !== undefined);
-  // Include an empty node if others of its kind have data, because its emptiness is what the figure should show.
+  // Include a node that has no data if other nodes of its kind have some, so that the figure shows what it's missing.
   const kinds = new Set(members.filter(holds).map(({ kind }) => kind));
   const holding = members.filter(({ kind }) => kinds.has(kind));
   const found = new Set(

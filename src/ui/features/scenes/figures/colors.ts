@@ -1,6 +1,9 @@
 import type { Color } from "../../../../worker/messages/frame.ts";
 
-/** Returns a style that sets `--color` for a part of a figure, based on its tone or epoch. */
+/**
+ * Returns a style that sets `--color` for a part of a figure. A named color (`tone`) takes priority, then the color of
+ * the term or epoch number, then gray.
+ */
 export function colors({ tone, epoch }: Color): React.CSSProperties {
   const color =
     tone !== undefined && tone !== "plain"

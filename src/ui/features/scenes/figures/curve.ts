@@ -5,13 +5,16 @@ import type { Marker } from "../../plots/Chart.tsx";
 
 const SECOND = 1_000_000;
 
-/** In simulated µs. */
+/** A time range, in simulated µs. */
 interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/** Clips a plot to the scene's time range, in seconds. A step series is extended to the current time. */
+/**
+ * Clips a plot whose x-axis is in seconds to the scene's time range. A series drawn as steps keeps its last value up to
+ * the current time.
+ */
 export function clipToSpan(plot: Plot, span: Span, time: number): Plot {
   const [from, to, now] = [span.from, Math.max(span.to, time), time].map((at) => at / SECOND);
   const cut = (series: Series): Series => {

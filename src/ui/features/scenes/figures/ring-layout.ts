@@ -34,7 +34,8 @@ function write({ x, y }: Point): string {
 }
 
 /**
- * Assigns each position to a row, starting from 0, so that no item covers another.
+ * Stacks items that are too close together on the ring into concentric rows. Returns each item's row number, starting
+ * from 0.
  * @param apart The minimum distance between two items in the same row, as a fraction of the circle.
  */
 export function assignRows(positions: readonly Fraction[], apart: Fraction): readonly number[] {

@@ -8,7 +8,10 @@ interface Point {
 
 export interface SpacetimeLayout {
   readonly height: number;
-  /** Each process's line: its y-coordinate, where it starts, how far it extends so far, and the ranges when it was down. */
+  /**
+   * The horizontal line for each process: its y-coordinate, its left end, its right end so far, and the ranges where
+   * the process was down.
+   */
   readonly lines: readonly {
     readonly y: number;
     readonly left: number;
@@ -19,8 +22,8 @@ export interface SpacetimeLayout {
   /** Each message's full path, even if the message hasn't arrived yet. */
   readonly messages: readonly { readonly start: Point; readonly end: Point }[];
   /**
-   * The snapshot's cut as an SVG path. It crosses the line of each process that has recorded its state, and joins
-   * adjacent ones.
+   * The SVG path that shows a distributed snapshot's cut. It crosses each process's line where that process recorded
+   * its state, and connects the crossings on adjacent lines.
    */
   readonly cut: string;
 }
@@ -47,7 +50,7 @@ export function layOutSpacetime(
   const y = (id: string): number => (level(id) + 0.5) * row;
 
   const placed: { x: number; y: number; above: boolean }[] = [];
-  /** Returns the minimum distance between two dots on one line at which their labels don't overlap. */
+  /** Returns how far apart events `i` and `j` must be on a process's line so that their labels don't overlap. */
   const apart = (i: number, j: number): number =>
     placed[i]!.above === placed[j]!.above
       ? (wide(events[i]!.mark) + wide(events[j]!.mark)) / 2 + em / 2
@@ -57,7 +60,7 @@ export function layOutSpacetime(
     const peers = messages.flatMap((message) =>
       message.sending === i ? [message.to] : message.receipt === i ? [message.from] : [],
     );
-    // Put the label on the side that has no arrow.
+    // Put the event's label above or below the line, whichever side has no message arrow.
     const above = peers.some((id) => level(id) > level(node)) || peers.length === 0;
     placed.push({ x: x(at), y: y(node), above });
     const last = events.findLastIndex((event, j) => j < i && event.node === node);
@@ -65,7 +68,7 @@ export function layOutSpacetime(
     neighbors.push([last, i]);
     placed[i]!.x = Math.max(x(at), placed[last]!.x + apart(last, i));
   });
-  // If events run past the right edge, push them and the earlier ones back.
+  // Move any event that overflows the right edge to the left, then shift earlier events left to make room for it.
   placed.forEach((event, i) => {
     event.x = Math.min(event.x, width - wide(events[i]!.mark) / 2);
   });
@@ -77,7 +80,8 @@ export function layOutSpacetime(
   );
   const cut = crossings.flatMap((at, i) => {
     if (!at) return [];
-    // Use straight lines, because a curve could cross arrows that start and end on the same side of the cut.
+    // Draw the snapshot's cut with straight lines. A curve could bulge across a message arrow and wrongly suggest that
+    // the message crosses the cut.
     const reach = crossings[i - 1] ? "" : `M${at.x} ${at.y - em / 2}`;
     return [`${reach}L${at.x} ${at.y}${crossings[i + 1] ? "" : `v${em / 2}`}`];
   });

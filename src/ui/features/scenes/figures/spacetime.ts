@@ -78,8 +78,8 @@ export function clocks(run: Run, manifest: Manifest, staged: SceneView): Spaceti
 }
 
 /**
- * Returns the index of a row's event. It reuses the node's previous event if the time and label match, or adds a new
- * one.
+ * Returns the index in `events` of the diagram event for a trace row. The row shares its node's previous event if they
+ * have the same time and label. Otherwise, a new event is added.
  */
 function findOrAddEvent(
   events: Event[],
@@ -88,7 +88,8 @@ function findOrAddEvent(
   const last = events.findLastIndex((event) => event.node === node);
   const event = events[last];
   const fields = { ...(mark !== undefined && { mark }), ...(cut && { cut }) };
-  // Snapshot markers leave from the event at which the state is recorded.
+  // Two kinds of rows can share the previous event even if the labels differ. A log row can label an unlabeled event,
+  // and a snapshot marker is sent from the event where the node recorded its state.
   const joins = type === "log" ? event?.mark === undefined : control && event?.cut;
   if (event?.at === at && (event.mark === mark || joins)) {
     Object.assign(event, fields);

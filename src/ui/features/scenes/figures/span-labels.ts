@@ -13,7 +13,8 @@ export type LabelPlacement = "inside" | "after" | "before" | "none";
 const PADDING = 1.8;
 
 /**
- * Puts each label inside its span if it fits, and otherwise beside the span if its neighbors leave room.
+ * Decides where each span's label goes on a timeline. It goes inside the span's bar if it fits, and otherwise next to
+ * the bar if there is room.
  * @param letters The number of characters that fit across the timeline.
  */
 export function placeLabels(

@@ -11,7 +11,7 @@ export interface TreeLayout {
   readonly placed: readonly Placed[];
   readonly columns: number;
   readonly rows: number;
-  /** The number of earlier blocks in the chain that are left of the first column. */
+  /** The number of older blocks in the chain that are omitted to the left of the first column. */
   readonly before: number;
 }
 
@@ -36,8 +36,9 @@ export function layOut(blocks: readonly TreeBlock[], room: number): TreeLayout {
 }
 
 /**
- * Assigns a row to each block. A block's first child stays in its row. Every other child starts a branch in the next
- * row that is free for the branch's whole length. So does a secret branch, even if it has no rival yet.
+ * Maps each block's ID to its row in the drawing. A block's first child continues in the same row. Any other child
+ * starts a new branch, in the next row that has room for the whole branch. A branch that is being kept secret always
+ * gets its own row, even if it's the first child.
  */
 function rowsOf(blocks: readonly TreeBlock[]): ReadonlyMap<string, number> {
   const known = new Set(blocks.map(({ id }) => id));
@@ -52,7 +53,8 @@ function rowsOf(blocks: readonly TreeBlock[]): ReadonlyMap<string, number> {
     const branch: TreeBlock[] = [];
     for (let block: TreeBlock | undefined = start; block; block = straightOn(block))
       branch.push(block);
-    // Require a free column before the branch, so that it doesn't seem to continue one that ended there.
+    // Also require the cell to the left of the branch to be empty, so that the branch doesn't look like the
+    // continuation of another one.
     const columns = [start.height - 1, ...branch.map(({ height }) => height)];
     let row = from;
     while (columns.some((column) => taken.has(`${column} ${row}`))) row++;
