@@ -1,59 +1,58 @@
 /**
- * A client that knows the placement itself, as clients of memcached do: by its view it computes whose a key is and asks that node, without
- * anybody between. Its view may be old. Then the node says so and hands it the newer one; or the membership service has told it before.
+ * A client that computes the placement itself, as memcached clients do. It uses its view to find a key's owner and contacts
+ * that node directly. If the view is stale, the node rejects the request and returns the newer view, unless the membership
+ * service has already sent it.
  *
- * It also passes on what a hand wants of the members: a node joins, a node leaves.
+ * The client also forwards the user's join and leave requests to the membership service.
  */
 import {
+  clientParts,
   drawAgain,
-  enqueue,
   happens,
-  idleState,
-  lastOpNumber,
-  listProtocol,
   pick,
-  thinkTime,
+  protocol,
   type Boot,
-  type ClosedLoop,
-  type CompletedOperation,
+  type Command,
   type EffectParams,
-  type NextOperation,
-  type NodeEvent,
+  type ManualRequest,
   type NodeId,
   type Operation,
   type Outcome,
+  type ProtocolNode,
+  type RandomValue,
   type Settings,
-  type StepInput,
-  type ThinkTime,
 } from "#sdk";
 import type { Answer, Change, HashingMessage, Moved, NewView } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { keysUpTo, tableOf } from "./placement.ts";
 import { changeAtStart, isNewer, type ServiceConfig } from "./views.ts";
 
-/** Times in local µs. */
-export interface ClientConfig extends ServiceConfig, ThinkTime {
+/** A client's configuration. Times are simulated µs on the client's clock. */
+export interface ClientConfig extends ServiceConfig, clientParts.ThinkTime {
   readonly membership: NodeId;
-  /** How long it waits for an answer before it asks again. */
+  /** How long the client waits for a reply before it resends the request. */
   readonly attempt: number;
-  /** Pause before it asks a node again that was busy or still waits for the key. */
+  /** How long the client pauses before it retries a node that was busy or still waiting for the key. */
   readonly retry: number;
-  /** How long it waits in all. */
+  /** How long the client waits in total before it gives up on an operation. */
   readonly timeout: number;
 }
 
-export interface ClientContext extends ClosedLoop<CompletedOperation<string | null>> {
+export interface ClientContext extends clientParts.ClosedLoop<
+  clientParts.CompletedOperation<string | null>
+> {
   readonly id: NodeId;
   readonly config: ClientConfig;
   readonly parameters: Settings["parameters"];
-  /** On disk. */
+  /** The latest membership change that the client knows about, which includes its current view. */
   readonly change: Change;
   readonly attempts: number;
-  /** Why each attempt so far was refused, but for one that is under way; null when one was not. */
+  /** The reason for the latest rejection, or null unless every attempt was rejected (not counting one in flight). */
   readonly refusal: string | null;
 }
 
 type Client = ClientContext;
+type ClientNode = ProtocolNode<HashingMessage, typeof logEvents, Client>;
 
 function initialContext(boot: Boot): Client {
   return {
@@ -61,7 +60,7 @@ function initialContext(boot: Boot): Client {
     config: boot.config as ClientConfig,
     parameters: boot.settings.parameters,
     change: changeAtStart(boot),
-    op: lastOpNumber(boot),
+    op: clientParts.lastOpNumber(boot),
     operation: null,
     attempts: 0,
     refusal: null,
@@ -70,22 +69,22 @@ function initialContext(boot: Boot): Client {
   };
 }
 
-/** The node that it asks for an operation, by its view. */
+/** Returns the node that should handle an operation, according to the client's view. */
 export function targetNode({ config, change }: Client, { f, key }: Operation): NodeId {
   if (f === "join" || f === "leave") return config.membership;
-  // A hand may ask for a key that is none: somebody has to say so.
+  // The user can request a key that doesn't exist, and some node still has to reply.
   return tableOf(change.now, config.keys)[key ?? ""] ?? change.now.members[0]!;
 }
 
-/** What it thinks of: three reads to a write, of any key. */
-function randomOperation({ config, id, op }: Client, { random }: StepInput): Operation {
+/** Returns an operation on a random key. On average, three out of four are reads. */
+function randomOperation({ config, id, op }: Client, random: RandomValue): Operation {
   const key = pick(drawAgain(random, 1), keysUpTo(config.keys));
   return happens(drawAgain(random, 2), 0.75)
     ? { f: "read", key }
     : { f: "write", key, value: `${id}.${op + 1}` };
 }
 
-/** The message that asks for its operation. */
+/** Returns the request for the current operation. */
 function requestMessage({ op, change, operation }: Client): HashingMessage {
   const { f, key = "", value } = operation!;
   const { epoch } = change.now;
@@ -104,19 +103,19 @@ function requestMessage({ op, change, operation }: Client): HashingMessage {
 type NotYet = Extract<Answer, { readonly type: "Moving" | "Moved" | "Busy" }>;
 type Final = Exclude<Answer, NotYet>;
 
-/** Why it has to ask again. */
+/** Why the client has to retry after each kind of rejection. */
 const RETRY_REASONS: Readonly<Record<NotYet["type"], string>> = {
   Moving: "the key is still on its way to its node",
   Moved: "the members have changed",
   Busy: "the change before is not over",
 };
 
-/** When its patience ends: a read has had no effect. Of anything else a copy may still be on its way. */
+/** Returns the outcome after a timeout. A rejected read has failed. Anything else is unknown, because a copy may still be in flight. */
 function undecided({ operation, refusal }: Client): Outcome {
   return refusal !== null && operation!.f === "read" ? "fail" : "unknown";
 }
 
-/** What an answer makes of the operation. */
+/** Returns the operation's result, given its final answer. */
 function outcomeOf(answer: Final): Omit<EffectParams["return"], "op"> {
   switch (answer.type) {
     case "Hit":
@@ -132,7 +131,9 @@ function outcomeOf(answer: Final): Omit<EffectParams["return"], "op"> {
   }
 }
 
-const builder = listProtocol<Client, typeof logEvents, HashingMessage>()({
+const { machine, action } = protocol<HashingMessage, typeof logEvents, Client>()({
+  initialContext,
+  durable: ["op", "change"],
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
     working: ({ parameters }) => parameters["workload"] !== "off",
@@ -142,124 +143,121 @@ const builder = listProtocol<Client, typeof logEvents, HashingMessage>()({
     "answers this": (client, { op }: Answer) => op === client.op,
   },
   delays: {
-    thinkTime,
+    thinkTime: clientParts.thinkTime,
     attempt: ({ config }) => config.attempt,
     patience: ({ config }) => config.timeout,
     retryDelay: ({ config }) => config.retry,
   },
 });
-const { assign } = builder;
 
-const begin = <E extends NodeEvent>(next: NextOperation<Client, E>) => [
-  assign((client, event: E) => ({
-    op: client.op + 1,
-    operation: next(client, event),
-    attempts: 0,
-    refusal: null,
-  })),
-  builder.call(({ op, operation }) => ({ op, operation: operation! })),
-];
+/** Records the call in the history. Entering `busy` then stores the operation's number, before any request is sent. */
+function startOperation(node: ClientNode, operation: Command): void {
+  node.assign({ operation, attempts: 0, refusal: null });
+  node.call(node.context.op + 1, operation);
+}
 
-const persistView = builder.persist(({ change: view }) => ({ change: view }));
-const adopt = [assign((_, { change: view }: NewView | Moved) => ({ change: view })), persistView];
+const startCommand = action((node, { operation }: ManualRequest) =>
+  startOperation(node, operation),
+);
+const startRandom = action((node) =>
+  startOperation(node, randomOperation(node.context, node.random)),
+);
+const startQueued = action((node) => {
+  const [operation, ...queue] = node.context.queue;
+  node.assign({ queue });
+  startOperation(node, operation!);
+});
+const enqueue = action((node, command: ManualRequest) =>
+  node.assign(clientParts.enqueue(node.context, command)),
+);
 
-/** This attempt was refused; with one before it that nobody has answered, that says nothing of the operation. */
-const recordRejection = assign(({ attempts, refusal }, { type }: NotYet) => ({
-  refusal: attempts === 1 || refusal !== null ? RETRY_REASONS[type] : null,
-}));
+const advanceOpNumber = action((node) => node.assign({ op: node.context.op + 1 }));
+
+const sendRequest = action((node) => {
+  const client = node.context;
+  node.assign({ attempts: client.attempts + 1 });
+  node.send(targetNode(client, client.operation!), requestMessage(client));
+});
+
+const persistView = action((node) => node.persist("change"));
+const adoptView = action((node, { change }: NewView | Moved) => node.assign({ change }));
+const logNewView = action((node) => node.log("learns", { epoch: node.context.change.now.epoch }));
+
+/** A rejection says nothing about the operation if an earlier attempt went unanswered. */
+const recordRejection = action((node, { type }: NotYet) => {
+  const { attempts, refusal } = node.context;
+  node.assign({ refusal: attempts === 1 || refusal !== null ? RETRY_REASONS[type] : null });
+});
+const clearRejection = action((node) => node.assign({ refusal: null }));
+
+const finish = action((node, answer: Final) => {
+  const { op, operation } = node.context;
+  const result = outcomeOf(answer);
+  const value =
+    answer.type === "Refused" ? answer.reason : answer.type === "Hit" ? answer.value : null;
+  node.return({ op, ...result });
+  node.assign({ last: { operation: operation!, outcome: result.outcome, value } });
+});
+
+const giveUp = action((node) => {
+  const { op, operation, refusal } = node.context;
+  const outcome = undecided(node.context);
+  node.return({
+    op,
+    outcome,
+    data: { reason: refusal ?? "nobody answered in time", answered: refusal !== null },
+  });
+  node.assign({ last: { operation: operation!, outcome, value: refusal } });
+});
 
 const notYet = { guard: "answers this", target: "waiting", actions: recordRejection } as const;
+const answered = { guard: "answers this", target: "#client.idle", actions: finish } as const;
 
-const answered = {
-  guard: "answers this",
-  target: "#client.idle",
-  actions: [
-    builder.return(({ op }, answer: Final) => ({ op, ...outcomeOf(answer) })),
-    assign(({ operation }, answer: Final) => ({
-      last: {
-        operation: operation!,
-        outcome: outcomeOf(answer).outcome,
-        value:
-          answer.type === "Refused" ? answer.reason : answer.type === "Hit" ? answer.value : null,
-      },
-    })),
-  ],
-} as const;
-
-/** A client. `config` of its node is {@link ClientConfig}. */
-export const hashClient = builder.machine({
+/** The client's behavior. The node's `config` must be a {@link ClientConfig}. */
+export const hashClient = machine({
   id: "client",
-  context: ({ input }) => initialContext(input),
   entry: persistView,
   on: {
-    NewView: { guard: "is newer", actions: adopt },
-    Moved: { guard: "is newer", actions: adopt },
+    NewView: { guard: "is newer", actions: adoptView },
+    Moved: { guard: "is newer", actions: adoptView },
   },
   initial: "idle",
   states: {
-    idle: idleState(builder, "busy", begin, randomOperation),
+    idle: {
+      always: { guard: "has something to ask", target: "busy", actions: startQueued },
+      on: { command: { target: "busy", actions: startCommand } },
+      after: {
+        thinkTime: [
+          { guard: "working", target: "busy", actions: startRandom },
+          { target: "idle", reenter: true },
+        ],
+      },
+    },
     busy: {
       initial: "asking",
-      entry: builder.persist(({ op }) => ({ op })),
+      entry: advanceOpNumber,
       on: {
-        command: { actions: assign(enqueue) },
+        command: { actions: enqueue },
         Hit: answered,
         Miss: answered,
         Done: answered,
         Agreed: answered,
         Refused: answered,
       },
-      after: {
-        patience: {
-          target: "idle",
-          actions: [
-            builder.return((client) => ({
-              op: client.op,
-              outcome: undecided(client),
-              data: {
-                reason: client.refusal ?? "nobody answered in time",
-                answered: client.refusal !== null,
-              },
-            })),
-            assign((client) => ({
-              last: {
-                operation: client.operation!,
-                outcome: undecided(client),
-                value: client.refusal,
-              },
-            })),
-          ],
-        },
-      },
+      after: { patience: { target: "idle", actions: giveUp } },
       states: {
         asking: {
-          entry: [
-            assign(({ attempts }) => ({ attempts: attempts + 1 })),
-            builder.send((client) => ({
-              to: targetNode(client, client.operation!),
-              message: requestMessage(client),
-            })),
-          ],
-          after: {
-            attempt: {
-              target: "asking",
-              reenter: true,
-              actions: assign(() => ({ refusal: null })),
-            },
-          },
+          entry: sendRequest,
+          after: { attempt: { target: "asking", reenter: true, actions: clearRejection } },
           on: {
             Moved: [
               {
                 guard: "is newer and about this",
                 target: "asking",
                 reenter: true,
-                actions: [
-                  recordRejection,
-                  ...adopt,
-                  builder.log("learns", ({ change: { now } }) => ({ epoch: now.epoch })),
-                ],
+                actions: [recordRejection, adoptView, logNewView],
               },
-              { guard: "is newer", actions: adopt },
+              { guard: "is newer", actions: adoptView },
             ],
             Moving: notYet,
             Busy: notYet,

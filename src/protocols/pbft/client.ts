@@ -1,21 +1,18 @@
 /**
- * A client of PBFT (§4.1). It signs a request, sends it to all replicas, and repeats it until f + 1 of them have replied alike. The
- * paper’s client asks the primary alone at first.
+ * A PBFT client (§4.1). It signs a request, sends it to every replica, and retransmits it until f + 1 replicas reply with
+ * the same result. In the paper, the first attempt goes only to the primary.
  */
 import {
-  enqueue,
-  idleState,
-  lastOpNumber,
-  listProtocol,
+  clientParts,
   MILLISECOND,
   nextDataOperation,
+  protocol,
   ruleOn,
   SECOND,
-  thinkTime,
-  type ClosedLoop,
-  type NextOperation,
-  type NodeEvent,
+  type Command,
+  type ManualRequest,
   type NodeId,
+  type ProtocolNode,
   type Received,
   type Settings,
 } from "#sdk";
@@ -24,88 +21,115 @@ import { faultsOf, MATCHING_REPLIES, REPLICA } from "./state.ts";
 
 export const KEY = "x";
 
-export interface Client extends ClosedLoop, Settings {
+export interface Client extends clientParts.ClosedLoop, Settings {
   readonly id: NodeId;
   readonly replicas: readonly NodeId[];
-  /** What each replica has replied to its latest request. */
+  /** Each replica's result for the latest request. */
   readonly results: Readonly<Record<NodeId, unknown>>;
 }
 
+type ClientNode = ProtocolNode<Request, Record<never, never>, Client>;
+
 const CALM = { thinkLow: SECOND, thinkHigh: 4 * SECOND };
 
-const builder = listProtocol<Client, Record<never, never>, Request, Reply>()({
-  guards: {
-    "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ parameters }) => parameters["workload"] !== "off",
-    "answers an earlier request": ({ op }, reply: Reply) => reply.op !== op,
-    "f + 1 say the same": (client, { from, result }: Received<Reply>) =>
-      !ruleOn(client, MATCHING_REPLIES) ||
-      Object.values({ ...client.results, [from]: result }).filter((other) => other === result)
-        .length > faultsOf(client),
+const { machine, action, applySettings } = protocol<Request, Record<never, never>, Client, Reply>()(
+  {
+    initialContext: (boot) => ({
+      ...boot.settings,
+      id: boot.id,
+      replicas: boot.members[REPLICA]!,
+      op: clientParts.lastOpNumber(boot),
+      operation: null,
+      queue: [],
+      last: null,
+      results: {},
+    }),
+    durable: ["op"],
+    guards: {
+      "has something to ask": ({ queue }) => queue.length > 0,
+      working: ({ parameters }) => parameters["workload"] !== "off",
+      "answers an earlier request": ({ op }, reply: Reply) => reply.op !== op,
+      "f + 1 say the same": (client, { from, result }: Received<Reply>) =>
+        !ruleOn(client, MATCHING_REPLIES) ||
+        Object.values({ ...client.results, [from]: result }).filter((other) => other === result)
+          .length > faultsOf(client),
+    },
+    delays: {
+      thinkTime: ({ parameters }, random) =>
+        parameters["workload"] === "busy" ? 1 : clientParts.thinkTime({ config: CALM }, random),
+      retransmit: () => 2_500 * MILLISECOND,
+    },
   },
-  delays: {
-    thinkTime: ({ parameters }, random) =>
-      parameters["workload"] === "busy" ? 1 : thinkTime({ config: CALM }, random),
-    retransmit: () => 2_500 * MILLISECOND,
-  },
+);
+
+function startOperation(node: ClientNode, operation: Command): void {
+  const op = node.context.op + 1;
+  node.assign({ op, operation, results: {} });
+  node.call(op, operation);
+}
+
+const startCommand = action((node, { operation }: ManualRequest) =>
+  startOperation(node, operation),
+);
+const startRandom = action((node) => {
+  const { op, id } = node.context;
+  const operation = nextDataOperation(
+    { type: "data", keys: [KEY], reads: 0.4 },
+    node.random,
+    op + 1,
+    id,
+  );
+  startOperation(node, operation);
+});
+const startQueued = action((node) => {
+  const [operation, ...queue] = node.context.queue;
+  node.assign({ queue });
+  startOperation(node, operation!);
+});
+const enqueue = action((node, command: ManualRequest) =>
+  node.assign(clientParts.enqueue(node.context, command)),
+);
+
+const sendRequest = action((node) => {
+  const { id, replicas, op, operation } = node.context;
+  node.send(replicas, signRequest(id, { type: "Request", client: id, op, operation: operation! }));
 });
 
-const begin = <E extends NodeEvent>(next: NextOperation<Client, E>) => [
-  builder.assign((client, event: E) => ({
-    op: client.op + 1,
-    operation: next(client, event),
-    results: {},
-  })),
-  builder.persist(({ op }) => ({ op })),
-  builder.call(({ op, operation }) => ({ op, operation: operation! })),
-];
+const recordReply = action((node, { from, result }: Received<Reply>) =>
+  node.assign({ results: { ...node.context.results, [from]: result } }),
+);
 
-const keep = builder.assign(({ results }, { from, result }: Received<Reply>) => ({
-  results: { ...results, [from]: result },
-}));
+const finish = action((node, { result }: Reply) => {
+  const { op } = node.context;
+  const operation = node.context.operation!;
+  node.assign({ last: { operation, outcome: "ok", value: result } });
+  node.return({ op, outcome: "ok", value: operation.f === "read" ? result : operation.value });
+});
 
-const finish = [
-  keep,
-  builder.assign(({ operation }, { result }: Reply) => ({
-    last: { operation: operation!, outcome: "ok", value: result },
-  })),
-  builder.return(({ op, operation }, { result }: Reply) => ({
-    op,
-    outcome: "ok",
-    value: operation!.f === "read" ? result : operation!.value,
-  })),
-];
-
-export const client = builder.machine({
+export const client = machine({
   id: "client",
-  context: ({ input }) => ({
-    ...input.settings,
-    id: input.id,
-    replicas: input.members[REPLICA]!,
-    op: lastOpNumber(input),
-    operation: null,
-    queue: [],
-    last: null,
-    results: {},
-  }),
   initial: "idle",
-  on: { settings: { actions: builder.applySettings({ workload: ["thinkTime"] }) } },
+  on: { settings: { actions: applySettings({ workload: ["thinkTime"] }) } },
   states: {
-    idle: idleState(builder, "busy", begin, ({ op, id }, { random }) =>
-      nextDataOperation({ type: "data", keys: [KEY], reads: 0.4 }, random, op + 1, id),
-    ),
+    idle: {
+      always: { guard: "has something to ask", target: "busy", actions: startQueued },
+      on: { command: { target: "busy", actions: startCommand } },
+      after: {
+        thinkTime: [
+          { guard: "working", target: "busy", actions: startRandom },
+          { target: "idle", reenter: true },
+        ],
+      },
+    },
     busy: {
-      entry: builder.broadcast(({ id, replicas, op, operation }) => ({
-        to: replicas,
-        message: signRequest(id, { type: "Request", client: id, op, operation: operation! }),
-      })),
+      entry: sendRequest,
       after: { retransmit: { target: "busy", reenter: true } },
       on: {
-        command: { actions: builder.assign(enqueue) },
+        command: { actions: enqueue },
         Reply: [
           { guard: "answers an earlier request" },
-          { guard: "f + 1 say the same", target: "idle", actions: finish },
-          { actions: keep },
+          { guard: "f + 1 say the same", target: "idle", actions: [recordReply, finish] },
+          { actions: recordReply },
         ],
       },
     },
