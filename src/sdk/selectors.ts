@@ -11,11 +11,11 @@ export function nodeSelectors<C, D = Partial<C>>(kind: string) {
   const is = (node: NodeState | null): node is NodeState => node?.spec.kind === kind;
   const all = ({ nodes }: World): readonly NodeState[] => nodes.filter(is);
   /** Returns a node's context, or null if the node is down or of another kind. */
-  const readContext = (node: NodeState | null): C | null => (is(node) ? contextOf<C>(node) : null);
+  const getContext = (node: NodeState | null): C | null => (is(node) ? contextOf<C>(node) : null);
   return {
     is,
     all,
-    memoryOf: readContext,
+    getContext,
     /**
      * Returns the context that a node had before it ran this simulation step. Returns null if it had no context or is
      * of another kind.
@@ -23,7 +23,7 @@ export function nodeSelectors<C, D = Partial<C>>(kind: string) {
     contextBefore: ({ node, before }: StepView): C | null =>
       is(node) ? contextOf<C>({ state: before }) : null,
     /** Returns a node's context or, while the node is down, the contents of its disk. */
-    knownTo: (node: NodeState): C | D => readContext(node) ?? (node.disk as D),
+    contextOrDisk: (node: NodeState): C | D => getContext(node) ?? (node.disk as D),
     names: (world: World): readonly NodeId[] => all(world).map(({ spec }) => spec.id),
     /** Returns the node of this kind. Use it only if there is exactly one. */
     one: ({ nodes }: World): NodeState => nodes.find(is)!,

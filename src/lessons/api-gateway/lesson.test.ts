@@ -29,6 +29,6 @@ test("after random faults, a buggy canary is rolled back", () => {
     const steps = randomFaults(scenario, seed, 35 * SECOND);
     const run = new Run(scenario, { ...emptyScript(scenario.id, seed), parameters, steps });
     expect(violatedInvariant(run, 100 * SECOND), `seed ${seed}`).toBe(null);
-    expect(gateways.memoryOf(gateways.one(run.world))!.weight, `seed ${seed}`).toBe(0);
+    expect(gateways.getContext(gateways.one(run.world))!.weight, `seed ${seed}`).toBe(0);
   }
 });

@@ -16,7 +16,7 @@ testLesson(scenario, {
   recovered({ world }, seed) {
     if (world.nodes.length > 3)
       for (const { verdict } of world.results) expect(verdict, `seed ${seed}`).toBe("holds");
-    const obeyed = world.nodes.flatMap((node) => lieutenants.memoryOf(node)?.obeys ?? []);
+    const obeyed = world.nodes.flatMap((node) => lieutenants.getContext(node)?.obeys ?? []);
     expect(new Set(obeyed).size, `seed ${seed}: all do the same`).toBe(1);
   },
 });

@@ -4,7 +4,7 @@ import { testLesson } from "../testing/lesson.ts";
 import { MEMBER, type Member } from "../../protocols/causal-broadcast/machine.ts";
 import { scenario } from "./scenario.ts";
 
-const { all, memoryOf } = nodeSelectors<Member>(MEMBER);
+const { all, getContext } = nodeSelectors<Member>(MEMBER);
 
 testLesson(scenario, {
   lasts: 15 * SECOND,
@@ -15,7 +15,7 @@ testLesson(scenario, {
     thinking: seed % 5 === 0 ? "0" : "100",
   }),
   recovered({ world }, seed) {
-    const members = all(world).map((node) => memoryOf(node)!);
+    const members = all(world).map((node) => getContext(node)!);
     // All have delivered everything, and nothing is held back or kept any more.
     for (const member of members)
       expect(member, `seed ${seed}`).toMatchObject({

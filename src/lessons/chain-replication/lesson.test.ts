@@ -13,7 +13,7 @@ testLesson(scenario, {
     load: seed % 25 === 0 ? "on" : "off",
   }),
   recovered({ world }, seed) {
-    const replicas = servers.all(world).map((node) => servers.memoryOf(node)!.replica);
+    const replicas = servers.all(world).map((node) => servers.getContext(node)!.replica);
     expect(chainIn(world), `seed ${seed}`).toHaveLength(replicas.length);
     for (const replica of replicas)
       expect(replica, `seed ${seed}`).toEqual({ ...replicas[0], sent: [] });

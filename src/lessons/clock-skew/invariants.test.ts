@@ -11,7 +11,7 @@ import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import type { HLC } from "../../protocols/hybrid-logical-clocks/clock.ts";
-import { knownTo, REPLICA } from "../../protocols/hybrid-logical-clocks/selectors.ts";
+import { contextOrDisk, REPLICA } from "../../protocols/hybrid-logical-clocks/selectors.ts";
 import { scenario } from "./scenario.ts";
 import { CLOCK_SPIKE_SCRIPT } from "./presets.ts";
 
@@ -111,7 +111,7 @@ describe("Theorem 3", () => {
       ...["at 1.5s clock n1 +0s", "at 3s clock n2 -3s", "at 3.1s client c2 read x"],
     ];
     const run = played(scenario, lines, 4);
-    const { clock, pt } = knownTo(run.world.node("n2"));
+    const { clock, pt } = contextOrDisk(run.world.node("n2"));
     // No two clocks have differed by more than 3 s at any time.
     expect(clock!.l - pt!).toBeGreaterThan(3_500);
     expect(reading(run, "stamps-wrong")).toBeLessThanOrEqual(reading(run, "clocks-wrong")!);

@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { SECOND, streamOf } from "#sdk";
 import type { TimedIntervention } from "../../sim/intervention.ts";
 import { unconfirmed, type ReplicaContext } from "../../protocols/hybrid-logical-clocks/state.ts";
-import { knownTo, replicasOf } from "../../protocols/hybrid-logical-clocks/selectors.ts";
+import { contextOrDisk, replicasOf } from "../../protocols/hybrid-logical-clocks/selectors.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 import { HOMES } from "./presets.ts";
@@ -23,7 +23,7 @@ testLesson(scenario, {
     ),
   recovered(run, seed) {
     const copies = replicasOf(run.world).map((node) => {
-      const known = knownTo(node) as ReplicaContext;
+      const known = contextOrDisk(node) as ReplicaContext;
       expect(unconfirmed(known), `seed ${seed}: ${node.spec.id} still waits`).toEqual([]);
       return JSON.stringify(known.registers);
     });

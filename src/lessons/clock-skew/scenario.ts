@@ -23,7 +23,7 @@ import { writeOf } from "../../protocols/hybrid-logical-clocks/messages.ts";
 import * as metrics from "../../protocols/hybrid-logical-clocks/metrics.ts";
 import { type ReplicaConfig } from "../../protocols/hybrid-logical-clocks/state.ts";
 import * as view from "../../protocols/hybrid-logical-clocks/view.ts";
-import { knownTo, REPLICA } from "../../protocols/hybrid-logical-clocks/selectors.ts";
+import { contextOrDisk, REPLICA } from "../../protocols/hybrid-logical-clocks/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { HOMES, faultPresets } from "./presets.ts";
@@ -87,7 +87,7 @@ export const scenario = lesson({
         within: CONVERGED_WITHIN,
         copies: (node) =>
           Object.fromEntries(
-            Object.entries(knownTo(node).registers ?? {}).map(([key, version]) => [
+            Object.entries(contextOrDisk(node).registers ?? {}).map(([key, version]) => [
               key,
               `${version.value} (${writeOf(version)})`,
             ]),

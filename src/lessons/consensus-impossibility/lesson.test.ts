@@ -15,7 +15,7 @@ testLesson(scenario, {
   }),
   recovered({ world }, seed) {
     for (const node of world.nodes) {
-      const { step, instance } = peers.memoryOf(node)!;
+      const { step, instance } = peers.getContext(node)!;
       expect(step === "decided" || instance > 3, `seed ${seed}: ${node.spec.id} decides`).toBe(
         true,
       );

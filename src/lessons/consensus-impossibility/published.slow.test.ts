@@ -36,7 +36,7 @@ test("without a coin nobody decides, and three messages a round are late, all fr
   const after = (rounds: number) => play(scenario, "set scheduler hostile", 1.1 + 0.24 * rounds);
   const long = after(2_000);
   for (const node of long.world.nodes)
-    expect(peers.memoryOf(node)).toMatchObject({ instance: 1, round: 2_001 });
+    expect(peers.getContext(node)).toMatchObject({ instance: 1, round: 2_001 });
   expect(long.world.counters).toMatchObject({ lost: 0, cut: 0, refused: 0 });
   const short = after(10);
   const late = short

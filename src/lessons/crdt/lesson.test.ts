@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { SECOND } from "#sdk";
 import type { TimedIntervention } from "../../sim/intervention.ts";
 import { SPREAD } from "../../protocols/crdt/state.ts";
-import { knownTo, replicasOf, valuesHeld } from "../../protocols/crdt/selectors.ts";
+import { contextOrDisk, replicasOf, valuesHeld } from "../../protocols/crdt/selectors.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
@@ -30,7 +30,7 @@ testLesson(scenario, {
   recovered({ world }, seed) {
     const [first, ...rest] = replicasOf(world);
     for (const other of rest) {
-      expect(knownTo(other).seen, `seed ${seed}`).toEqual(knownTo(first!).seen);
+      expect(contextOrDisk(other).seen, `seed ${seed}`).toEqual(contextOrDisk(first!).seen);
       expect(valuesHeld(other), `seed ${seed}`).toEqual(valuesHeld(first!));
     }
     for (const { stateName } of replicasOf(world))

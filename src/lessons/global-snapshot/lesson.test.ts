@@ -4,7 +4,7 @@ import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 import { BANK, CAPITAL, isOpen, lastOf, type Bank } from "../../protocols/global-snapshot/state.ts";
 
-const { all, memoryOf } = nodeSelectors<Bank>(BANK);
+const { all, getContext } = nodeSelectors<Bank>(BANK);
 
 testLesson(scenario, {
   lasts: 12 * SECOND,
@@ -18,7 +18,7 @@ testLesson(scenario, {
     { at: 2 * SECOND + seed * 10_000, what: { type: "fire", node: "q", timer: "nextSnapshot" } },
   ],
   recovered({ world }, seed) {
-    const banks = all(world).map((node) => memoryOf(node)!);
+    const banks = all(world).map((node) => getContext(node)!);
     expect(
       {
         money: banks.reduce((sum, { balance }) => sum + balance, 0),

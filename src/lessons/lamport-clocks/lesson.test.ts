@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { FAULT_DURATION } from "../../sim/testing/faulty-run.ts";
 import { nameOf } from "../../protocols/lamport-clocks/clock.ts";
-import { knownTo } from "../../protocols/lamport-clocks/selectors.ts";
+import { contextOrDisk } from "../../protocols/lamport-clocks/selectors.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
@@ -10,7 +10,7 @@ testLesson(scenario, {
   quietFrom: FAULT_DURATION,
   recovered(run, seed) {
     const lists = run.world.nodes.map((node) => {
-      const { applied, log, queue, outbox } = knownTo(node);
+      const { applied, log, queue, outbox } = contextOrDisk(node);
       expect([queue, outbox], `seed ${seed}: ${node.spec.id} still waits`).toEqual([[], []]);
       return `${applied}: ${log?.map(nameOf).join(" ")}`;
     });

@@ -1,6 +1,6 @@
 /** The lesson's troubles, as lines of script that fit the present moment. */
 import { afterMs, definePresets, type NodeId, type World } from "#sdk";
-import { knownTo, processesOf } from "../../protocols/lamport-clocks/selectors.ts";
+import { contextOrDisk, processesOf } from "../../protocols/lamport-clocks/selectors.ts";
 import { presetTexts } from "./text.ts";
 
 /** Has a process make an update now. */
@@ -12,7 +12,7 @@ export function triggerUpdate(id: NodeId): string {
 export function byClock(world: World): readonly NodeId[] {
   return processesOf(world)
     .filter(({ status }) => status === "up")
-    .toSorted((a, b) => (knownTo(b).clock ?? 0) - (knownTo(a).clock ?? 0))
+    .toSorted((a, b) => (contextOrDisk(b).clock ?? 0) - (contextOrDisk(a).clock ?? 0))
     .map(({ spec }) => spec.id);
 }
 

@@ -16,7 +16,7 @@ testLesson(scenario, {
     told: seed % 4 === 1 ? "in-turn" : "at-once",
   }),
   recovered({ world }, seed) {
-    const copies = leaders.all(world).map((node) => leaders.memoryOf(node)!.table[0]);
+    const copies = leaders.all(world).map((node) => leaders.getContext(node)!.table[0]);
     for (const copy of copies) expect(copy, `seed ${seed}`).toEqual(copies[0]);
   },
 });
@@ -28,5 +28,5 @@ test("a number that a wiped leader uses again does not empty a row", () => {
     "at 2s crash n1; at 2.1s restart n1 wiped; at 2.2s heal; at 5s client c1 write x Paris",
   ];
   const { world } = play(scenario, script.join("; "), 6);
-  expect(leaders.memoryOf(world.node("n3"))!.table[0]).toMatchObject({ x: [{ value: "Rome" }] });
+  expect(leaders.getContext(world.node("n3"))!.table[0]).toMatchObject({ x: [{ value: "Rome" }] });
 });

@@ -14,9 +14,9 @@ testLesson(scenario, {
     const all = servers.all(world);
     const leaders = all.filter(({ stateName }) => stateName.startsWith("leader"));
     expect(leaders.length, `seed ${seed}`).toBe(1);
-    const { log, proposals } = servers.memoryOf(leaders[0]!)!;
+    const { log, proposals } = servers.getContext(leaders[0]!)!;
     expect(proposals, `seed ${seed}`).toEqual([]);
     for (const node of all)
-      expect(servers.memoryOf(node)!.log.machine, `seed ${seed}`).toEqual(log.machine);
+      expect(servers.getContext(node)!.log.machine, `seed ${seed}`).toEqual(log.machine);
   },
 });

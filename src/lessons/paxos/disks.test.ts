@@ -33,12 +33,12 @@ test("a learner that asks is told only what is on disk", () => {
     )!;
     expect(time, node!).toBeGreaterThanOrEqual(accepted.time + WRITE);
   }
-  expect(learners.memoryOf(run.world.node("l1"))!.learned?.value).toBe("fig");
+  expect(learners.getContext(run.world.node("l1"))!.learned?.value).toBe("fig");
 });
 
 test("an acceptor whose wall clock is set back while it writes answers as soon as it has written", () => {
   const acceptors = ["a1", "a2", "a3", "a4", "a5"];
   const set = acceptors.map((id) => `at 900ms clock ${id} -60s`).join("\n");
   const run = played(`at 500ms fire p1 begin\n${set}`, 2.5);
-  expect(learners.memoryOf(run.world.node("l1"))!.learned?.value).toBe("fig");
+  expect(learners.getContext(run.world.node("l1"))!.learned?.value).toBe("fig");
 });

@@ -56,7 +56,7 @@ describe.each(Array.from({ length: 20 }, (_, i) => i + 1))("under seed %d", (see
     expect(learnedValues(one.world)).toHaveLength(2);
     expect(new Set(learnedValues(one.world)).size).toBe(1);
     const chosen = opened("nobody-knows", seed, 8, "at 3s fire p2 begin");
-    expect(proposers.memoryOf(chosen.world.node("p2"))!.proposal?.value).toBe("fig");
+    expect(proposers.getContext(chosen.world.node("p2"))!.proposal?.value).toBe("fig");
     expect(learnedValues(chosen.world)).toEqual([]);
     expect([...broken(one), ...broken(chosen)]).toEqual([]);
   });

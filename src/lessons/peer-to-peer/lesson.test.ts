@@ -5,7 +5,7 @@ import { isWhole } from "../../protocols/peer-to-peer/bitfield.ts";
 import { scenario } from "./scenario.ts";
 import { PEER, type SwarmNode } from "../../protocols/peer-to-peer/state.ts";
 
-const { all, knownTo } = nodeSelectors<SwarmNode>(PEER);
+const { all, contextOrDisk } = nodeSelectors<SwarmNode>(PEER);
 
 testLesson(scenario, {
   lasts: 15 * SECOND,
@@ -16,7 +16,7 @@ testLesson(scenario, {
     sharing: seed % 21 === 0 ? "off" : "on",
   }),
   recovered({ world }, seed) {
-    const lacking = all(world).filter((node) => !isWhole(knownTo(node).have ?? "0"));
+    const lacking = all(world).filter((node) => !isWhole(contextOrDisk(node).have ?? "0"));
     expect(
       lacking.map(({ spec }) => spec.id),
       `seed ${seed}`,

@@ -33,8 +33,8 @@ testLesson(scenario, {
   }),
   interventions: () => interventions,
   recovered({ world }, seed) {
-    const { map } = nodeSelectors<Directory>("directory").memoryOf(world.node(DIRECTORY))!;
-    const served = shards.all(world).flatMap((shard) => shards.memoryOf(shard)!.ranges);
+    const { map } = nodeSelectors<Directory>("directory").getContext(world.node(DIRECTORY))!;
+    const served = shards.all(world).flatMap((shard) => shards.getContext(shard)!.ranges);
     expect(
       served.toSorted((a, b) => a.low - b.low),
       `seed ${seed}`,

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { memoryOf } from "../../protocols/swim/selectors.ts";
+import { getContext } from "../../protocols/swim/selectors.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
@@ -8,7 +8,7 @@ testLesson(scenario, {
   settings: (seed) => (seed % 10 === 0 ? { multiplier: "1" } : {}),
   recovered({ world }, seed) {
     const doubts = world.nodes.flatMap((node) =>
-      Object.entries(memoryOf(node)!.members)
+      Object.entries(getContext(node)!.members)
         .filter(([, { status }]) => status !== "alive")
         .map(([member, { status }]) => `${node.spec.id}: ${member} ${status}`),
     );

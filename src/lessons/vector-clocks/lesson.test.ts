@@ -5,12 +5,12 @@ import { testLesson } from "../testing/lesson.ts";
 import type { Process } from "../../protocols/vector-clocks/machine.ts";
 import { scenario } from "./scenario.ts";
 
-const { all, memoryOf } = nodeSelectors<Process>("process");
+const { all, getContext } = nodeSelectors<Process>("process");
 
 testLesson(scenario, {
   settings: (seed) => ({ workload: seed % 2 === 0 ? "busy" : "on" }),
   recovered(run, seed) {
-    const running = () => all(run.world).flatMap((node) => memoryOf(node) ?? []);
+    const running = () => all(run.world).flatMap((node) => getContext(node) ?? []);
     const processes = running();
     expect(processes).toHaveLength(scenario.nodes.length);
     run.seek(FAULT_DURATION);

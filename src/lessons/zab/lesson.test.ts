@@ -15,7 +15,7 @@ testLesson(scenario, {
       "broadcast",
       ...all.slice(1).map(() => "following"),
     ]);
-    const [state, ...others] = all.map((node) => servers.memoryOf(node)!.state);
+    const [state, ...others] = all.map((node) => servers.getContext(node)!.state);
     for (const other of others) expect(other, `seed ${seed}`).toEqual(state);
     // Each change was computed from the one delivered before it, and no number was given out twice.
     expect(state!.value, `seed ${seed}`).toBe(state!.length);

@@ -34,7 +34,7 @@ export const organizations = figureMetric("organisations", (world) => ({
 }));
 
 export const bids = figureMetric("bids", (world) => {
-  const manager = managers.memoryOf(managers.one(world));
+  const manager = managers.getContext(managers.one(world));
   if (!manager) return null;
   const rows = Object.entries(manager.skills).map(([label, skill]) => ({
     label,
@@ -53,7 +53,7 @@ const MARKS: Record<StepResult, TableCell> = {
 const ROW = 5;
 
 export const steps = figureMetric("steps", (world) => {
-  const tasks = agents.all(world).flatMap((node) => agents.knownTo(node).tasks ?? []);
+  const tasks = agents.all(world).flatMap((node) => agents.contextOrDisk(node).tasks ?? []);
   const task = tasks.toSorted((a, b) => a.job - b.job).at(-1);
   if (!task) return null;
   const rows = Array.from({ length: task.work.steps / ROW }, (_, i) => ({

@@ -27,7 +27,8 @@ const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents, Replic
 export const replicas = nodeSelectors<Replica>(REPLICA);
 
 const NONE: Rows = {};
-export const rowsAt = (world: World, id: string) => replicas.knownTo(world.node(id)).rows ?? NONE;
+export const rowsAt = (world: World, id: string) =>
+  replicas.contextOrDisk(world.node(id)).rows ?? NONE;
 
 interface Deletes {
   /** The newest tombstone that each replica has ever had, by replica and key. */
@@ -72,7 +73,7 @@ const damageContained = defineInvariant<null>({
     },
   },
   step(_, step) {
-    const [before, after] = [replicas.contextBefore(step), replicas.memoryOf(step.node)];
+    const [before, after] = [replicas.contextBefore(step), replicas.getContext(step.node)];
     if (!before || !after || before.rows === after.rows) return null;
     if (!step.events.some(({ type }) => type === "deliver")) return null;
     const spoiled = Object.entries(after.rows).find(([key, row]) => {
@@ -93,7 +94,7 @@ const converges = convergence({
   trips: 40,
   copies: (node) =>
     Object.fromEntries(
-      Object.entries(replicas.knownTo(node).rows ?? NONE)
+      Object.entries(replicas.contextOrDisk(node).rows ?? NONE)
         .filter(([key, { value }]) => value !== null && !isNumbered(key))
         .map(([key, { at }]) => [key, `the version of ${formatSeconds(at)}`]),
     ),

@@ -74,7 +74,7 @@ export const withinLimit = defineInvariant<
       forwarded(all, { client }, { node, id }, world) {
         const gateway = world.node(node);
         const passed = [clocksOf(gateway, world), ...(all[node]?.[client] ?? [])];
-        if (!exceeds(passed, gateways.memoryOf(gateway)!))
+        if (!exceeds(passed, gateways.getContext(gateway)!))
           return { ...all, [node]: { ...all[node], [client]: passed.slice(0, REMEMBERED) } };
         return violated({
           eli5: `${client} has come too often, but ${node} has opened the door again.`,

@@ -101,7 +101,7 @@ export const worst = defineMetric<Passed>({
 
 const table = (id: string, draw: (gateway: Gateway, world: World) => Omit<Table, "type">) =>
   figureMetric(id, (world) => {
-    const gateway = gateways.memoryOf(gateways.one(world));
+    const gateway = gateways.getContext(gateways.one(world));
     return gateway && { type: "table", ...draw(gateway, world) };
   });
 

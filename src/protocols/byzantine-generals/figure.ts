@@ -68,7 +68,7 @@ function figure(id: string, draw: (loyal: readonly LieutenantContext[]) => Table
 /** Who has heard of an order and does not betray. */
 function loyalIn({ nodes }: World): readonly LieutenantContext[] {
   return nodes.flatMap((node) => {
-    const lieutenant = node.traitor === null ? lieutenants.memoryOf(node) : null;
+    const lieutenant = node.traitor === null ? lieutenants.getContext(node) : null;
     return lieutenant && lieutenant.number > 0 ? [lieutenant] : [];
   });
 }

@@ -189,14 +189,14 @@ function undecided({ obeyed }: OrderOutcome, world: World): readonly NodeId[] {
 
 function withDecision(outcome: OrderOutcome, { node, events }: StepView): OrderOutcome {
   const event = events.find(({ type }) => type === "stateName")?.id ?? events[0]?.id ?? 0;
-  const commander = commanders.memoryOf(node);
+  const commander = commanders.getContext(node);
   if (commander) {
     const { number, orders } = commander;
     return outcome.ordered !== null || number !== outcome.number || orders === null
       ? outcome
       : { ...outcome, ordered: { plan: orders, event } };
   }
-  const lieutenant = lieutenants.memoryOf(node);
+  const lieutenant = lieutenants.getContext(node);
   if (lieutenant?.number !== outcome.number) return outcome;
   const { id, depth, obeys } = lieutenant;
   const after =

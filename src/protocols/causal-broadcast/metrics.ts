@@ -24,7 +24,7 @@ export const chats = figureMetric("chats", (world) => ({
   type: "table",
   title: "Each one’s chat, in the order shown",
   rows: members.all(world).map((node) => {
-    const { chat = [], queue = [], vector } = members.knownTo(node);
+    const { chat = [], queue = [], vector } = members.contextOrDisk(node);
     const cells: TableCell[] = [
       ...chat.map((post) => ({ text: post.text, epoch: colorOf(post) })),
       ...queue.slice(0, 2).map(({ text }) => ({ text, state: "open" as const })),

@@ -22,10 +22,10 @@ const masters = nodeSelectors<Master>(MASTER);
 
 /** The chain as the master has decided it. */
 export const chainIn = (world: World) =>
-  masters.knownTo(world.node(MASTER)).chain ?? servers.names(world);
+  masters.contextOrDisk(world.node(MASTER)).chain ?? servers.names(world);
 
 function replicaOf(world: World, id: NodeId | undefined) {
-  const { complete, replica = EMPTY } = id ? servers.knownTo(world.node(id)) : {};
+  const { complete, replica = EMPTY } = id ? servers.contextOrDisk(world.node(id)) : {};
   return complete ? replica : null;
 }
 

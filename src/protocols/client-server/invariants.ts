@@ -23,7 +23,7 @@ const servers = nodeSelectors<QueueContext>(SERVER);
 
 /** The ids of all calls that may still be answered: something of them is on its way or at the server. */
 function alive(world: World): ReadonlySet<string> {
-  const { queue = [], served = [] } = servers.memoryOf(servers.one(world)) ?? {};
+  const { queue = [], served = [] } = servers.getContext(servers.one(world)) ?? {};
   const ids = [...(world.arriving() as readonly (Request | Response)[]), ...queue, ...served];
   return new Set(ids.flatMap((id) => id?.id ?? []));
 }
@@ -32,7 +32,7 @@ function alive(world: World): ReadonlySet<string> {
 function noneHangs(_: null, { id: event }: { readonly id: EventId }, world: World) {
   const living = alive(world);
   for (const node of clients.all(world)) {
-    const { id, calls = [] } = clients.memoryOf(node) ?? { id: "" };
+    const { id, calls = [] } = clients.getContext(node) ?? { id: "" };
     const timers = new Set([...node.timers, ...node.backlog].map((entry) => entry.id));
     const hanging = calls.find(({ op }) => !timers.has(timerOf(op)) && !living.has(idOf(id, op)));
     if (hanging)

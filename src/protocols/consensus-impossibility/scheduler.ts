@@ -57,10 +57,10 @@ function desiredDelay(packet: InFlightMessage, world: World): Micros {
   const message = packet.message as BenOrMessage;
   if (scheduler !== "hostile" || message.type === "Decided") return 0;
   const [sender, receiver] = [
-    peers.memoryOf(nodes[packet.from]!),
-    peers.memoryOf(nodes[packet.to]!),
+    peers.getContext(nodes[packet.from]!),
+    peers.getContext(nodes[packet.to]!),
   ];
-  const all = nodes.flatMap((node) => peers.memoryOf(node) ?? []);
+  const all = nodes.flatMap((node) => peers.getContext(node) ?? []);
   return sender && receiver && shouldDelay(message, sender, receiver, all)
     ? waitOf(settings) + LATE
     : 0;

@@ -11,7 +11,7 @@ import {
 import { mergePayloads, payloadOf, valueOf, type Payloads, type Schema } from "./objects.ts";
 import { OBJECT } from "./state.ts";
 import { countedBy, formatTag } from "./view.ts";
-import { knownTo, replicasOf, schemaOf } from "./selectors.ts";
+import { contextOrDisk, replicasOf, schemaOf } from "./selectors.ts";
 
 /** What one copy holds, by columns. */
 type Held = ReadonlyMap<string, TableCell>;
@@ -23,7 +23,7 @@ export const copies = figureMetric("copies", (world) => {
   if (key === undefined || nodes.length === 0) return null;
   const schema = schemaOf(nodes[0]!);
   const positions = new Map(nodes.map(({ spec }, i) => [spec.id, i + 1]));
-  const held = nodes.map((node) => knownTo(node).payloads ?? {});
+  const held = nodes.map((node) => contextOrDisk(node).payloads ?? {});
   const all = held.reduce((a, b) => mergePayloads(schema, a, b), {});
   const type = schema[key]!;
   const counts = type === "g-counter" || type === "pn-counter";

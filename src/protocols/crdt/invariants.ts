@@ -23,13 +23,13 @@ import {
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { nameOf, type Update } from "./messages.ts";
 import type { ObjectType } from "./objects.ts";
-import { changedReplica, knownTo, replicasOf, schemaOf, valuesHeld } from "./selectors.ts";
+import { changedReplica, contextOrDisk, replicasOf, schemaOf, valuesHeld } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /** What every replica has seen. */
 function seenByAll(world: World): VersionVector {
-  const [first = {}, ...rest] = replicasOf(world).map((node) => knownTo(node).seen ?? {});
+  const [first = {}, ...rest] = replicasOf(world).map((node) => contextOrDisk(node).seen ?? {});
   return Object.fromEntries(
     Object.entries(first).map(([origin, count]) => [
       origin,
@@ -79,7 +79,7 @@ export const strongConvergence = defineInvariant<Answers>({
   ...invariantInfo.strongConvergence,
   start: () => new Map(),
   step: onChange((shown, node, world, event) => {
-    const seen = knownTo(node).seen ?? {};
+    const seen = contextOrDisk(node).seen ?? {};
     const key = keyOf(seen);
     const now: Shown = { by: node.spec.id, seen, values: valuesHeld(node), event };
     const first = shown.get(key);
@@ -160,7 +160,7 @@ export const addWins = defineInvariant<readonly Made[]>({
 
 function checkSetMembership(node: NodeState, made: readonly Made[]): Violation | null {
   const { id } = node.spec;
-  const { seen = {}, payloads = {} } = knownTo(node);
+  const { seen = {}, payloads = {} } = contextOrDisk(node);
   const known = made.filter((update) => isIn(seen, update));
   const removes = known.filter((update) => operationOf(update).f === "remove");
   const checked = new Map<string, { readonly update: Made; readonly add: Made | undefined }>();
@@ -230,7 +230,7 @@ export const countedOnce = defineInvariant<Counted>({
 
 function miscounted(node: NodeState, { settled, made }: Counted): Violation | null {
   const { id } = node.spec;
-  const seen = knownTo(node).seen ?? {};
+  const seen = contextOrDisk(node).seen ?? {};
   const schema = schemaOf(node);
   for (const [key, value] of Object.entries(valuesHeld(node))) {
     if (!isCounter(schema[key])) continue;
@@ -282,7 +282,7 @@ export const causalDelivery = defineInvariant<readonly Made[]>({
   },
   step: onChange((made, node) => {
     const { id } = node.spec;
-    const seen = knownTo(node).seen ?? {};
+    const seen = contextOrDisk(node).seen ?? {};
     const early = made.find((update) => isIn(seen, update) && !covers(seen, update.saw));
     if (!early) return made;
     return violated({

@@ -12,7 +12,14 @@ import {
 import type { Update } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { OP_BASED, SPREAD, STATE_BASED } from "./state.ts";
-import { changedReplica, knownTo, REPLICA, replicasOf, schemaOf, valuesHeld } from "./selectors.ts";
+import {
+  changedReplica,
+  contextOrDisk,
+  REPLICA,
+  replicasOf,
+  schemaOf,
+  valuesHeld,
+} from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -54,7 +61,7 @@ export const agreement = defineMetric<Agreement>({
   step(state, step, world) {
     if (changedReplica(step) === null) return state;
     const alike = largestAgreeingGroup(world);
-    const seen = replicasOf(world).map((node) => knownTo(node).seen ?? {});
+    const seen = replicasOf(world).map((node) => contextOrDisk(node).seen ?? {});
     const under = state.under.filter(({ origin, number }) =>
       seen.some((vector) => (vector[origin] ?? 0) < number),
     );

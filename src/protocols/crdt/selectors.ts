@@ -7,7 +7,7 @@ import type { ReplicaConfig, ReplicaContext, ReplicaDisk } from "./state.ts";
 export const REPLICA = "replica";
 
 const replicas = nodeSelectors<ReplicaContext, Partial<ReplicaDisk>>(REPLICA);
-export const { all: replicasOf, knownTo } = replicas;
+export const { all: replicasOf, contextOrDisk } = replicas;
 
 export function schemaOf(node: NodeState): Schema {
   return (node.spec.config as ReplicaConfig).schema;
@@ -15,12 +15,12 @@ export function schemaOf(node: NodeState): Schema {
 
 /** What a replica answers to a query of each object, also as judged while it is down. */
 export function valuesHeld(node: NodeState): Readonly<Record<string, string>> {
-  return valuesOf(schemaOf(node), knownTo(node).payloads ?? {});
+  return valuesOf(schemaOf(node), contextOrDisk(node).payloads ?? {});
 }
 
 /** The replica that this step has changed what it holds of; null when none. */
 export function changedReplica(step: StepView): NodeState | null {
-  const [now, then] = [replicas.memoryOf(step.node), replicas.contextBefore(step)];
+  const [now, then] = [replicas.getContext(step.node), replicas.contextBefore(step)];
   return now !== null && (now.seen !== then?.seen || now.payloads !== then.payloads)
     ? step.node
     : null;

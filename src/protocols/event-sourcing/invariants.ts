@@ -66,7 +66,8 @@ function isPending(event: AccountEvent, world: World): boolean {
       .all(world)
       .some(
         (node) =>
-          node.stateName === "appending" && isSameCommand(handlers.memoryOf(node)!.command!, event),
+          node.stateName === "appending" &&
+          isSameCommand(handlers.getContext(node)!.command!, event),
       )
   );
 }

@@ -9,7 +9,7 @@ const banks = nodeSelectors<BankContext, BankDisk>(BANK);
 
 /** What the bank has in memory; null while it is down. */
 export function bankOf(world: World): BankContext | null {
-  return banks.memoryOf(banks.one(world));
+  return banks.getContext(banks.one(world));
 }
 
 /** The accounts as on disk, also while the bank is down. */

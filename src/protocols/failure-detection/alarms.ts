@@ -77,7 +77,7 @@ export const alarms = defineChecks().defineMetric<Tally>({
   },
   step(tally, step, { time }) {
     const peer = step.events.find(({ type }) => type === "deliver")?.peer;
-    const [before, after] = [members.contextBefore(step), members.memoryOf(step.node)];
+    const [before, after] = [members.contextBefore(step), members.getContext(step.node)];
     if (!peer || !before || !after) return tally;
     const { heard, last, sample } = watchOf(before, peer);
     const gap = watchOf(after, peer).last - last;

@@ -32,7 +32,7 @@ export function findLosses(
   found: (time: Micros) => void,
 ): void {
   for (const from of nodes) {
-    const { phase } = members.memoryOf(from)!;
+    const { phase } = members.getContext(from)!;
     for (const to of nodes) {
       if (from === to) continue;
       const link = network.link(from.index, to.index)!;

@@ -14,7 +14,7 @@ export const completeness = defineInvariant<null>({
   on: {
     timer(_, { node, id }, world) {
       const watcher = world.node(node);
-      const context = members.memoryOf(watcher);
+      const context = members.getContext(watcher);
       const now = readMonotonic(watcher.clock, world.time);
       const missed = context?.watches.find(
         (watch) =>
@@ -40,7 +40,7 @@ export const mistakesEnd = defineInvariant<null>({
   title: "A heartbeat ends a suspicion",
   eli5: "If you hear a friend knock, you no longer think they are asleep.",
   step(_, { node, events }) {
-    const context = members.memoryOf(node);
+    const context = members.getContext(node);
     const arrival = events.find(({ type }) => type === "deliver");
     if (!context || !arrival || !watchOf(context, arrival.peer!).suspected) return null;
     return violated({

@@ -35,7 +35,7 @@ export const timeline = defineChecks().defineMetric<Lines>({
         : lines,
   },
   step(lines, _, { nodes: [n1, n2], time }) {
-    const watch = members.memoryOf(n1!)?.watches[0];
+    const watch = members.getContext(n1!)?.watches[0];
     const belief = watch?.suspected ? "suspects" : "trusts";
     const truth = continued(lines.truth, n2!.status, time);
     const opinion = continued(lines.opinion, watch ? belief : "crashed", time);

@@ -8,7 +8,7 @@ export const SERVER = "server";
 export const DISK = "disk";
 
 /** A running server's state; null for others and while it is down. */
-export const serverIn = nodeSelectors<ServerContext>(SERVER).memoryOf;
+export const serverIn = nodeSelectors<ServerContext>(SERVER).getContext;
 
 /** What the disk holds, also while it is down. */
 export function blocksOf(world: World): Blocks {

@@ -32,7 +32,7 @@ const banks = nodeSelectors<Bank>(BANK);
 
 export const latestSnapshot = figureMetric("snapshot", (world) => {
   const names = banks.names(world);
-  const all = banks.all(world).map((node) => banks.knownTo(node).parts ?? []);
+  const all = banks.all(world).map((node) => banks.contextOrDisk(node).parts ?? []);
   const number = Math.max(0, ...all.flat().map(({ snapshot }) => snapshot));
   if (number === 0) return null;
   const parts = all.map((own) => own.find(({ snapshot }) => snapshot === number));

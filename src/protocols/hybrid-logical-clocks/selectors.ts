@@ -13,9 +13,10 @@ import type { ReplicaContext, ReplicaDisk } from "./state.ts";
 /** The kind of a replica’s node. */
 export const REPLICA = "replica";
 
-export const { all: replicasOf, knownTo } = nodeSelectors<ReplicaContext, Partial<ReplicaDisk>>(
-  REPLICA,
-);
+export const { all: replicasOf, contextOrDisk } = nodeSelectors<
+  ReplicaContext,
+  Partial<ReplicaDisk>
+>(REPLICA);
 
 /** What each replica’s own clock shows now, in µs. */
 export function readingsOf(world: World): readonly Micros[] {

@@ -7,7 +7,7 @@ import { DOCTORS, isAtLeast } from "./settings.ts";
 import { versionAt } from "./store.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
-const { one, memoryOf } = nodeSelectors<Database>("database");
+const { one, getContext } = nodeSelectors<Database>("database");
 
 /** No anomaly occurs that one of these levels is the first to forbid. */
 const keeps = (level: Level & keyof typeof invariantInfo, weaker?: Level) =>
@@ -34,7 +34,7 @@ const somebodyOnCall = defineInvariant<null>({
   on: {
     log: {
       committed: (_, { by }, { id, node }, world) =>
-        DOCTORS.some((doctor) => versionAt(memoryOf(one(world))!, doctor).value === "on")
+        DOCTORS.some((doctor) => versionAt(getContext(one(world))!, doctor).value === "on")
           ? null
           : violated({ ...nobodyOnCall(by), nodes: [node], events: [id] }),
     },

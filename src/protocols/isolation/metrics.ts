@@ -23,7 +23,7 @@ const stores = nodeSelectors<Database>("database");
 export const orders = defineMetric<Tester["results"] | null>({
   id: "orders",
   start: () => null,
-  step: (results, { node }) => testers.memoryOf(node)?.results ?? results,
+  step: (results, { node }) => testers.getContext(node)?.results ?? results,
   read(results) {
     if (!results) return [];
     const wrong = errorCount("wrong", "orders that go wrong", results.filter(Boolean).length);
@@ -93,7 +93,7 @@ export const schedule = defineMetric<Schedule>({
 
 /** An arrow from each reader to each writer that it has missed. */
 export const antidependencies = figureMetric("antidependencies", (world) => {
-  const { transactions = [] } = stores.memoryOf(stores.one(world)) ?? {};
+  const { transactions = [] } = stores.getContext(stores.one(world)) ?? {};
   const arrows = transactions.flatMap((reader) =>
     transactions
       .filter((writer) => misses(reader, writer))

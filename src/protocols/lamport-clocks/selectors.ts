@@ -5,6 +5,7 @@ import type { ProcessContext, ProcessDisk } from "./state.ts";
 /** The kind of a process's node. */
 export const PROCESS = "process";
 
-export const { all: processesOf, knownTo } = nodeSelectors<ProcessContext, Partial<ProcessDisk>>(
-  PROCESS,
-);
+export const { all: processesOf, contextOrDisk } = nodeSelectors<
+  ProcessContext,
+  Partial<ProcessDisk>
+>(PROCESS);

@@ -18,7 +18,7 @@ import { ELECTOR, strengthOf, type Elector } from "./election.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
-const { memoryOf } = nodeSelectors<Elector>(ELECTOR);
+const { getContext } = nodeSelectors<Elector>(ELECTOR);
 
 // ── The strongest wins ────────────────────────────────────────────────────────────────────────────────────────
 
@@ -147,7 +147,7 @@ const isLinked = ({ network }: World, a: NodeState, b: NodeState): boolean =>
 function isLed(group: readonly NodeState[]): boolean {
   const leaders = group.filter(({ stateName }) => stateName === "leader");
   return (
-    leaders.length === 1 && group.every((one) => memoryOf(one)?.leader === leaders[0]!.spec.id)
+    leaders.length === 1 && group.every((one) => getContext(one)?.leader === leaders[0]!.spec.id)
   );
 }
 
@@ -163,7 +163,7 @@ interface Calm {
 
 /** An election that is lost with a crash is held again after the nodes' patience. */
 const longestIn = (world: World): Micros =>
-  Math.max(10 * SECOND, 3 * (memoryOf(world.nodes[0]!)?.timeout ?? 0));
+  Math.max(10 * SECOND, 3 * (getContext(world.nodes[0]!)?.timeout ?? 0));
 
 export const oneLeader = defineInvariant<Calm>({
   id: "one-leader",

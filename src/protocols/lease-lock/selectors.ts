@@ -14,7 +14,7 @@ export const lockNode = locks.one;
 
 /** What the lock service has in memory; null while it is down. */
 export function serviceOf(world: World): ServiceContext | null {
-  return locks.memoryOf(lockNode(world));
+  return locks.getContext(lockNode(world));
 }
 
 /** The names of all clients of the lock. */

@@ -17,7 +17,7 @@ export const balancerIn = balancers.one;
 
 /** What the balancer has in memory; null while it is down. */
 export function balancerOf(world: World): BalancerContext | null {
-  return balancers.memoryOf(balancerIn(world));
+  return balancers.getContext(balancerIn(world));
 }
 
 export const isServer = servers.is;
@@ -26,7 +26,7 @@ export const isServer = servers.is;
 export const serversIn = servers.all;
 
 /** What a server has in memory; null while it is down. */
-export const queueOf = servers.memoryOf;
+export const queueOf = servers.getContext;
 
 /** How many requests are at a server now, waiting or in service; none while it is down. */
 export function queueAt(node: NodeState): number {

@@ -33,7 +33,7 @@ export function maxReceiveCountIn(world: World): number {
 
 /** The workers' requests that wait for a job, the oldest first; none while the broker is down. */
 export function pollsOf(world: World): readonly Poll[] {
-  return brokers.memoryOf(brokers.one(world))?.polls ?? [];
+  return brokers.getContext(brokers.one(world))?.polls ?? [];
 }
 
 /** Whether anybody could still do it, or hand it over once more: a worker, a producer, or a message that arrives. */
@@ -43,7 +43,8 @@ export function isStillLive(job: string, world: World): boolean {
   return (
     world.nodes.some(
       (node) =>
-        workers.memoryOf(node)?.tasks.some(isThisJob) || producers.memoryOf(node)?.job?.id === job,
+        workers.getContext(node)?.tasks.some(isThisJob) ||
+        producers.getContext(node)?.job?.id === job,
     ) ||
     (world.arriving() as readonly QueueMessage[]).some(
       (message) =>

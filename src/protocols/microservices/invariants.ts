@@ -26,7 +26,7 @@ export const checkoutSurvives = defineInvariant<null>({
   on: {
     log: {
       "no-thread"(_, { service }, { id, node }, world) {
-        const pages = pagesIn(shops.memoryOf(shops.one(world))!);
+        const pages = pagesIn(shops.getContext(shops.one(world))!);
         if (service === "recs" || pages <= PAGE_THREADS) return null;
         return violated({
           eli5: `A hungry guest is sent away, because ${pages} waiters wait for balloons.`,
@@ -55,7 +55,7 @@ export const keepsGoodput = defineMonitor<Ends>({
   on: {
     return(ends, { id, data: { operation, outcome, data } }, world) {
       if (operation.f !== "order") return ends;
-      const shop = data?.["reason"] === "no thread" && shops.memoryOf(shops.one(world));
+      const shop = data?.["reason"] === "no thread" && shops.getContext(shops.one(world));
       const failure = shop && pagesIn(shop) > PAGE_THREADS ? "crowded" : "failed";
       return [...ends.slice(1 - WINDOW), { id, how: outcome === "ok" ? "ok" : failure }];
     },
@@ -84,7 +84,7 @@ export const boundedBacklog = defineInvariant<null>({
   source: "Beyer et al. 2016, chapter 22",
   start: () => null,
   step(_, step) {
-    const now = services.memoryOf(step.node);
+    const now = services.getContext(step.node);
     const before = services.contextBefore(step);
     // A limit that has just been lowered only stops the growth.
     if (!now || !before || now.queue.length <= Math.max(before.queue.length, limitOf(now)))
@@ -105,7 +105,7 @@ export const freshBeforeExpired = defineInvariant<null>({
   source: "Maurer 2015, Adaptive LIFO",
   start: () => null,
   step(_, step) {
-    const now = services.memoryOf(step.node);
+    const now = services.getContext(step.node);
     const begun = now?.served[0];
     if (!now || begun?.queued === undefined || begun === services.contextBefore(step)?.served[0])
       return null;

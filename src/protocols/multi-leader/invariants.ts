@@ -35,7 +35,7 @@ const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
     },
   },
   step(_, step) {
-    const [before, after] = [leaders.contextBefore(step), leaders.memoryOf(step.node)];
+    const [before, after] = [leaders.contextBefore(step), leaders.getContext(step.node)];
     const delivery = step.events.find((event) => event.type === "deliver");
     if (!before || !after || !delivery || before.received === after.received) return null;
     for (const [key, arriving] of Object.entries(rowsIn(delivery.data.message))) {
@@ -60,7 +60,7 @@ const converges = convergence({
   within: 14 * SECOND,
   copies: (node) =>
     Object.fromEntries(
-      Object.entries((leaders.knownTo(node).table ?? EMPTY)[0]!).map(([key, row]) => [
+      Object.entries((leaders.contextOrDisk(node).table ?? EMPTY)[0]!).map(([key, row]) => [
         key,
         row.map(({ value }) => formatValue(value)).join(" or "),
       ]),

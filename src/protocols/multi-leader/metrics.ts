@@ -68,7 +68,7 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
     intervention: (state, _, world) => ({ ...state, ...resetWindow(world, state.pairs) }),
     log: {
       written(state, { key, write }, { node, time }, world) {
-        const { received } = leaders.memoryOf(world.node(node))!;
+        const { received } = leaders.getContext(world.node(node))!;
         const earlier = rowAt(state.recent, key);
         const missed = earlier.filter(
           (other) =>
@@ -127,7 +127,9 @@ const versions = figureMetric("versions", (world) => {
   const stored = leaders
     .all(world)
     .flatMap((node) =>
-      rowAt(leaders.knownTo(node).table ?? EMPTY, "x").map((w) => line(`at ${node.spec.id}`, w)),
+      rowAt(leaders.contextOrDisk(node).table ?? EMPTY, "x").map((w) =>
+        line(`at ${node.spec.id}`, w),
+      ),
     );
   const flying = [...world.packets.values()].flatMap(({ message, to }) =>
     (rowsIn(message)["x"] ?? []).map((w) => line(`sent to ${names[to]}`, w)),

@@ -28,7 +28,7 @@ function cellAt(log: Log, slot: number): TableCell | null {
 const logs = figureMetric("logs", (world) => {
   const all = servers.all(world).map((node) => ({
     node,
-    log: servers.knownTo(node).log ?? EMPTY_LOG,
+    log: servers.contextOrDisk(node).log ?? EMPTY_LOG,
   }));
   const last = Math.max(...all.map(({ log }) => lastSlot(log)));
   if (last === 0) return null;

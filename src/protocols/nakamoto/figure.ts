@@ -40,7 +40,7 @@ export const blockTree = defineMetric<Found>({
     if (!node) return found;
     const { id } = node.spec;
     const chain = chainIn(node.state);
-    const secret = attackers.is(node) ? (attackers.memoryOf(node)?.secret ?? []) : found.secret;
+    const secret = attackers.is(node) ? (attackers.getContext(node)?.secret ?? []) : found.secret;
     if (chain === chainIn(before) && secret.length === found.secret.length) return found;
     const added = contextOf<PeerContext>(node)?.growth?.added ?? [];
     const known = new Set(found.blocks.map((block) => block.id));
@@ -115,7 +115,7 @@ function* downTo(tip: BlockId, blocks: readonly Block[]): Generator<BlockId> {
 
 /** How the last sale stands with the shop. */
 function saleCaption(world: World): { readonly below?: string } {
-  const shop = shops.memoryOf(shops.one(world));
+  const shop = shops.getContext(shops.one(world));
   const sale = shop?.sales.at(-1);
   if (!shop || !sale) return {};
   const { coin, state } = sale;

@@ -173,7 +173,7 @@ export const paymentsStay = defineMonitor<Sold>({
   step(state, step, world) {
     const synchrony = watched(state.synchrony, step, world);
     const next = synchrony === state.synchrony ? state : { ...state, synchrony };
-    const shop = shops.memoryOf(step.node);
+    const shop = shops.getContext(step.node);
     if (!shop || shop.chain.tip === shops.contextBefore(step)?.chain.tip) return next;
     const lost = reversalIn(next, shop);
     if (!lost) return next;

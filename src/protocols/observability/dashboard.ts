@@ -17,7 +17,7 @@ const collectors = nodeSelectors<Collector>("collector");
 /** `down`: what stands in its place while the collector is down. */
 const panel = (id: string, draw: (ops: Collector) => Figure, down: Figure | null = null) =>
   figureMetric(id, (world) => {
-    const ops = collectors.memoryOf(collectors.one(world));
+    const ops = collectors.getContext(collectors.one(world));
     return ops ? draw(ops) : down;
   });
 

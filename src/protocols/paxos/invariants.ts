@@ -163,13 +163,13 @@ const progress = defineInvariant<Progress>({
     const tried = world.nodes.some((node) => willPropose(node, WITHIN));
     if (next.since !== world.time && (isFault(step) || !faultless(world) || !tried))
       next = { ...next, since: world.time };
-    if (next.began === null && (proposers.memoryOf(step.node)?.number ?? 0) > 0)
+    if (next.began === null && (proposers.getContext(step.node)?.number ?? 0) > 0)
       next = { ...next, began: world.time };
-    const learner = learners.memoryOf(step.node);
+    const learner = learners.getContext(step.node);
     if (!learner || learner.learned !== null || next.began === null) return next;
     if (world.time - Math.max(next.since, next.began) < WITHIN) return next;
     const atWork = world.nodes.filter(
-      (node) => proposers.memoryOf(node) && node.stateName !== "done",
+      (node) => proposers.getContext(node) && node.stateName !== "done",
     );
     return violated({
       ...verdicts.nothingLearned(learner.id, next.since),

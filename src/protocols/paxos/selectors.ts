@@ -22,19 +22,19 @@ export const learners = nodeSelectors<LearnerContext>(LEARNER);
 
 /** What an acceptor has accepted in this step; null when nothing. After a start, what its disk holds. */
 export function acceptanceIn(step: StepView): Proposal | null {
-  const accepted = acceptors.memoryOf(step.node)?.accepted ?? null;
+  const accepted = acceptors.getContext(step.node)?.accepted ?? null;
   return accepted === acceptors.contextBefore(step)?.accepted ? null : accepted;
 }
 
 /** What a proposer has begun to propose in this step; null when nothing. */
 export function proposalIn(step: StepView): Proposal | null {
-  const proposal = proposers.memoryOf(step.node)?.proposal ?? null;
+  const proposal = proposers.getContext(step.node)?.proposal ?? null;
   return proposal === proposers.contextBefore(step)?.proposal ? null : proposal;
 }
 
 /** What a learner takes to be chosen since this step; null when it has learned nothing. */
 export function learnedIn(step: StepView): Proposal | null {
-  const { learned = null, contradicted = null } = learners.memoryOf(step.node) ?? {};
+  const { learned = null, contradicted = null } = learners.getContext(step.node) ?? {};
   const before = learners.contextBefore(step);
   if (contradicted !== (before?.contradicted ?? null)) return contradicted;
   return learned === (before?.learned ?? null) ? null : learned;
@@ -42,12 +42,12 @@ export function learnedIn(step: StepView): Proposal | null {
 
 /** The values that learners know to be chosen, each its own. */
 export function learnedValues({ nodes }: World): readonly string[] {
-  return nodes.flatMap((node) => learners.memoryOf(node)?.learned?.value ?? []);
+  return nodes.flatMap((node) => learners.getContext(node)?.learned?.value ?? []);
 }
 
 /** Whether a proposer is in a round, or begins one by itself within so long. */
 export function willPropose(node: NodeState, within: Micros): boolean {
-  const proposer = proposers.memoryOf(node);
+  const proposer = proposers.getContext(node);
   if (!proposer) return false;
   const { beginHigh, again } = proposer.config;
   if (node.stateName === "idle") return beginHigh < within;
@@ -65,7 +65,7 @@ export function isFault({ events }: StepView): boolean {
 
 /** Nothing is wrong, and a request, its writing and its answer take less than a proposer's patience. */
 export const faultless = healthyWhen((slowest, { nodes }) => {
-  const timeout = nodes.map((node) => proposers.memoryOf(node)?.config.phaseTimeout ?? Infinity);
-  const writing = nodes.map((node) => acceptors.memoryOf(node)?.config.write ?? 0);
+  const timeout = nodes.map((node) => proposers.getContext(node)?.config.phaseTimeout ?? Infinity);
+  const writing = nodes.map((node) => acceptors.getContext(node)?.config.write ?? 0);
   return 1.2 * (2 * slowest + Math.max(...writing)) <= Math.min(...timeout);
 });

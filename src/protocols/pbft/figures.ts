@@ -36,13 +36,13 @@ function rowOf(replica: Replica, seq: number): Omit<TableRow, "label"> {
 /** The three phases of the first request after the latest stable checkpoint. */
 export const phases = figureMetric("phases", (world) => {
   const all = replicas.all(world);
-  const seq = 1 + Math.max(...all.map((node) => replicas.knownTo(node).stable?.seq ?? 0));
+  const seq = 1 + Math.max(...all.map((node) => replicas.contextOrDisk(node).stable?.seq ?? 0));
   return {
     type: "table",
     title: `Sequence number ${seq}`,
     columns: ["pre-prepare", "prepares", "commits"],
     rows: all.map((node) => {
-      const replica = replicas.memoryOf(node);
+      const replica = replicas.getContext(node);
       const label = node.spec.id;
       if (replica && node.traitor === null) return { label, ...rowOf(replica, seq) };
       return { label, cells: [null, null, null], note: replica ? "traitor" : "down" };
@@ -53,7 +53,7 @@ export const phases = figureMetric("phases", (world) => {
 const clients = nodeSelectors<Client>("client");
 
 export const replies = figureMetric("replies", (world) => {
-  const client = clients.memoryOf(clients.one(world));
+  const client = clients.getContext(clients.one(world));
   return (
     client && {
       type: "table",

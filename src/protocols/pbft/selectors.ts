@@ -13,6 +13,6 @@ export function valuesPresent(world: World): ReadonlyMap<string, readonly unknow
     if ("value" in data) found.add(data.value);
     Object.values(data).forEach(collect);
   };
-  collect([replicas.all(world).map(replicas.knownTo), world.arriving()]);
+  collect([replicas.all(world).map(replicas.contextOrDisk), world.arriving()]);
   return new Map([[KEY, [...found]]]);
 }

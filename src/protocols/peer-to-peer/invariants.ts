@@ -45,9 +45,9 @@ export const reciprocation = defineInvariant<ReadonlyMap<NodeId, EventId>>({
     send: {
       Unchoke(passing, { have }, { node, peer, id }, world) {
         if (isWhole(have)) return passing;
-        const { givers, declined } = peers.memoryOf(world.node(node))!;
+        const { givers, declined } = peers.getContext(world.node(node))!;
         const waits = (giver: NodeId): boolean =>
-          !declined.includes(giver) && hasMore(have, peers.knownTo(world.node(giver)).have);
+          !declined.includes(giver) && hasMore(have, peers.contextOrDisk(world.node(giver)).have);
         const passed = givers.includes(peer) ? undefined : givers.find(waits);
         const before = passing.get(node);
         if (passed === undefined)

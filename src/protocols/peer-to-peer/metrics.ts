@@ -31,7 +31,7 @@ export const chunkTable = figureMetric("chunks", (world) => {
     title: "Who has which chunk",
     columns: chunks.map(String),
     rows: peers.all(world).map((node) => {
-      const { have = "", fetching = [] } = peers.knownTo(node);
+      const { have = "", fetching = [] } = peers.contextOrDisk(node);
       const cellOf = (chunk: number): TableCell | null => {
         const text = String(chunk);
         if (has(have, chunk)) return { text, epoch: chunk };
@@ -72,7 +72,7 @@ function boundOf(world: World, count: number, uploading: number): Micros {
 function summarize(state: Progress, world: World) {
   const all = peers.all(world);
   const riders = all.filter((node) => configOf(node).role === "free rider").length;
-  const done = all.filter((node) => isWhole(peers.knownTo(node).have ?? "0")).length;
+  const done = all.filter((node) => isWhole(peers.contextOrDisk(node).have ?? "0")).length;
   // Once peers have helped, the time of the server alone is no bound any more.
   const helped = state.fromServer < state.sharers + state.riders;
   const uploading =

@@ -16,11 +16,11 @@ export const OPERATOR = "operator";
 const servers = nodeSelectors<ServerContext, ServerDisk>(SERVER);
 
 /** A running server's state; null for others and while it is down. */
-export const serverIn = servers.memoryOf;
+export const serverIn = servers.getContext;
 
 /** A server's log, also while it is down. */
 export function logOf(node: NodeState): readonly Entry[] {
-  return servers.knownTo(node).log ?? [];
+  return servers.contextOrDisk(node).log ?? [];
 }
 
 /** The primary of the highest epoch that any server has had one in, up or down. */

@@ -29,7 +29,7 @@ const stalledPartitions = (world: World): boolean[] =>
     const sends = (from: NodeState, to: NodeState) =>
       from.status === "up" && !world.network.link(from.index, to.index)!.cut;
     if (!sends(node, broker) || !sends(broker, node)) return true;
-    return !consumers.memoryOf(node)?.claims.some((it) => it.partition === p && it.ready);
+    return !consumers.getContext(node)?.claims.some((it) => it.partition === p && it.ready);
   });
 
 const mean = (all: Stops, now: Micros): Micros =>

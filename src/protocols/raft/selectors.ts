@@ -17,7 +17,7 @@ export const SERVER = "server";
 const servers = nodeSelectors<RaftContext>(SERVER);
 
 /** What a server has in memory; null of clients, and while it is down. Of a step: what it had before. */
-export const { memoryOf: raftOf, contextBefore: raftBefore, all: serversOf } = servers;
+export const { getContext: raftOf, contextBefore: raftBefore, all: serversOf } = servers;
 
 /** A server's log: in memory while it runs, on disk while it is down. */
 export function logIn(node: NodeState): Log<Command> {

@@ -36,7 +36,7 @@ const plus = (all: Bookings, { trip }: TripData, { node, id }: ObservedEvent<"lo
 /** Whether a trip's orchestrator runs and will do no more about it. */
 function isOver(trip: string, world: World): boolean {
   const own = orchestrators.all(world).find(({ spec }) => trip.startsWith(spec.config as string))!;
-  const here = orchestrators.memoryOf(own);
+  const here = orchestrators.getContext(own);
   return here !== null && (own.stateName === "idle" || nameOf(here.trip) !== trip);
 }
 

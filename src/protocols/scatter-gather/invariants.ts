@@ -16,7 +16,7 @@ export const honestResult = defineInvariant<null>({
   on: {
     send: {
       ClientReply(_, { value }, { id }, world) {
-        const { word, shards, searched, missing } = roots.memoryOf(world.node(ROOT))!;
+        const { word, shards, searched, missing } = roots.getContext(world.node(ROOT))!;
         const answered = shardsUpTo(shards).filter((shard) => !missing.includes(shard));
         const right = scoresOf(best(answered.flatMap((shard) => scored(shard, word))));
         const proof = { nodes: [ROOT], events: [id] };
@@ -41,7 +41,7 @@ export const bothReplicasQueried = defineInvariant<readonly number[]>({
       scattered: () => [],
       replied(queried, { searched, shards }, { id }, world) {
         const shard = roots
-          .memoryOf(world.node(ROOT))!
+          .getContext(world.node(ROOT))!
           .missing.find((value) => !queried.includes(value));
         if (searched === shards || shard === undefined) return queried;
         const replica = secondReplica(shard, tuning(world.settings).servers);
@@ -58,7 +58,7 @@ export const everySearchEnds = defineInvariant<null>({
   step(_, step, world) {
     const { status, stateName, timers } = world.node(ROOT);
     if (status !== "up" || stateName === "idle" || timers.length > 0) return null;
-    const search = roots.memoryOf(world.node(ROOT));
+    const search = roots.getContext(world.node(ROOT));
     if (
       !search ||
       world.arriving().length > 0 ||

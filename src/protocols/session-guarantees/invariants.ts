@@ -76,7 +76,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
     event: EventId,
     world: World,
   ): MonitorState | Violation {
-    const copies = servers.knownTo(world.node(node)).copies ?? {};
+    const copies = servers.contextOrDisk(world.node(node)).copies ?? {};
     for (const { stamp } of Object.values(copies)) {
       const writer = state.before.get(nameOf(stamp));
       for (const [key, met] of Object.entries(writer?.past ?? {}))

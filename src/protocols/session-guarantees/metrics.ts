@@ -106,7 +106,7 @@ export const vectors: VisualMetric<null> = {
       cells: columns.map((id) => ({ text: String(vector[id] ?? 0), ...(tone && { tone }) })),
     });
     const sessions = clients.all(world).flatMap((node) => {
-      const { read = {}, write = {} } = clients.memoryOf(node) ?? {};
+      const { read = {}, write = {} } = clients.getContext(node) ?? {};
       const { id } = node.spec;
       return [
         ...(Object.keys(write).length > 0 ? [row(`${id} wrote`, write, "client")] : []),
@@ -115,7 +115,7 @@ export const vectors: VisualMetric<null> = {
     });
     const seen = servers
       .all(world)
-      .map((node) => row(`${node.spec.id} has`, servers.knownTo(node).seen ?? {}));
+      .map((node) => row(`${node.spec.id} has`, servers.contextOrDisk(node).seen ?? {}));
     return {
       type: "table",
       title: "Number of the latest write from …",

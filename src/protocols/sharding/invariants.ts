@@ -27,7 +27,7 @@ const oneOwner = defineInvariant<null>({
       "took-over"(_, { range }, { id }, world) {
         const nodes = shards
           .all(world)
-          .flatMap((shard) => shards.knownTo(shard).ranges ?? [])
+          .flatMap((shard) => shards.contextOrDisk(shard).ranges ?? [])
           .filter(({ low, high }) => low <= range.high && range.low <= high)
           .map(({ owner }) => owner);
         if (nodes.length === 1) return null;
@@ -65,7 +65,7 @@ const noWriteLost = defineInvariant<Writes>({
     log: {
       stored: (writes, { key, value }, { id }) => ({ ...writes, [key!]: { value, event: id } }),
       released(writes, { range }, { id }, world) {
-        const { rows } = shards.knownTo(world.node(range.owner));
+        const { rows } = shards.contextOrDisk(world.node(range.owner));
         const losses = Object.keys(writes)
           .filter((key) => contains(range, slotOf(key, world.settings)))
           .map((key) => lost(writes, key, rows?.[key]?.value, { id, node: range.owner }));

@@ -22,7 +22,7 @@ import { HOT_SHARE, SCANNED } from "./web.ts";
 const { defineMetric } = defineChecks<typeof logEvents, ShardingMessage>();
 const shards = nodeSelectors(SHARD);
 const directories = nodeSelectors<Directory>("directory");
-const directoryIn = (world: World) => directories.knownTo(directories.one(world));
+const directoryIn = (world: World) => directories.contextOrDisk(directories.one(world));
 const mapIn = (world: World) => directoryIn(world).map ?? evenMap(shards.names(world));
 
 /** Reads served. After a move or a change of traffic, counting starts again with the next batch. */

@@ -1,7 +1,7 @@
 /** What each member thinks of the one that was first suspected, and since when. */
 import { SECOND, type Micros, type NodeId, type VisualMetric } from "#sdk";
 import type { Status } from "./messages.ts";
-import { memoryOf } from "./selectors.ts";
+import { getContext } from "./selectors.ts";
 
 /** The lines get longer by so much at a time. */
 const STEP = 5 * SECOND;
@@ -29,7 +29,7 @@ export const opinions: VisualMetric<Opinions> = {
   id: "opinions",
   start: () => ({ about: null, opinions: [] }),
   observe(state, { node }, { time }) {
-    const members = node ? memoryOf(node)?.members : undefined;
+    const members = node ? getContext(node)?.members : undefined;
     if (!node || !members) return state;
     const { id } = node.spec;
     const subject =

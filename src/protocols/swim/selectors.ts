@@ -7,9 +7,9 @@ import type { MemberContext } from "./state.ts";
 export const MEMBER = "member";
 
 /** What a member has in memory; null while it is down. */
-export const { memoryOf } = nodeSelectors<MemberContext>(MEMBER);
+export const { getContext } = nodeSelectors<MemberContext>(MEMBER);
 
 /** What one member holds of another; null while it is down. */
 export function believedStatus(world: World, who: NodeId, whom: NodeId): Status | null {
-  return memoryOf(world.node(who))?.members[whom]?.status ?? null;
+  return getContext(world.node(who))?.members[whom]?.status ?? null;
 }

@@ -10,8 +10,8 @@ export const PARTICIPANT = "participant";
 const coordinators = nodeSelectors<CoordinatorContext>(COORDINATOR);
 const participants = nodeSelectors<ParticipantContext>(PARTICIPANT);
 
-export const coordinatorIn = coordinators.memoryOf;
-export const { memoryOf: participantIn, names: participantsOf } = participants;
+export const coordinatorIn = coordinators.getContext;
+export const { getContext: participantIn, names: participantsOf } = participants;
 
 /** Where a process stands in a transaction. */
 export interface Position {

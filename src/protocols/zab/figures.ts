@@ -12,7 +12,10 @@ export const epochs = figureMetric("epochs", (world) => ({
   title: "Each server’s epochs and last transactions",
   columns: ["promised", "synchronised", "stored", "delivered"],
   rows: servers.all(world).map((node) => {
-    const { acceptedEpoch, currentEpoch, history, state } = { ...EMPTY, ...servers.knownTo(node) };
+    const { acceptedEpoch, currentEpoch, history, state } = {
+      ...EMPTY,
+      ...servers.contextOrDisk(node),
+    };
     return {
       label: node.spec.id,
       cells: [
