@@ -14,7 +14,10 @@ interface MonitorState {
   readonly talked: Micros;
 }
 
-/** A deliberately fragile invariant: n1 is up and sending, n2's counter never decreases, and n2's clock is accurate. */
+/**
+ * An invariant that is easy to violate in tests. It holds while n1 is up and sending, n2's counter never decreases, and
+ * n2's clock is accurate.
+ */
 const allIsWell: Monitor<MonitorState> = {
   id: "all-is-well",
   title: "All is well",
@@ -108,8 +111,7 @@ describe("an invariant with an assumption", () => {
     expect(resultAt(6, [...briefly, "at 5s crash n1"], timersFire(2 * SECOND)).verdict).toBe(
       "violated",
     );
-    // If a violation begins while an assumption is broken, it isn't blamed on the protocol after the assumption holds
-    // again.
+    // This violation begins while the timers are on hold. Releasing them must not shift the blame to the protocol.
     const long = [...held, "at 2s release timers"];
     expect(resultAt(6, long, timersFire(2 * SECOND)).verdict).toBe("unknown");
   });

@@ -23,15 +23,18 @@ export interface AssumptionViolation {
   /** What the invariant assumes, as a clause: `this holds only while disks survive`. */
   readonly needs: string;
   /**
-   * The last time at which a violated invariant can be blamed on this broken assumption, in simulated µs. Infinity
-   * means the rest of the run.
+   * Until this time (simulated µs), the broken assumption can excuse an invariant violation. Infinity means the rest of
+   * the run.
    */
   readonly until: Micros;
   /** Rewrites an intervention so that it respects the assumption. Returns null to remove the intervention. */
   readonly amend: (what: Intervention) => Intervention | null;
 }
 
-/** A reducer over trace events that collects violations of one assumption. Returns the same array if nothing changed. */
+/**
+ * Tracks violations of one assumption. Takes the violations so far and the next trace event, and returns the updated
+ * list, or the same array if nothing changed.
+ */
 export type Assumption = (
   violations: readonly AssumptionViolation[],
   event: TraceEvent,
@@ -137,14 +140,14 @@ export function timersFire(settles: Micros): Assumption {
 }
 
 /**
- * What is tracked while an invariant is violated only because an assumption was broken. Such a violation is “out of
- * model.”
+ * Tracks an invariant violation that a broken assumption caused. Such a violation is outside the protocol's fault
+ * model, so it is excused.
  */
 interface OutOfModel<M> {
   readonly result: CheckResult;
   /**
-   * The state of a second copy of the monitor, which starts fresh after the excused violation so that it can detect
-   * later, unrelated violations.
+   * The state of a second copy of the monitor. The copy starts fresh after a violation is excused, so it can detect new
+   * violations.
    */
   readonly restarted: M;
   /**
@@ -164,15 +167,14 @@ interface Assumed<M> {
 }
 
 /**
- * How far past the current time a replay keeps looking for the invariant violation. Changing a run's interventions
- * shifts its timing a little, so the violation can come later.
+ * How much extra simulated time a replay gets to reproduce an invariant violation. The replay changes some
+ * interventions, which can delay the violation.
  */
 const REPLAY_MARGIN = SECOND;
 
 /**
- * Returns a monitor that guarantees the invariant only while the assumptions hold. If the invariant is violated only
- * because an assumption was, the verdict becomes `unknown` and gives the reason. Unrelated violations are still
- * reported.
+ * Wraps a monitor so that its invariant is required only while the assumptions hold. If a broken assumption causes a
+ * violation, the verdict is `unknown`, with an explanation. Other violations are reported as usual.
  */
 export function assuming<M>(
   monitor: Monitor<M>,
@@ -189,7 +191,7 @@ export function assuming<M>(
       let { violations } = state;
       for (const event of step.events) {
         if (event.type !== "intervention" && event.type !== "restart") continue;
-        // A service can't rely on its clients' disks or clocks, so faults there violate no assumption.
+        // Ignore faults on clients, because the assumptions don't cover a client's disk or clock.
         if (isAboutClient(event, world)) continue;
         const after = violations.map((known, i) => assumptions[i]!(known, event));
         if (after.some((known, i) => known !== violations[i])) violations = after;
@@ -225,8 +227,8 @@ export function assuming<M>(
 }
 
 /**
- * Called after an invariant violation was blamed on a broken assumption. If the invariant is violated again, replays
- * the run with all assumptions intact to see whether the protocol itself is at fault.
+ * Watches for a new invariant violation after an earlier one was blamed on a broken assumption. If it finds one, it
+ * replays the run with all assumptions intact to see whether the protocol is at fault.
  */
 function recheck<M>(
   monitor: Monitor<M>,
@@ -269,8 +271,8 @@ function amendedBy(violations: readonly AssumptionViolation[]) {
 }
 
 /**
- * Returns a minimal set of broken assumptions that explains why the invariant was violated. Returns an empty list if
- * the invariant is still violated in a replay that breaks none of them.
+ * Returns a minimal set of broken assumptions that explains an invariant violation. Returns an empty list if the
+ * violation also happens with all assumptions intact.
  */
 function blamedFor(
   monitor: string,

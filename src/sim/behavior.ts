@@ -27,8 +27,8 @@ export interface NodeEvent {
   /** The node's wall clock, in local µs. Use it for timestamps. The user can set it. */
   readonly now: Micros;
   /**
-   * The node's monotonic clock, in local µs. Use it for timeouts, leases, and other durations. It runs at the node's
-   * rate, can't be set, and keeps running through a crash.
+   * The node's monotonic clock, in local µs. Use it for timeouts, leases, and other durations. It can drift like the
+   * wall clock, but it can't be set. It keeps running through a crash.
    */
   readonly monotonic: Micros;
   /** The random value for this step. Derive more values from it with `drawAgain`. */
@@ -44,7 +44,7 @@ export interface Boot {
   readonly peers: readonly NodeId[];
   /** The IDs of all nodes, grouped by kind, in the scenario's order. */
   readonly members: Readonly<Record<string, readonly NodeId[]>>;
-  /** The contents of the node's disk. At the first boot, it is empty unless the scenario provides one. */
+  /** The contents of the node's disk. The disk starts empty unless the scenario provides initial contents. */
   readonly disk: Disk;
   readonly settings: Settings;
   /** The scenario's configuration for this node. */
@@ -143,8 +143,8 @@ export interface Behavior<S = unknown> {
   /** Returns the state as plain data, for hashing and inspection. */
   data(state: S): unknown;
   /**
-   * Returns the servers that the user can tell this client to contact for operation `f`, such as n2 in `client c1 read
-   * x via n2`. If this method is omitted, the client always chooses the server.
+   * Lists the servers that the user can choose as the target of this client's operation `f`. For example, `client c1
+   * read x via n2` chooses n2. If this method is omitted, the client always chooses the server.
    */
   servers?(f: string, node: Pick<Boot, "config" | "members">): readonly NodeId[];
   /** Returns the statechart, if the behavior is defined by one. */

@@ -7,7 +7,7 @@ import type { Message, NodeId } from "./behavior.ts";
 import type { Scenario, ByzantineBehavior } from "./scenario.ts";
 import { unknownWord } from "./suggest.ts";
 
-/** The Byzantine behavior ID that a node has when the user chooses its lies with `lie` commands. */
+/** The ID of a special Byzantine behavior in which the user chooses the node's lies with `lie` commands. */
 export const MANUAL = "by-hand";
 /** The special claim in a `lie` command that makes the node tell the truth again. */
 export const TRUTH = "truth";
@@ -18,7 +18,7 @@ export const NOTHING = "nothing";
 export interface Topic {
   /** The topic's ID in scripts, such as `order`. */
   readonly id: string;
-  /** The topic's name in the UI, worded to follow “about,” such as `its order`. */
+  /** The topic's name in the UI, such as `its order`. It appears after the word “about.” */
   readonly label: string;
   /** The kinds of node that send and receive messages on this topic. */
   readonly from: string;
@@ -38,7 +38,10 @@ export interface Lie {
   readonly claim: string;
 }
 
-/** A topic as plain data for scripts and forms. Its claims include {@link TRUTH} and {@link NOTHING}. */
+/**
+ * Describes a topic that nodes can lie about, as plain data for the script parser and the UI. `claims` also includes
+ * {@link TRUTH} and {@link NOTHING}.
+ */
 export interface TopicInfo extends Pick<Topic, "id" | "label"> {
   readonly from: readonly NodeId[];
   readonly to: readonly NodeId[];
@@ -78,14 +81,14 @@ export function validateLie(infos: readonly TopicInfo[], from: NodeId, lie: Lie)
 }
 
 /**
- * Returns the ID of the claim that a Byzantine node makes to node `to` about a topic, or {@link TRUTH} if it isn't
- * lying.
+ * Looks up what a Byzantine node tells node `to` about a topic. Returns the ID of the false claim, or {@link TRUTH} if
+ * there is none.
  */
 export function claimOf(lies: readonly Lie[], to: NodeId, topic: string): string {
   return lies.find((lie) => lie.to === to && lie.topic === topic)?.claim ?? TRUTH;
 }
 
-/** Returns `lies` with `lie` replacing any earlier lie for the same receiver and topic. */
+/** Returns a copy of `lies` with `lie` added. It replaces any earlier lie for the same receiver and topic. */
 export function withLie(lies: readonly Lie[], lie: Lie): readonly Lie[] {
   const others = lies.filter(({ to, topic }) => to !== lie.to || topic !== lie.topic);
   return lie.claim === TRUTH ? others : [...others, lie];

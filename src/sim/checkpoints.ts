@@ -7,7 +7,7 @@ export interface Checkpoint {
   readonly time: Micros;
   /** The saved simulation state. Copy it before advancing it, so that the checkpoint stays unchanged. */
   readonly world: World;
-  /** How many of the branch's interventions had been applied when the checkpoint was taken. */
+  /** How many interventions had been applied when the checkpoint was taken. */
   readonly applied: number;
 }
 
@@ -24,8 +24,8 @@ export class Checkpoints {
   ) {}
 
   /**
-   * Creates a list with one checkpoint. A checkpoint copies every node, so large clusters take checkpoints less often
-   * by default.
+   * Creates a checkpoint list that holds only the first checkpoint. By default, large clusters take later checkpoints
+   * less often, because each one copies every node.
    */
   static starting(
     first: Checkpoint,
@@ -66,7 +66,10 @@ export class Checkpoints {
     return this.list.findLast((checkpoint) => checkpoint.world.lastEvent < id) ?? this.list[0]!;
   }
 
-  /** Returns the checkpoints up to a step, for a new branch. */
+  /**
+   * Returns a new list with the checkpoints up to `step`. A branch of the run that forks at that step starts with this
+   * list.
+   */
   fork(step: number): Checkpoints {
     return new Checkpoints(
       this.list.filter((checkpoint) => checkpoint.step <= step),

@@ -4,9 +4,8 @@ import type { Micros } from "./time.ts";
 export const TRUE_RATE = 1_000_000;
 
 /**
- * A node's local clock. At simulated time `since`, it showed the time `local`. It has run at `rate` ever since, where
- * 1,000,000 is the true rate. Setting the clock changes only the wall time. Timers and the monotonic clock depend only
- * on the rate.
+ * A node's local clock. It read `local` at simulated time `since` and has run at `rate` ever since. An accurate clock
+ * has a rate of 1,000,000. Setting the clock changes the wall time but doesn't affect timers or the monotonic clock.
  */
 export interface Clock {
   readonly local: Micros;

@@ -39,10 +39,13 @@ export interface Reaction {
  */
 export class Engine {
   world: World;
-  /** Set when a step violates an invariant or a node throws. The caller clears it. */
+  /**
+   * The reason to pause playback. It is set when a step violates an invariant or a node throws, and the caller must
+   * clear it.
+   */
   breakReason: BreakReason | null = null;
 
-  /** How many times any node has booted or handled an event. Each of these counts as one reaction. */
+  /** A counter that increases each time any node boots or handles an event. */
   reaction = 0;
   /** Called each time a node handles an event, before the resulting effects are performed. */
   onReaction: ((reaction: Reaction) => void) | null = null;
@@ -53,8 +56,8 @@ export class Engine {
   private readonly transport: MessageTransport;
   private readonly members: Readonly<Record<string, readonly NodeId[]>>;
   /**
-   * Caches the hash of each message or timer type's name. The hash is used as a salt, so that different types get
-   * different random values.
+   * Caches the hash of each message type and timer type. The hashes are salts that give each type different random
+   * values.
    */
   private readonly salts = new Map<string, number>();
   /**
@@ -162,7 +165,10 @@ export class Engine {
     world.queue.push(timer);
   }
 
-  /** Fires an expired timer, or defers it if the node is paused or slow, or the user has put timers on hold. */
+  /**
+   * Fires an expired timer. The timer waits instead if its node is paused or slow, or if the user has put timers on
+   * hold.
+   */
   private handleTimer(timer: Timer): void {
     const world = this.world;
     const node = world.nodes[timer.node]!;
@@ -575,9 +581,7 @@ export class Engine {
     }
   }
 
-  /**
-   * Holds or releases all timers. On release, the timers that expired during the hold fire in order of their due times.
-   */
+  /** Puts all timers on hold or releases them. On release, any overdue timers fire, earliest first. */
   private holdTimers(hold: boolean): void {
     const world = this.world;
     world.holdTimers = hold;
@@ -666,7 +670,7 @@ export class Engine {
   }
 
   /**
-   * Returns a hash of a message or timer type's name. It salts random draws, so that each type gets different values.
+   * Returns the hash of a message type or timer type. The hash is a salt that gives each type different random values.
    */
   salt(type: string): number {
     let salt = this.salts.get(type);

@@ -3,7 +3,10 @@ import type { Command, NodeId } from "./behavior.ts";
 import type { Lie } from "./byzantine.ts";
 import type { Micros } from "./time.ts";
 
-/** One direction of a link (`n1>n2`) or both (`n1-n2`). Where it is nullable, `null` means every link. */
+/**
+ * One direction of a link (`n1>n2`) or both directions (`n1-n2`). Some interventions also accept `null`, which means
+ * every link.
+ */
 export interface LinkRef {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -23,8 +26,8 @@ export type Intervention =
   | { readonly type: "restart"; readonly node: NodeId; readonly wiped: boolean }
   | { readonly type: "cut"; readonly link: LinkRef }
   /**
-   * A cut or partition with TCP semantics (`stall.ts`): messages wait instead of being lost. `timeout` is how long a
-   * connection retransmits before it gives up, in simulated µs. It defaults to Linux's timeout.
+   * Cuts a link or partitions the network as TCP would experience it: messages wait instead of being lost (`stall.ts`).
+   * `timeout` is how long a connection retransmits before it gives up, in simulated µs. It defaults to Linux's timeout.
    */
   | { readonly type: "stall"; readonly link: LinkRef; readonly timeout?: Micros }
   | {
@@ -32,7 +35,7 @@ export type Intervention =
       readonly groups: readonly (readonly NodeId[])[];
       readonly timeout?: Micros;
     }
-  /** `link: null` heals everything: cuts, stalls and the partition. */
+  /** Repairs a link. If `link` is null, repairs all cuts and stalls and ends any partition. */
   | { readonly type: "heal"; readonly link: LinkRef | null }
   /** Blocks messages between groups, replacing any earlier partition. Nodes in no group are unaffected. */
   | { readonly type: "partition"; readonly groups: readonly (readonly NodeId[])[] }
@@ -49,8 +52,8 @@ export type Intervention =
   /** Gives the node the Byzantine behavior with the ID `as`. `null` makes it honest again. */
   | { readonly type: "traitor"; readonly node: NodeId; readonly as: string | null }
   /**
-   * Makes the node tell this lie from now on, replacing any predefined Byzantine behavior. A node with no lies is
-   * honest.
+   * Makes the node tell this lie from now on, replacing any predefined Byzantine behavior. Withdrawing the node's last
+   * lie makes it honest again.
    */
   | ({ readonly type: "lie"; readonly node: NodeId } & Lie)
   | { readonly type: "latency"; readonly link: LinkRef | null; readonly latency: Latency }
@@ -68,8 +71,8 @@ export type Intervention =
   /** Sets the clock's rate in parts per million of true time. An accurate clock has 1,000,000. */
   | { readonly type: "drift"; readonly node: NodeId; readonly rate: number }
   /**
-   * Fires a running timer now. If `timer` is null, fires the one that is due next. If the timer makes the node send a
-   * message, `to` can choose the recipient in place of the node.
+   * Fires a running timer now. If `timer` is null, fires the one that is due next. Some timers make the node send a
+   * message, and `to` lets the user choose its recipient.
    */
   | {
       readonly type: "fire";
@@ -87,9 +90,8 @@ export interface TimedIntervention {
 }
 
 /**
- * A complete description of a run: the scenario, seed, initial settings, and interventions in time order. A script
- * saved from a played run also has `until`, the time at which it stopped, and `hash`, which lets a replay check that it
- * behaved the same way.
+ * A complete description of a run: the scenario, seed, initial settings, and interventions in time order. A saved run
+ * also has its end time (`until`) and a `hash`. A replay uses the hash to check that it matches the original.
  */
 export interface Script {
   readonly scenario: string;

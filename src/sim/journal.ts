@@ -14,9 +14,7 @@ import type { NodeState, World } from "./world.ts";
 
 const { send: SEND, deliver: DELIVER } = EVENT_TYPE_CODE;
 
-/**
- * Options for speeding up a run by skipping some of its bookkeeping. A run that is displayed or checked skips nothing.
- */
+/** Options that speed up a run by skipping some bookkeeping. Don't skip any if the run will be displayed or checked. */
 export interface JournalOptions {
   /** Receives every trace event in order. Without a sink, events are allocated only if a monitor or metric needs them. */
   readonly sink?: (event: TraceEvent) => void;
@@ -151,8 +149,7 @@ export class Journal {
       const last = world.results[i]!;
       let result = monitor.check(state, world);
       if (result.verdict === "violated" && result.guaranteed === undefined) {
-        // Record whether the invariant was guaranteed when the violation began. Later settings changes don't alter
-        // that.
+        // Record whether the settings guaranteed the invariant when the violation began, because they can change later.
         const known = last.verdict === "violated" ? last : result;
         result = { ...result, guaranteed: isGuaranteed(monitor, known, world.settings) };
       }

@@ -204,8 +204,8 @@ describe("history", () => {
         const again = new Run(scenario, recording);
         again.seek(recording.until!);
         expect(again.hash()).toBe(recording.hash);
-        // Process the remaining events at the current time. The state must then match the replay's, unless this applied
-        // an intervention that isn't in the recording.
+        // Finish the events that are due now, then compare the state with the replay's. Skip the comparison if one of
+        // those events was an intervention that the recording doesn't include.
         run.seek(run.time);
         if (run.record().steps.length === recording.steps.length)
           expect(stateHash(again.world)).toBe(stateHash(run.world));

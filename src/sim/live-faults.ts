@@ -18,8 +18,8 @@ import type { World } from "./world.ts";
 export type Rate = 1 | 2 | 3;
 
 /**
- * For each chaos level, the length of the intervals that time is divided into. One fault occurs at a random time in
- * each interval.
+ * The length of a fault interval at each chaos level. Chaos mode injects one fault or repair per interval, at a random
+ * time within it.
  */
 const INTERVAL: Readonly<Record<Rate, Micros>> = {
   1: 5_000 * MILLISECOND,
@@ -90,7 +90,7 @@ class FaultChooser {
     return drawAgain(this.random, this.draws++);
   }
 
-  /** Lists the possible repairs. */
+  /** Lists the repairs that are possible now, such as restarting a crashed node or healing the network. */
   private repairs(): (() => Intervention)[] {
     const { nodes, network } = this.world;
     const cut = [...network.directions()].some(([from, to]) => network.link(from, to)!.cut);
@@ -115,7 +115,9 @@ class FaultChooser {
     ];
   }
 
-  /** Lists the possible faults, with one entry per type. */
+  /**
+   * Lists the types of fault that are possible now. Each entry is a function that creates a random fault of that type.
+   */
   private newFaults(): (() => Intervention)[] {
     const { faults } = this.scenario;
     const up = this.servers.filter((id) => this.world.node(id).status === "up");

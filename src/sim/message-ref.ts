@@ -11,7 +11,10 @@ export interface MessageRef {
   readonly type: string;
 }
 
-/** An intervention with enough information to find its target message in a slightly different run. */
+/**
+ * An intervention plus a description of the message that it targets, if any. A replay uses the description to find the
+ * message even if its ID has changed.
+ */
 export interface Step extends TimedIntervention {
   readonly messageRef?: MessageRef;
 }

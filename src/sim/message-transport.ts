@@ -18,11 +18,11 @@ export interface TransportHost {
   readonly emit: Emit;
   conclude(node: NodeState | null, before: unknown): void;
   /**
-   * A counter that increases each time a node handles an event. The transport uses it to notice several messages sent
-   * to one receiver in the same step, and gives them different random values.
+   * A counter that increases each time a node handles an event. The transport uses it to tell whether two messages were
+   * sent in the same step.
    */
   readonly reaction: number;
-  /** Returns a hash of a message type's name. It salts random draws, so that each type gets different values. */
+  /** Returns the hash of a message type. The hash is a salt that gives each type different random values. */
   salt(type: string): number;
   /**
    * Adds one message or timer to a slow node's workload. Returns the time at which the node will finish processing it.
@@ -40,7 +40,7 @@ export interface TransportHost {
 export class MessageTransport {
   readonly stalls: Stalls;
   private readonly index: ReadonlyMap<NodeId, number>;
-  /** For each receiver, how many messages the sending node has sent it while handling the current event. */
+  /** Counts the messages sent to each receiver during the current step. */
   private readonly ordinals: Int32Array;
   private readonly ordinalStep: Float64Array;
   private lastMeasured: Message | null = null;
@@ -56,7 +56,7 @@ export class MessageTransport {
     this.ordinalStep = new Float64Array(scenario.nodes.length);
   }
 
-  /** Sends a message. Its random delay, and whether it will be lost or duplicated, are decided right away. */
+  /** Sends a message. Immediately decides how long it will take and whether it will be lost or duplicated. */
   send(node: NodeState, to: NodeId, message: Message, cause: EventId): void {
     const world = this.host.world;
     const target = this.index.get(to);
@@ -165,8 +165,8 @@ export class MessageTransport {
   }
 
   /**
-   * Handles a message that has reached its receiver or the point where it gets lost. The message is dropped, held for
-   * the user, delayed by the scenario's scheduler, or received.
+   * Handles a message at the end of its trip. A lost message is dropped. Any other message is received, unless its link
+   * is on hold or the scenario's scheduler delays it.
    */
   arrive(packet: InFlightMessage): void {
     if (packet.waits === "turn") {
@@ -388,8 +388,8 @@ export class MessageTransport {
 }
 
 /**
- * Returns whether a message is waiting at its receiver or its sender, where cuts and most interventions can't affect
- * it.
+ * Returns whether a message is waiting at its sender or receiver instead of traveling on the link. Cuts and most other
+ * interventions can't affect such a message.
  */
 export function isOffLink(packet: InFlightMessage): boolean {
   return packet.waits !== null && packet.waits !== "user";

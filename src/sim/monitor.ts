@@ -12,8 +12,8 @@ export interface CheckResult {
   readonly eli5?: string;
   readonly expert?: string;
   /**
-   * For a violation, whether the protocol was supposed to guarantee the invariant. If omitted, this is determined from
-   * the settings at the time the violation is detected.
+   * Whether the protocol was supposed to guarantee the violated invariant. If the monitor omits this, the simulator
+   * determines it from the settings when it detects the violation.
    */
   readonly guaranteed?: boolean;
   /** The nodes and trace events that serve as evidence. */
@@ -27,7 +27,7 @@ export const HOLDS: CheckResult = { verdict: "holds" };
  * Describes one simulation step to a monitor or metric. It is valid only during the `observe` call that receives it.
  */
 export interface StepView {
-  /** The node that handled an event in this step, as it is afterward. Null if only the network changed. */
+  /** The updated state of the node that handled an event in this step. Null if only the network changed. */
   readonly node: NodeState | null;
   /** The node's state before the step, or undefined if the node just booted. */
   readonly before: unknown;
@@ -96,8 +96,8 @@ export interface Metric<M = unknown> {
 }
 
 /**
- * A fact about a node that only a global observer can know, such as that a response was stale. It becomes a trace
- * event, and the node shows `word` until its next operation ends.
+ * A note about a node, such as “this response was stale,” that only an observer of the whole system could make. It
+ * becomes a trace event, and the node shows `word` until its next operation ends.
  */
 export interface Annotation {
   readonly node: NodeId;

@@ -21,7 +21,7 @@ export interface Link {
   /** If this direction is stalled, how long a sender retransmits before giving up, in simulated µs. Otherwise null. */
   readonly stall: Micros | null;
   readonly held: boolean;
-  /** The key of the random number stream that determines this direction's delays and losses. */
+  /** The key of the random number stream that determines message delays and losses in this direction. */
   readonly stream: number;
 }
 
@@ -39,11 +39,14 @@ const NONE: Overrides = { all: {}, links: new Map() };
  */
 export class Network {
   readonly size: number;
-  /** Whether any link is stalled, which means that it is cut but its messages wait for TCP retransmission. */
+  /**
+   * Whether any link is stalled. A stalled link is cut, but its messages wait for TCP retransmission instead of being
+   * lost.
+   */
   readonly stalls: boolean;
   /**
-   * The link directions looked up so far. They are computed on demand, because a thousand nodes use few of their
-   * million directions.
+   * Caches the one-way links that have been looked up. They are created on demand, because a thousand nodes have a
+   * million links and use few of them.
    */
   private readonly cache = new Map<number, Link | null>();
 
@@ -55,15 +58,18 @@ export class Network {
     /** The overrides that were in effect at the start of the run. */
     private readonly usual: Overrides,
     /**
-     * The link directions that are cut. The value is the connection's timeout if messages wait for retransmission (a
-     * stall), or null if they are simply dropped.
+     * The one-way links that are cut. A link maps to null if it drops messages. It maps to the TCP connection timeout
+     * if it is stalled, which means that messages wait for retransmission.
      */
     private readonly cuts: ReadonlyMap<number, Micros | null>,
     private readonly holds: ReadonlySet<number>,
     readonly holdAll: boolean,
     /** The groups of the current partition, or null if there is none. */
     readonly partition: readonly (readonly NodeId[])[] | null,
-    /** The connection timeout if messages across the partition wait for retransmission (a stall), otherwise null. */
+    /**
+     * The TCP connection timeout for messages that wait to cross the partition. Null if the partition drops messages
+     * instead, or if there is no partition.
+     */
     readonly partitionStall: Micros | null,
     private readonly bridges: ReadonlySet<number>,
   ) {
@@ -140,8 +146,8 @@ export class Network {
   }
 
   /**
-   * Yields the sender and receiver indexes of every one-way link that was individually cut, held, or given new
-   * conditions.
+   * Yields the sender and receiver indexes of each one-way link that an intervention has singled out by cutting it,
+   * holding it, or changing its conditions.
    */
   *touched(): Generator<readonly [number, number]> {
     const numbers = new Set([...this.cuts.keys(), ...this.holds, ...this.overrides.links.keys()]);

@@ -114,8 +114,8 @@ class FaultInjector {
   }
 
   /**
-   * Returns the list that this seed's fault types are picked from. Each type gets a random weight and appears that many
-   * times.
+   * Returns a weighted list of fault types to pick from. Each type appears a random number of times, so different seeds
+   * favor different faults.
    */
   private swarm(): Kind[] {
     const { faults } = this.scenario;
@@ -135,8 +135,8 @@ class FaultInjector {
   }
 
   /**
-   * Crashes and quickly restarts up to three nodes in a row, as in a power glitch or a rushed upgrade. Returns the end
-   * time.
+   * Crashes and quickly restarts up to three nodes, one after another, as in a power glitch or a rushed upgrade.
+   * Returns the time of the last restart.
    */
   private reboot(start: Micros, until: Micros): Micros {
     let at = start;

@@ -6,7 +6,7 @@ import { bareScenario } from "./testing/bare.ts";
 import { stateHash } from "./testing/state-hash.ts";
 import { SECOND } from "./time.ts";
 
-/** The parts of the test protocol that a test can change. */
+/** The default details of the protocol under test. Tests vary them to see which ones affect the run hash. */
 const BASELINE = {
   contextField: "stored",
   diskField: "saved",

@@ -16,7 +16,10 @@ import type { World } from "./world.ts";
  */
 export const RUN_HASH_PREFIX = "v2-";
 
-/** The number that is hashed for each operation outcome, so that renaming an outcome doesn't change the hash. */
+/**
+ * A fixed number for each operation outcome. The run hash uses the number, so renaming an outcome doesn't change the
+ * hash.
+ */
 const OUTCOME_CODE: Readonly<Record<Outcome, number>> = { ok: 1, fail: 2, unknown: 3 };
 
 /** Returns the hash of the run so far: {@link RUN_HASH_PREFIX} and 16 hexadecimal digits. Takes constant time. */

@@ -13,7 +13,7 @@ import { isClientEvent, TraceLog } from "./trace-log.ts";
 import { scenarioAt } from "./variant.ts";
 import type { World } from "./world.ts";
 
-/** One timeline of a run: its interventions, and the checkpoints and trace of the part that has been played. */
+/** One timeline of a run. It holds a list of interventions, plus the checkpoints and trace events recorded so far. */
 export interface Branch {
   readonly id: number;
   readonly parent: number | null;
@@ -23,7 +23,8 @@ export interface Branch {
   /** The user action that created the branch (`crash n1`, `undo crash n1`). Null for the first branch. */
   readonly startedBy: string | null;
   /**
-   * The most recent user action that forked a new branch off this one, such as `crash n1`, or null if there was none.
+   * The user action, such as `crash n1`, that most recently forked a new branch from this one. Null if there has been
+   * no fork.
    */
   leftFor: string | null;
   /** The name that the user gave the branch, or null. */
@@ -90,7 +91,7 @@ function stepOnce(
  */
 export class Run<S extends Scenario = Scenario> {
   /**
-   * The scenario as configured by the script's initial settings and seed, which can change its nodes (see
+   * The scenario with the script's initial settings and seed applied. They can change which nodes exist (see
    * `variant.ts`).
    */
   readonly scenario: S;
@@ -102,7 +103,8 @@ export class Run<S extends Scenario = Scenario> {
   private applied = 0;
   private branchCount = 1;
   /**
-   * While true, trace events are discarded. `record` sets it when it runs a copy of the simulation to compute the hash.
+   * While this is true, trace events are discarded. `record` sets it while it advances a throwaway copy of the
+   * simulation.
    */
   private muted = false;
 
@@ -190,9 +192,9 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   /**
-   * Moves the playhead to any time, including all events due at that time, without stopping for violations. The
-   * `enough` callback is called every 64 steps and can return true to stop early. In that case, `seek` returns false,
-   * and you can call it again to continue.
+   * Moves the playhead to the time `to` and processes all events due at that time. Doesn't stop for invariant
+   * violations. The `enough` callback is called every 64 steps and can return true to stop early. In that case, `seek`
+   * returns false, and you can call it again to continue.
    */
   seek(to: Micros, enough?: () => boolean): boolean {
     const checkpoint = this.branch.checkpoints.beforeTime(to);
@@ -213,7 +215,7 @@ export class Run<S extends Scenario = Scenario> {
     return this.engine.breakReason;
   }
 
-  /** Rewinds to before the last queue entry or intervention. Returns false at the start of the run. */
+  /** Rewinds by one simulation step. Returns false at the start of the run. */
   stepBack(): boolean {
     if (this.world.steps === 0) {
       if (this.time > 0) this.restore(this.branch.checkpoints.beforeStep(0));
@@ -230,7 +232,7 @@ export class Run<S extends Scenario = Scenario> {
     this.engine.breakReason = null;
   }
 
-  /** Moves the playhead to just after a trace event that has already been played. */
+  /** Moves the playhead to just after a trace event. Never goes past the last event recorded in this branch. */
   seekEvent(id: EventId): void {
     const last = Math.min(id, this.trace.last);
     if (last <= this.world.lastEvent) this.restore(this.branch.checkpoints.beforeEvent(last));
@@ -340,7 +342,7 @@ export class Run<S extends Scenario = Scenario> {
     this.fork(formatIntervention(what), old.steps.slice(0, this.applied));
   }
 
-  /** Starts a new branch at the playhead. `because` describes the user's action. */
+  /** Starts a new branch at the playhead. `because` names the user action that caused the fork, such as `crash n1`. */
   private fork(because: string, steps: readonly TimedIntervention[]): void {
     const old = this.branch;
     const world = this.world;
@@ -441,7 +443,7 @@ export class Run<S extends Scenario = Scenario> {
     return this.trace.get(id) ?? this.events(id, id)[0] ?? null;
   }
 
-  /** Returns the trace events with IDs from `from` to `to`, inclusive, that have been played. */
+  /** Returns the trace events with IDs from `from` to `to`, inclusive. Leaves out events that haven't happened yet. */
   events(from: EventId, to: EventId): TraceEvent[] {
     const kept = [...this.trace.range(from, to)];
     const missing = Math.min(to, this.trace.first - 1, this.trace.last);
@@ -495,7 +497,7 @@ export class Run<S extends Scenario = Scenario> {
     return { ...this.script, version: this.scenario.version, steps };
   }
 
-  /** Returns the script up to the playhead, with its end time and run hash. */
+  /** Returns a script that reproduces the run up to the playhead. It includes the end time and the run hash. */
   record(): Script {
     const here = this.world;
     this.muted = true;

@@ -39,8 +39,8 @@ export interface FaultModel {
   readonly cut: boolean;
   readonly partition: boolean;
   /**
-   * Whether cuts and partitions can also be stalls, in which messages wait for retransmission instead of being lost
-   * (`stall.ts`). Set it if real implementations use TCP.
+   * Whether a cut or partition can stall messages until TCP retransmits them, instead of dropping them (`stall.ts`).
+   * Set it if real implementations use TCP.
    */
   readonly stall?: boolean;
   readonly pause: boolean;
@@ -77,9 +77,14 @@ export interface OperationSpec {
   readonly arguments: readonly ("key" | "value")[];
 }
 
-/** Describes the object that clients operate on, for the history checkers in `src/checker`. */
+/**
+ * Describes the shared object, such as a register, that clients operate on. The consistency checkers in `src/checker`
+ * use this description.
+ */
 export interface SharedObject {
-  /** The object's initial state, as the operations and results that would produce it. If omitted, it starts empty. */
+  /**
+   * The operations (and their results) that put the object in its initial state. If omitted, the object starts empty.
+   */
   readonly initially?: readonly { readonly operation: Operation; readonly value?: unknown }[];
   /** Translates a client operation into the equivalent operation of the checker's model. */
   asModeled?(this: void, operation: Operation, client: NodeId): Operation;
@@ -103,28 +108,30 @@ export interface Scenario {
   readonly version: number;
   readonly nodes: readonly NodeSpec[];
   /**
-   * Returns the non-default conditions (latency, loss, and so on) of the link from one node to another, or null if they
-   * aren't linked. It must never return null in a large cluster (`large-cluster.ts`).
+   * Returns the conditions (latency, loss, and so on) of the link from `from` to `to`. Omitted conditions get their
+   * defaults. Returns null if the nodes aren't linked, which isn't allowed in a large cluster (`large-cluster.ts`).
    */
   links(from: NodeSpec, to: NodeSpec): Partial<LinkConditions> | null;
   /**
-   * An adversarial scheduler that sees the whole world. Returns how much longer to delay a message that has reached its
-   * receiver, in simulated µs. It is called once per message, can't drop messages, and must be pure.
+   * Lets an adversary that sees the whole simulation state delay messages. It is called once when each message reaches
+   * its receiver, and returns the extra delay in simulated µs. It can't drop messages and must be pure.
    */
   scheduler?(packet: InFlightMessage, world: World): Micros;
   readonly parameters: readonly Parameter[];
   /**
-   * Returns the parts of the scenario, such as its nodes, that depend on the parameters chosen before the run starts
-   * (those marked `atStart`). `choices` has a value for each such parameter. With the default values, the result must
-   * match the base scenario. `seed` is the run's seed if `variantUsesSeed` is set, and 1 otherwise. It must be pure.
+   * Adapts the scenario to the parameters that are chosen before the run starts (those marked `atStart`). Returns the
+   * fields to replace, such as `nodes`. It must be pure, and the default choices must reproduce the base scenario.
+   *
+   * `choices` has a value for each `atStart` parameter. `seed` is the run's seed if `variantUsesSeed` is set, and 1
+   * otherwise.
    */
   variant?(choices: Choices, seed: number): Variant;
   /** Set this if `variant` depends on the seed, for example to choose a hidden fault. Variants are then cached per seed. */
   readonly variantUsesSeed?: boolean;
   readonly rules: readonly Rule[];
   /**
-   * Returns null if the settings are valid. Otherwise (R > N, for example), returns one sentence that says what to
-   * change, and both the UI and scripts reject the settings. It must be pure. By default, all settings are valid.
+   * Returns null if the settings are valid, or one sentence that says what to change (for example, if R > N). The UI
+   * and scripts both reject invalid settings. It must be pure. By default, all settings are valid.
    */
   validateSettings?(settings: Settings): string | null;
   readonly monitors: readonly Monitor[];
@@ -145,9 +152,8 @@ export interface Scenario {
   /** The labels of the timers that the user can trigger with the `fire` command. */
   readonly timers: readonly string[];
   /**
-   * Lists the timers for which the user can choose a message's recipient, as in `fire p nextLetter to q`. Maps each
-   * timer's label to its valid recipients. The node receives the choice in the `to` field of the timer's event. A node
-   * can't be its own recipient.
+   * Maps a timer's label to the recipients that the user can choose when firing it, such as q in `fire p nextLetter to
+   * q`. The node receives the choice in the `to` field of the timer's event. A node can't be its own recipient.
    */
   readonly receivers?: Readonly<Record<string, readonly string[]>>;
   /** How long the system has to recover after the last fault, in simulated µs. */

@@ -34,7 +34,7 @@ export interface ScriptSchema {
   /** Returns a one-sentence error if the settings are invalid, otherwise null. */
   validateSettings(settings: Settings): string | null;
   /**
-   * Returns the schema for a run that starts with these parameter values and this seed, which can change which nodes
+   * Returns the schema for a run that starts with these parameter values and this seed. Both can affect which nodes
    * exist.
    */
   under(choices: Choices, seed?: number): ScriptSchema;

@@ -50,12 +50,15 @@ export function parseScript(text: string, schema?: ScriptSchema): Script {
   const steps: TimedIntervention[] = [];
   let chosen: ScriptSchema | undefined;
   /**
-   * The settings after the lines parsed so far. `settled` is the number of the last line that changed the initial
-   * settings.
+   * The settings in effect at the line being parsed. `settled`, below, is the number of the last line that changed an
+   * initial setting.
    */
   let settings: Settings | undefined;
   let settled = 0;
-  /** Initial conditions. They are parsed after the initial settings, which can determine which nodes exist. */
+  /**
+   * The lines that set initial conditions. Parsing them waits until the initial settings are known, because the
+   * settings can determine which nodes exist.
+   */
   const conditions: { readonly words: readonly string[]; readonly line: number }[] = [];
   /** Ends the script's header: validates the initial settings, then parses the initial conditions. */
   const begin = () => {

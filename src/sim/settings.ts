@@ -49,12 +49,12 @@ export interface ParameterValue {
 export interface Rule {
   readonly id: string;
   readonly label: string;
-  /** The rule's purpose, explained for a child and for an expert. */
+  /** The rule's purpose in words that a child can understand. `expert` has the technical version. */
   readonly eli5: string;
   readonly expert: string;
   /** The citation for the rule. */
   readonly source: string;
-  /** Text about real systems that follow this rule or that lacked it, including the consequences and sources. */
+  /** Describes real systems that follow or once lacked this rule, and what happened as a result. Includes sources. */
   readonly realWorld?: string;
 }
 

@@ -21,7 +21,7 @@ import type { Connection, InFlightMessage } from "./world.ts";
 /** The first and the longest interval between retransmissions: Linux's `TCP_RTO_MIN` and `TCP_RTO_MAX`. */
 const FIRST_INTERVAL: Micros = 200 * MILLISECOND;
 const MAX_INTERVAL: Micros = 120 * SECOND;
-/** The maximum gap between messages that are resent together, as a fraction of the latency. */
+/** The maximum time between the arrivals of two consecutive resent messages, as a fraction of the link's latency. */
 const SPACING = 0.1;
 
 /**
@@ -35,8 +35,8 @@ export class Stalls {
   ) {}
 
   /**
-   * If a stall blocks or delays this message, holds it at the sender or reschedules it, and returns true. Returns false
-   * if the message should travel normally.
+   * Applies any stall to a message, either by keeping it at the sender or by delaying its arrival. Returns true if it
+   * did, or false if the message should travel normally.
    */
   intercept(packet: InFlightMessage): boolean {
     const { world } = this.host;
@@ -81,8 +81,8 @@ export class Stalls {
   }
 
   /**
-   * Handles a stalled connection's timer. The connection retransmits or times out. If all of its resent messages have
-   * arrived, it is no longer tracked.
+   * Handles a stalled connection's timer by retransmitting or timing out. If the connection has already recovered and
+   * delivered its messages, stops tracking it instead.
    */
   handleTimer(connection: Connection): void {
     const { world, emit } = this.host;
@@ -102,7 +102,10 @@ export class Stalls {
     this.host.conclude(null, undefined);
   }
 
-  /** Starts tracking a connection if either direction of the message's link is stalled. Otherwise, returns null. */
+  /**
+   * Starts tracking the message's TCP connection and returns it. Returns null if the link isn't stalled in either
+   * direction.
+   */
   private open(packet: InFlightMessage): Connection | null {
     const timeout = this.timeoutOf(packet);
     if (timeout === null) return null;

@@ -3,22 +3,22 @@ import type { Intervention, MessageId } from "./intervention.ts";
 import type { CheckResult } from "./monitor.ts";
 import type { Micros } from "./time.ts";
 
-/** A trace event's sequential ID, starting at 1. As a cause, 0 means that no earlier event caused it. */
+/** A trace event's sequential ID, starting at 1. In a `cause` field, 0 means that the event has no cause. */
 export type EventId = number;
 
 /** Why a message was lost. */
 export type DropReason =
-  /** The link's random loss dropped it. */
+  /** The link dropped the message at random. */
   | "lost"
   /** The link was cut before the message was sent or while it was in flight. */
   | "cut"
   /** The receiver was down. */
   | "crashed"
-  /** The user dropped it. */
+  /** The user dropped the message. */
   | "hand"
-  /** It waited on a stalled link until its connection gave up. */
+  /** The message waited on a stalled link until its TCP connection timed out. */
   | "timeout"
-  /** It waited on a stalled link, and one end of its connection crashed. */
+  /** The sender or receiver crashed while the message waited on a stalled link. */
   | "reset";
 
 /** The data of each type of trace event, in addition to its time, node, and cause. */
@@ -63,7 +63,9 @@ export interface TraceData {
     readonly began: Micros;
   };
   log: { readonly name: string; readonly data?: Readonly<Record<string, unknown>> };
-  /** `initially` marks an initial condition of the run, as opposed to a user action. */
+  /**
+   * An intervention was applied. `initially` is set if it was an initial condition of the run and not a user action.
+   */
   intervention: { readonly what: Intervention; readonly initially?: true };
   /** A monitor's verdict changed. `guaranteed` says whether the settings at that time guarantee the invariant. */
   verdict: { readonly monitor: string; readonly result: CheckResult; readonly guaranteed: boolean };
@@ -97,8 +99,8 @@ export type TraceEvent = { [K in TraceEventType]: Common<K> }[TraceEventType];
 export type TraceEventOf<K extends TraceEventType> = Common<K>;
 
 /**
- * A trace event. Every message creates several events, so for speed, all event types use this one class and therefore
- * share one V8 hidden class.
+ * A trace event. All event types use this one class so that they share a V8 hidden class. Speed matters here because
+ * every message creates several events.
  */
 export class TraceRecord {
   constructor(

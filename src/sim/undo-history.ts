@@ -4,7 +4,7 @@ import type { Micros } from "./time.ts";
 
 type Steps = readonly TimedIntervention[];
 
-/** One user action, as the lists of interventions before and after it. */
+/** One undoable user action. It stores the run's list of interventions from before and after the action. */
 interface Change {
   readonly what: string;
   readonly before: Steps;
@@ -20,9 +20,8 @@ interface Change {
 const MAX_UNDO_STEPS = 500;
 
 /**
- * Undo and redo for the user's actions on a run. Undoing loses nothing: it switches to a branch without the change, and
- * the run keeps the original branch. If the user visits other branches and then returns to the one that a change
- * produced, that change can still be undone.
+ * Provides undo and redo for the user's actions on a run. Undo switches to a branch without the action and keeps the
+ * original branch, so nothing is lost. The user can leave a branch, return later, and still undo its last action.
  */
 export class UndoHistory {
   /**

@@ -98,7 +98,7 @@ describe("a scenario whose variant depends on the seed", () => {
       const run = new Run(seeded, parseScript(`scenario ${seeded.id}\nseed ${seed}`, words));
       expect(said(run)).toEqual(hidden);
       run.seek(SECOND);
-      // Parse with the schema of a different seed's variant.
+      // Parsing must work even if the schema was built for a different seed.
       const recorded = parseScript(
         formatScript(run.record()),
         scriptSchemaOf(scenarioAt(seeded, {}, 9)),

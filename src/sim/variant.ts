@@ -5,18 +5,19 @@
  */
 import type { Scenario } from "./scenario.ts";
 
-/** The values of the `atStart` parameters, by parameter ID. */
+/** Maps the ID of each parameter that must be chosen before a run starts (`atStart`) to its value. */
 export type Choices = Readonly<Record<string, string>>;
 
-/** A scenario and its cached variants, so that the same choices give the same object. */
+/**
+ * A base scenario and a cache of its variants. The cache ensures that the same parameter values give the same variant
+ * object.
+ */
 interface Family<S extends Scenario> {
   readonly origin: S;
   readonly variants: Map<string, S>;
 }
 
-/**
- * Maps each scenario and variant that `scenarioAt` has seen to its base scenario and that scenario's cached variants.
- */
+/** Maps a scenario, or any of its variants, to the `Family` that holds the base scenario and the variant cache. */
 const families = new WeakMap<Scenario, Family<Scenario>>();
 
 /** Returns the value of every `atStart` parameter. Those missing from `parameters` get their default. */

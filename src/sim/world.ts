@@ -17,7 +17,9 @@ interface Queued {
   readonly sequence: number;
 }
 
-/** A message in flight. It is immutable: a change replaces the object, which invalidates its old queue entry. */
+/**
+ * A message in flight. It is immutable, so changing a message creates a new object. The event queue skips the old one.
+ */
 export interface InFlightMessage extends Queued {
   readonly type: "packet";
   readonly id: MessageId;
@@ -27,11 +29,13 @@ export interface InFlightMessage extends Queued {
   /** The message's `send` event, or its latest `stalled` or `resent` event. */
   readonly cause: EventId;
   readonly sent: Micros;
-  /** The scheduled arrival time. `time` is earlier than this if the message will be dropped on the way. */
+  /**
+   * The scheduled arrival time. If the message will be dropped on the way, `time` holds the earlier time of the drop.
+   */
   readonly arrives: Micros;
   readonly fate: "arrives" | "lost" | "cut";
   /**
-   * The time at which the message was at position `progress` along its link (0 to 1). From there, it moves at constant
+   * At time `since`, the message was at position `progress` along its link (0 to 1). From there, it moves at constant
    * speed and reaches the receiver at `arrives`.
    */
   readonly since: Micros;
@@ -51,7 +55,7 @@ export interface Timer extends Queued {
   readonly id: string;
   readonly label: string;
   readonly event: { readonly type: string };
-  /** When the timer was started, and the event that started it. */
+  /** When the timer was started. `cause` is the trace event that started it. */
   readonly set: Micros;
   readonly cause: EventId;
   /**
@@ -73,7 +77,7 @@ export interface Connection extends Queued {
    * messages wait at the sender. In `draining`, the waiting messages have been resent and are in flight.
    */
   readonly state: "unacknowledged" | "stuck" | "draining";
-  /** The start time and length of the current retransmission interval. */
+  /** When the current wait for a retransmission began. `interval` is the length of that wait. */
   readonly set: Micros;
   readonly interval: Micros;
   readonly givesUp: Micros;
@@ -179,7 +183,7 @@ export class World {
   holdTimers = false;
   packets = new Map<MessageId, InFlightMessage>();
   queue: TinyQueue<Entry> = new TinyQueue<Entry>([], soonest);
-  /** The arrival time of the latest message on each FIFO link direction. */
+  /** For each one-way FIFO link, the time at which its last message arrives. New messages can't arrive earlier. */
   tails = new Map<number, Micros>();
   /**
    * The stalled connections, keyed by `from * network.size + to`. The map is immutable, and empty in a run without

@@ -3,7 +3,7 @@
  * line is replaced by that preset's script: `preset figure-8; until 9s`.
  */
 
-/** A preset (a lesson's ready-made script) as a link uses it. `opens` holds the script lines that start a new run. */
+/** A ready-made script that a link can name in a `preset` line. `opens` holds the lines that start a new run. */
 export interface LinkablePreset {
   readonly id: string;
   readonly opens?: readonly string[];

@@ -10,8 +10,8 @@ const found = import.meta.glob<LessonMeta>("/src/lessons/*/meta.ts", {
 });
 
 /**
- * All lessons, sorted by the length of their chain of prerequisites, so each comes after its prerequisites. Ties go to
- * the lesson that more lessons depend on.
+ * All lessons, sorted so that each one comes after its prerequisites. Among lessons at the same depth in the
+ * prerequisite graph, those that more lessons depend on come first.
  */
 export const lessons: readonly LessonMeta[] = sortByPrerequisites(Object.values(found));
 

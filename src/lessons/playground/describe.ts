@@ -7,8 +7,8 @@ import { formatSpan } from "../../sim/time.ts";
 import { timerName } from "../../sim/text/timer-name.ts";
 
 /**
- * The maximum length, in characters, of a value shown in a “writes to disk” line. If a value is longer, only its field
- * name is shown.
+ * The longest value that a “writes to disk” line shows, in characters. For a longer value, the line shows only the
+ * field's name.
  */
 const MAX_VALUE_LENGTH = 24;
 
@@ -52,7 +52,7 @@ export function describeEffects(
   });
 }
 
-/** Returns a sentence for each event that the node logged, taken from the lesson's narration for expert readers. */
+/** Describes each event that the node logged, using the sentence that the lesson provides for expert readers. */
 export function describeLogEvents(
   effects: readonly Effect[],
   { id, kind }: NodeSpec,

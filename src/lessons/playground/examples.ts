@@ -1,4 +1,6 @@
-/** A sample message for the playground, collected from real runs of the lesson. */
+/**
+ * Collects sample messages from simulated runs of a lesson. In the playground, the user sends these samples to a node.
+ */
 import type { Message, NodeId, Operation } from "../../sim/behavior.ts";
 import { emptyScript } from "../../sim/intervention.ts";
 import { randomFaults } from "../../sim/random-faults.ts";
@@ -21,10 +23,10 @@ export interface Examples {
   readonly requests: ReadonlyMap<string, Operation>;
 }
 
-/** How long to simulate each run that sample messages are collected from. The first of these runs has no faults. */
+/** The length of each run that provides sample messages, in simulated µs. */
 const LENGTH = 12 * SECOND;
 const SEEDS = [1, 2, 3];
-/** The maximum number of samples to keep from one run for each combination of message type and receiver kind. */
+/** The maximum number of samples that one run adds to each list in `Examples.messages`. */
 const MAX_PER_TYPE = 12;
 
 /** Collects sample messages and client operations from a few short runs of the lesson with these settings. */
@@ -55,7 +57,9 @@ export function examplesOf(scenario: LessonScenario, settings: Settings): Exampl
   return { messages, requests };
 }
 
-/** Returns the key under which {@link Examples} stores messages of this type that were sent to this kind of node. */
+/**
+ * Returns the key for looking up sample messages in {@link Examples}, given the receiver's kind and the message type.
+ */
 export function examplesKey(kind: string, type: string): string {
   return `${kind} ${type}`;
 }
@@ -63,8 +67,8 @@ export function examplesKey(kind: string, type: string): string {
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * Returns a copy of `message` in which each number or string field, such as `term`, takes the value of the field with
- * the same name in `other`, if there is one.
+ * Returns a copy of `message` with values taken from `other`. For example, if both have a numeric `term`, the copy gets
+ * the term from `other`. Only number and string fields are replaced.
  */
 function withFieldsFrom(message: Message, other: unknown): Message {
   if (typeof other !== "object" || other === null) return message;

@@ -52,7 +52,7 @@ interface Timer {
 export interface PlaygroundState {
   /** The name of the node's current state in its statechart, such as `up.follower`. */
   readonly stateName: string;
-  /** A short summary of the node's context: `term 2, 2 of 5 votes`. */
+  /** A short summary of the node's data, such as `term 2, 2 of 5 votes`. */
   readonly knows: string;
   /** Every input so far with the node's response to it, oldest first. */
   readonly reactions: readonly Reaction[];
@@ -66,8 +66,7 @@ interface NodeSnapshot {
   readonly timers: readonly Timer[];
   readonly time: Micros;
   /**
-   * The last message that the node sent. Its field values are copied into sample messages so that they look like
-   * replies.
+   * The last message that the node sent. Sample messages borrow its field values so that they look like replies to it.
    */
   readonly sent: Message | null;
 }
@@ -201,8 +200,8 @@ export class MachinePlayground {
   }
 
   /**
-   * Returns a few sample messages of one type for the user to choose from. Leaves out any sample that has the same
-   * label and gets the same response as an earlier one.
+   * Returns a few sample messages of one type for the user to choose from. If several samples have similar labels and
+   * cause the same response, only the first is included.
    */
   private messagesAt(snapshot: NodeSnapshot, type: string): readonly Offer[] {
     const { context } = this.dataOf(snapshot.state);

@@ -25,9 +25,7 @@ const PAGE_KEYS = ["C", "X", "P", "H", "G", "E", "F", "B"];
  */
 const NAME_OR_YEAR = /\d{4}|\d\.\d|[^.?!] [“(]?[A-Z]|\w[A-Z]|[A-Z]\w+’s|\b(etcd|nginx)\b/;
 
-/**
- * How many steps of each run are repeated on XState's interpreter to check that the compiled statecharts agree with it.
- */
+/** How many steps of each run are checked by comparing the compiled statecharts with XState's interpreter. */
 const ORACLE_STEPS = Number(process.env["NETSPLIT_ORACLE_STEPS"] ?? testSize(100, 500));
 
 /** Returns the reason why the scenario rejects these parameter values, or null if they are valid. */
@@ -36,8 +34,8 @@ function settingsError(scenario: LessonScenario, parameters: Choices): string | 
 }
 
 /**
- * Returns the parameter settings to test: the defaults, plus every valid setting that differs from them in one
- * parameter.
+ * Returns the parameter settings to test. The first uses all the defaults, and each of the others changes one
+ * parameter. Invalid settings are left out.
  */
 function settingsOf(scenario: LessonScenario): Choices[] {
   const single = scenario.parameters.flatMap(({ id, values }) =>
@@ -47,8 +45,8 @@ function settingsOf(scenario: LessonScenario): Choices[] {
 }
 
 /**
- * Returns runs that have been played with random faults. The fast test tier gets one run, and the slow tier gets at
- * least one for each parameter setting.
+ * Plays runs with random faults and returns them. The fast test suite plays one run. The slow suite plays at least one
+ * for each parameter setting.
  */
 function faulty(scenario: LessonScenario, seconds: number): Run<LessonScenario>[] {
   const settings = testSize([{}], settingsOf(scenario));
@@ -70,7 +68,10 @@ function faulty(scenario: LessonScenario, seconds: number): Run<LessonScenario>[
   });
 }
 
-/** Registers the tests that check that a lesson provides what the UI, scripts, and readers expect. */
+/**
+ * Registers tests that every lesson must pass. They check that it provides everything that the UI, scripts, and readers
+ * need.
+ */
 export function testConformance(scenario: LessonScenario): void {
   const folder = scenario.id;
   const schema = scriptSchemaOf(scenario);

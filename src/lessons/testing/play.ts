@@ -1,4 +1,4 @@
-/** Helpers for lesson-specific tests that play a script and inspect its figures. */
+/** Helpers for lesson tests. They play a script and inspect the figures that the lesson draws. */
 import { readFileSync } from "node:fs";
 import { SECOND, type Figure, type LessonScenario } from "#sdk";
 import { Run } from "../../sim/run.ts";

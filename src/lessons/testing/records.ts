@@ -1,6 +1,6 @@
 /**
- * Tests the challenges in which a user turns off a protocol rule and tries to violate an invariant in few actions.
- * Repeating the best counterexample that the automated search found must solve each challenge.
+ * Tests the challenges in which the user turns off a protocol rule and violates an invariant in as few actions as
+ * possible. Each test replays the best known counterexample and checks that it solves the challenge.
  */
 import { expect, test } from "vitest";
 import { SECOND, type LessonScenario } from "#sdk";

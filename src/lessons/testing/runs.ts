@@ -1,6 +1,6 @@
 /**
- * Tests the scripts in a lesson's `runs` folder. Their comments make claims about what happens, and each claim must
- * hold.
+ * Tests the scripts in a lesson's `runs` folder. A script's comments state what should happen when it plays, and the
+ * tests check those statements.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * Plays a lesson's scenes to test that every step (beat) ends, and that every exercise can be solved but isn't solved
- * by doing nothing.
+ * Plays a lesson's scenes and tests that every step (beat) finishes. Also tests that every exercise is solvable, and
+ * that doing nothing doesn't solve it.
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
@@ -14,7 +14,7 @@ import { findStopTimes, splitIntoSegments, type StopEvent } from "../../sdk/teac
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenarioNamedIn } from "./load-scenario.ts";
 
-/** The maximum caption length, in characters, that fits on two lines under the canvas. */
+/** The maximum number of characters in a caption. A longer caption doesn't fit on two lines under the canvas. */
 const MAX_CAPTION_LENGTH = 110;
 /** An exercise must finish within this much simulated time. */
 const TIMEOUT = 60 * SECOND;

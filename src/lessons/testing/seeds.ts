@@ -32,7 +32,9 @@ export interface FaultOptions {
   settings?(seed: number): Settings["parameters"];
   /** Returns interventions to apply in addition to the random faults. */
   interventions?(seed: number): readonly TimedIntervention[];
-  /** When to turn off the workload, for systems that can't converge while clients send requests. */
+  /**
+   * The time at which clients stop sending requests. Set it if the system can't converge while requests keep arriving.
+   */
   readonly quietFrom?: Micros;
   /** Makes assertions about the run after the recovery period. */
   recovered?(run: Run, seed: number): void;
@@ -68,7 +70,7 @@ export function testSeeds(scenario: LessonScenario, faults: FaultOptions = {}): 
       const script = scriptOf(seed);
       const run = new Run(scenario, { ...script, steps: overTcp(script.steps) });
       expect(violatedInvariant(run, lasts), `seed ${seed}`).toBe(null);
-      // The recovery period starts at the last retransmission, not when the link heals.
+      // Measure the recovery period from the last retransmission, which can come after the link heals.
       const ends = Math.max(lasts, ...[...run.world.connections.values()].map(({ time }) => time));
       expect(violatedInvariant(run, ends + scenario.recovery), `seed ${seed}`).toBe(null);
       faults.recovered?.(run, seed);

@@ -32,7 +32,10 @@ const log = (what: string) => ({
 const count = assign(({ context }) => ({ count: context["count"] + 1 }));
 const countToOdd = assign(({ context }) => ({ count: (context["count"] + 1) | 1 }));
 
-/** Constrains a random chart: the allowed targets of each state's transitions, and whether they can reenter. */
+/**
+ * Limits the transitions in a randomly generated chart. For each state, it gives the allowed targets and whether
+ * `reenter` is allowed.
+ */
 interface Shape {
   targets(id: string): readonly string[];
   reenters(id: string): boolean;

@@ -42,8 +42,8 @@ interface Transition {
 }
 
 /**
- * One row of the transition table: an atomic state (one per region in a parallel chart) and the transitions out of it.
- * The state's own transitions are listed before those inherited from its ancestors.
+ * One row of the transition table. It represents an active atomic state (or one state per region in a parallel chart)
+ * and lists the outgoing transitions. The state's own transitions come before those inherited from its ancestors.
  */
 interface Leaf {
   readonly value: StateValue;
@@ -52,7 +52,10 @@ interface Leaf {
   readonly always: Transition[];
 }
 
-/** A snapshot of a compiled machine. `#leaf` and `#draft` are private, so that it compares and prints as plain data. */
+/**
+ * A snapshot of a compiled machine. `#leaf` and `#draft` are private fields to hide them when snapshots are compared or
+ * printed.
+ */
 class Compiled implements Snapshot {
   readonly value: StateValue;
   readonly context: object;
@@ -122,8 +125,8 @@ function takeFirst(candidates: readonly Transition[] | undefined, frame: Frame):
 }
 
 /**
- * Finishes a step by taking eventless transitions until nothing changes, then handling each raised event in the same
- * way.
+ * Finishes a step. Takes eventless transitions until nothing changes, handles the next raised event, and repeats until
+ * no raised events remain.
  */
 function settle(frame: Frame, before: Compiled | null): Step<Snapshot> {
   for (;;) {
@@ -141,7 +144,7 @@ function settle(frame: Frame, before: Compiled | null): Step<Snapshot> {
 }
 
 /**
- * Compiles every reachable state of the machine and returns the initial transition, which leads to all of them.
+ * Compiles every reachable state of the machine. Returns the transition into the initial state.
  * @throws UnsupportedChartError
  */
 function compileChart(machine: AnyStateMachine): Transition {
@@ -181,8 +184,8 @@ function compileGuard(machine: AnyStateMachine, guard: unknown): Expression<bool
 }
 
 /**
- * The fields that the compiler reads from an action: a built-in XState action, a protocol's action function, or a
- * simulator effect. Each kind has only some of the fields.
+ * The fields that the compiler reads from an action. An action can be an XState built-in, a plain function, or a
+ * simulator effect, and each kind has only some of these fields.
  */
 interface Action {
   readonly type: string;

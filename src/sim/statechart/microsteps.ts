@@ -28,8 +28,8 @@ interface Part {
 }
 
 /**
- * The maximum number of parallel regions to compile, because the number of state combinations grows exponentially.
- * Charts with more regions run on XState's interpreter.
+ * The maximum number of parallel regions in a compiled chart. The number of state combinations grows exponentially, so
+ * charts with more regions run on XState's interpreter.
  */
 const MAX_REGIONS = 4;
 
@@ -42,8 +42,9 @@ export function firstMicrostep(root: AnyStateNode): Microstep {
 }
 
 /**
- * Lists the microsteps that are possible when these atomic states are active: `on` has them by event type, and `always`
- * has the eventless ones. At run time, the first microstep in a list whose guards pass is taken.
+ * Lists the microsteps that are possible from these active states. In the result, `on` groups them by event type, and
+ * `always` lists those that need no event. At run time, the machine tries each list in order and takes the first
+ * microstep whose guards pass.
  * @throws UnsupportedChartError
  */
 export function microstepsFrom(root: AnyStateNode, states: readonly AnyStateNode[]) {
@@ -67,8 +68,8 @@ export function microstepsFrom(root: AnyStateNode, states: readonly AnyStateNode
       const parts = [...moves.map((definition) => partOf(state, definition)), staying(state)];
       choices = choices.flatMap((chosen) => parts.map((part) => [...chosen, part]));
     }
-    // The last entry of `choices` is the case in which no region takes a transition. Replace it with the parallel
-    // root's own transitions, which apply only in that case.
+    // In the last entry of `choices`, no region takes a transition. Only then can the root's own transitions apply, so
+    // replace that entry with them.
     const ofRoot = (parallel ? listed(parallel) : []).map((definition) => {
       if (definition.target?.length) throw new UnsupportedChartError();
       return states.map((state, i) => ({ ...staying(state), ...(i === 0 && { definition }) }));

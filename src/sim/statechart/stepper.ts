@@ -10,8 +10,8 @@ export interface Snapshot<C = unknown> {
 }
 
 /**
- * The working state that a protocol's action function receives while the node handles an event. The action replaces
- * `context` and appends to `effects`.
+ * The object that an action function modifies while its node handles an event. The action can replace `context` and
+ * append to `effects`.
  */
 export interface ActionFrame<C = object> {
   context: C;

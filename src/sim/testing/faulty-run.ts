@@ -21,8 +21,8 @@ export function runWithFaults<S extends Scenario>(
 }
 
 /**
- * Converts cuts and partitions to TCP stalls, in which messages wait instead of being lost. To test timeouts too,
- * stalls at every third index of `steps` get a short timeout.
+ * Converts cuts and partitions to TCP stalls, in which messages wait instead of being lost. About a third of the stalls
+ * get a short timeout, so that timeouts are tested too.
  */
 export function overTcp(steps: readonly TimedIntervention[]): TimedIntervention[] {
   return steps.map(({ at, what }, i) => {
