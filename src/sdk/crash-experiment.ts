@@ -1,7 +1,7 @@
 /**
- * A crash experiment that the replicated-log protocols share, so that their results can be compared. Each leader
- * sends two commands once and immediately stops, as if it had crashed. It restarts from disk when it hears from its
- * successor. A metric counts which of the commands survive.
+ * An experiment that measures which commands survive a leader crash. The replicated-log protocols share it, so that
+ * their results can be compared. Each leader sends two commands without retrying, then stops as if it had crashed. It
+ * restarts from disk when it hears from the next leader.
  */
 import type { Parameter, Settings } from "../sim/settings.ts";
 import { SECOND } from "../sim/time.ts";
@@ -12,8 +12,8 @@ import type { LogEvents } from "./logs.ts";
 import { metricValue } from "./metrics.ts";
 
 /**
- * One of the two commands that a leader sends before it stops. `trial` identifies that round of the experiment by the
- * leader's ballot or epoch number.
+ * One of the two commands that a leader sends just before its simulated crash. `trial` is that leader's ballot or epoch
+ * number.
  */
 export interface CrashExperimentCommand {
   readonly trial: number;
@@ -72,7 +72,7 @@ export interface Trials {
 }
 
 /**
- * Returns the number of finished trials (leader crashes), and in how many of them only the leader's second command
+ * Counts the finished trials (leader crashes). Also counts the trials in which only the leader's second command
  * survived.
  */
 export function tally({ counts }: Trials) {

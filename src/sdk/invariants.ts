@@ -18,14 +18,14 @@ import type { EventId, TraceData, TraceEvent, TraceEventOf, TraceEventType } fro
 import type { World } from "../sim/world.ts";
 import type { LogDataOf, LogEvents } from "./logs.ts";
 
-/** What a handler returns instead of a new state when the invariant is violated. Create one with {@link violated}. */
+/** An invariant's handler returns this to report a violation. Create one with {@link violated}. */
 export class Violation {
   constructor(readonly result: CheckResult) {}
 }
 
 /**
- * Changes a violation's verdict to `unknown`, for a run that broke the protocol's assumptions. Appends `reason` to the
- * violation's explanations.
+ * Downgrades a violation to the verdict `unknown` and appends `reason` to its explanations. Use it when the run broke
+ * the protocol's assumptions.
  */
 export function outOfModel(result: CheckResult, reason: string): CheckResult {
   return {
@@ -42,7 +42,7 @@ export function outOfModel(result: CheckResult, reason: string): CheckResult {
  */
 export type ViolationEvidence = Required<Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">>;
 
-/** Reports a violation. Return the result from an invariant's handler instead of a new state. */
+/** Creates a report of a violation. An invariant's handler returns this report in place of its next state. */
 export function violated(proof: ViolationEvidence): Violation {
   return new Violation({
     verdict: "violated",
@@ -160,14 +160,15 @@ export type InvariantInfo = Omit<Monitor, "start" | "observe" | "check"> & {
   readonly assumes?: readonly Assumption[];
 };
 
-/** The state that an invariant's handlers maintain, together with whether the invariant has been violated so far. */
+/** An invariant's current state, and whether it has been violated so far. */
 interface Checked<M> {
   readonly state: M;
   readonly result: CheckResult;
 }
 
 /**
- * Returns the functions that define checks for a protocol with the log events `N` and the messages `S`.
+ * Returns functions for defining a protocol's invariants and metrics. `N` is the protocol's table of log events, and
+ * `S` is the union of its messages.
  *
  * An invariant holds until one of its handlers returns {@link violated}. It then stays violated, and its handlers
  * stop running.
@@ -226,8 +227,8 @@ export function defineChecks<
   }
 
   /**
-   * Combines event handlers into one function that updates a state after each simulation step. Use it to share that
-   * logic among several checks.
+   * Combines event handlers into one reducer that runs after each simulation step. Use it when several checks need to
+   * track the same state.
    */
   function defineReducer<M>(on: Handlers<M, M, N, S>): Monitor<M>["observe"] {
     return toReducer<M>(on as never, undefined) as Monitor<M>["observe"];

@@ -5,8 +5,8 @@ import type { ScenarioTeaching } from "./teaching/scenario-teaching.ts";
 import type { ScenarioView } from "./view/scenario-view.ts";
 
 /**
- * What a lesson exports: a scenario to simulate, plus how to draw it and teach it, in one flat object. `scenarioAt` and
- * `Run` preserve this type, so the renderers and layout are still available from a `Run<LessonScenario>`.
+ * The object that a lesson exports. It holds the scenario to simulate, plus the fields that say how to draw and teach
+ * it. `scenarioAt` and `Run` preserve this type, so a `Run<LessonScenario>` still has the renderers and layout.
  */
 export interface LessonScenario
   extends Scenario, ScenarioView, ScenarioTeaching, ScenarioRecording {
@@ -16,7 +16,6 @@ export interface LessonScenario
 }
 
 /**
- * The fields of a lesson's scenario that are overridden for a particular choice of settings, such as the nodes for a
- * different cluster size.
+ * The scenario fields that change with a lesson's settings. For example, a different cluster size changes the nodes.
  */
 export type LessonVariant = Variant<LessonScenario>;

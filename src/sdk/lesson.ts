@@ -48,7 +48,8 @@ export function lesson(
 }
 
 /**
- * Wraps a scenario's `variant` function so that whenever it replaces the nodes, it also lists the new nodes' timers.
+ * Wraps a scenario's `variant` function. If that function returns a new list of nodes, the wrapper adds the names of
+ * their timers to the result.
  */
 function withTimers(
   variant: NonNullable<LessonScenario["variant"]>,
@@ -76,8 +77,8 @@ function timersOf(nodes: readonly NodeSpec[]): readonly string[] {
 type Ellipse = Readonly<Record<"x" | "y" | "rx" | "ry" | "offset", number>>;
 
 /**
- * Lays out nodes on a circle or ellipse, clockwise from the top. Positions are rounded so that all JavaScript engines
- * agree.
+ * Lays out nodes on a circle or ellipse, clockwise from the top. Positions are rounded so that they are identical in
+ * all JavaScript engines.
  */
 export function circleLayout(
   ids: readonly string[],

@@ -1,4 +1,4 @@
-/** Tests describing log events and finding them in a trace. */
+/** Tests the helpers that turn log events into text and find them in a trace. */
 import { expect, test } from "vitest";
 import type { TraceEvent } from "../sim/trace.ts";
 import { createNarrator, logEventMatcher, type LogEvents } from "./logs.ts";

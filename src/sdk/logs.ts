@@ -1,6 +1,7 @@
 /**
- * Log events. A protocol declares them once, in a table that maps each name to a function from the event's data to
- * its text. Machines, checks, and lessons use the table's type to get type-safe names and data.
+ * Helpers for the events that nodes log. A protocol declares its log events in one table. Each entry maps an event name
+ * to a function that turns the event's data into text. Machines, checks, and lessons use the table's type to type-check
+ * event names and data.
  */
 import type { NodeId } from "../sim/behavior.ts";
 import type { TraceEvent } from "../sim/trace.ts";
@@ -15,7 +16,7 @@ export type LogEvents = Readonly<Record<string, LogEvent<never>>>;
 /** The type of the data that a log event carries. */
 export type LogDataOf<T> = T extends (node: NodeId, data: infer A) => LogText ? A : never;
 
-/** Any log event from the table `N` as a plain object: its name and, if it has any, its data. */
+/** The union of the log events in the table `N`. Each is an object with a `name` and, if the event has any, `data`. */
 export type LoggedEvent<N extends LogEvents> = {
   readonly [K in keyof N]: unknown extends LogDataOf<N[K]>
     ? { readonly name: K }
@@ -23,8 +24,8 @@ export type LoggedEvent<N extends LogEvents> = {
 }[keyof N];
 
 /**
- * Creates a renderer's `narrate` function, which looks up a log event by name in `logEvents` and returns its text, or
- * null if the name is unknown.
+ * Creates a renderer's `narrate` function from a table of log events. That function returns an event's text, or null if
+ * the event isn't in the table.
  */
 export function createNarrator(logEvents: LogEvents): NodeRenderer["narrate"] {
   return (name, data, node) => {
@@ -34,8 +35,8 @@ export function createNarrator(logEvents: LogEvents): NodeRenderer["narrate"] {
 }
 
 /**
- * Creates a function that tests whether a trace event is the log event with a given name from the table `N`. That
- * function returns the logging node and the typed data on a match, and null otherwise.
+ * Creates a type-safe function that checks whether a trace event is the log event `name`. On a match, the function
+ * returns the event's data and the node that logged it. Otherwise, it returns null. `N` is the table of log events.
  */
 export function logEventMatcher<N extends LogEvents>() {
   return <K extends keyof N & string>(

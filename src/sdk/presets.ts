@@ -10,9 +10,9 @@ import type { World } from "../sim/world.ts";
 type PresetText = Pick<Preset, "label" | "key" | "help">;
 
 /**
- * Builds a lesson's presets by pairing each script with the button text that has the same ID, in the order of
- * `scripts`. If a script is a function, the lines that it returns are applied to the current run. If it is an array of
- * lines, it starts a new run.
+ * Builds a lesson's preset buttons, one for each entry in `scripts`, in order. `texts` supplies each button's text. A
+ * script can be a function, which returns lines to apply to the current run, or an array of lines, which starts a new
+ * run.
  */
 export function definePresets<Id extends string>(
   texts: Readonly<Record<Id, PresetText>>,

@@ -43,9 +43,11 @@ export interface Differences {
 /** Everything that the UI shows about a recording. */
 export interface RecordingFacts extends RecordingInfo {
   readonly duration: Micros;
-  /** The minimum time for which the canvas shows a message in flight. Faster messages are slowed down to this. */
+  /** The minimum time that a message takes to cross the canvas. Faster messages are slowed down to take this long. */
   readonly stretch: Micros;
-  /** The median real latency of the messages that the canvas slows down (see `stretch`), or null if there are none. */
+  /**
+   * The median recorded latency of the messages that were too fast to animate at real speed, or null if there are none.
+   */
   readonly usual: Micros | null;
   readonly disturbances: readonly RecordedFault[];
   /** How the real system differs from the simulated version, or null if there is no simulated version. */
@@ -55,8 +57,8 @@ export interface RecordingFacts extends RecordingInfo {
 export interface Recorded {
   readonly facts: RecordingFacts;
   /**
-   * The interventions, such as crashes, that were applied to the real system. A recording can't be played with any
-   * others.
+   * The interventions, such as crashes, that were applied to the real system. The user can't add others during
+   * playback.
    */
   readonly steps: readonly TimedIntervention[];
 }

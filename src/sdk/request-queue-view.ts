@@ -36,8 +36,8 @@ export function retryStyle(legend: string): MessageStyle<Request> {
 }
 
 /**
- * Returns a server's caption, such as `3 waiting`, and a badge with its speed unless that is 100%. `share` is the
- * server's speed as a fraction of full speed.
+ * Returns a server's caption, such as `3 waiting`. If the server isn't running at full speed, also returns a badge that
+ * shows its speed. `share` is that speed as a fraction of full speed.
  */
 export function queueDecorations(
   context: QueueContext,

@@ -18,7 +18,7 @@ export interface Request {
   readonly type: "Request";
   /** Identifies the request. Duplicates and retries have the same ID. */
   readonly id: string;
-  /** Which attempt at the request this is, starting at 1. */
+  /** The attempt number: 1 for the original request, 2 for the first retry, and so on. */
   readonly attempt: number;
 }
 
@@ -41,7 +41,9 @@ export interface Probe {
   readonly round: number;
 }
 
-/** The reply to a health check. `start` is the server's boot count, which reveals a restart between two probes. */
+/**
+ * The reply to a health check. `start` is the server's boot count. If it changes between replies, the server restarted.
+ */
 export interface Alive {
   readonly type: "Alive";
   readonly round: number;
@@ -144,7 +146,7 @@ export function defineQueueServer(
 ): Behavior {
   const disciplineOf = discipline ?? (() => UNBOUNDED);
 
-  /** The queue without the requests that have waited for too long. */
+  /** Returns the queued requests that haven't exceeded the maximum waiting time. */
   function unexpired(server: QueueContext, { monotonic }: NodeEvent): readonly Job[] {
     const { maxWait } = disciplineOf(server);
     if (maxWait === Infinity) return server.queue;

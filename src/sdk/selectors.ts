@@ -31,8 +31,8 @@ export function nodeSelectors<C, D = Partial<C>>(kind: string) {
 }
 
 /**
- * Returns the latency that all links share, or null if they differ. Latencies are compared by identity, so they match
- * only if the scenario or a single intervention set them all. This visits every link, so don't use it on a large
+ * Returns the latency that all links share, or null if they differ. Latency objects are compared with `===`, so equal
+ * latencies that were set separately count as different. This function visits every link, so don't use it on a large
  * cluster.
  */
 export function commonLatency(network: Network): Latency | null {

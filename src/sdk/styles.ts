@@ -28,7 +28,7 @@ export interface MessageStyle<M> {
   readonly tone: Tone;
   readonly label: string | ((message: M) => string);
   readonly legend?: string;
-  /** Returns the parts of the style to override for a particular message, based on its contents. */
+  /** Returns style overrides for a particular message, based on its contents. */
   readonly varies?: (message: M) => Partial<MessageView>;
 }
 
@@ -145,8 +145,8 @@ export interface NodeStyle<C, D> {
   /** Returns the parts of the view that depend on the context, such as the badge, caption, cells, and fields. */
   view(context: C, stateName: string): Partial<NodeView>;
   /**
-   * Returns additional inspector rows. Put rows that are expensive to compute here, because the automated search for
-   * invariant violations calls `view` often but never calls this method.
+   * Returns additional inspector rows. Put expensive rows here instead of in `view`. The automated search for invariant
+   * violations calls `view` often, but never calls this method.
    */
   fields?(context: C, stateName: string): readonly Field[];
   /** Returns what to show while the node is down, based on its disk. Defaults to nothing. */

@@ -5,13 +5,13 @@ import type { Micros } from "../../sim/time.ts";
 import type { ManualRequest } from "../protocol/list-protocol.ts";
 import type { Action } from "../protocol/chart.ts";
 
-/** The range of the pause between two automatic requests, in simulated µs on the client's clock. */
+/** The shortest and longest pause that a client takes between automatic requests, in simulated µs on its clock. */
 export interface ThinkTime {
   readonly thinkLow: Micros;
   readonly thinkHigh: Micros;
 }
 
-/** The factor by which each value of the `workload` setting multiplies a client's pause between requests. */
+/** Multipliers for a client's pause between requests, keyed by the value of the `workload` setting. */
 const PAUSE_FACTORS: Readonly<Record<string, number>> = { light: 3, busy: 0.25 };
 
 /**
@@ -47,7 +47,10 @@ export interface CompletedOperation<V = unknown> {
   readonly value: V;
 }
 
-/** The context of a closed-loop client, which runs one operation at a time. `L` is its record of the last operation. */
+/**
+ * The context of a client that runs one operation at a time (a closed loop). `L` is the type of the `last` field, which
+ * describes the last finished operation.
+ */
 export interface ClosedLoop<L = CompletedOperation> {
   /** The number of the current or most recent operation, or 0 before the first. */
   readonly op: number;
@@ -58,9 +61,8 @@ export interface ClosedLoop<L = CompletedOperation> {
 }
 
 /**
- * Returns the operation number that a booting client continues counting from, which is normally the one saved on its
- * disk. If none is saved, it returns the monotonic clock's value, so that a client with a wiped disk doesn't reuse a
- * number.
+ * Returns the last operation number that a client saved to disk, so that it can continue counting after a reboot. If
+ * the disk is empty, returns the monotonic clock's value, which keeps the client from reusing a number.
  */
 export function lastOpNumber({ disk, monotonic }: Pick<Boot, "disk" | "monotonic">): number {
   return (disk["op"] as number | undefined) ?? monotonic;
@@ -70,8 +72,8 @@ export function lastOpNumber({ disk, monotonic }: Pick<Boot, "disk" | "monotonic
 export const MAX_QUEUED_OPERATIONS = 8;
 
 /**
- * Returns the context update that queues an operation that the user requested while the client was busy. The operation
- * is dropped if the queue is full.
+ * Adds an operation that the user requested to a busy client's queue, and returns the context update. The operation is
+ * dropped if the queue is full.
  */
 export function enqueue({ queue }: Pick<ClosedLoop, "queue">, { operation }: ManualRequest) {
   return { queue: [...queue, operation].slice(0, MAX_QUEUED_OPERATIONS) };
@@ -89,9 +91,9 @@ export function timeoutOutcome({ operation }: ClosedLoop): Outcome {
 export type NextOperation<C, E = NodeEvent> = (client: C, event: E) => Command;
 
 /**
- * Builds the `idle` state of a client's statechart. The client starts an operation when one is queued, when the user
- * requests one, or when the `thinkTime` delay expires. In the last case, `think` picks the operation. To start it, the
- * client moves to the state `target` and runs the actions that `begin` returns.
+ * Builds the `idle` state of a client's statechart. An idle client starts an operation when one is queued, when the
+ * user requests one, or when the `thinkTime` delay expires. `think` picks the operation to start after that delay.
+ * Starting an operation moves the client to the state `target` and runs the actions that `begin` returns.
  *
  * The protocol must define two guards: "has something to ask" (an operation is queued) and "working" (automatic
  * requests are on).

@@ -35,8 +35,8 @@ export interface ClientReply {
   readonly type: "ClientReply";
   readonly op: number;
   /**
-   * False if this request didn't take effect and never will. If the reply gives no `reason`, the client retries the
-   * request at another server.
+   * Whether the request succeeded. A failed request never takes effect, unless `unknown` is set. If a failure has no
+   * `reason`, the client retries the request at another server.
    */
   readonly ok: boolean;
   readonly value: unknown;
@@ -46,7 +46,7 @@ export interface ClientReply {
   readonly leader: NodeId | null;
   /** Why the request failed. Set it only if trying another server wouldn't help. */
   readonly reason?: string;
-  /** Set along with `reason` if the operation may still have taken effect, or may take effect later. */
+  /** Set this on a failed request that may have taken effect anyway, or may take effect later. It requires `reason`. */
   readonly unknown?: true;
   /**
    * Extra data for the consistency checker, such as the version that was read or how many replicas acknowledged a
@@ -75,11 +75,11 @@ export interface ClientContext<C extends ClientConfig = ClientConfig> extends Cl
   readonly target: NodeId;
   /** How many times the current operation has been sent. */
   readonly attempts: number;
-  /** Whether every attempt so far was rejected, not counting one that is still in flight. */
+  /** Whether servers have rejected every attempt at the current operation. An attempt in flight doesn't count. */
   readonly refused: boolean;
 }
 
-/** The protocol-specific behavior of a client. `M` is the state that it keeps in addition to {@link ClientContext}. */
+/** The protocol-specific behavior of a client. `M` holds the fields that it adds to {@link ClientContext}. */
 export interface ClientStrategy<C extends ClientConfig, M extends object> {
   /** Returns the client's extra state at boot. */
   initialState(boot: Boot, config: C, servers: readonly NodeId[]): M;
@@ -159,7 +159,7 @@ function clientMachine<C extends ClientConfig, M extends object>(
 ): Behavior {
   const strategy = own as unknown as ClientStrategy<ClientConfig, object>;
 
-  /** Returns the actions that start an operation and record its invocation in the history of client operations. */
+  /** Returns the actions that start an operation and record its start in the run's operation history. */
   const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
     assign((client, event: E) => {
       const { via, ...operation } = next(client, event);

@@ -46,20 +46,21 @@ export const workloadParameter: Parameter = {
 };
 
 /**
- * Configures the lab's traffic slider, which sets how often clients send requests, for lessons that use {@link
- * workloadParameter}.
+ * Configures the lab's traffic slider to control {@link workloadParameter}, which sets how often clients send requests.
  */
 export const workloadTraffic: Traffic = {
   parameter: "workload",
   values: ["off", "light", "on", "busy"],
 };
 
-/** Returns a lab's `requests` setting, in which clicks on any client alternate between writing `key` and reading it. */
+/**
+ * Returns a value for `LabGuide.requests`. With it, clicking a client writes `key`, clicking again reads it, and so on.
+ */
 export function writeThenRead(key: string): NonNullable<LabGuide["requests"]> {
   return { "*": [`write ${key} {value}`, `read ${key}`] };
 }
 
-/** The names of the timers that a `defineClient` client uses. */
+/** The names of the timers used by clients created with `defineClient`. */
 export const clientTimers: readonly string[] = ["thinkTime", "attempt", "patience", "retryDelay"];
 
 /**

@@ -27,14 +27,15 @@ interface Write<C> {
   readonly fields: readonly (keyof C & string)[];
   readonly values: Record<string, unknown>;
   /**
-   * Whether the write was requested before the action sent any message or recorded a client operation's start or end.
+   * Whether this write comes before all of the action's output. Output means sending a message or recording the start
+   * or end of a client operation.
    */
   readonly isAhead: boolean;
 }
 
 /**
- * The `node` object that an action receives. Its methods directly update the context and the list of effects of the
- * statechart step in progress.
+ * The `node` object that an action receives. Its methods update the node's context and append to the current step's
+ * list of effects.
  */
 class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, C> {
   readonly #frame: ActionFrame<C>;
@@ -47,7 +48,10 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
   #clean: C;
   #hasSent = false;
   #writes: Write<C>[] | null = null;
-  /** The durable fields assigned so far, in order. Tracked only with `writeUnchanged`. */
+  /**
+   * The durable fields that the action has assigned so far, in order. Tracked only if the `writeUnchanged` option is
+   * on.
+   */
   #assigned: Set<keyof C & string> | null = null;
 
   constructor(frame: ActionFrame<C>, config: ActionConfig<C>) {
@@ -78,8 +82,7 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
     const before = frame.context;
     frame.context = frame.draft.change(before, changes);
     if (options?.persist === false) {
-      // Exempt each field from the disk write, unless an earlier `assign` in this action made a change that must be
-      // saved.
+      // Don't write these fields to disk, unless an earlier `assign` in this action already changed them.
       for (const field in changes)
         if (before[field] === this.#clean[field])
           this.#clean = { ...this.#clean, [field]: changes[field] };
@@ -145,9 +148,9 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
   }
 
   /**
-   * Completes the action's disk writes. It fills in the values for each `persist` call, then inserts one more write
-   * before the action's first effect. That write holds every modified durable field that `persist` didn't already save
-   * before the first message.
+   * Completes the action's disk writes. Each `persist` call gets the final values of its fields. Modified durable
+   * fields are also saved automatically, in one write placed before the action's other effects. That write skips any
+   * field that `persist` saved before the first message was sent.
    */
   commit(): void {
     const clean = this.#clean;
@@ -195,6 +198,6 @@ export function createAction<C extends object, E>(
     for (const effect of frame.effects) enqueue(effect);
     if (frame.context !== context) enqueue.assign(() => frame.context);
   });
-  // The compiler calls `run` directly and skips XState's action queue.
+  // Expose `run` so that a compiled statechart can call it directly, without XState's action queue.
   return Object.assign(interpreted, { run });
 }

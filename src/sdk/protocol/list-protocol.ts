@@ -23,9 +23,7 @@ import type { LogDataOf, LogEvents } from "../logs.ts";
 /** A function of the context and the event `E` that computes a guard, a context update, or an effect's parameters. */
 type On<C, R, E = never> = (context: C, message: E) => R;
 
-/**
- * The parameter type of each simulator effect (such as sending a message), where only messages of type `M` can be sent.
- */
+/** Maps each simulator effect, such as `send`, to the type of its parameters. Messages must be of type `M`. */
 export interface TypedEffectParams<M extends Message> extends Omit<
   EffectParams,
   "send" | "sendEach" | "broadcast"
@@ -36,8 +34,8 @@ export interface TypedEffectParams<M extends Message> extends Omit<
 }
 
 /**
- * For each simulator effect, such as `send`, a function that creates an action with that effect. The action does
- * nothing if its `params` callback returns null.
+ * One action creator for each simulator effect, such as `send`. The created action does nothing if the `params`
+ * callback returns null.
  */
 type Calls<C, M extends Message> = {
   readonly [K in keyof EffectParams]: <E>(
@@ -79,7 +77,10 @@ export function listProtocol<
 
     return {
       ...calls,
-      /** Copies new settings into the context, and restarts the timers listed for each parameter that changed. */
+      /**
+       * Copies new settings into the context. Its optional argument lists the timers to restart when a parameter
+       * changes.
+       */
       applySettings,
       /** Builds the node's behavior from its chart. */
       machine,

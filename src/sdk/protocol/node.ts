@@ -1,4 +1,7 @@
-/** The `node` that every action receives: everything a protocol can read or do while it handles one event. */
+/**
+ * The `node` object that every action receives. It offers everything that a protocol can read or do while handling an
+ * event.
+ */
 import type { Message, NodeId, Operation, ReturnParams } from "../../sim/behavior.ts";
 import type { RandomValue } from "../../sim/random.ts";
 import type { Micros } from "../../sim/time.ts";

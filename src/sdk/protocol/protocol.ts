@@ -8,8 +8,8 @@ import type { ProtocolNode } from "./node.ts";
 import { setupMachine, type Delays, type Guards } from "./setup.ts";
 
 /**
- * The fields that are added to a node's context automatically, besides its `durable` and `volatile` fields. The
- * settings among them are updated when the user changes a setting.
+ * The fields that every node's context gets automatically, in addition to its `durable` and `volatile` fields. The
+ * fields inherited from `Settings` are updated when the user changes a setting.
  */
 export interface BaseContext extends Settings {
   readonly id: NodeId;
@@ -30,25 +30,25 @@ interface CommonOptions<C, G, D> {
    */
   readonly delays?: D & Delays<C>;
   /**
-   * By default, an action writes only the durable fields whose values changed, in the order they were
-   * declared. With this option, it writes every durable field that it assigned, in the order of assignment.
+   * If true, an action writes every durable field that it assigned, even if the value didn't change. The fields are
+   * written in the order of assignment. By default, only changed fields are written, in the order of declaration.
    */
   readonly writeUnchanged?: boolean;
 }
 
 /** Options that define a node's context by its initial values, from which TypeScript infers the context's type. */
 interface InferredContext<Durable, Volatile> {
-  /** The fields that survive a crash, with their values on an empty disk. */
+  /** The fields that survive a crash, with the values that they start with when the disk is empty. */
   readonly durable?: Durable;
-  /** The fields that a crash resets, with their values after every boot. */
+  /** The fields that are lost in a crash, with the values that they start with at every boot. */
   readonly volatile?: Volatile;
 }
 
 /** Options that define a node's context when its type `C` is declared explicitly instead of inferred. */
 interface DeclaredContext<C> {
   /**
-   * Returns the context at every boot. Durable fields that are on disk then replace the returned values.
-   * Fields named `rules`, `parameters`, or `settings` are kept up to date when the user changes a setting.
+   * Returns the node's initial context. It runs at every boot, and then any values saved on disk overwrite the durable
+   * fields. Fields named `rules`, `parameters`, or `settings` are kept up to date when the user changes a setting.
    */
   readonly initialContext: (boot: Boot) => C;
   /** The fields that survive a crash. Each one is stored on disk under its own name. */
@@ -77,8 +77,8 @@ export interface Protocol<M extends Message, L extends LogEvents, C, G, D, In ex
   readonly restartTimer: (name: keyof D & string) => Action<unknown>;
 
   /**
-   * Returns the actions that copy new settings into the context. A machine runs them by default, so you
-   * need this only to do more, such as restarting the timers whose durations depend on a parameter:
+   * Returns the actions that copy new settings into the context. Every machine does this by default. Call this function
+   * only if a settings change should also do something else, such as restart a timer:
    *
    *     on: { settings: { actions: applySettings({ workload: ["nextRequest"] }) } }
    */
@@ -194,9 +194,7 @@ function define(
   };
 }
 
-/**
- * Converts options that list `durable` and `volatile` initial values into the form with an `initialContext` function.
- */
+/** Converts the `durable` and `volatile` initial values in a protocol's options into an `initialContext` function. */
 function normalize({
   durable = {},
   volatile = {},

@@ -58,8 +58,8 @@ interface SettingsFields extends Partial<Settings> {
 }
 
 /**
- * Returns the context update for a `settings` event. It replaces whichever of `rules`, `parameters`, and `settings` the
- * context has.
+ * Returns the context update that applies new settings. It updates the fields `rules`, `parameters`, and `settings`,
+ * skipping any that the context doesn't have.
  */
 function updatedSettings({ context, event }: Args<SettingsFields>): SettingsFields {
   const settings: Settings = event["settings"];

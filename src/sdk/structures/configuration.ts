@@ -10,7 +10,10 @@ export interface Configuration {
   readonly outgoing: readonly string[];
   /** The servers that replicate the log but don't vote. */
   readonly learners: readonly string[];
-  /** Outgoing voters that become learners when joint consensus ends. A server is never a voter and a learner at once. */
+  /**
+   * The voters that will become learners when joint consensus ends. They wait here because a server can't be a voter
+   * and a learner at the same time.
+   */
   readonly learnersNext: readonly string[];
   /**
    * Whether the leader leaves the joint configuration automatically. This module stores the flag but doesn't act on
@@ -36,8 +39,8 @@ export interface Membership {
 /** One step of a membership change. A null `server` marks a canceled step, which does nothing. */
 export interface MemberChange {
   /**
-   * What the server becomes, where `absent` removes it. `update` changes only metadata that is stored elsewhere, so it
-   * has no effect here.
+   * The server's new role, or `absent` to remove it from the cluster. `update` has no effect here, because it only
+   * changes metadata that is stored elsewhere.
    */
   readonly make: "voter" | "learner" | "absent" | "update";
   readonly server: string | null;
@@ -48,7 +51,7 @@ export interface ChangeRejected {
   readonly refused: string;
 }
 
-/** The empty membership of a cluster before its first change, or of a server that is waiting to be added. */
+/** A membership with no servers. A new cluster starts with it, and so does a server that is waiting to be added. */
 export const EMPTY_MEMBERSHIP: Membership = { configuration: votersOnly([]), progress: {} };
 
 /** Returns a configuration with these voters and no other members. */

@@ -93,8 +93,8 @@ test("an empty ring has no owners, and a lookup throws", () => {
 });
 
 describe("balance", () => {
-  // Build many rings and average the square of each ring's imbalance, because the formula predicts the variance, not
-  // the standard deviation.
+  // The formula predicts the variance of the nodes' shares, so compare it with the squared imbalance, averaged over
+  // many rings.
   test.each([
     [4, 1],
     [5, 10],
@@ -156,8 +156,8 @@ function ketamaRing(weights: Readonly<Record<string, number>>): HashRing {
 test("ketama with unequal weights moves keys between unchanged servers", () => {
   const [networks, keys] = [40, 1_000];
   /**
-   * Returns the fraction of keys that move between unchanged servers, averaged over many sets of server names.
-   * `changed` is the index of the server that is added or reweighted.
+   * Adds a server or changes its weight, and returns the fraction of keys that move between the other servers.
+   * `changed` is that server's index. The result is averaged over many sets of server names.
    */
   const movedBetweenOthers = (
     before: readonly number[],

@@ -37,10 +37,7 @@ export function virtualNodes(nodes: readonly string[], perNode: number, hash: Ha
   );
 }
 
-/**
- * Returns the index of the first point found by moving clockwise from the position `at`, including a point exactly at
- * `at`. The ring must not be empty.
- */
+/** Returns the index of the first point at or clockwise from the position `at`. The ring must not be empty. */
 function firstFrom(ring: HashRing, at: number): number {
   let low = 0;
   let high = ring.length;

@@ -14,7 +14,10 @@ export type VoteResult = "won" | "lost" | "pending";
  */
 type Halves = Pick<Configuration, "voters" | "outgoing">;
 
-/** Tallies a majority vote. `vote` returns null for a server that hasn't voted yet. A vote with no voters is won. */
+/**
+ * Tallies a majority vote. `vote` returns null for a server that hasn't voted yet. If `voters` is empty, the result is
+ * `won`.
+ */
 export function majorityVote(
   voters: readonly string[],
   vote: (server: string) => boolean | null,

@@ -39,8 +39,8 @@ export function entryAt<C>(log: Log<C>, index: number): LogEntry<C> | undefined 
 }
 
 /**
- * Returns the term at an index (0 at index 0), or null if the index is past the end or before the snapshot's last
- * entry.
+ * Returns the term of the entry at `index`. Index 0 has term 0. Returns null if the index is past the end of the log or
+ * before the snapshot's last entry.
  */
 export function termAt(log: Log, index: number): number | null {
   if (index === log.baseIndex) return log.baseTerm;
@@ -63,8 +63,8 @@ export function append<C>(log: Log<C>, entry: LogEntry<C>): Log<C> {
 }
 
 /**
- * Returns whether a candidate's log is at least as up to date as `log`. The later term wins, then the longer log
- * (§5.4.1).
+ * Returns whether a candidate's log is at least as up to date as `log` (§5.4.1). It compares the terms of the last
+ * entries first, and uses the logs' lengths to break a tie.
  */
 export function isUpToDate(candidateTerm: number, candidateIndex: number, log: Log): boolean {
   const own = lastTerm(log);
@@ -112,9 +112,7 @@ export function compactTo<C>(log: Log<C>, index: number): Log<C> {
   };
 }
 
-/**
- * The log position to compare next when a leader and a follower are searching for the last entry that they agree on.
- */
+/** A log position that a leader and a follower should compare next, as they search for the last entry they agree on. */
 export interface ConflictHint {
   /** The term at `index`, or 0 if it is unknown because the entry has been compacted. */
   readonly term: number;

@@ -10,11 +10,11 @@ import { compareTags, type Tag } from "./siblings.ts";
 interface Entry {
   readonly element: string;
   /**
-   * The tags of the adds that haven't been removed, in ascending order. The element is in the set as long as it has at
-   * least one.
+   * One unique tag for each time the element was added, in ascending order. Removing the element deletes tags from this
+   * list. The element is in the set as long as any tag remains.
    */
   readonly tags: readonly Tag[];
-  /** The tags of the adds that have been removed (tombstones), in ascending order. */
+  /** The tags that remove operations have deleted (tombstones), in ascending order. */
   readonly removed: readonly Tag[];
 }
 
@@ -27,8 +27,8 @@ export interface SetUpdate {
 }
 
 /**
- * An operation as it is sent to other replicas. An add carries its new unique tag, and a remove carries the element's
- * tags that its replica had seen.
+ * An operation as it is sent to other replicas. An add carries a new unique tag. A remove carries the tags to delete,
+ * which are all the tags that the sender had for the element.
  */
 export interface SetOperation extends SetUpdate {
   readonly tags: readonly Tag[];

@@ -17,7 +17,7 @@ function subsets(n: number, size: number): readonly (readonly number[])[] {
   return [...subsets(n - 1, size), ...subsets(n - 1, size - 1).map((set) => [...set, n - 1])];
 }
 
-/** Returns the fraction of read and write quorum pairs that are disjoint, by brute force. */
+/** Tries every pair of a read quorum and a write quorum, and returns the fraction of pairs that don't overlap. */
 function missesCounted({ n, r, w }: QuorumSizes): number {
   const reads = subsets(n, r);
   const writes = subsets(n, w);

@@ -1,7 +1,6 @@
 /**
- * Staleness of random partial quorums. Of N replicas, W acknowledge a write and R respond to a read. The two sets can
- * be disjoint unless R + W > N. This module computes how often that happens in closed form (Bailis et al. 2012, PBS,
- * §3.1).
+ * Computes how often a read returns stale data when quorums are chosen at random (Bailis et al. 2012, PBS, §3.1). Of N
+ * replicas, W acknowledge a write and R respond to a read. Unless R + W > N, the read can miss all W replicas.
  */
 
 /**

@@ -5,11 +5,11 @@
  * moves to that key's runner-up.
  */
 
-/** Returns a node's weight for a key. Ties go to the node whose name sorts first. */
+/** Returns a node's weight for a key. */
 export type Weigh = (node: string, key: string) => number;
 
 /**
- * Returns the node that owns a key.
+ * Returns the node with the highest weight for `key`. Ties go to the node whose name sorts first.
  * @throws RangeError if there are no nodes.
  */
 export function rendezvous(nodes: readonly string[], key: string, weigh: Weigh): string {

@@ -30,7 +30,10 @@ function type(text: RGA, by: string, word: string, place: number): RGA {
   );
 }
 
-/** A reference implementation of the order: a preorder traversal of the insertion tree, newest children first. */
+/**
+ * A reference implementation that puts the characters in document order. It treats each character as a child of the one
+ * that it was inserted after, and traverses that tree in preorder, newest children first.
+ */
 function inOrder(text: RGA, after: Tag | null): RGA {
   const children = text.filter((letter) =>
     letter.after === null || after === null

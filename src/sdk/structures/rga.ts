@@ -58,8 +58,8 @@ export const rga: ReplicatedType<RGA, TextUpdate, TextOperation> = {
     const gone = text[index];
     return gone === undefined || gone.deleted ? text : text.with(index, { ...gone, deleted: true });
   },
-  // Merge the characters of `b` in document order. That way, the character that each one was inserted after is already
-  // present.
+  // Merge the characters of `b` from left to right. Each character refers to an earlier one (`after`), which must be
+  // merged first.
   merge: (a, b) =>
     b.reduce((text, letter) => {
       const index = indexOfId(text, letter.id);
@@ -79,8 +79,8 @@ function indexOfId(text: RGA, id: Tag): number {
 }
 
 /**
- * Inserts `letter` after the character `letter.after`. If newer characters were inserted at the same place, it goes
- * after them and after any text that continues from them.
+ * Inserts `letter` after the character whose ID is `letter.after`. It first skips past any characters there that have a
+ * higher ID, so all replicas put concurrent inserts in the same order.
  */
 function put(text: RGA, letter: Letter): RGA {
   let index = letter.after === null ? 0 : indexOfId(text, letter.after) + 1;

@@ -46,15 +46,15 @@ interface Play {
 }
 
 /**
- * Runs the steps and returns the resulting replica states. The tests use these instead of arbitrary states, because the
- * merge laws only have to hold for reachable ones.
+ * Runs the steps and returns the resulting replica states. The merge laws only have to hold for reachable states, so
+ * the tests generate their states this way.
  */
 function play(history: readonly Step[], merge: Merge): Play {
   const replicas: Siblings[] = [[], [], []];
   const seen = new Map<number, ReadonlySet<number>>();
   /**
-   * For each client, the versions in the last response that it received. `values` holds their values, plus all the
-   * values that they replaced.
+   * The last response that each client received. `siblings` holds the versions in the response. `values` holds the
+   * values of those versions and of all the versions that they replaced.
    */
   const received: { readonly siblings: Siblings; readonly values: ReadonlySet<number> }[] = [];
   const respond = (client: number, siblings: Siblings) => {

@@ -9,7 +9,7 @@
  */
 import { advance, covers, join, type VersionVector } from "./version-vector.ts";
 
-/** A write's unique position in the total order, which sorts by counter and then by writer. */
+/** A unique ID for a write. Tags are totally ordered, first by counter and then by writer. */
 export interface Tag {
   readonly counter: number;
   readonly by: string;
@@ -41,8 +41,8 @@ export function highestCounter(siblings: Siblings): number {
 }
 
 /**
- * Returns the causal context of a client that reads these versions: the versions themselves and everything that they
- * replace.
+ * Returns a version vector that covers these versions and all the versions that they replaced. A client that reads them
+ * uses it as its causal context.
  */
 export function causalContext(siblings: Siblings): VersionVector {
   return siblings.reduce<VersionVector>(
@@ -57,8 +57,8 @@ export function hasSeen(seen: VersionVector, { tag }: Version): boolean {
 }
 
 /**
- * Adds a write whose causal context is `seen`. It replaces the versions in that context and becomes a sibling of the
- * rest.
+ * Adds a new version of a key. It replaces the versions that the writer had seen (`seen`). Any other versions remain as
+ * its siblings.
  * @param tag - Must be higher than every sibling's tag.
  */
 export function write(siblings: Siblings, value: unknown, tag: Tag, seen: VersionVector): Siblings {
@@ -95,8 +95,8 @@ export const keepBoth: Merge = (a, b) => {
 };
 
 /**
- * Returns the distinct versions in `a` and `b`, highest tag first. If a version is in both, its two version vectors are
- * joined. The object from `a` is reused if that changes nothing.
+ * Returns the distinct versions in `a` and `b`, highest tag first. If a version is in both lists, its two version
+ * vectors are joined. Versions from `a` that don't change keep their object identity.
  */
 function union(a: Siblings, b: Siblings): Version[] {
   const all = [...a];

@@ -21,7 +21,7 @@ export function join(a: VersionVector, b: VersionVector): VersionVector {
   );
 }
 
-/** Returns the vector after it has seen update number `count` from `writer`. */
+/** Returns a vector that also includes the updates from `writer` up to number `count`. */
 export function advance(vector: VersionVector, writer: string, count: number): VersionVector {
   return join(vector, { [writer]: count });
 }

@@ -20,10 +20,7 @@ import { goalOf } from "./task.ts";
 export type AttemptTarget =
   /** An exercise from a lesson. The task contains everything needed to grade it. */
   | { readonly type: "task"; readonly task: Task }
-  /**
-   * A challenge to violate an invariant while this protocol rule is turned off, as the automated counterexample search
-   * did.
-   */
+  /** A challenge in which the learner tries to violate an invariant while the protocol rule `rule` is turned off. */
   | { readonly type: "record"; readonly rule: string };
 
 /** The current status of an attempt. */
@@ -60,8 +57,8 @@ export class Attempt {
   /** The ID of the last event that was processed. */
   #lastRead: EventId = 0;
   /**
-   * For each line of the setup script, how many more times it is expected to run. These interventions aren't counted as
-   * the learner's.
+   * Counts the interventions from the exercise's setup script that haven't run yet, keyed by time and script line. They
+   * don't count as the learner's interventions.
    */
   #pendingSetup = new Map<string, number>();
   #observer: GoalObserver;
@@ -109,9 +106,9 @@ export class Attempt {
     }
     if (lastEvent > this.#lastRead)
       for (const event of run.events(this.#lastRead + 1, lastEvent)) {
-        // Check the goal before processing the event, because the passage of time alone may have met it.
+        // Check the goal before processing the event too, because some goals are met just by waiting long enough.
         this.#checkGoal(event.time);
-        // Interventions that are part of the initial state aren't the learner's.
+        // Skip the interventions that set up the initial state, because the learner didn't make them.
         if (event.type !== "intervention" || !event.data.initially) this.#observe(event);
       }
     this.#lastRead = lastEvent;
@@ -142,8 +139,8 @@ export class Attempt {
   }
 
   /**
-   * Returns why the run doesn't count as an attempt (its seed, settings, or setup script differ), or null if it counts.
-   * The check is needed because a shared link can contain any run.
+   * Checks that the run has the seed, settings, and setup script that the exercise requires, because a shared link can
+   * contain any run. Returns a description of the mismatch, or null if there is none.
    */
   #unfit(): string | null {
     const { script, branch } = this.run;
@@ -187,8 +184,8 @@ function usesTool(line: string, tool: string): boolean {
 }
 
 /**
- * Counts how often each line occurs in a script. For a line that is scheduled at a specific time, the map key starts
- * with that time.
+ * Counts how often each intervention occurs in a script. The map's keys are script lines, prefixed with their time if
+ * they have one.
  */
 function countLines({ initially = [], steps }: Pick<Script, "initially" | "steps">) {
   const found = new Map<string, number>();

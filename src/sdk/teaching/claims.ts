@@ -122,8 +122,8 @@ interface Line {
 }
 
 /**
- * Runs a script, as well as variations of it with different interventions. The part before they diverge is simulated
- * only once.
+ * Runs a script and variations of it that have different interventions. The beginning that the runs have in common is
+ * simulated only once.
  */
 class Player {
   readonly run: Run<LessonScenario>;
@@ -238,8 +238,8 @@ function formatLines(lines: readonly Line[]): string {
 }
 
 /**
- * Returns whether `line`, a formatted event or node state, contains every comma-separated part of the claim. Matches
- * whole words only and ignores differences in spacing.
+ * Returns whether `line` contains every comma-separated part of `claim`. `line` is an event or a node's state,
+ * formatted as text. Only whole words match, and differences in spacing are ignored.
  */
 export function matchesClaim(line: string, claim: string): boolean {
   const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((text) =>
@@ -253,7 +253,7 @@ export function matchesClaim(line: string, claim: string): boolean {
   });
 }
 
-/** Returns whether the index `at` is not in the middle of a word. */
+/** Returns whether `text` can be split at the index `at` without cutting a word in two. */
 function isEdge(text: string, at: number): boolean {
   return at === 0 || !/^\w\w$/.test(text.slice(at - 1, at + 1));
 }

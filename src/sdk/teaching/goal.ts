@@ -9,8 +9,8 @@ export interface GoalObserver {
 }
 
 /**
- * A goal for the learner, represented as a function that creates an observer to detect it. Each pass over a run's
- * events needs a new observer.
+ * A goal for the learner. Calling it creates an observer that detects when the goal is met. Create a new observer each
+ * time you replay a run's events.
  */
 export type Goal = () => GoalObserver;
 

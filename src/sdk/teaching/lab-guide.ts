@@ -16,20 +16,20 @@ export interface LeveledText {
 }
 
 export interface LabGuide {
-  /** A description of the simulated system, in a sentence or two that stay true whichever settings are chosen. */
+  /** A sentence or two that describe the simulated system. They must be true for every combination of settings. */
   readonly about: LeveledText;
   readonly mainSetting: MainSetting;
   /** The setting that the traffic slider controls. Every lesson with clients has one. */
   readonly traffic?: Traffic;
   /**
-   * Script lines that start the first request or round, for systems that would otherwise idle for a while. They run whenever
-   * the lab is opened, directly or from a scene. A line that doesn't apply at that moment is skipped.
+   * Script lines that start the first request or round when the lab opens, so that the system doesn't sit idle. They
+   * also run when the learner comes from a lesson's scene. A line that doesn't apply at that moment is skipped.
    */
   readonly start?: readonly string[];
   /**
-   * The requests that each client sends when the user clicks it, one per click, in rotation. They use script syntax,
-   * such as `write x {value}`, where `{value}` becomes a value that no earlier click has used. The key `*` covers every
-   * client that isn't listed.
+   * The requests that each client sends when the user clicks it. Each click sends the next request in the list,
+   * wrapping around at the end. Requests use script syntax, such as `write x {value}`, where `{value}` becomes a new
+   * value on each click. The key `*` covers every client that isn't listed.
    */
   readonly requests?: Readonly<Record<NodeId, readonly string[]>>;
   /**
@@ -75,7 +75,7 @@ export interface Traffic {
   readonly values: readonly string[];
   /** The unit shown after a numeric value on the slider, such as `per second`. */
   readonly unit?: string;
-  /** Another on/off setting that must be on for any traffic to flow. The slider's lowest position turns it off. */
+  /** The ID of a separate setting that turns all traffic on or off. The slider's lowest position turns it off. */
   readonly gate?: string;
 }
 
@@ -97,9 +97,9 @@ export type HeadlineMetric =
   | { readonly type: "gauge"; readonly metric: string; readonly label: string };
 
 /**
- * Text that explains how the protocol handles the current faults, with the conditions for showing it. The lab displays
- * it next to the measured results, so it must be true whether requests are succeeding or failing. Describe how the
- * protocol works, and never predict the outcome.
+ * Text that explains how the protocol handles a fault, and the conditions for showing that text. It appears next to
+ * live measurements, so it must be true whether requests are succeeding or failing. Describe how the protocol works,
+ * and never predict the outcome.
  */
 export interface FaultExplanation {
   /**
@@ -119,8 +119,8 @@ export interface FaultExplanation {
 export interface Suggestion {
   readonly text: LeveledText;
   /**
-   * The suggestion counts as done once the run has an intervention whose script line starts with these words, such as
-   * `crash`, `set mode AP`, or `rule write-back off`.
+   * The first words of the script line that completes this suggestion, such as `crash`, `set mode AP`, or `rule
+   * write-back off`. The suggestion is done once the run contains a matching intervention.
    */
   readonly done: string;
 }

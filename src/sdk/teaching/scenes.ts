@@ -7,9 +7,9 @@ import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
 
 /**
- * The figures available in every lesson: node state (`contents`), roles over time, the request timeline
- * (`operations`), and space-time diagrams labeled with timestamps (`spacetime`), letters (`events`), or the nodes'
- * local times (`clocks`).
+ * The figures available in every lesson. `contents` shows node state, `roles` shows roles over time, and `operations`
+ * shows a timeline of requests. The other three are space-time diagrams, labeled with timestamps (`spacetime`), letters
+ * (`events`), or the nodes' local times (`clocks`).
  */
 export const FIGURES = [
   "contents",
@@ -63,7 +63,10 @@ export interface LessonScene extends SceneRun {
   readonly title: string;
   /** The playback speed in simulated seconds per real second, unless a step (beat) of the scene overrides it. */
   readonly pace: number;
-  /** The nodes to show, positioned as fractions of the canvas. Null shows all nodes in the lab's layout. */
+  /**
+   * The nodes to show and their positions, as fractions of the canvas size. Null shows all nodes, laid out as in the
+   * lab.
+   */
   readonly stage: readonly SceneNodePosition[] | null;
   /** The nodes that are drawn with a countdown ring for their timer. */
   readonly rings: "all" | readonly NodeId[];
@@ -129,11 +132,14 @@ export type Stop =
 export interface Highlight {
   readonly nodes: readonly NodeId[];
   /**
-   * The directed links to highlight along with their messages, as `n1>n2`. Links between highlighted nodes are
-   * included too.
+   * The directed links to highlight, written as `n1>n2`. The messages on these links are highlighted too. Links between
+   * highlighted nodes don't need to be listed.
    */
   readonly ways: readonly string[];
-  /** If true, only the messages on the links in `ways` are highlighted, not all messages between highlighted nodes. */
+  /**
+   * If true, a message is highlighted only if its link is listed in `ways`. Otherwise, all messages between highlighted
+   * nodes are highlighted too.
+   */
   readonly only: boolean;
 }
 
@@ -141,7 +147,7 @@ export interface Highlight {
 export interface Question {
   readonly type: "question";
   readonly ask: string;
-  /** Any background that the learner needs for the question and didn't get from the scene's previous step. */
+  /** Extra background that the learner needs in order to answer the question. */
   readonly text: Html;
   readonly answers: readonly Answer[];
 }
@@ -175,7 +181,7 @@ export interface Task {
   readonly ends: Micros;
   /** The time of the solution's last intervention, in simulated µs. */
   readonly acts: Micros;
-  /** The playback speed in simulated seconds per wall second, or null for the default. */
+  /** The playback speed in simulated seconds per real second, or null for the default. */
   readonly pace: number | null;
   /** The script lines of a solution. */
   readonly solution: readonly string[];
@@ -183,7 +189,7 @@ export interface Task {
 
 /** An event to match, written as the CLI prints it: `c2 RETURNS read: ok, value Rome`. */
 export interface TaskEvent {
-  /** Events before this time are ignored, in simulated µs. */
+  /** A time in simulated µs. Events before it are ignored. */
   readonly after: Micros;
   /** The events to match, in order. There is usually just one. */
   readonly events: readonly string[];
@@ -195,6 +201,6 @@ export interface Exercise extends Task {
   readonly task: Html;
   /** The explanation shown after the learner solves it. */
   readonly done: Html;
-  /** The figures to show next to the exercise. Defaults to the figure that the scene shows instead of the canvas. */
+  /** The figures to show next to the exercise. Defaults to the scene's main figure (`shows`). */
   readonly figures?: readonly string[];
 }

@@ -4,10 +4,7 @@
  */
 import type { LessonScene, ScenePart, SceneRun, Stop } from "./scenes.ts";
 
-/**
- * The fields of a trace event that are needed to decide whether playback stops there. The UI's trace rows also satisfy
- * this type.
- */
+/** The fields of a trace event that determine whether playback stops at that event. */
 export interface StopEvent {
   readonly time: number;
   readonly type: string;
@@ -21,7 +18,7 @@ export interface StopEvent {
 
 /** Consecutive steps (beats) and questions of a scene that use the same simulation run. */
 export interface SceneSegment extends SceneRun {
-  /** The index in the scene's `parts` of this segment's first step or question. */
+  /** The index at which this segment starts in the scene's list of steps and questions (`parts`). */
   readonly first: number;
   readonly parts: readonly ScenePart[];
 }
@@ -41,8 +38,8 @@ export function splitIntoSegments({ script, opens, parts }: LessonScene): readon
 }
 
 /**
- * Returns, for each step or question in `parts`, the times at which playback stops during it, in simulated µs.
- * Questions and brief pauses (`halt`) don't advance the simulation, so they contribute no times.
+ * Returns the times at which playback stops, in simulated µs, with one list for each step or question in `parts`.
+ * Questions and brief pauses (`halt`) don't advance the simulation, so they add no times.
  * @throws If the scene waits for an event that never occurs.
  */
 export function findStopTimes(
@@ -79,8 +76,8 @@ function matches(stop: Exclude<Stop, { at: number } | { way: string }>, row: Sto
 }
 
 /**
- * Returns the first time later than `after` at which a matching message reaches the point given by `way`: it is sent,
- * is halfway across the link, or arrives.
+ * Returns the time at which a matching message leaves its sender, is halfway across the link, or arrives, depending on
+ * `way`. Only times later than `after` count.
  */
 function messageTime(
   { from, to, way, label }: Extract<Stop, { way: string }>,

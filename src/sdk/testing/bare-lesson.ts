@@ -1,7 +1,7 @@
 import { bareScenario } from "../../sim/testing/bare.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
 
-/** Returns a lesson's scenario for tests: the given fields, default links, and nothing else. */
+/** Builds a minimal lesson scenario for tests from the given fields, with default network links. */
 export function bareLesson(
   given: Pick<LessonScenario, "id" | "nodes" | "renderers"> & Partial<LessonScenario>,
 ): LessonScenario {

@@ -1,4 +1,4 @@
-/** The simulator's test scenarios with a renderer and a layout, for tests of code that shows a run. */
+/** Adds a renderer and a layout to the simulator's test scenarios, so that tests can display them. */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { NodeSpec } from "../../sim/scenario.ts";
 import { chatterScenario, chosenScenario } from "../../sim/testing/chatter.ts";
@@ -19,10 +19,7 @@ export function chatterLesson(count?: number, last?: NodeId): LessonScenario {
   return bareLesson({ ...chatterScenario(count, last), renderers: { talker: renderer } });
 }
 
-/**
- * Returns {@link chosenScenario}, a test scenario whose node count is a parameter, with a renderer. The nodes are laid
- * out in a row.
- */
+/** Adds a renderer to {@link chosenScenario} and lays out its nodes in a row. A parameter sets the number of nodes. */
 export function chosenLesson(): LessonScenario {
   const scenario = chosenScenario();
   return bareLesson({

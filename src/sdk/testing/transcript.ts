@@ -7,7 +7,10 @@ import { formatIntervention } from "../../sim/script-text.ts";
 import { SECOND } from "../../sim/time.ts";
 import type { TraceEvent } from "../../sim/trace.ts";
 
-/** Plays a script for `seconds` simulated seconds and returns its transcript. `lines` omits the `scenario` line. */
+/**
+ * Plays a script for `seconds` simulated seconds and returns its transcript. Pass the script as `lines`, without its
+ * opening `scenario` line.
+ */
 export function transcriptOf(
   scenario: LessonScenario,
   lines: readonly string[],

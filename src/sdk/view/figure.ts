@@ -162,8 +162,8 @@ export interface SpacetimeEvent {
   /** The event's label, such as its timestamp or the value written. */
   readonly mark?: string;
   /**
-   * Set if the line that marks a global snapshot (its cut) passes through this event. If a process has several such
-   * events, the line passes through the last one.
+   * Whether the process records its state for a global snapshot at this event. The diagram draws the snapshot's cut as
+   * a line through these events, using the last one from each process.
    */
   readonly cut?: true;
   readonly lit: boolean;
@@ -228,7 +228,7 @@ export interface HashTree {
     /** Whether the replicas have exchanged their hashes for this position in the tree. */
     readonly compared: boolean;
   }[])[];
-  /** For each leaf of the tree, a label that names the keys that it covers. */
+  /** One label for each leaf of the tree, naming the keys in that leaf. */
   readonly leaves: readonly string[];
 }
 
@@ -238,20 +238,19 @@ export interface Ring {
   readonly title: string;
   readonly nodes: readonly RingNode[];
   /**
-   * The nodes' positions on the ring in clockwise order, each with the arc that ends there. Empty if the hashing scheme
-   * doesn't place nodes on the ring.
+   * The nodes' positions on the ring, in clockwise order. Empty if the hashing scheme doesn't place nodes on the ring.
    */
   readonly points: readonly RingPoint[];
   readonly keys: readonly RingKey[];
   /** The headline statistic, such as the value `12` with the text “of 48 keys have moved.” */
   readonly sum?: { readonly value: string; readonly text: string };
-  /** The key whose lookup path is drawn when the user isn't pointing at another key. */
+  /** The key whose lookup path is drawn by default. Pointing at another key shows that key's path instead. */
   readonly key?: string;
 }
 
 export interface RingNode {
   readonly id: NodeId;
-  /** Selects the color of the keys and arcs that the node owns, from the palette used for terms and epochs. */
+  /** An index into the color palette for terms and epochs. The node's keys and arcs are drawn in that color. */
   readonly epoch: number;
   readonly keys: number;
   readonly state?: "down" | "gone";
@@ -279,7 +278,9 @@ export interface RingKey extends RingOwnership {
   readonly at: number;
   /** Whether the key used to belong to another node. */
   readonly moved?: boolean;
-  /** The nodes that should store the key: the first one clockwise, followed by those that hold replicas. */
+  /**
+   * The nodes that should store the key. The first node clockwise from the key comes first, followed by the replicas.
+   */
   readonly to: readonly NodeId[];
   /** A sentence or two explaining the key's placement. */
   readonly why: string;

@@ -12,8 +12,8 @@ export interface Plot {
 export interface Axis {
   readonly label: string;
   /**
-   * The axis's unit. `%` is a percentage from 0 to 100, and `ms` and `s` are simulated time. When a lesson's scene
-   * shows the plot, an `s` axis spans that scene's time range.
+   * The axis's unit. `%` is a percentage from 0 to 100, and `ms` and `s` are simulated time. In a lesson's scene, an
+   * axis in seconds covers the scene's whole duration.
    */
   readonly unit: "%" | "ms" | "s" | "";
   /** The axis range. Defaults to the range of the data. */

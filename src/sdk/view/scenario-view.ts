@@ -10,7 +10,9 @@ export interface Position {
 
 /** The part of a scenario that says how it is drawn. */
 export interface ScenarioView {
-  /** How each kind of node, its messages, and its log events are shown, by `NodeSpec.kind`. */
+  /**
+   * The renderer for each kind of node, keyed by `NodeSpec.kind`. It also renders the node's messages and log events.
+   */
   readonly renderers: Readonly<Record<string, NodeRenderer>>;
   readonly layout: Readonly<Record<NodeId, Position>>;
   readonly legend: readonly LegendEntry[];

@@ -67,7 +67,7 @@ export interface NodeView {
   readonly ring?: string;
   /**
    * The duration that a full countdown ring represents, in µs on the node's clock. Defaults to the timer's duration.
-   * Set it if the protocol restarts the timer partway through with only the time that was left.
+   * Set it if the protocol resumes a partly elapsed timer, so that the ring doesn't jump back to full.
    */
   readonly ringSpan?: number;
 }
@@ -82,7 +82,7 @@ export interface MessageView {
   readonly mark?: string;
   /** Marks a control message, such as a snapshot marker. Its arrow is dashed in a space-time diagram. */
   readonly control?: true;
-  /** Every field worth reading, for the inspector. */
+  /** The message fields to show in the inspector. */
   readonly fields: readonly { readonly name: string; readonly value: string }[];
 }
 
@@ -143,7 +143,7 @@ export interface NodeRenderer {
   narrate(name: string, data: Readonly<Record<string, unknown>>, node: NodeId): Narration | null;
 }
 
-/** A statechart in which each state also has the color that the node's renderer uses for it. */
+/** A statechart with a color for each state. The colors come from the node's renderer. */
 export interface StyledChart extends Chart {
   readonly states: readonly (ChartState & { readonly tone?: Tone })[];
 }

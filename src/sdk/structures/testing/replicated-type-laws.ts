@@ -13,7 +13,7 @@ type Move<U> =
   | { readonly type: "update"; readonly at: number; readonly update: U }
   | { readonly type: "merge"; readonly at: number; readonly of: number };
 
-/** An operation, with its source replica and the updates that the source had seen. */
+/** An operation, together with the replica that created it and the updates that this replica had seen. */
 interface Sent<O> {
   readonly by: string;
   readonly number: number;
