@@ -11,7 +11,7 @@ import { returnIn, type Return } from "./online/history.ts";
 
 // ── Availability ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Availability counts only operations from the last `WINDOW`, and at most `MAX_COUNT` per client. */
+/** Availability counts only operations that ended within this much time, and at most `MAX_COUNT` per client. */
 const WINDOW: Micros = 6 * SECOND;
 const MAX_COUNT = 8;
 
@@ -29,7 +29,7 @@ interface Service {
   readonly sides: Sides;
 }
 
-/** Each node's horizontal position, from 0 to 1. It orders the sides of a partition from left to right. */
+/** Each node's horizontal position, from 0 to 1. Used to list the sides of a partition from left to right. */
 type Positions = Readonly<Record<NodeId, { readonly x: number }>>;
 
 /**

@@ -237,8 +237,8 @@ function latest(ops: readonly HistoryOperation[]): HistoryOperation {
 }
 
 /**
- * If `op` read a register value that no successful write could have supplied, returns a clause saying so. Otherwise
- * returns null.
+ * Returns a clause such as "which nobody wrote" if `op` read a register value that no write could have supplied.
+ * Otherwise returns null.
  */
 function outOfThinAir(history: History, op: HistoryOperation): string | null {
   if (op.f !== "read" || op.output === null || op.output === undefined) return null;
@@ -262,9 +262,8 @@ function outOfThinAir(history: History, op: HistoryOperation): string | null {
 }
 
 /**
- * Finds the earlier operation to cite as contradicting `offender`, the operation with the invalid result. The
- * candidates returned before `offender` was called and have a different value. Picks the latest update, or the latest
- * read if there is no update.
+ * Finds an operation that contradicts the invalid operation, `offender`. It must have a different value and must have
+ * succeeded before `offender` was called. Picks the latest such update, or else the latest such read.
  */
 function acknowledgedBefore(
   evidence: readonly HistoryOperation[],
@@ -282,10 +281,7 @@ function acknowledgedBefore(
   return before.find((op) => !READS.has(op.f)) ?? before[0];
 }
 
-/**
- * Returns true if `offender` (the operation with the invalid result) is a read, and `op` read or wrote the value that
- * it returned.
- */
+/** Returns true if `offender` is a read and `op` read or wrote the same value. */
 function hasSameValue(op: HistoryOperation, offender: HistoryOperation): boolean {
   if (!READS.has(offender.f)) return false;
   const value = READS.has(op.f) ? op.output : WRITES.has(op.f) ? op.input : undefined;

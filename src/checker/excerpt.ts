@@ -21,9 +21,9 @@ export interface Quote {
 const QUOTED = 400;
 
 /**
- * Selects the operations to draw in a diagram. Includes every operation that a verdict cites as evidence, plus `room`
- * operations on the same keys for context. The context is centered on the operation that the first verdict blames, or
- * is the end of the history if it blames none.
+ * Selects the operations to draw in a diagram: all of the verdicts' evidence, plus `room` operations on the same keys
+ * for context. The context surrounds the operation that the first verdict blames. If no operation is blamed, the
+ * context comes from the end of the history.
  */
 export function excerptOf(
   { operations, faults = [] }: History,
@@ -43,8 +43,8 @@ export function excerptOf(
 }
 
 /**
- * Returns the lines of the history file to quote as evidence for a verdict. For each operation, quotes the line with
- * its result, unless that line holds only a bracket or holds several operations.
+ * Returns the lines of the history file to quote as evidence for a verdict. Quotes the line with each operation's
+ * result, but skips lines that contain several operations or only a bracket.
  */
 export function quotesOf(
   { operations }: History,

@@ -10,7 +10,10 @@ import type { HistoryOperation } from "./operation.ts";
 import { smallHistory } from "./testing/histories.ts";
 import type { Consistency } from "./verdict.ts";
 
-/** Returns a history in which one process runs the `first` operations sequentially before any of `then`. */
+/**
+ * Returns a history in which one process runs the operations in `first`, one at a time, and the operations in `then`
+ * follow.
+ */
 function after(
   first: readonly HistoryOperation[],
   then: readonly HistoryOperation[],

@@ -25,8 +25,8 @@ export type Consistency =
   | "read-uncommitted";
 
 /**
- * A checker never guesses. It answers `unknown` if the budget runs out or the consistency model doesn't apply to the
- * history.
+ * The result of a check. It is `unknown` if the budget runs out or the consistency model doesn't apply to the history,
+ * because a checker never guesses.
  */
 export type Answer = "yes" | "no" | "unknown";
 

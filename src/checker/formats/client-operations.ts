@@ -106,8 +106,8 @@ export function processNamer(): (
 }
 
 /**
- * Drops keyless operations if any operation has a key. In that case, keyless ones are administrative, such as adding a
- * server.
+ * Drops administrative operations, such as adding a server, which are recognized by having no key. If no operation has
+ * a key, keeps them all.
  */
 function onObjects(all: readonly RequestedOperation[]): readonly RequestedOperation[] {
   const named = all.filter(({ operation }) => operation.key !== undefined);

@@ -56,10 +56,7 @@ export class EdnReader {
     return this.at < this.text.length;
   }
 
-  /**
-   * If `character` comes next in the input, consumes it and returns true. Used for the brackets around a whole file,
-   * for example.
-   */
+  /** If `character` comes next in the input, consumes it and returns true. */
   takes(character: string): boolean {
     this.skip();
     if (this.text[this.at] !== character) return false;

@@ -29,9 +29,9 @@ export function inHistoryOrder(written: Events): {
 }
 
 /**
- * Returns true if the events could have happened in the order listed. Each process's calls and returns must alternate,
- * and an operation listed entirely after another must not have an entirely earlier time span. Smaller discrepancies are
- * normal, because Jepsen's workers read the clock before they log.
+ * Returns true if the events could have happened in the order listed. Each process's calls and returns must alternate.
+ * Also, if A's return is listed before B's call, B's return timestamp must not precede A's call timestamp. Smaller
+ * discrepancies are normal, because Jepsen's workers read the clock before they log.
  */
 function isPlausible(events: Events): boolean {
   const open = new Map<string, { called: number; earliestReturn: number }>();

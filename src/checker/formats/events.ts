@@ -112,8 +112,8 @@ export function operationsOf(
 }
 
 /**
- * Returns true if the timestamps span at least 1 µs per event. Otherwise they say little more than the order of the
- * lines does.
+ * Returns true if the timestamps are at least 1 µs apart on average. Closer timestamps reveal little more than the
+ * order of the events.
  */
 function hasUsefulTimes(events: readonly HistoryEvent[]): boolean {
   let [first, last] = [Infinity, -Infinity];
@@ -134,8 +134,8 @@ function describeCall(f: string, key: string | null): string {
 }
 
 /**
- * Returns an operation's output, given the value on its completion line. Handles two quirks: Jepsen repeats the
- * argument there when there is no output, and Knossos copies a read's output to the invocation line.
+ * Returns an operation's output, given the value on its completion line. A value that only repeats the argument, as
+ * Jepsen's often do, is not an output. For Knossos histories, a read's output may come from its invocation line.
  */
 function answerOf(op: HistoryOperation, value: unknown): unknown {
   if (op.f === "txn") return value;

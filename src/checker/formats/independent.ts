@@ -27,8 +27,8 @@ export function withIndependentKeys(events: readonly HistoryEvent[]): readonly H
 }
 
 /**
- * Returns true if the writes may contain keys that weren't recognized: none has a key, but every written value is a
- * pair that could be `[key value]`.
+ * Returns true if the writes may contain unrecognized keys: no write has a key, but every written value is a pair that
+ * could be `[key value]`.
  */
 export function mayHaveKeys(events: readonly HistoryEvent[]): boolean {
   const writes = events.filter(({ type, f }) => type === "invoke" && f === "write");

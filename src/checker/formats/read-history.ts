@@ -1,4 +1,4 @@
-/** A parsed history file. The format is detected from how the file starts, and the model from the functions it uses. */
+/** Parses a history file. Detects the format from how the file starts, and the model from the functions it uses. */
 import { unknownWord } from "../../sim/suggest.ts";
 import { HistoryError } from "../history-error.ts";
 import { modelFor } from "../models/for-history.ts";

@@ -3,8 +3,7 @@ import { NEMESIS, type HistoryEvent } from "./events.ts";
 import { nameOf } from "./jepsen-maps.ts";
 
 /**
- * Maps each accepted name for a read, write, or append within a transaction to the name that Jepsen's Elle checker
- * uses.
+ * Maps the accepted names for transaction steps to the names that Jepsen's Elle checker uses: `r`, `w`, and `append`.
  */
 const ACTIONS: ReadonlyMap<unknown, string> = new Map([
   ["append", "append"],

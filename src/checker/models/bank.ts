@@ -2,8 +2,8 @@ import type { HistoryOperation } from "../operation.ts";
 import type { Model } from "./model.ts";
 
 /**
- * The state of one account. The history doesn't give the opening balance, so `held` is null until the first read. Until
- * then, `moved` tracks the net change and `least` tracks the lowest that the net change has been.
+ * The state of one account. `held` is the balance, which is null until the first read reveals it. Until then, `moved`
+ * is the net amount transferred in, and `least` is the lowest value that `moved` has reached.
  */
 interface Account {
   readonly held: number | null;
@@ -47,7 +47,7 @@ export const bank: Model<Accounts> = {
   },
 };
 
-/** Jepsen's bank with `:negative-balances? true`. */
+/** Models bank accounts that allow overdrafts, like Jepsen's bank test with `:negative-balances? true`. */
 export const overdraftBank: Model<Accounts> = {
   ...bank,
   id: "overdraft-bank",
@@ -106,8 +106,8 @@ function moved(state: Accounts, name: string, amount: number, floor: number): Ac
 }
 
 /**
- * Updates an account with the balance that a read returned. Returns null if that contradicts the known balance, or
- * means that the account was once below the minimum balance, `floor`.
+ * Records the balance that a read returned for an account. Returns null if the read contradicts the known balance or
+ * implies that the account once fell below the minimum, `floor`.
  */
 function seen(state: Accounts, name: string, balance: number, floor: number): Accounts | null {
   const account = accountOf(state, name);

@@ -2,7 +2,7 @@ import { equal } from "../value.ts";
 import type { Model } from "./model.ts";
 
 export type EtcdStep =
-  /** An empty `end` selects a single key. A `limit` of 0 means no limit. */
+  /** Reads a range of keys, or a single key if `end` is empty. A `limit` of 0 means no limit. */
   | { readonly type: "range"; readonly key: string; readonly end: string; readonly limit: number }
   | { readonly type: "put"; readonly key: string; readonly value: string; readonly lease: string }
   | { readonly type: "delete"; readonly key: string }
@@ -20,7 +20,7 @@ export interface EtcdRequest {
 }
 
 export interface EtcdAnswer {
-  /** The store's revision after the request, or 0 or less if the report doesn't include it. */
+  /** The store's revision after the request. Zero or negative if the test report doesn't include it. */
   readonly revision: number;
   readonly succeeded: boolean;
   /** One result per step: an {@link EtcdRange} for a range, the number of keys removed for a delete, otherwise null. */
@@ -37,7 +37,7 @@ interface Entry {
   readonly key: string;
   readonly value: string;
   readonly lease: string;
-  /** The revision of the key's last change. `version` counts the puts since the key was created. */
+  /** The store's revision when this key last changed. The `version` field counts the puts since the key was created. */
   readonly revision: number;
   readonly version: number;
 }

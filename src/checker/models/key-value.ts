@@ -5,8 +5,8 @@ import type { Model } from "./model.ts";
 /** The state of an absent key, which reads as nil or the empty string. */
 const NOTHING = "";
 /**
- * A placeholder state for any string that no get could have seen, even after more appends. Treating all such strings as
- * one state shrinks the search.
+ * One placeholder state for all strings that aren't a prefix of any get's result. No get can have seen these strings,
+ * even after more appends, so merging them shrinks the search.
  */
 const UNREAD = { unread: true };
 

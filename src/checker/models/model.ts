@@ -31,8 +31,8 @@ export interface Model<S> {
   /** Returns a value that is the same for two states if and only if they are equal. */
   fingerprint(state: S): string | number;
   /**
-   * Returns true if the operation, given its outcome, doesn't change the state. The search adds such an operation to
-   * its order as soon as the result is valid, because waiting can't help.
+   * Returns true if the operation, given its outcome, doesn't change the state. The search orders such an operation as
+   * early as its result allows, because delaying it never helps.
    */
   readsOnly(op: HistoryOperation): boolean;
   /**
@@ -52,8 +52,8 @@ export interface Model<S> {
   /** Returns true if `op` wrote the value that `read` saw. Used only in proofs, to show where a value came from. */
   isSource?(this: void, op: HistoryOperation, read: HistoryOperation): boolean;
   /**
-   * Returns a simplified model, with fewer states to search, that is tailored to the given operations on one object. It
-   * must give the same verdict as the full model for these operations and for any subset of them.
+   * Returns a simplified model that has fewer states to search. The given operations all target one object. For those
+   * operations, and any subset of them, the simplified model must give the same verdict as the full one.
    */
   narrowedTo?(
     this: void,
@@ -83,8 +83,8 @@ export interface PruningHints<S> {
   restarts?(this: void, op: HistoryOperation): boolean;
   begins?(this: void, read: HistoryOperation): (op: HistoryOperation) => boolean;
   /**
-   * Returns a predicate for operations that are always safe to order next once their result is valid, so the search
-   * doesn't have to try alternatives. Used only when the order must respect real time.
+   * Returns a predicate that identifies operations the search can order as soon as their results are valid, without
+   * trying alternatives. Used only when the order must respect real time.
    */
   eager?(
     this: void,
@@ -92,8 +92,8 @@ export interface PruningHints<S> {
     optional: readonly HistoryOperation[],
   ): (op: HistoryOperation) => boolean;
   /**
-   * Returns a predicate that is true if an operation with an unknown outcome could help explain the results of the
-   * `certain` operations (those with a known outcome). The search skips operations that can't.
+   * Returns a predicate that tells the search which unknown-outcome operations are worth trying. An operation is worth
+   * trying if it could help explain a result in `certain`, the operations with a known outcome.
    */
   mayMatter?(this: void, certain: readonly HistoryOperation[]): (op: HistoryOperation) => boolean;
   /** Returns pairs of operations in which the first must precede the second, as inferred from real-time order. */
@@ -103,7 +103,7 @@ export interface PruningHints<S> {
     optional: readonly HistoryOperation[],
   ): readonly (readonly [HistoryOperation, HistoryOperation])[];
   /**
-   * Returns a predicate that is true if an operation with an unknown outcome would use up something that a completed
+   * Returns a predicate that rules out an unknown-outcome operation if it would use up something that a completed
    * operation needs. For example, a timed-out dequeue can't take an element that another dequeue returned.
    */
   wastes?(

@@ -90,8 +90,8 @@ function takersOf(certain: readonly HistoryOperation[]): ReadonlyMap<string, His
 }
 
 /**
- * The enqueue of a value and the operation that removed it. `taker` is undefined if no operation is known to have
- * removed it.
+ * The operations that added and removed one queue element. `taker` is undefined if no operation is known to have
+ * removed the element.
  */
 interface Passage {
   readonly enqueue: HistoryOperation;
@@ -99,8 +99,9 @@ interface Passage {
 }
 
 /**
- * Returns pairs of enqueues in which the first must precede the second, because its value left the queue first. If
- * several such pairs for one value contradict real time, only one is returned, which is enough to show a violation.
+ * Infers the order of enqueues from the order in which their values left the queue. Returns (earlier, later) pairs of
+ * enqueues. For each value, returns at most one pair that contradicts real time, because one is enough to show a
+ * violation.
  *
  * @param passages Each value's enqueue and removal, sorted by when the enqueue was called.
  */
@@ -133,10 +134,7 @@ function takenAt({ taker }: Passage): number {
   return taker?.returned ?? Infinity;
 }
 
-/**
- * Returns true if element `a` must have been removed from the queue before element `b`. Also handles a `b` that was
- * never removed.
- */
+/** Returns true if element `a` must have left the queue before element `b`, or if `a` left and `b` never did. */
 function leavesFirst(a: Passage, b: Passage, othersTake: boolean): boolean {
   if (a.taker === undefined) return false;
   if (b.taker === undefined) return !othersTake;

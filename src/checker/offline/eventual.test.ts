@@ -35,8 +35,8 @@ function byDefinition({ operations }: History): Answer {
     if (!last.every(possible)) return "no";
     const values = new Set(last.map((read) => read.output));
     if (values.size < 2) return "yes";
-    // Final reads may disagree only if all but one of their values come from writes with an unknown outcome, which may
-    // take effect late.
+    // A write with an unknown outcome may take effect late, so final reads may disagree about such values. Apart from
+    // those, they may return only one value.
     return [...values].filter((value) => !unsure.some((write) => write.input === value)).length > 1
       ? "no"
       : "unknown";

@@ -68,7 +68,7 @@ export function suggestionFor(
   };
 }
 
-/** For each key, finds the first value that was read before any write of that value began. */
+/** Guesses each key's initial value: the first value that was read before anyone started to write it. */
 function firstValues({ operations }: History): ReadonlyMap<string, unknown> {
   const first = new Map<string, unknown>();
   const writtenAt = new Map<string, number>();

@@ -83,7 +83,10 @@ function updates({ f }: Operation): boolean {
   return f !== "read";
 }
 
-/** The default for `trips`. Repair takes several messages in a row, to compare, request, and send copies. */
+/**
+ * By default, assume that repairing a replica takes this many consecutive messages to compare, request, and send
+ * copies.
+ */
 const TRIPS = 4;
 
 function nobodyUpdates({ nodes }: World): boolean {

@@ -119,8 +119,8 @@ export function linearizable(options: LinearizabilityOptions): Monitor<Checked> 
 }
 
 /**
- * Applies `observe` to both histories being checked: the whole run, and the part during which linearizability is
- * guaranteed. If they are the same, it runs only once.
+ * Applies `observe` to the two histories being checked: the whole run, and the part during which linearizability is
+ * guaranteed. If the two are the same, calls `observe` only once.
  */
 function checked(state: Checked, observe: (segment: HistorySegment) => HistorySegment): Checked {
   const run = observe(state.run);
@@ -217,7 +217,7 @@ function observeReturn(segment: HistorySegment, op: Return, world: World): Histo
 
 /**
  * Returns the value to treat as a read's result. A read that returned conflicting versions (siblings) is normally
- * invalid. If they were all written before linearizability was guaranteed, it counts as a read of the first one.
+ * invalid. But if all the siblings predate the linearizability guarantee, the first sibling counts as the result.
  */
 function answerOf(op: Return, { initial, lingering }: KeyState): unknown {
   const left = new Set([...initial, ...lingering.map(({ value }) => value)]);

@@ -80,8 +80,8 @@ export function end(
 }
 
 /**
- * Shrinks the search state. Drops each configuration (possible explanation of the history) that allows nothing beyond
- * what another one allows. Also forgets unknown-outcome writes that have taken effect in every configuration.
+ * Shrinks the search state by dropping redundant configurations (possible explanations of the history). Also forgets
+ * unknown-outcome writes that have taken effect in every configuration.
  */
 function tidy(search: Search): Search {
   const isUnknown = (id: number) => search.unknown.has(id);

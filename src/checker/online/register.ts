@@ -51,8 +51,8 @@ export function invoke(at: Configuration, op: Pending): Configuration {
 }
 
 /**
- * Makes the write take effect now. It becomes the most recent write, so the list of operations that began after that
- * write (`fresh`) is cleared.
+ * Makes the write take effect now. Clears `fresh`, which lists the operations that began after the latest write took
+ * effect.
  */
 function setNow(at: Configuration, write: Pending): Configuration {
   return {

@@ -18,9 +18,9 @@ export interface Stale {
   /** The value that was read, or all of the siblings if there were several. */
   readonly values: readonly unknown[];
   readonly newer: unknown;
-  /** The client that knew of the newer value, and whether it learned of it from an acknowledged write or a read. */
+  /** The client that already knew the newer value, and whether that client wrote the value or read it. */
   readonly known: { readonly by: NodeId; readonly from: "write" | "read" };
-  /** The return event of the stale read. `evidence` is the return event that carried the newer value. */
+  /** The ID of the stale read's return event. The `evidence` field identifies the return event with the newer value. */
   readonly event: EventId;
   readonly evidence: EventId;
 }
@@ -124,7 +124,7 @@ function recordReturn(state: Staleness, op: Return): Staleness {
   const history = keyOf(state, op.key);
   const siblings = op.about["siblings"] as readonly unknown[] | undefined;
   const values = op.f === "read" && siblings ? siblings : [op.answer];
-  // A response has only one version tag, which belongs to the first of the values (siblings) that the read returned.
+  // A read may return several conflicting values (siblings), but the response's version tag belongs only to the first.
   const observed = values.map((value, i): Observation => ({
     client: op.client,
     f: op.f === "read" ? "read" : "write",

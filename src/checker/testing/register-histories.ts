@@ -70,8 +70,8 @@ function readable(
 }
 
 /**
- * One possible version of a history: the operations that took effect, after deciding for each unknown-outcome write
- * whether it did.
+ * The operations that took effect in one possible version of a history. Each write with an unknown outcome is either
+ * included or left out.
  */
 export interface Taken {
   readonly operations: readonly HistoryOperation[];
@@ -100,9 +100,9 @@ export function choicesOf(history: History): readonly Taken[] {
 }
 
 /**
- * Returns true if the given operations have an order that respects `before` and in which each `checked` read returns
- * the last write to its key. If `sources` is given, each read must also see the specific write that `sources` assigns
- * to it.
+ * Returns true if the operations have a valid order. The order must respect `before`, and each read selected by
+ * `checked` must return the last write to its key. If `sources` is given, that write must be the one that `sources`
+ * assigns to the read.
  */
 export function hasSerialization(
   operations: readonly HistoryOperation[],

@@ -109,7 +109,7 @@ export function accessesOf(history: History, only?: ReadonlySet<number>): Access
   return { list, processes: [...new Set(kept.map((op) => op.process))] };
 }
 
-/** Returns the writes that took effect or may have. */
+/** Returns the writes that succeeded or have an unknown outcome. */
 export function lastingWrites(
   operations: readonly HistoryOperation[],
 ): readonly HistoryOperation[] {

@@ -36,8 +36,8 @@ export function causalConvergence(
 }
 
 /**
- * Looks for a read that misses a write in its causal past, returning either the initial value (the WriteCOInitRead
- * pattern) or an overwritten value (WriteCORead).
+ * Looks for a stale read: one that ignores a write that causally precedes it. The read returns either the initial value
+ * (the WriteCOInitRead pattern) or an overwritten value (WriteCORead).
  */
 function staleRead({ list }: Accesses, sources: Sources, order: CausalOrder): Pattern | null {
   for (let read = 0; read < list.length; read++) {

@@ -10,8 +10,8 @@ import type { Pattern, Sources } from "./pattern.ts";
 export interface CausalOrder {
   readonly graph: Graph;
   /**
-   * For each read or write, the number of its chain. A chain is a sequence of operations with its own entry in the
-   * vector clocks. Each process has one, and so does each write with an unknown outcome.
+   * For each read or write, the index of the vector clock entry that counts it. The operations that share an entry form
+   * a chain. Each process is one chain, except that a write with an unknown outcome gets a chain of its own.
    */
   readonly chain: readonly number[];
   /** For each read or write, its 0-based position in its chain (usually the sequence of its process's operations). */
@@ -19,7 +19,10 @@ export interface CausalOrder {
   /** Returns one entry of the vector clock of `access`: how many operations in `chain` causally precede it. */
   seen(access: number, chain: number): number;
   before(a: number, b: number): boolean;
-  /** For each key, its writes as one ordered list per chain (usually one per process). */
+  /**
+   * For each key, its writes in program order, grouped by process. Each write with an unknown outcome forms its own
+   * group.
+   */
   readonly writes: ReadonlyMap<string, readonly (readonly number[])[]>;
 }
 
@@ -105,8 +108,8 @@ export function causalOrder(
 }
 
 /**
- * Returns the last write in `list` (the writes of one chain) that causally precedes `access`, or undefined if none
- * does.
+ * Returns the last write in `list` that causally precedes the operation `access`, or undefined if none does. `list`
+ * holds writes from one process, in program order.
  */
 export function lastSeen(
   order: CausalOrder,
@@ -125,16 +128,16 @@ export function lastSeen(
 }
 
 /**
- * Returns the operations that show why `from` causally precedes `to`, including both ends. Omits those that the path
- * only passes through in program order.
+ * Returns the operations on a causal path from `from` to `to`, including both ends. Where the path follows one
+ * process's program order, omits the operations in between.
  */
 export function causalPath(order: CausalOrder, from: number, to: number): readonly number[] {
   return jointsOf(order.graph.path(from, to)!);
 }
 
 /**
- * Returns the given operation indexes plus the write that each read among them read from. Evidence of a violation is
- * incomplete without those writes.
+ * Returns the given operation indexes plus, for each read, the index of the write that it saw. Evidence of a violation
+ * is incomplete without those writes.
  */
 export function withSources(
   list: readonly Access[],

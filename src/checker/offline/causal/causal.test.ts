@@ -53,8 +53,8 @@ function someCausalOrder(
   const earlier = operations.map((_, b) =>
     bitsOf(program.flatMap(([a, to]) => (to === b ? [a] : []))),
   );
-  // Every model requires a read's causal past to include a write of the value it returned. Find those writes so that
-  // orders without one can be skipped.
+  // For each read, find the writes of the value it returned. Every model requires one of them to precede the read, so
+  // the other orders can be skipped.
   const writers = operations.map((op) =>
     op.f === "write" || op.output === null
       ? null
@@ -295,8 +295,8 @@ describe.each(CHECKERS)("$consistency", (checker) => {
 });
 
 /**
- * Returns the operations in `ids`. If `out` is given, omits that operation and, if it is a write, the reads of its
- * value.
+ * Returns a history of the operations in `ids`, except the operation `out`. If `out` is a write, the reads of its value
+ * are omitted too.
  */
 function part(history: History, ids: ReadonlySet<number>, out?: number): History {
   const gone = history.operations.find((op) => op.id === out);

@@ -17,10 +17,10 @@ import { explain, type Condition } from "./sources.ts";
 import { describe } from "./describe.ts";
 
 /**
- * The maximum number of reads and writes to check, because the cost per process grows quadratically with that number.
+ * The maximum number of reads and writes to check. The limit exists because checking each process has quadratic cost.
  */
 const MAX_ACCESSES = 20_000;
-/** Above this many reads and writes, a history that writes the same value more than once is expensive to check. */
+/** A history counts as expensive to check if it has more reads and writes than this and writes a value twice. */
 const LONG = 500;
 /** Expensive histories get a quick linearizability check first. This is its budget, in search states per operation. */
 const SHORTCUT = 10;

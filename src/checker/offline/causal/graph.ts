@@ -50,8 +50,8 @@ export class Graph {
   }
 
   /**
-   * Finds a path from `from` to `to`, or returns null if there is none. It is the shortest path if program order edges
-   * count as free. Uses only edges added before round `before`.
+   * Finds a path from `from` to `to` with the fewest edges, not counting program order edges. Returns null if there is
+   * no path. Ignores edges that were inferred in round `before` or later.
    */
   path(from: number, to: number, before = Infinity): readonly Edge[] | null {
     const reached: (Edge | null | undefined)[] = [];
@@ -102,8 +102,8 @@ function bindingEdges(path: readonly Edge[]): number {
 }
 
 /**
- * Returns the nodes of a path or cycle that an explanation must mention. Omits any node that the path both enters and
- * leaves by a program order edge.
+ * Returns the nodes of a path or cycle that an explanation must mention. Where the path follows one process's program
+ * order, omits the nodes in between.
  */
 export function jointsOf(path: readonly Edge[]): readonly number[] {
   const joints = new Set<number>();

@@ -19,7 +19,7 @@ export interface Pattern {
   readonly read?: number;
   /** The write that makes the read invalid. */
   readonly newer?: number;
-  /** The process whose reads no order of writes can explain, if the violation is specific to one process. */
+  /** If the violation is specific to one process, that process. No order of the writes explains its reads. */
   readonly process?: string;
 }
 

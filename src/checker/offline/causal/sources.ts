@@ -27,8 +27,8 @@ export interface Explained {
 }
 
 /**
- * A combination of guesses that is known to violate the model. Maps each read involved to the write it was assumed to
- * have seen.
+ * A set of guesses about which write each read saw, known to violate the model. Maps each read's index to the guessed
+ * write's index.
  */
 type Failure = ReadonlyMap<number, number>;
 
@@ -37,7 +37,7 @@ type Failure = ReadonlyMap<number, number>;
  * budget lasts about as long as in the other checkers.
  */
 const COST = 10;
-/** The estimated memory, in bytes, for remembering a failed combination of guesses and for each guess in it. */
+/** The estimated bytes needed to store one failed set of guesses (`failure`) and each guess in it (`choice`). */
 const BYTES = { failure: 300, choice: 50 };
 
 /**
@@ -61,8 +61,8 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
   const choosers = list.flatMap(({ candidates }, index) => (candidates.length > 1 ? [index] : []));
   const depthOf = new Map(choosers.map((index, depth) => [index, depth]));
   /**
-   * The combinations of guesses that are known to fail. Each is filed under its last guess: first by that guess's
-   * search depth, then by the write that was guessed.
+   * The search guesses which write each read saw. `failures[depth].get(write)` lists the failed sets of guesses whose
+   * last guess was `write`, made at that search depth.
    */
   const failures: Map<number, Failure[]>[] = choosers.map(() => new Map());
   const involved = new Set<number>();
@@ -78,8 +78,8 @@ function search(accesses: Accesses, condition: Condition, limits: Limits): Expla
     });
   };
   /**
-   * Records a failed combination of guesses. Returns the search depth of its last guess, which is where to backtrack
-   * to, or -1 if it has no guesses.
+   * Records a set of guesses that violates the model. Returns the depth to backtrack to, which is the depth of the
+   * set's last guess, or -1 if the set is empty.
    */
   const learn = (failure: Failure): number => {
     const depth = Math.max(-1, ...[...failure.keys()].map((index) => depthOf.get(index)!));
@@ -151,7 +151,7 @@ function likeliest(
   return undefined;
 }
 
-/** Returns the given operation indexes plus every write that a read among them could have read from. */
+/** Returns the given operation indexes plus, for each read, the indexes of all writes that it could have seen. */
 export function withCandidates({ list }: Accesses, indexes: Iterable<number>): Set<number> {
   const all = new Set(indexes);
   for (const index of [...all])

@@ -22,7 +22,7 @@ import type { Pattern, Sources } from "./pattern.ts";
 export interface View {
   readonly process: string;
   /**
-   * The ordering constraints. Each node is the index of a read or write. Any nodes beyond those are helper nodes, which
+   * The ordering constraints. The first nodes are the reads and writes, by index. Any further nodes are helpers, which
    * `standsFor` maps back to operations.
    */
   readonly graph: Graph;
@@ -117,8 +117,8 @@ export function conflictIn(
 }
 
 /**
- * Returns the nodes needed to explain a path or cycle: its own nodes, plus those that each inferred edge was derived
- * from.
+ * Returns the nodes to mention when explaining a path or cycle. If the path uses an inferred edge, the result also
+ * includes the nodes that justify that edge.
  */
 function explained(graph: Graph, path: readonly Edge[]): readonly number[] {
   const parts = new Set<number>();

@@ -19,8 +19,8 @@ export interface Evidence {
   /** The operation IDs, in call order. */
   readonly ids: readonly number[];
   /**
-   * The violation found when these operations are checked without the rest of the history. Its indexes refer to
-   * `alone`.
+   * The violation found when the evidence is checked without the rest of the history. It identifies reads and writes by
+   * their indexes in the `alone` field.
    */
   readonly pattern: Pattern;
   readonly alone: ReturnType<typeof accessesOf>;

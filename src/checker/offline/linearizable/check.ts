@@ -42,23 +42,23 @@ interface Point {
 }
 
 /**
- * When looking for the shortest invalid prefix of a history, each prefix gets this many search states, plus twice the
- * number explored so far.
+ * The base budget, in search states, for checking one prefix while looking for the shortest invalid prefix of a
+ * history. Each check also gets twice the number of states explored so far.
  */
 const PREFIX = 20_000;
 /**
- * Keys are searched in rounds with growing budgets. In the first round, a key may explore `states` search states plus
- * `each` per operation. Each later round multiplies that by `growth`.
+ * Keys are searched in rounds with growing budgets. A key's first budget is `states + each * operations` search states,
+ * and each later round multiplies the budget by `growth`.
  */
 const ROUND_BUDGET = { states: 1_000, each: 20, growth: 8 };
 /**
- * If the invalid prefix of a history has at most this many operations, the proof starts at the beginning instead of at
- * a later known state.
+ * Up to this many operations are few enough to handle without shortcuts. For example, the proof of a violation in such
+ * a short history starts at the beginning instead of skipping to a later known state.
  */
 const SHORT = 7;
 /**
- * Limits to try on how late an operation with an unknown outcome may take effect, counted in calls and returns after
- * its client gave up. See `Problem.grace`.
+ * The search first assumes that an operation with an unknown outcome takes effect soon or never. These are the
+ * deadlines it tries, counted in calls and returns after the client gave up. See `Problem.grace`.
  */
 const GRACES = [32, 512];
 
@@ -164,8 +164,8 @@ function violationAt(
 }
 
 /**
- * Looks for a stale read after the position where the search got stuck. The search refuses to overwrite a value that a
- * later read needs if nothing else writes that value. A stale read therefore stops it early, at the overwriting write.
+ * Looks for a stale read after `position`, where the search got stuck. A stale read stops the search early, because the
+ * search won't overwrite a value that a later read needs and that no other write can restore.
  */
 function staleReadAfter(
   position: number,

@@ -43,9 +43,9 @@ function chainsOf(certain: readonly HistoryOperation[]): HistoryOperation[][] {
 }
 
 /**
- * Returns the history as it stood at `position`. Operations still pending then get an unknown outcome, except those
- * that later fail (other than a rejected cas). Keeping those as failures means that a violation is blamed on the read
- * that saw the failed write.
+ * Returns the history as it stood at `position`. Operations that were still pending get an unknown outcome. However, an
+ * operation that later fails stays failed (unless it is a rejected cas), so a read that sees a failed write gets the
+ * blame.
  */
 export function upTo(
   operations: readonly HistoryOperation[],

@@ -13,16 +13,16 @@ import type { Verdict } from "../../verdict.ts";
 import { orderInRealTime, precedes } from "./intervals.ts";
 import { asDefinite, asTentative, windowFrom, type Window } from "./window.ts";
 
-/** The start of one object's history, up to a point where it is no longer linearizable. */
+/** A prefix of one object's history that is not linearizable. */
 export interface Violation {
   readonly operations: readonly HistoryOperation[];
-  /** The last operation in the prefix to return. */
+  /** The operation in the prefix that returned last. */
   readonly last: HistoryOperation;
   /** True if the prefix is known to be linearizable without the result of `last`. */
   readonly isFirst: boolean;
   /**
-   * The final part of the operations, which is enough to show the violation. Null if there are so few operations that
-   * the proof uses them all.
+   * A suffix of `operations` that is enough to show the violation. Null if there are so few operations that the proof
+   * uses them all.
    */
   readonly window: Window | null;
 }
@@ -114,8 +114,8 @@ function possibleValues(
 }
 
 /**
- * Finds the writes to show alongside the evidence: those whose values the evidence operations saw, and those whose
- * values the invalid operation could have seen instead.
+ * Finds the writes to show alongside the evidence. They wrote either a value seen in the evidence or a value that the
+ * invalid operation could have seen instead.
  */
 function writersAround(
   needed: readonly HistoryOperation[],
@@ -131,8 +131,8 @@ function writersAround(
       (op) =>
         op.id !== read.id && op.called < read.returned! && model.isSource?.(op, read) === true,
     );
-    // For a value that could have been seen, prefer a write that may still take effect. An old write with an unknown
-    // outcome can supply the value long after newer writes of it were overwritten.
+    // To show that the invalid operation could have seen this value, prefer a write that may still take effect. That
+    // can be an old write with an unknown outcome, even if newer writes of the value were overwritten.
     const pending = needed.includes(read)
       ? undefined
       : writers.findLast((op) => current.has(op.id) && op.outcome !== "fail");
@@ -145,15 +145,16 @@ function writersAround(
         : undefined;
     for (const op of [latest, open]) if (op) shown.set(op.id, op);
   }
-  // If a result doesn't come from one particular write, as with a bank balance, show every update since the known state
-  // that the proof starts from.
+  // Some results, such as a bank balance, don't come from one particular write. For those, show every update since the
+  // proof's starting state.
   const changes = model.isSource
     ? []
     : window!.operations.filter((op) => op.outcome !== "fail" && !model.readsOnly(asDefinite(op)));
   if (changes.length > MAX_LISTED) return { sources: null, tried: [] };
   for (const op of changes) shown.set(op.id, op);
   const all = [...shown.values()];
-  // List example orders that fail only for plain registers, whose writes don't depend on the earlier state.
+  // Give examples of failed orders only if the object is a plain register, whose writes don't depend on the earlier
+  // state.
   const tried =
     model.id === "register" && all.length <= MAX_LISTED
       ? triedOrders(

@@ -19,18 +19,18 @@ export interface Window {
   /** The operations that may take effect after `anchor`, the operation that starts the window. */
   readonly operations: readonly HistoryOperation[];
   /**
-   * The states to search, starting from the state that `anchor` leaves. Also accepts operations marked by {@link
-   * asTentative}.
+   * The model's states and transitions, starting from the state right after `anchor`. The transitions also support
+   * operations returned by {@link asTentative}.
    */
   readonly space: StateSpace;
 }
 
 /**
- * When looking for an operation to start the window at, try this many of the most recent candidates one by one. After
- * that, go back twice as far with each attempt.
+ * The checker looks backward from a violation for an operation to start the proof at. It tries this many candidates one
+ * by one, and then doubles the distance with each attempt.
  */
 const NEAREST = 6;
-/** The total number of search states allowed for trying different starting points for the window. */
+/** The total number of search states allowed for finding the operation that the proof of a violation starts at. */
 const STATES = 100_000;
 const TENTATIVE = "perhaps ";
 

@@ -54,7 +54,7 @@ function isDeadEnd(
   );
 }
 
-/** Returns the operations without real-time constraints. */
+/** Returns copies of the operations that all overlap in time, so real time doesn't constrain their order. */
 function timeless(operations: readonly HistoryOperation[]): readonly HistoryOperation[] {
   return operations.map((op) => ({ ...op, called: 0, returned: null }));
 }
@@ -74,8 +74,8 @@ describe.each(["linearizable", "sequential"] as const)("%s", (question) => {
             .map((op) => (sources.includes(op.id) ? withUnknownOutcome(op) : op));
           const keeps = question === "linearizable" ? "real time" : "programs";
           assert.equal(bruteForce(shown, model, keeps), false);
-          // If every result can be explained when timing is ignored, the operations shown must be enough to explain
-          // theirs.
+          // If the whole history has a valid order when timing is ignored, the operations in the diagram must have one
+          // too.
           const { certain, optional } = partsOf(operations, model);
           if (bruteForce(timeless([...certain, ...optional]), model, "real time"))
             assert.equal(bruteForce(timeless(shown), model, "real time"), true);

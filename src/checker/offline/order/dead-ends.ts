@@ -89,8 +89,8 @@ function sourcesOf(
 }
 
 /**
- * Greedily selects a subset of the operations that has a valid order. Used when the full set has none even if timing is
- * ignored.
+ * Greedily selects a subset of the operations that has a valid order when timing is ignored. Used when the full set has
+ * no such order.
  */
 function explainable(
   certain: readonly HistoryOperation[],
@@ -130,7 +130,8 @@ function explain(
 }
 
 /**
- * Enumerates orders the way a person would, extending each until it gets stuck. Returns the longest few, longest first.
+ * Returns a few examples of failed orders, longest first. Each is built by adding operations until no remaining
+ * operation can validly come next.
  */
 export function triedOrders(
   operations: readonly HistoryOperation[],

@@ -5,17 +5,17 @@ import type { StateSpace } from "./space.ts";
 const NONE = -1;
 
 /**
- * Counts, for each state, how many operations not yet ordered need it (such as reads of 3) and how many can produce it
- * (such as writes of 3). The search uses the counts to abandon hopeless orders early. Applies to models in which a
- * result determines the state. Each state's index in the count arrays is called its slot.
+ * Tracks the supply and demand for each state, so the search can abandon hopeless orders early. For example, it counts
+ * the remaining writes of 3 (supply) and reads of 3 (demand). Applies to models in which a result determines the state.
+ * A state's index in the count arrays is called its slot.
  */
 export class Demand {
   private readonly slots = new Map<string | number, number>();
   private readonly needs: readonly number[];
   private readonly makes: readonly number[];
   /**
-   * For each state, how many required operations that aren't ordered yet need that state. `sources` counts the
-   * remaining operations that produce it.
+   * For each state, how many of the remaining required operations need it, such as reads of that value. The `sources`
+   * field counts the remaining operations that produce the state.
    */
   private readonly wanted: Int32Array;
   private readonly sources: Int32Array;
@@ -59,8 +59,8 @@ export class Demand {
   }
 
   /**
-   * Returns true if the operation with index `move` would overwrite a state that another operation still needs and that
-   * no remaining operation can restore.
+   * Returns true if the operation with index `move` would permanently overwrite a state that another operation still
+   * needs. The loss is permanent if no remaining operation can restore the state.
    */
   losesForGood(move: number, from: number, to: number): boolean {
     const slot = this.slotOfStateNumber(from);

@@ -56,8 +56,8 @@ export interface Found {
   /** For "yes", the operation IDs in the order found. */
   readonly order: readonly number[];
   /**
-   * How far a failed real-time search got, as a position in the sequence of calls and returns. The operations that
-   * returned before it have a valid order. -1 if no such position is known.
+   * The position where a failed real-time search got stuck, counted in calls and returns, or -1 if unknown. The
+   * operations that returned before this position have a valid order.
    */
   readonly stuckAt: number;
 }
@@ -72,10 +72,7 @@ interface Placed {
 interface Fork {
   /** How many operations were already ordered when the search reached this branching point. */
   readonly depth: number;
-  /**
-   * The alternatives to try, as a flat list: an operation's index, the state it leads to, the next operation's index,
-   * and so on.
-   */
+  /** The operations to try next, as a flat list of (operation index, resulting state) pairs. */
   readonly choices: readonly number[];
   next: number;
 }
@@ -97,13 +94,14 @@ class OrderSearch {
   private readonly readOnly: readonly number[];
   private readonly chainOf: number[] = [];
   /**
-   * The index in `ops` at which each chain of operations starts, followed by the index at which the last chain ends.
+   * The required operations are grouped into sequences (chains). Chain i occupies `ops` from index `starts[i]` up to,
+   * but not including, `starts[i + 1]`.
    */
   private readonly starts = [0];
   private readonly certain: number;
   /**
-   * Entry i is the index of the first read-only operation at or after operation i in the same chain, or -1 if there is
-   * none. Covers only required operations.
+   * For each required operation, the index of the next read-only operation in its sequence (chain), or -1 if there is
+   * none. A read-only operation maps to itself.
    */
   private readonly nextRead: readonly number[];
   /**
@@ -113,13 +111,13 @@ class OrderSearch {
   private readonly nextRestart: readonly number[];
   private readonly optionalRestarts: readonly number[];
   /**
-   * For each read, caches the index of an operation that resets the state (such as a put) and could lead to the read's
-   * result, or -1 if none is known.
+   * A read's result may depend on an operation that resets the state, such as a put. For each read, this caches the
+   * index of one such operation, or -1 if none is known.
    */
   private readonly beginning: number[];
   private readonly checksReachability: boolean;
   private readonly eager: readonly number[];
-  /** For each operation, the indexes of operations that must precede it, beyond the earlier ones in its own chain. */
+  /** Extra ordering constraints. For each operation, lists the indexes of the operations that must precede it. */
   private readonly before: readonly (readonly number[] | undefined)[];
   /** The priority of each operation. The search tries lower ranks first. */
   private readonly rank: readonly number[];
@@ -286,8 +284,8 @@ class OrderSearch {
   }
 
   /**
-   * Extends the order with every operation that can safely go next: valid reads, and operations that the model marks as
-   * `eager`. Returns the position of the earliest return among the required operations that remain.
+   * Appends every operation that is safe to order without trying alternatives: valid reads, and operations that the
+   * model marks as `eager`. Returns the earliest position at which a remaining required operation returns.
    */
   private settle(): number {
     for (;;) {
@@ -309,8 +307,8 @@ class OrderSearch {
   }
 
   /**
-   * Returns true if every operation that must precede operation `move` is already in the order. The caller checks the
-   * earlier operations in its own chain.
+   * Returns true if real time and the extra ordering constraints allow operation `move` to go next. The caller must
+   * check that `move` is next in its own sequence (chain).
    */
   private isReady(move: number, due: number): boolean {
     if (this.called[move]! > due) return false;
@@ -357,14 +355,14 @@ class OrderSearch {
     let unseen = false;
     for (const move of certain) {
       const kind = this.kinds[move]!;
-      // Of the writes that no remaining operation reads, offer only the first as a choice. `choose` adds the others
+      // If several writes will never be read, offer only the first as a choice. The `choose` method orders the others
       // along with it.
       if (this.demand?.isUnseen(move) === true) {
         if (unseen) continue;
         unseen = true;
       }
-      // Of several identical operations, trying one is enough, but only when ordering by real time. Under program
-      // order, each one unblocks different later operations in its process.
+      // In a real-time search, it's enough to try one of several identical operations. Under program order, each must
+      // be tried, because each unblocks a different process.
       if (this.problem.realTime && kinds.includes(kind)) continue;
       kinds.push(kind);
       this.addMoves(move, choices);
@@ -391,8 +389,8 @@ class OrderSearch {
   }
 
   /**
-   * Returns true if `choices` already has a required operation with the same effect as the optional operation `move`,
-   * which makes `move` unnecessary to try.
+   * Returns true if the optional operation `move` isn't worth trying, because a required operation in `choices` has the
+   * same effect.
    */
   private standsIn(choices: readonly number[], move: number): boolean {
     const nexts = this.space.next(this.state, this.kinds[move]!);
@@ -432,8 +430,8 @@ class OrderSearch {
   }
 
   /**
-   * Appends operation `move` to the order. If it overwrites the state unconditionally, first appends any available
-   * writes that no remaining operation reads, so that it hides their values.
+   * Appends operation `move` to the order. If `move` is an unconditional write, first appends any available writes that
+   * will never be read, because `move` then overwrites them.
    */
   private choose(move: number, next: number): void {
     const { demand } = this;

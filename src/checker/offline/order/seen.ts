@@ -1,6 +1,4 @@
-/**
- * The maximum number of similar visited configurations to compare a new one with when checking whether it is redundant.
- */
+/** To decide whether a new search configuration is redundant, compare it with at most this many visited ones. */
 const COMPARED = 64;
 const EMPTY = -1;
 
@@ -11,13 +9,13 @@ const EMPTY = -1;
  */
 export class SeenRows {
   /**
-   * All visited configurations (rows) in one flat array. Each is followed by the offset of the previous row that
-   * differs only in its bit set.
+   * All visited configurations, stored as rows in one flat array. Rows that differ only in their bit sets form a linked
+   * list: each row is followed by the offset of the previous one.
    */
   private rows: Int32Array;
   /**
-   * Two hash tables of offsets into `rows`. `all` has every row. `latest` has only the newest of the rows that differ
-   * just in their bit sets.
+   * Two hash tables of offsets into `rows`. `all` finds a row by its full contents. `latest` finds the newest row with
+   * a given prefix (the part before the bit set).
    */
   private all: Int32Array = new Int32Array(16).fill(EMPTY);
   private latest: Int32Array = new Int32Array(16).fill(EMPTY);
@@ -36,8 +34,8 @@ export class SeenRows {
   }
 
   /**
-   * Marks a configuration (row) as visited. Returns false if it is redundant: it was visited before, or a row is found
-   * that is the same except for using only a subset of its unknown-outcome operations.
+   * Marks a search configuration (row) as visited. Returns false if the search is found to have reached the same point
+   * before, using the same unknown-outcome operations or a subset of them.
    */
   add(row: Int32Array): boolean {
     const { width, beginning } = this;

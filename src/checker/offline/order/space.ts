@@ -4,8 +4,8 @@ import type { HistoryOperation } from "../../operation.ts";
 import { canonicalString } from "../../value.ts";
 
 /**
- * Memory estimates in bytes: per cached transition (`step`), per state, and per character of a state's fingerprint. The
- * last one also accounts for the state's own data.
+ * The estimated bytes per cached transition (`step`), per state, and per character of a state's fingerprint. The cost
+ * per character also covers the state's own data.
  */
 const BYTES = { step: 64, state: 200, character: 6 };
 const NONE: readonly number[] = [];

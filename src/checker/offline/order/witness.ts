@@ -13,8 +13,8 @@ const STATES_PER_SEARCH = 5_000;
 /** The number of extra states that each search may explore per operation in the history. */
 const STATES_PER_OPERATION = 20;
 /**
- * Shrinking the evidence starts by trying to keep only this many of the most recent operations. The number doubles
- * until they contain the violation.
+ * The first attempt to shrink the evidence keeps only this many of the most recent operations. The number doubles until
+ * the kept operations show the violation.
  */
 const WINDOW = 8;
 

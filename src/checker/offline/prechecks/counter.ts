@@ -35,8 +35,8 @@ export const outOfBounds: Precheck = (operations, initial) => {
 };
 
 /**
- * For each read, returns the total of the increments (`up`) and of the decrements (`down`) that precede it according to
- * `isBefore`. Both `reads` and `changes` must already be sorted in that order.
+ * For each read, sums the earlier increments (`up`) and the earlier decrements (`down`). `isBefore` defines "earlier,"
+ * and both `reads` and `changes` must be sorted to match it.
  */
 function sumsBefore(
   reads: readonly HistoryOperation[],

@@ -113,8 +113,8 @@ function arrange(operations: readonly HistoryOperation[]): number[] | Anomaly {
   let held = new Set<string>();
   let previous: HistoryOperation | undefined;
   /**
-   * Of the operations ordered so far, the one that was called last. Later operations can't take effect before that
-   * call. `read` is the read that determined its place in the order.
+   * `op` is the operation with the latest call among those ordered so far. The remaining operations can't take effect
+   * before that call. `read` is the read that determined where `op` goes in the order.
    */
   let floor: { readonly op: HistoryOperation; readonly read: HistoryOperation } | undefined;
   const place = (op: HistoryOperation): boolean => {

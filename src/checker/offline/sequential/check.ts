@@ -101,8 +101,8 @@ function orderInPrograms(
     for (; next < certain.length && certain[next]!.called < called; next++)
       programOf(certain[next]!.process).ops.push(certain[next]!);
   };
-  // Record how many of its process's operations each optional operation must follow. `certain` and `optional` are both
-  // in call order, so one pass over them is enough.
+  // Each optional operation must follow the required operations that its process called earlier, so count those. Both
+  // lists are in call order, so one pass is enough.
   const placed = optional.map((op) => {
     placeUntil(op.called);
     const { chain, ops } = programOf(op.process);

@@ -11,7 +11,7 @@ import type { Pattern, Sources } from "../causal/pattern.ts";
  */
 export function monotonicReads({ list }: Accesses, sources: Sources): Pattern | null {
   interface Seen {
-    /** Maps each write that this process has read from to the index of its latest read of that write. */
+    /** Maps each write that this process has seen to the index of the latest read that saw it. */
     readonly last: Map<number, number>;
     now: number;
   }

@@ -18,7 +18,10 @@ import type { Pattern, Sources } from "../causal/pattern.ts";
  * read afterward.
  */
 export function readYourWrites({ list }: Accesses, sources: Sources): Pattern | null {
-  /** Each process's writes to each key so far. `lastRead` maps a write to the last read of it by the same process. */
+  /**
+   * For each process and key, the indexes of the writes so far. `lastRead`, below, maps each write to its writer's last
+   * read of it.
+   */
   const written = new Map<string, number[]>();
   const slotOf = (index: number) => `${list[index]!.process} ${list[index]!.key}`;
   const lastRead = new Map<number, number>();

@@ -14,8 +14,8 @@ import { checkSequential } from "../sequential/check.ts";
 import type { Budget, Consistency, Verdict } from "../../verdict.ts";
 
 /**
- * Limits on how stale a read's snapshot may be, counted in calls and returns. The checker tries each limit before it
- * searches all orders.
+ * Before searching all orders, the checker assumes that reads are only slightly stale. These are the staleness limits
+ * it tries, counted in calls and returns.
  */
 const AGES = [0, 32, 512];
 /** The number of search states allowed per operation when trying each limit in `AGES`. */

@@ -47,8 +47,8 @@ const PHENOMENA: readonly Phenomenon[] = [
 ];
 
 /**
- * The kinds of forbidden cycles that involve session order (Daudjee & Salem 2006), using Elle's names. They assume that
- * there is no cycle without session edges.
+ * The kinds of forbidden cycles that involve session order (Daudjee & Salem 2006), using Elle's names. Check these only
+ * after ruling out the forbidden cycles that have no session edges.
  */
 export const IN_SESSIONS: readonly Phenomenon[] = [
   only("G0-process", "snapshot-isolation", "ww", "so"),

@@ -40,7 +40,7 @@ export interface Dependency {
 export interface Dependencies {
   readonly edges: readonly Dependency[];
   /**
-   * The anomalies found while inferring dependencies. Each is a pair of reads of the same list in which neither result
+   * The anomalies found while inferring dependencies. In each one, two reads of the same list conflict: neither result
    * is a prefix of the other.
    */
   readonly results: readonly AnomalyProof[];

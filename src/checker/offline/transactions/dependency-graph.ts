@@ -3,7 +3,7 @@ import type { Dependency, Kind } from "./dependencies.ts";
 import { topological } from "./topological.ts";
 import type { Transactions } from "./transaction.ts";
 
-/** Once a cycle is found, the maximum number of additional starting points to try for a shorter one. */
+/** After finding a cycle, the search tries at most this many more starting nodes to find a shorter one. */
 const STARTS = 400;
 
 const NO_PROOF: readonly number[] = [];

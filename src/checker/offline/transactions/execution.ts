@@ -11,12 +11,12 @@ import { canonicalString } from "../../value.ts";
 import { listOf, type Transactions } from "./transaction.ts";
 
 interface Held {
-  /**
-   * For each version of this key, how many transactions had committed when it was created. The first entry is for the
-   * initial version.
-   */
+  /** For each version of this key, starting with the initial one, the number of commits at the time it was created. */
   readonly since: number[];
-  /** For each version, a register's value as a canonical string, or a list's length. */
+  /**
+   * Each version of this key. A register's version is its value as a canonical string, and a list's version is its
+   * length.
+   */
   readonly versions: (string | number)[];
   /** A list's elements, as canonical strings. */
   readonly elements: string[];

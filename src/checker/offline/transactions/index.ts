@@ -135,7 +135,10 @@ function smallest(
   return { ...kept, ids: kept.ids.toSorted((a, b) => a - b) };
 }
 
-/** Restricts a history to the given transactions and all others that touch their keys. The rest can't affect them. */
+/**
+ * Restricts a history to the given transactions and any others that touch the same keys. Transactions on other keys
+ * can't affect the given ones.
+ */
 function around(history: History, ids: ReadonlySet<number>): History {
   const keys = new Set<string>();
   for (const op of history.operations)

@@ -10,9 +10,12 @@ export function nameOf({ id, operation }: Pick<Transaction, "id" | "operation">)
 }
 
 /**
- * Finds values from nowhere and duplicate elements (which no execution can produce), G1a aborted reads and G1b
- * intermediate reads (Adya, Liskov & O'Neil 2000), internal inconsistencies (Cerone, Bernardi & Gotsman 2015), lost
- * updates (Berenson et al. 1995), and Elle's future reads, which are G1c cycles of one transaction.
+ * Finds these anomalies:
+ * - Values that were never written and duplicate list elements, which no execution can produce.
+ * - Aborted reads (G1a) and intermediate reads (G1b), from Adya, Liskov & O'Neil 2000.
+ * - Internal inconsistencies (Cerone, Bernardi & Gotsman 2015).
+ * - Lost updates (Berenson et al. 1995).
+ * - Elle's future reads, in which a transaction reads its own later write (a G1c cycle of one transaction).
  */
 export function phenomena(transactions: Transactions): readonly AnomalyProof[] {
   const results: AnomalyProof[] = [];

@@ -173,7 +173,10 @@ function readCommitted(taken: readonly HistoryOperation[]): boolean {
   return choose(0, []);
 }
 
-/** Returns true if `holds` is true for some permutation in which each element `fits` after the ones before it. */
+/**
+ * Returns true if some permutation of `left` satisfies `holds`. Tries only permutations in which `fits` accepts each
+ * element, given the elements before it.
+ */
 function someOrder<T>(
   left: readonly T[],
   fits: (next: T, placed: readonly T[]) => boolean,
