@@ -5,7 +5,7 @@ export function isRecordingFile(text: string): boolean {
   return /^\s*\{[^\n]*"netsplit"\s*:\s*"recording"/.test(text.slice(0, 50_000));
 }
 
-/** Returns whether a script plays a recording, either by being a recording file or by naming a lesson's recording. */
+/** Returns whether the text is a recording file, or a script that names one of a lesson's recordings. */
 export function playsRecording(script: string): boolean {
   return isRecordingFile(script) || /^recording /m.test(script.slice(0, 500));
 }

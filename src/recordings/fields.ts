@@ -49,9 +49,7 @@ export const optionalText = (maxLength = MAX_TEXT_LENGTH) =>
 export const requiredText = (maxLength = MAX_WORD_LENGTH) =>
   v.pipe(boundedString(maxLength), v.nonEmpty("is missing"));
 
-/**
- * A schema for a string that must be one of `choices`. `noun`, such as "node," names the value in the error message.
- */
+/** A schema for a string that must be one of `choices`. The error message calls the value a `noun`, such as "node." */
 export const oneOf = <const T extends string>(choices: readonly T[], noun: string) =>
   v.pipe(
     requiredText(),

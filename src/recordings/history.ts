@@ -9,7 +9,10 @@ import { isRecordingFile } from "./detect-format.ts";
 import { readRecording } from "./read.ts";
 import { RecordingError, type Recording } from "./recording.ts";
 
-/** Parses a recording as a history, and passes any other text to `readHistory`. @throws HistoryError */
+/**
+ * Parses a history of operations for the checker. The text can be a recording or any format that `readHistory` accepts.
+ * @throws HistoryError
+ */
 export function readHistoryOrRecording(text: string, options: ParseOptions = {}): ReadHistory {
   if (!isRecordingFile(text)) return readHistory(text, options);
   try {

@@ -2,7 +2,7 @@ import type { NodeId } from "../sim/behavior.ts";
 import type { Position } from "../sdk/view/scenario-view.ts";
 import type { Header } from "./recording.ts";
 
-/** The gap between two clients on the same side, as a fraction of the canvas height. It leaves room for a caption. */
+/** The vertical gap between neighboring clients, as a fraction of the canvas height. It leaves room for a caption. */
 const GAP = 0.24;
 
 /** Places the servers on a ring, starting at the left, and each client outside the ring near its server. */
@@ -41,7 +41,9 @@ export function layoutOf({ nodes, clients }: Header): Record<NodeId, Position> {
  */
 const reachAt = (turn: number) => (1 - Math.cos(2 * Math.PI * turn)) / 2;
 
-/** Spreads sorted y positions apart around their original center, keeping them between 0.1 and 0.9. */
+/**
+ * Moves sorted y positions apart so that they don't overlap. They stay near their original center, between 0.1 and 0.9.
+ */
 function spread(heights: readonly number[]): number[] {
   const gap = Math.min(GAP, 0.8 / heights.length);
   let last = -Infinity;

@@ -20,14 +20,15 @@ import { playable, type Playable } from "./scenario.ts";
 import { differencesIn, readCounterpart } from "./simulated-counterpart.ts";
 
 /**
- * Lazy loaders for recordings and the scripts that simulate them, by path: `/src/lessons/cap/recordings/galera.jsonl`.
+ * Maps file paths, such as `/src/lessons/cap/recordings/galera.jsonl`, to functions that load the files. Each file is a
+ * recording or a script that simulates one.
  */
 export type RecordingLoaders = Readonly<Record<string, () => Promise<string>>>;
 
 export interface OpenRecording extends Playable {
   /** The script that simulates the same experiment as the recording, or null if there is none. */
   readonly counterpart: string | null;
-  /** Returns the recording's script text, set to open at `until`. */
+  /** Returns a script that opens this recording at time `until`. */
   print(this: void, until: Micros | undefined): string;
 }
 

@@ -19,7 +19,10 @@ import { operationLabel, messageOf, UNKNOWN, type RecordedNodeState } from "./st
 import type { RecordedMessage, RecordedMode, RecordedOperation } from "./recording.ts";
 import { firstAfter, wasBuffered, type Cue, type Schedule } from "./schedule.ts";
 
-/** Maps a recording's line numbers to trace event IDs. These never vary, so all players of a recording share them. */
+/**
+ * Maps a recording's line numbers to trace event IDs. The IDs are the same in every playback, so players share the
+ * maps.
+ */
 export interface Events {
   /**
    * Maps each line number in the recording file to the `send`, `call`, `stateName`, or `log` event that the line
@@ -214,8 +217,8 @@ export class Player implements Driver {
   }
 
   /**
-   * Applies a state change.
-   * @param announce Whether to also emit a log event, which initial states don't get.
+   * Applies a recorded change to a node's state.
+   * @param announce Whether to also emit a log event. It's false for a node's initial state.
    */
   private enter(entry: RecordedMode, cause: EventId, announce: boolean): void {
     const { node: id, mode, term, detail, line } = entry;

@@ -63,7 +63,7 @@ function createSchemas(names: readonly string[]) {
 }
 
 /**
- * One parsed line of a recording, before validation. If it's a message, its array has been converted to named fields.
+ * One line of a recording, parsed but not yet validated. A message's array has already been converted to named fields.
  */
 interface RawLine {
   readonly json: Readonly<Record<string, unknown>>;

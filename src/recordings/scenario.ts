@@ -15,7 +15,7 @@ import { scheduleOf } from "./schedule.ts";
 /** The scenario ID for a recording that doesn't belong to a lesson. */
 const OF_NO_LESSON = "recording";
 
-/** A recording's scenario and the only script that it can play. */
+/** A recording wrapped as a scenario, together with the script that plays it. */
 export interface Playable {
   readonly scenario: LessonScenario & { readonly recorded: Recorded };
   readonly script: Script;

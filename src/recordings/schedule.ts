@@ -84,7 +84,10 @@ export function scheduleOf({ header, entries, duration }: Recording): Schedule {
   return { initially, cues, moves, duration, pace, minVisibleTime, cut };
 }
 
-/** Returns whether a message arrived so late, after a network fault, that it must have been buffered at its sender. */
+/**
+ * Returns whether a message was probably buffered at its sender. That's assumed if it was very slow and arrived after
+ * the first network fault.
+ */
 export function wasBuffered(
   { time, took }: RecordedMessage,
   { minVisibleTime, cut }: Pick<Schedule, "minVisibleTime" | "cut">,

@@ -67,8 +67,8 @@ export function readCounterpart(text: string): SimulatedCounterpart {
 }
 
 /**
- * Returns the table and paragraphs that compare a recording with its simulation, without the `<=` formulas that verify
- * them.
+ * Returns the table and paragraphs that compare a recording with its simulation. The `<=` formulas in the table's cells
+ * are left out.
  */
 export function differencesIn({ rows, paragraphs }: SimulatedCounterpart): Differences {
   return {

@@ -11,7 +11,7 @@ export interface RecordedNodeState {
   readonly mode: string;
   readonly term: number | null;
   readonly detail: string;
-  /** The node's last operation: `write x 1 …`, `read x = 1`. */
+  /** A label for the node's last operation, such as `write x 1 …` (pending) or `read x = 1` (completed). */
   readonly lastOperation?: string;
 }
 

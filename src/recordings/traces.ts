@@ -9,7 +9,8 @@ import { fromShiviz } from "./traces/shiviz.ts";
 export { RecordingError };
 
 /**
- * Converts a ShiViz log or OpenTelemetry spans to a recording that opens at its end. Returns null for any other text.
+ * Converts a ShiViz log or OpenTelemetry spans to a recording, or returns null for any other text. The recording opens
+ * with the playhead at the end.
  * @throws RecordingError with the trace's line number, if the error has one.
  */
 export function recordingOfTrace(text: string): string | null {

@@ -1,7 +1,6 @@
 /**
- * Explores every state of a system breadth-first, so it reaches the first violation by a shortest path. To save memory,
- * it keeps only a hash (fingerprint) and a parent for each state that it has finished with, and rebuilds the path by
- * replaying it.
+ * Explores a system's states breadth-first, so the path to the first violation is as short as possible. To save memory,
+ * it keeps only the hash (fingerprint) and the parent of each explored state. It rebuilds the path by replaying it.
  */
 import { Seen } from "./seen.ts";
 import type { Successor, TransitionSystem } from "./transition-system.ts";
@@ -117,7 +116,7 @@ function fingerprintOf<S, L>(system: TransitionSystem<S, L>, state: S): number {
   return system.fingerprint(system.canonical ? system.canonical(state) : state);
 }
 
-/** Rebuilds a path from its fingerprints. Throws if the system isn't deterministic. */
+/** Rebuilds a path of states and steps from the states' hashes. Throws if the system isn't deterministic. */
 function retrace<S, L>(
   system: TransitionSystem<S, L>,
   fingerprints: readonly number[],

@@ -1,7 +1,7 @@
 import type { Intervention } from "../sim/intervention.ts";
 import { FAULT_BUDGETS, type FaultBudget } from "./fault-budget.ts";
 
-/** Returns which limit of the fault budget an intervention counts against, such as `crashes`, or null if it's free. */
+/** Returns the fault budget entry that an intervention uses up, such as `crashes`, or null if it uses none. */
 export function costOf(what: Intervention): keyof FaultBudget | null {
   switch (what.type) {
     case "crash":

@@ -1,6 +1,6 @@
 /**
- * Finds the causes of a violation by replaying the run without each rule change, parameter change, or intervention in
- * turn. If the invariant then holds, the removed item was a cause.
+ * Finds the causes of a violation. It replays the run many times, each time leaving out one rule change, parameter
+ * change, or intervention. If the violation disappears, the omitted item was a cause.
  */
 import type { Intervention, Script } from "../sim/intervention.ts";
 import { Run } from "../sim/run.ts";
@@ -18,7 +18,7 @@ export interface Cause {
   readonly script: string;
 }
 
-/** How many interventions to test as possible causes, counting back from the last. Each test costs a full replay. */
+/** Limits the search for causes to this many of the most recent interventions, because each costs a full replay. */
 const MAX_INTERVENTIONS = 24;
 
 /**
@@ -75,7 +75,7 @@ function* suspectsIn(script: Script): Generator<{ suspect: Suspect; without: Scr
   }
 }
 
-/** Returns whether the invariant holds at time `until`. A script that is no longer valid returns false. */
+/** Replays a script and returns whether the invariant holds at time `until`. Returns false if the script is invalid. */
 function holdsIn(scenario: Scenario, script: Script, until: number, monitor: string): boolean {
   try {
     const run = new Run(scenario, script);

@@ -17,13 +17,16 @@ export interface CorpusEntry {
   readonly setting: string;
   readonly riskLevel: RiskLevel;
   readonly missed: Missed;
-  /** The node of the most recent event. */
+  /** The node on which the last event happened before the state was saved. */
   readonly focus: NodeId | null;
   /** How many random walks have started from this entry. */
   picks: number;
 }
 
-/** A non-empty group of saved states that share a `riskLevel` and a `missed` value. `picks` is the group's total. */
+/**
+ * A non-empty group of saved states with the same `riskLevel` and `missed` values. `picks` counts the random walks that
+ * have started from those states.
+ */
 interface Kind {
   readonly list: CorpusEntry[];
   picks: number;
@@ -38,7 +41,7 @@ export function isRisky({ riskLevel, missed }: Pick<CorpusEntry, "riskLevel" | "
 const MAX_ENTRIES = 120;
 /** A saved state is rarely evicted until at least this many random walks have started from it. */
 const MIN_PICKS = 4;
-/** How strongly to favor saved states at each risk level as starting points. It's multiplied by `BY_MISSED`. */
+/** How strongly the search prefers to start from a saved state, depending on how close it is to a violation. */
 const BY_RISK_LEVEL: Readonly<Record<RiskLevel, number>> = {
   calm: 1,
   tense: 3,
@@ -54,7 +57,7 @@ const BY_MISSED: Readonly<Record<Missed, number>> = { never: 1, earlier: 1, now:
  * signature, which is a coarse hash that similar states share.
  */
 export class Corpus {
-  /** The saved states, grouped by risk level and by when a disabled rule would have made a difference (`missed`). */
+  /** The saved states, grouped by their `riskLevel` and `missed` values. */
   private readonly kinds = new Map<string, Kind>();
   private readonly met = new Map<number, number>();
 
@@ -108,8 +111,8 @@ export class Corpus {
   }
 
   /**
-   * Returns a saved state whose settings are worth trying again, or null if there is none. A state qualifies if its
-   * risk level is `alarming` or if a disabled rule would have made a difference in its last step.
+   * Picks a saved state whose settings look likely to cause a violation, or returns null if there is none. A state
+   * qualifies if its risk level is `alarming`, or if its last step would have gone differently with every rule on.
    */
   promising(rng: Rng): CorpusEntry | null {
     const some = rng.weighted([...this.kinds.values()], (kind) => {

@@ -50,8 +50,8 @@ export function foundRun(scenario: Scenario, run: Shrunk, kept: number): Found |
 }
 
 /**
- * Returns the ID of the monitor's last verdict event in a replay. The ID from the search can't be reused, because the
- * search skips the events that metrics add and so numbers its events differently.
+ * Returns the ID of the monitor's last verdict event in a replayed run. The search saw this event under a different ID,
+ * because it skips the events that metrics produce.
  */
 function verdictIn(run: Run, monitor: string): number | undefined {
   return run

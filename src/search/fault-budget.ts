@@ -5,25 +5,25 @@ import type { Scenario } from "../sim/scenario.ts";
  * making a node honest) are free. A null budget means {@link neutralFaultBudget}.
  */
 export interface FaultBudget {
-  /** Node crashes. */
+  /** The maximum number of node crashes. */
   readonly crashes: number;
-  /** Link cuts. A cut counts once, whether it affects one direction or both. */
+  /** The maximum number of link cuts. A cut counts once, whether it affects one direction or both. */
   readonly cuts: number;
   readonly partitions: number;
   readonly pauses: number;
-  /** Dropped messages. */
+  /** The maximum number of dropped messages. */
   readonly drops: number;
-  /** Duplicated messages. */
+  /** The maximum number of duplicated messages. */
   readonly duplicates: number;
-  /** Messages that are delayed or delivered early, which reorders them. */
+  /** The maximum number of messages to delay or deliver early. */
   readonly delays: number;
-  /** Changes to a clock's rate, within the drift that the lesson's fault model allows. */
+  /** The maximum number of changes to clock rates. Each stays within the drift that the lesson's fault model allows. */
   readonly drifts: number;
-  /** Timers fired early. */
+  /** The maximum number of timers to fire early. */
   readonly fires: number;
-  /** Client requests. */
+  /** The maximum number of client requests. */
   readonly requests: number;
-  /** Nodes that become Byzantine. */
+  /** The maximum number of nodes to make Byzantine. */
   readonly betrayals: number;
 }
 

@@ -4,14 +4,17 @@
  */
 import { fingerprint, mix } from "../sim/random.ts";
 
-/** A 64-bit hash of a value's structure, plus the timestamps that it contains, in a fixed order. */
+/**
+ * A value's 64-bit hash (`a` and `b`) and its timestamps. The timestamps aren't hashed, but are listed in a fixed
+ * order.
+ */
 export interface Fingerprint {
   readonly a: number;
   readonly b: number;
   readonly timestamps: readonly number[];
 }
 
-/** Maps each node name to the name to hash in its place. Names that aren't in the map stay the same. */
+/** Maps node names to the names that replace them during hashing. Names that aren't in the map stay the same. */
 export type Renaming = ReadonlyMap<string, string>;
 
 export const SAME_NAMES: Renaming = new Map();

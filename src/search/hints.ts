@@ -16,11 +16,11 @@ export interface Hint {
   /** The initial parameters, including those that the user set. */
   readonly parameters: Script["parameters"];
   /**
-   * One entry per intervention in the stored counterexample, in order. `gap` is the time since the previous
-   * intervention, in simulated µs, and `moves` lists the kinds of random action that can produce it.
+   * The stored counterexample's interventions, in order. `gap` is the time since the previous one, in simulated µs.
+   * `moves` lists the search actions that can produce the intervention, such as `crash` and `reboot` for a crash.
    */
   readonly steps: readonly { readonly gap: Micros; readonly moves: readonly Move[] }[];
-  /** The operation types that clients were told to send. */
+  /** The types of client request in the stored counterexample, such as `write`. */
   readonly operations: readonly string[];
   /** The time from the last intervention to the violation, in simulated µs. */
   readonly wait: Micros;
@@ -46,8 +46,8 @@ const MOVES_FOR: Partial<Readonly<Record<Intervention["type"], readonly Move[]>>
 };
 
 /**
- * Returns a hint for each stored counterexample that applies to this search. One applies if the script turns off the
- * same rule, the search is looking for the same invariant, and their settings are compatible.
+ * Returns a hint for each stored counterexample that fits this search. To fit, a counterexample must turn off a rule
+ * that the script also turns off, violate an invariant that the search is looking for, and have compatible settings.
  */
 export function hintsFor(
   scenario: LessonScenario,

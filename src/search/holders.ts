@@ -5,15 +5,15 @@ import type { Rng } from "./rng.ts";
 /** The values or log entries (cells) that each server holds, as drawn on the canvas. */
 export type Holdings = ReadonlyMap<NodeId, readonly Cell[]>;
 
-/** The servers that hold a value that others lack. `column` is the value's key or log index. */
+/** A set of servers that have a value that the other servers lack. `column` is the value's key or log index. */
 export interface Holders {
   readonly nodes: readonly NodeId[];
   readonly column: string | undefined;
 }
 
 /**
- * Picks a set of servers that share a value or log entry that the others lack. Partitioning them off keeps it from
- * spreading. Returns null if all servers hold the same data.
+ * Picks a set of servers that have a value or log entry that the other servers lack. The search can then isolate them
+ * to keep that data from spreading. Returns null if all servers hold the same data.
  * @param focus Sets that include this node are preferred.
  */
 export function someHolders(holdings: Holdings, focus: NodeId | null, rng: Rng): Holders | null {

@@ -1,4 +1,7 @@
-/** Detects when a disabled rule is "missed," meaning that a node would have acted differently with every rule on. */
+/**
+ * Detects the steps in which a disabled rule matters, because a node would have acted differently with every rule on.
+ * The code calls such a rule "missed."
+ */
 import type { Effect, Step } from "../sim/behavior.ts";
 import type { Reaction } from "../sim/engine.ts";
 import type { Settings } from "../sim/settings.ts";
@@ -22,8 +25,8 @@ function switchedOn({ parameters, rules }: Settings): Settings | null {
 }
 
 /**
- * Returns whether the node would have sent, stored, or logged different kinds of things under these settings. Behaviors
- * are pure, so this has no side effects.
+ * Reruns a node's step with other settings, and returns whether the node sends, stores, or logs different kinds of
+ * things. Node behaviors are pure functions, so this has no side effects.
  */
 export function differsUnder(
   { behavior, before, event, step }: Reaction,
@@ -35,7 +38,7 @@ export function differsUnder(
   try {
     other = behavior.react(behavior.react(before, switched).state, event);
   } catch {
-    // The node's current state is impossible with the rule on.
+    // The step threw because the node could never reach this state with the rule on. That counts as a difference.
     return true;
   }
   return (
@@ -54,21 +57,21 @@ function kindOf({ type, params }: Effect): string {
 }
 
 /**
- * How many times each kind of event is always checked before sampling starts. Every check that finds a difference adds
- * about this many more.
+ * How many events of each kind are always checked. Later ones are only sampled. Whenever a check finds that a disabled
+ * rule mattered, that kind of event gets about this many more checks.
  */
 const FREE_CHECKS = 60;
 
 /**
- * Checks a sample of simulation steps to see whether a disabled rule would have changed what the node did. A check
- * costs two extra steps, so kinds of events that have never shown a difference are rarely checked.
+ * Checks a sample of simulation steps to see whether a node would have acted differently with every rule on. A check
+ * costs two extra steps, so it's usually skipped for kinds of events where the rules have never mattered.
  */
 export class MissingRules {
   private readonly answers = new Map<string, { checks: number; missed: number }>();
 
   /**
-   * Returns whether a disabled rule would have changed the last simulation step. Returns false if the step isn't
-   * sampled.
+   * Returns whether the last simulation step would have gone differently with every rule on. To save time, it checks
+   * only some steps and returns false for the rest.
    * @param occasion A one-word label for what just happened, such as `persist`.
    */
   isMissed({ reaction, world }: Play, occasion: string, rng: Rng): boolean {

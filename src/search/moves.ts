@@ -54,11 +54,11 @@ export interface Action {
 
 /** Information from the current random walk that helps choose which nodes, parameters, and operations to act on. */
 export interface MoveHints {
-  /** The node that just did something notable. */
+  /** The preferred target for the next fault, such as the node that just did something notable. */
   readonly focus: NodeId | null;
   /**
-   * The parameters that the user set, which the search must not change. If null, it may change any parameter, even one
-   * that determines which invariants the system guarantees.
+   * The parameters that the user set, which the search must not change. Null lets the search change any parameter, even
+   * one that affects the system's guarantees.
    */
   readonly fixed: Readonly<Record<string, unknown>> | null;
   /** The preferred operation types. Empty means no preference. */
@@ -220,7 +220,7 @@ export class Moves {
       what: drifting(one, share),
       simultaneous: others.map((node) => drifting(node, -share)),
     };
-    // A node relies on its clock when it can't reach its peers, so often isolate the skewed node soon afterward.
+    // A node relies on its clock when it can't reach its peers, so often follow the drift by isolating the node.
     if (this.left.partitions === 0 || others.length === 0 || this.rng.chance(0.4)) return action;
     const delay = this.rng.between(100, 3_000) * MILLISECOND;
     return {
@@ -232,7 +232,9 @@ export class Moves {
     };
   }
 
-  /** Picks a fault that no lesson's fault model covers but that the user can still cause, such as wiping a disk. */
+  /**
+   * Picks a fault that is outside every lesson's fault model, such as wiping a disk. Users can cause these faults too.
+   */
   private tamper(): Action {
     const node = this.pickNode(this.servers).spec.id;
     const link = this.rng.pick([null, "timers"] as const);
@@ -323,8 +325,8 @@ export class Moves {
   }
 
   /**
-   * Separates the servers that hold some value, sometimes with one extra server, from the rest. Falls back to a random
-   * split if all servers hold the same data.
+   * Partitions the servers into those that have a certain value and those that don't. Sometimes one extra server joins
+   * the first group. If all servers hold the same data, the split is random.
    */
   private splitByData(): Action | null {
     const { rng, hints } = this;
@@ -338,7 +340,9 @@ export class Moves {
     return this.partition([one, rest.filter((id) => id !== company)]);
   }
 
-  /** Returns a random proper subset of the servers, biased toward at least two on each side. */
+  /**
+   * Picks some, but not all, of the servers as one side of a partition. It favors splits with at least two per side.
+   */
   private some(ids: readonly NodeId[]): NodeId[] {
     const least = ids.length > 3 && this.rng.chance(0.5) ? 2 : 1;
     const count = this.rng.between(least, ids.length - least);
@@ -350,7 +354,10 @@ export class Moves {
     });
   }
 
-  /** Moves one or two random nodes across a partition, never `hints.focus`, and returns the new members of `side`. */
+  /**
+   * Moves one or two random nodes across a partition and returns the new members of `side`. The node `hints.focus`
+   * stays where it is.
+   */
   private shifted(ids: readonly NodeId[], side: readonly NodeId[]): NodeId[] {
     const others = ids.filter((id) => id !== this.hints.focus);
     const movers = this.rng.chance(0.7)
@@ -439,8 +446,8 @@ export class Moves {
   }
 
   /**
-   * Changes a random parameter that can be set mid-run. The change must not affect which invariants are guaranteed,
-   * except when fuzzing (`hints.fixed` is null).
+   * Changes a random parameter that can be set mid-run. Unless the search is fuzzing, it avoids changes that affect the
+   * system's guarantees.
    */
   private changeParameter(): Action | null {
     const { fixed } = this.hints;
@@ -484,7 +491,8 @@ export class Moves {
   }
 
   /**
-   * Returns a request for each running client, within the budget. They usually share an operation type but not a value.
+   * Returns one request per running client, as far as the fault budget allows. The requests usually have the same
+   * operation type.
    */
   private requests(): Intervention[] {
     if (this.scenario.operations.length === 0) return [];
@@ -499,8 +507,8 @@ export class Moves {
   }
 
   /**
-   * Picks an operation type for a client request. It prefers operations that take no key, because they affect the whole
-   * service and their bugs are rarer and more severe.
+   * Picks an operation type for a client request. It prefers operations without a key, such as membership changes. They
+   * affect the whole service, and their bugs are rarer and more severe.
    */
   private operation(): OperationSpec {
     const { operations } = this.scenario;
@@ -520,8 +528,8 @@ export class Moves {
   }
 
   /**
-   * Returns `count` arguments for operations that take no key. Each is a server (`n2`) or a set of servers (`n1+n3`).
-   * The same server is rarely chosen twice.
+   * Returns `count` random arguments for operations such as membership changes. Each argument is a server (`n2`) or a
+   * set of servers (`n1+n3`). The same server is rarely chosen twice.
    */
   private values(count: number): string[] {
     const left = this.servers.map(({ spec }) => spec.id);
@@ -538,7 +546,10 @@ export class Moves {
     return (some.length > 0 ? some : this.servers).map((node) => node.spec.id).join("+");
   }
 
-  /** Picks a random node. It prefers `hints.focus`, and then a node whose state is unique, such as the only leader. */
+  /**
+   * Picks a random node. The first preference is the suggested target, `hints.focus`. The second is a node in a unique
+   * state, such as the only leader.
+   */
   private pickNode(nodes: readonly NodeState[]): NodeState {
     const focus = nodes.find((node) => node.spec.id === this.hints.focus);
     if (focus && this.rng.chance(0.75)) return focus;

@@ -20,7 +20,9 @@ export function startOf(
   return { scenario, seed, parameters, rules, ...(initially && { initially }), ...other };
 }
 
-/** The event that ends a run: a violation of the search target, or an error thrown by protocol code. */
+/**
+ * An event that makes a run fail: an invariant violation that the search wants, or an error thrown by protocol code.
+ */
 export type FailureEvent = TraceEventOf<"verdict"> | TraceEventOf<"error">;
 
 /** A lightweight run that keeps no trace. It only plays forward, and records its interventions and first failure. */
@@ -97,9 +99,7 @@ export class Play {
     this.engine.idle(time);
   }
 
-  /**
-   * Advances the simulation to time `at` and applies an intervention. Afterward, `events` holds the events from both.
-   */
+  /** Advances the simulation to time `at` and applies an intervention. `events` collects the events from both steps. */
   act(at: Micros, what: Intervention): void {
     const step = withMessageRef(this.world, { at, what });
     this.events.length = 0;

@@ -4,13 +4,9 @@
  * one, search for all of the counterexamples again with `npm run counterexamples`.
  */
 export const PROBABILITIES = {
-  /**
-   * The fraction of the work spent on random walks that follow a hint from a stored counterexample, if there is one.
-   */
+  /** The fraction of its work that the search spends imitating stored counterexamples (hints), if it has any. */
   followsHint: 0.8,
-  /**
-   * The probability that a random walk guided by a hint starts from a state saved by an earlier walk with that hint.
-   */
+  /** The probability that a random walk that follows a hint starts from a saved state instead of from the beginning. */
   hintedStartsMidway: 0.65,
   /** The probability that a new random walk guided by a hint injects the hint's faults in their original order. */
   followsOutline: 0.5,
@@ -43,8 +39,8 @@ export const PROBABILITIES = {
   /** The probability that a random walk that resumes from a saved state skips the usual wait before its first fault. */
   skipsQuietPeriod: 0.5,
   /**
-   * The probability that a new run reuses promising settings. Those are settings under which an earlier run came very
-   * close to a violation, or in which a disabled rule would have made a difference.
+   * The probability that a new run reuses the settings of a promising earlier run. A run is promising if it came very
+   * close to a violation, or if a disabled rule changed what a node did.
    */
   promisingSettings: 0.5,
   /** The probability that a fault hits the same node as the previous one. It was introduced to help find clock bugs. */

@@ -10,7 +10,7 @@ import { Play, type FailureEvent, type Start } from "./play.ts";
 
 /** A replay that reproduced the failure. */
 export interface Replayed {
-  /** The interventions as applied, with the message IDs of this replay. */
+  /** The interventions that were applied. Their message IDs are updated to match this replay. */
   readonly steps: readonly Step[];
   readonly failure: FailureEvent;
   readonly at: Micros;

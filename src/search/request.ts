@@ -6,7 +6,10 @@ import type { Script } from "../sim/intervention.ts";
 import type { Micros } from "../sim/time.ts";
 import type { FaultBudget } from "./fault-budget.ts";
 
-/** `both` runs random walks and, if they find nothing in a small lesson, a breadth-first exploration too. */
+/**
+ * How to search. `both` starts with random walks. If they find nothing and the cluster is small, it also explores
+ * exhaustively.
+ */
 export type Method = "walks" | "exhaustive" | "both";
 
 /** Describes a search: the run to start from, the invariant to violate, and the limits. */
@@ -44,7 +47,7 @@ export interface SearchRequest {
   readonly worker: { readonly index: number; readonly of: number };
 }
 
-/** What has been explored so far. */
+/** Statistics on how much the search has explored so far. */
 export interface Explored {
   /** The number of random runs (walks) played. */
   readonly runs: number;
@@ -72,17 +75,21 @@ export const FAULT = "fault";
 export interface Found {
   /** The script text. It reproduces the same violation in the browser and in the CLI. */
   readonly script: string;
-  /** The violated monitor's ID (or {@link FAULT}), and whether the settings at that time guarantee its invariant. */
+  /** The violated monitor's ID, or {@link FAULT} if protocol code threw an error. */
   readonly monitor: string;
+  /** Whether the system guaranteed the invariant under the settings at the time of the violation. */
   readonly guaranteed: boolean;
-  /** The monitor's title. `eli5` and `expert` describe the violation for a child and in technical terms. */
+  /** The title of the violated invariant. */
   readonly title: string;
+  /** A simple description of the violation, for children. */
   readonly eli5: string;
+  /** A technical description of the violation. */
   readonly expert: string;
   /** The time of the violation, in simulated µs. */
   readonly at: Micros;
-  /** The number of interventions that the search added, and the number of trace events up to the violation. */
+  /** The number of interventions that the search added. */
   readonly interventions: number;
+  /** The number of trace events up to the violation. */
   readonly events: number;
 }
 

@@ -1,6 +1,6 @@
 import { between, drawAgain, fraction, happens, pick, type RandomValue } from "../sim/random.ts";
 
-/** A deterministic random number generator for one walk. The same seed produces the same sequence. */
+/** A deterministic random number generator. Each of the search's random runs (walks) has its own. */
 export class Rng {
   private draws = 0;
 

@@ -195,9 +195,7 @@ describe("the fault budget", () => {
           : Array.from({ length: Number(count) }, (_, j) => ({ ...node, id: `${node.id}-${j}` })),
       );
     const values = ["1", "2", "90"].map((value) => ({ value, label: value }));
-    /**
-     * This invariant fails in every run, so that each search result reveals the initial configuration that was chosen.
-     */
+    /** This invariant always fails. Every search therefore returns a script, which shows the settings that it chose. */
     const broken: Monitor<number> = {
       id: "broken",
       title: "",

@@ -1,4 +1,7 @@
-/** Finds a counterexample by random walks or exhaustive exploration, shrinks it, and verifies it from its script text. */
+/**
+ * Finds a counterexample by random walks or exhaustive exploration. It then shrinks the counterexample and replays its
+ * script to verify it.
+ */
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { MAX_TIME, SECOND } from "../sim/time.ts";
 import { scenarioAt } from "../sim/variant.ts";
@@ -27,9 +30,9 @@ import { Walks, type FailingRun } from "./walks.ts";
 import { WorldSystem, type Situation } from "./world-system.ts";
 
 /**
- * Runs a search, yielding a report after every walk or every few states. The caller can stop at any report, which
- * includes the statistics and the counterexample as shrunk so far. The same request gives the same reports on any
- * machine.
+ * Runs a search, and yields a report after every random walk or every few states. Each report has the statistics and
+ * the smallest counterexample so far, so the caller can stop at any point. The same request gives the same reports on
+ * any machine.
  * @throws SearchError if the request is invalid.
  */
 export function* search(
@@ -43,7 +46,8 @@ export function* search(
 /** The `both` method explores exhaustively only if the lesson has at most this many servers. */
 const SMALL = 3;
 /**
- * In the `both` method, random walks run for this many simulation steps, and then exhaustive exploration gets as many.
+ * In a combined search, random walks get this many simulation steps, and then exhaustive exploration gets the same
+ * number.
  */
 const SHARE = 400_000;
 /** How far past its starting time an exhaustive exploration goes, in simulated µs. */
@@ -54,8 +58,8 @@ const SPAN = 15 * SECOND;
  */
 const MAX_STATES = 400_000;
 /**
- * Limits how often a shrinking counterexample is verified, because each check costs a full replay. Between checks,
- * shrinking does as much work as this many replays.
+ * While a counterexample is being shrunk, verifying it costs a full replay. To limit that cost, the search does this
+ * many replays' worth of shrinking between verifications.
  */
 const VERIFIES_EVERY = 32;
 
@@ -112,7 +116,7 @@ class SearchRunner {
   }
 
   /**
-   * Runs random walks. For a small lesson, it interrupts them once to spend the same effort on exhaustive exploration.
+   * Runs random walks. If the cluster is small, it pauses them once to try exhaustive exploration for as many steps.
    */
   private *both(): Generator<Report, FailingRun | null> {
     const servers = this.scenario.nodes.filter(({ kind }) => kind !== "client").length;

@@ -18,7 +18,10 @@ export interface Shrunk extends Replayed {
 /** A simplified run is accepted only if it fails at most this much later than the best run so far, in simulated µs. */
 const SLACK = 2 * SECOND;
 
-/** With at most this many interventions, try removing every pair. With more, try only related pairs. */
+/**
+ * If a run has at most this many interventions, shrinking tries to remove every pair of them. Otherwise, it tries only
+ * related pairs, such as a crash and its restart.
+ */
 const FEW = 4;
 
 /** The units to round times to, coarsest first. */
@@ -83,8 +86,8 @@ class Shrinker {
   }
 
   /**
-   * Replays a simplified run, and makes it the new best run if it still fails without needing more interventions.
-   * Returns whether it did.
+   * Replays a simplified run and returns whether it's now the best run. To qualify, it must still fail and must not
+   * have more interventions.
    */
   private *attempt(
     steps: readonly Step[],
@@ -107,8 +110,8 @@ class Shrinker {
   }
 
   /**
-   * Finds where a replay of `steps` can resume instead of starting over. Returns the index of the best run's last
-   * checkpoint before the two runs diverge, or -1 if there is none.
+   * Finds a checkpoint of the best run from which `steps` can be replayed, to avoid starting over. Returns the index of
+   * the last checkpoint before the two runs diverge, or -1 if there is none.
    */
   private lastShared(steps: readonly Step[]): number {
     const own = this.steps;
@@ -174,7 +177,9 @@ class Shrinker {
     }
   }
 
-  /** Removes idle time by moving a step and all later ones earlier. Keeps the change unless it adds events. */
+  /**
+   * Tries to shorten the wait before each intervention. Keeps a change if the run still fails and has no extra events.
+   */
   private *earlier(): Generator<number, void> {
     for (let i = 0; i < this.steps.length; i++) {
       for (const by of [8, 4, 2, 1].map((seconds) => seconds * SECOND)) {

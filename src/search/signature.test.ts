@@ -1,4 +1,4 @@
-/** Tests how close to a violation the search rates a state, using stub nodes whose state is set by each test. */
+/** Tests how the search estimates whether a state is close to a violation. Each test sets up its own stub nodes. */
 import { describe, expect, test } from "vitest";
 import type { Behavior } from "../sim/behavior.ts";
 import { emptyScript } from "../sim/intervention.ts";

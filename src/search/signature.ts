@@ -18,12 +18,16 @@ interface NodeSummary {
   readonly epoch: number | null;
   readonly cells: readonly Cell[];
   /**
-   * The node's uncommitted special log entries, such as configuration changes. An ordinary entry shows only its epoch.
+   * The node's uncommitted log entries that aren't ordinary commands, such as configuration changes. They're recognized
+   * by their text, since an ordinary entry displays only its epoch.
    */
   readonly pending: readonly Cell[];
 }
 
-/** Signatures rank epochs by age, with 0 for the newest. All epochs of this rank or older are treated as the same. */
+/**
+ * When states are compared, each epoch is replaced by its age rank, where 0 is the newest. Ranks are capped at this
+ * value.
+ */
 const MAX_RANKS = 2;
 
 /** A protocol-independent summary of a simulation state. */
@@ -136,9 +140,9 @@ function riskLevelOf(summaries: readonly NodeSummary[]): RiskLevel {
 }
 
 /**
- * Returns whether a special log entry, such as a configuration change, is at risk. That's the case if a leader has two
- * uncommitted special entries. It's also the case if one node has such an entry where a leader has a different,
- * unreplicated one.
+ * Returns whether a special log entry, such as a configuration change, is at risk. There are two cases:
+ * - A leader has two uncommitted special entries.
+ * - A node has an uncommitted special entry, and a leader has a different, unreplicated entry at the same index.
  */
 function precarious(summaries: readonly NodeSummary[]): boolean {
   return summaries.some(

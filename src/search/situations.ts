@@ -7,11 +7,14 @@ import type { Missed } from "./missing-rule.ts";
 import type { Play } from "./play.ts";
 import { Signatures } from "./signature.ts";
 
-/** States that took more interventions than this aren't saved, because their scripts would be too long to explain. */
+/**
+ * A state isn't saved if reaching it took more interventions than this, because its script would be too long to
+ * explain.
+ */
 const MAX_STEPS = 28;
 /**
- * The state is examined after every event of a given kind, as long as at least 1 in `WORTH` of those examinations finds
- * a new state that is close to a violation. Below that rate, some are skipped.
+ * Controls how often the search checks whether a state is worth saving. A check succeeds if it saves a state that is
+ * close to a violation. For each kind of event, the search makes about this many checks per success.
  */
 const WORTH = 2;
 
@@ -20,8 +23,8 @@ export class Situations {
   private readonly signatures = new Map<LessonScenario, Signatures>();
 
   /**
-   * For each kind of event: how often the state after it was examined, and how often it was saved as close to a
-   * violation.
+   * Counts, for each kind of event, how many of the resulting states were checked (`samples`) and how many were saved
+   * and looked close to a violation (`kept`).
    */
   private readonly yields = new Map<string, { samples: number; kept: number }>();
 
@@ -35,8 +38,8 @@ export class Situations {
   ) {}
 
   /**
-   * Saves the current simulation state if few similar states have been seen. That check costs as much as several steps,
-   * so it's usually skipped after kinds of events that rarely lead to anything new.
+   * Saves the current simulation state if few similar states have been seen. Comparing states costs as much as several
+   * steps, so it's usually skipped after events that rarely lead to anything new.
    * @param occasion A one-word label for what just happened, such as `persist`.
    */
   visit(play: Play, rng: Rng, occasion: string, missed: Missed): void {
@@ -51,7 +54,10 @@ export class Situations {
     if (this.keep(play, rng, missed)) known.kept++;
   }
 
-  /** Returns the scenario's `Signatures` instance, which caches the node states it has seen. */
+  /**
+   * Returns the object that hashes this scenario's states. It's reused because it caches the node states that it has
+   * seen.
+   */
   signaturesOf(scenario: LessonScenario): Signatures {
     let signatures = this.signatures.get(scenario);
     if (!signatures) this.signatures.set(scenario, (signatures = new Signatures(scenario)));

@@ -26,7 +26,7 @@ import { joined53 } from "./transition-system.ts";
 const MIN_LOCAL_TIMESTAMP = 100_000;
 /** In an invariant monitor's state, numbers at least this large are treated as timestamps or event IDs. */
 const MIN_MONITOR_STAMP = 64;
-/** If there are more permutations of indistinguishable nodes than this, symmetry reduction is skipped. */
+/** If interchangeable nodes can be ordered in more ways than this, the hash doesn't try to detect symmetric states. */
 const MAX_ORDERS = 24;
 
 export class StateHasher {
@@ -71,7 +71,8 @@ export class StateHasher {
     const identity = world.nodes.map((_, i) => i);
     let orders: (readonly number[])[] = [identity];
     for (const group of this.groups) {
-      // Sort nodes by a hash that ignores names, and permute only the ties.
+      // Sort the nodes by a hash that ignores their names. Only nodes with equal hashes need to be tried in every
+      // order.
       const hashes = group.map((i) => ({
         i,
         anonymousHash: this.anonymousHash(world, world.nodes[i]!),
@@ -99,7 +100,7 @@ export class StateHasher {
     return orders;
   }
 
-  /** Hashes a node with the names of all interchangeable nodes masked. */
+  /** Hashes a node's state after replacing the name of every interchangeable node with `*`. */
   private anonymousHash(world: World, node: NodeState): number {
     const anonymous = this.renaming("anonymous", () => {
       const nobody: [string, string][] = this.groups

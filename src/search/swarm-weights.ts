@@ -27,7 +27,7 @@ export interface SwarmWeights {
   readonly onMissingRule: number;
   /** The minimum and maximum delay between an event and the fault or request that it triggers. */
   readonly reaction: readonly [Micros, Micros];
-  /** The mean time between actions that no event triggered, or null if the search acts only in response to events. */
+  /** The mean time between the search's spontaneous actions, or null if it acts only in response to events. */
   readonly pace: Micros | null;
   /** How long the simulation runs undisturbed before the search's first action. */
   readonly quietPeriod: Micros;
@@ -37,7 +37,7 @@ export interface SwarmWeights {
   readonly moves: number;
   /** The probability that an action is followed by another one at the same simulated time. */
   readonly burst: number;
-  /** How long the run continues after all faults are repaired at the end, or null to leave them unrepaired. */
+  /** How long the run continues after the search repairs all faults at the end. If null, the faults aren't repaired. */
   readonly afterRepair: Micros | null;
   /** How long the run continues after the search's last action. */
   readonly timeout: Micros;
@@ -87,7 +87,7 @@ export function weightsFor(
     return hint && rng.chance(PROBABILITIES.followsOutline) ? forOutline(drawn, hint, rng) : drawn;
   const later = forMidway(drawn, rng);
   if (!tries) return later;
-  // Halve the timeout, unless it came from a hint and is already short.
+  // Halve how long the run continues after its last action, unless a hint already set a short time.
   return forOneTry(hint ? later : { ...later, timeout: Math.round(later.timeout / 2) }, rng);
 }
 
@@ -97,7 +97,7 @@ function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
   const often = Object.fromEntries(MOVES.map((move) => [move, 0])) as Record<Move, number>;
   for (let i = rng.pick([1, 2, 2, 3]); i > 0; i--) {
     const family = rng.weighted(FAMILIES, ({ often: usual, moves }) => {
-      // Operations that take no key affect the whole service, so send more requests in lessons that have them.
+      // Send more requests if the lesson has operations without a key, because those affect the whole service.
       if (moves.includes("request")) {
         if (operations.length === 0) return 0;
         return operations.some((spec) => !spec.arguments.includes("key")) ? 2.5 * usual : usual;
@@ -148,11 +148,11 @@ function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
 }
 
 /**
- * Adapts a strategy to resemble a stored counterexample (the hint) in its kinds of faults, their number, and its
- * timeout.
+ * Adapts a strategy to imitate a stored counterexample (the hint). The new strategy uses similar kinds and numbers of
+ * faults, and waits about as long for the violation.
  */
 function forHint(weights: SwarmWeights, { steps, operations, wait }: Hint, rng: Rng): SwarmWeights {
-  // Shrinking may have removed faults that made the stored counterexample likely, so sometimes allow other faults too.
+  // The stored counterexample was shrunk, so it may lack faults that helped find it. Sometimes allow other faults too.
   const keeps = rng.chance(PROBABILITIES.keepsOwnMoves);
   const often = { ...weights.often };
   for (const move of MOVES) if (!keeps && !REPAIRS.includes(move)) often[move] = 0;

@@ -5,9 +5,9 @@ import type { TraceEventOf } from "../sim/trace.ts";
 import { scenarioAt } from "../sim/variant.ts";
 
 /**
- * Decides which violations count as counterexamples. Violating a guaranteed invariant counts. An invariant that isn't
- * guaranteed counts only if the request names it, or if the user's own settings removed the guarantee (as AP mode does
- * for linearizability). It doesn't count if the search removed the guarantee by changing a parameter.
+ * Decides which violations count as counterexamples. Normally, the violated invariant must be one that the system
+ * guarantees. It also counts if the request names it, or if the user's own settings removed the guarantee (as AP mode
+ * does for linearizability). It doesn't count if the search removed the guarantee by changing a parameter.
  */
 export class SearchTarget {
   private readonly parameters: Settings["parameters"];
@@ -36,7 +36,7 @@ export class SearchTarget {
     this.rules = those(defaults.rules, rules);
   }
 
-  /** Returns a copy of this target that is restricted to one monitor. */
+  /** Returns a copy of this target that counts only violations of the given monitor. */
   of(monitor: string): SearchTarget {
     return new SearchTarget(this.scenario, this.script, this.target, this.except, monitor);
   }

@@ -2,7 +2,7 @@ import { mix } from "../sim/random.ts";
 
 /** One step that a system can take from a state. */
 export interface Successor<S, L> {
-  /** Describes the step in a reported path. */
+  /** A description of the step, used when the path to a violation is reported. */
   readonly label: L;
   readonly state: S;
 }

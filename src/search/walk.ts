@@ -38,10 +38,12 @@ export interface Search {
   readonly missingRules: MissingRules;
 }
 
-/** An intervention scheduled for later in the run. It can be fixed now or chosen at random when it's due. */
+/** An intervention scheduled for later in the run. It's either chosen in advance or picked at random when it's due. */
 interface Due {
   readonly at: Micros;
-  /** The intervention, or null to choose a random one, preferably on the `focus` node, when it's due. */
+  /**
+   * The intervention to apply. If null, a random one is picked when it's due, preferably targeting the node `focus`.
+   */
   readonly what: Step["what"] | null;
   readonly focus: NodeId | null;
   /** The kind of random action to take, such as `crash`. If omitted, the kind is chosen at random too. */
@@ -59,9 +61,9 @@ export class Walk {
   ) {}
 
   /**
-   * Plays the random walk to its end.
-   * @param focus The node to target if the walk begins with an immediate action.
-   * @param first The kind of that action, or null to choose it at random.
+   * Plays the random walk to its end. Some walks take an action, such as a crash, as soon as they start.
+   * @param focus The node that this opening action should target.
+   * @param first The kind of opening action, or null to choose it at random.
    */
   run(focus: NodeId | null, first: Move | null): void {
     const { play, weights, rng, search } = this;
@@ -166,8 +168,8 @@ export class Walk {
   }
 
   /**
-   * Returns an event from the last simulation step that the search should react to with an action, or null. It may also
-   * save the current state as a starting point for later walks.
+   * Picks an event from the last simulation step for the search to react to, for example with a crash. Returns null if
+   * it picks none. It may also save the current state as a starting point for later walks.
    */
   private findTrigger(): TraceEvent | null {
     const { play, weights, rng } = this;

@@ -37,8 +37,8 @@ const HINT_TRIAL_STEPS = 500_000;
 /** The actions to try first when a random walk starts from a state that looks close to a violation. */
 const FIRST = ["split", "split and ask", "split and ask", "split by data", "request"] as const;
 /**
- * The actions to try first when a disabled rule would have just changed what a node did. They keep the system from
- * repairing the damage.
+ * The actions to try first when a node has just misbehaved because a rule is off. They keep the system from repairing
+ * the damage.
  */
 const DECISIVE = [
   "reboot",
@@ -82,8 +82,8 @@ export class Walks {
     const hints = request.unaided || hunting ? [] : hintsFor(scenario, request);
     this.hinted = hints.map((hint) => ({
       hint,
-      // Don't save states that took many more interventions than the stored counterexample, since they rarely lead to
-      // one.
+      // Don't save a state that took many more interventions than the stored counterexample. Such states rarely lead to
+      // a violation.
       search: { ...this.search, situations: new Situations(given, 2 * hint.steps.length + 6) },
     }));
   }
@@ -92,7 +92,10 @@ export class Walks {
     return this.search.situations.corpus;
   }
 
-  /** The number of distinct kinds of states seen, summed over the unguided random walks and those for each hint. */
+  /**
+   * How many kinds of states the random walks have seen. Walks are counted separately for each hint and for no hint,
+   * and the counts are added up.
+   */
   get situations(): number {
     const all = [this.search, ...this.hinted.map(({ search }) => search)];
     return all.reduce((sum, { situations }) => sum + situations.corpus.situations, 0);

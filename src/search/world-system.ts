@@ -42,7 +42,7 @@ export interface Situation {
 export class WorldSystem implements TransitionSystem<Situation> {
   /** The amount of work done, as the number of queued events and interventions processed. */
   played = 0;
-  /** Whether the cap on interventions per run (`most`) ruled out one that the fault budget would have allowed. */
+  /** Whether exploration skipped an intervention only because the run already had the maximum number (`most`). */
   bounded = false;
   private readonly fingerprints: StateHasher;
   private readonly first: Situation;

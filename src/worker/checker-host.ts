@@ -167,8 +167,8 @@ function runCheckers(
 }
 
 /**
- * Returns the checkers from the same hierarchy (lattice) as `requested`: either isolation levels or consistency models
- * for objects. Both apply to a bank history, but the diagram shows only one hierarchy.
+ * Keeps the checkers of the same family as `requested`. The two families are isolation levels and consistency models
+ * for objects. Both apply to a bank history, but the diagram can show only one.
  */
 function inSameLattice(requested: Consistency, checkers: readonly Checker[]): readonly Checker[] {
   return checkers.filter(({ consistency }) => isIsolation(consistency) === isIsolation(requested));

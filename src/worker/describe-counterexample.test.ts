@@ -3,7 +3,7 @@ import { describeCounterexample } from "./describe-counterexample.ts";
 import { scenario as cap } from "../lessons/cap/scenario.ts";
 import { scenario as election } from "../lessons/raft-election/scenario.ts";
 
-/** Without write-back c2 reads the new value from one side and the old one from the other. */
+/** With write-back off, c2 reads the new value from one group of servers and the old value from another. */
 const INTERVENTIONS = [
   "client c1 write x a",
   "client c1 write x b",

@@ -96,8 +96,8 @@ function isFailure(event: TraceEvent, monitor: string): boolean {
 }
 
 /**
- * Whether an event is important enough to list. Client responses and annotations aren't, unless they're listed as
- * evidence.
+ * Returns whether an event is important enough to list in the description. Low-level events, client responses, and
+ * annotations aren't.
  */
 function isKeyEvent({ weight, type }: TraceRow): boolean {
   return weight !== "detail" && type !== "return" && type !== "remark";

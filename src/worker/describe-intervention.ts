@@ -1,6 +1,6 @@
 /**
- * Describes an intervention, such as a crash or a dropped message, in one sentence for a child and one in technical
- * terms.
+ * Describes an intervention, such as a crash or a dropped message. Each gets a simple sentence for children and a
+ * technical sentence for other readers.
  */
 import type { Intervention, LinkRef, MessageId } from "../sim/intervention.ts";
 import { describeOperation } from "../sim/operation.ts";
@@ -20,7 +20,7 @@ export interface Description {
 }
 
 /**
- * Describes an intervention twice: for a child (`eli5`) and in technical terms (`expert`).
+ * Returns a simple description (`eli5`) and a technical description (`expert`) of an intervention.
  * @param nameOf Returns a message's name, such as `n1’s RequestVote to n2`.
  */
 export function describeIntervention(

@@ -1,4 +1,4 @@
-/** Explains a violation: which changes would have prevented it, and the two events that show it. */
+/** Explains a violation by finding its causes and the two events that are evidence of it. */
 import type { Script } from "../sim/intervention.ts";
 import { parseScript } from "../sim/script.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";

@@ -32,7 +32,7 @@ import { Rows } from "./rows.ts";
 
 /** The maximum number of event log entries in one update to the page. If there are more, only the newest are sent. */
 const MAX_ROWS = 60_000;
-/** After a jump in time, how many events to search backward for one to describe in the caption. */
+/** After a jump in time, the caption describes a recent event. This is how many events to search backward for one. */
 const CAPTION_REACH = 4_000;
 /**
  * How long a notable event stays in the caption before a routine successful response can replace it, in simulated µs.
@@ -74,10 +74,7 @@ export class Frames {
   private branch: Branch | null = null;
   private lastRow: EventId = 0;
   private lastEvent: EventId = 0;
-  /**
-   * The two events that the caption could describe: the latest notable event (`story`) and successful response
-   * (`answer`).
-   */
+  /** The latest notable event. The caption describes either this event or the latest successful response (`answer`). */
   private story: TraceRow | null = null;
   private answer: TraceRow | null = null;
 
@@ -161,7 +158,7 @@ export class Frames {
     return frames;
   }
 
-  /** Returns the display data for every node in `world`. This doesn't affect which changes the next frame includes. */
+  /** Returns the display data for every node in `world`. Calling it has no effect on the next frame. */
   nodesOf(world: World): NodeFrame[] {
     return world.nodes.map((node) => this.nodeFrame(node));
   }
@@ -224,8 +221,8 @@ export class Frames {
   }
 
   /**
-   * Returns whether each message was delivered or lost, for messages that the page still shows but that are no longer
-   * in flight.
+   * Finds the messages that have stopped being in flight since the last frame, and reports whether each was delivered
+   * or lost.
    */
   private landings(world: World): Landing[] {
     const gone = new Set<number>();
@@ -370,8 +367,8 @@ export class Frames {
   }
 
   /**
-   * Returns a caption that describes the latest notable event, or a successful response if one came over `STORY_TIME`
-   * later.
+   * Returns a caption for the latest notable event. Once that event is more than `STORY_TIME` old, a new successful
+   * response replaces it.
    */
   private findCaption(world: World, whole: boolean, added: readonly TraceRow[]): Caption | null {
     if (whole || world.lastEvent < this.lastEvent) {

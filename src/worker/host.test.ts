@@ -427,7 +427,8 @@ describe("undo, branches, chaos mode, and export", () => {
     for (const { groups } of found) {
       const { host, clock: clockJson } = groups as { host: string; clock: string };
       const clock = JSON.parse(clockJson) as Record<string, number>;
-      // Each host numbers its own events without gaps, and its clock covers only past events of other hosts.
+      // Each host numbers its own events without gaps. Its vector clock never refers to an event that hasn't happened
+      // yet.
       seen[host] = (seen[host] ?? 0) + 1;
       expect(clock[host]).toBe(seen[host]);
       for (const [other, count] of Object.entries(clock))

@@ -57,8 +57,8 @@ interface Session extends Pick<Read, "print"> {
   readonly schema: ScriptSchema;
   chaosLevel: ChaosLevel;
   /**
-   * The user's attempt at a lesson task that the page is tracking, or null. `lastStatus` is the last status sent for
-   * it.
+   * The user's attempt at a lesson task, or null if none is being tracked. `lastStatus` is the status that the page
+   * last received.
    */
   following: Attempt | null;
   lastStatus: AttemptStatus | null;
@@ -260,9 +260,7 @@ export class Host {
     };
   }
 
-  /**
-   * Plays forward to time `to`. Chaos mode injects random faults, except while replaying a part that the user rewound.
-   */
+  /** Plays forward to time `to`. In chaos mode, it also injects random faults, unless it's replaying after a rewind. */
   private advance(to: number): Reply {
     const { run, undoHistory, chaosLevel } = this.session!;
     const enough = this.startSlice();
@@ -366,8 +364,8 @@ function clampTime(time: number): number {
 }
 
 /**
- * Detects script text that only sets parameters that require a new run, such as `set servers 5`, at the current time.
- * Returns those parameter values, or null for any other text.
+ * Some parameter changes, such as `set servers 5`, require a new run. If the text contains only such changes, all at
+ * the current time, this returns the new values. Otherwise, it returns null.
  */
 function choicesIn(text: string, schema: ScriptSchema, now: number): Script["parameters"] | null {
   if (!schema.atStart.some((parameter) => text.includes(parameter))) return null;

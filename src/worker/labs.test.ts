@@ -20,8 +20,8 @@ const lessonFiles = import.meta.glob<SceneLesson>("/src/lessons/*/lesson.md", {
 const RESPONSE_TIME = 3 * SECOND;
 
 /**
- * For each lab listed, a fault that stops all traffic. After it, the explanation pane says that no messages are being
- * exchanged.
+ * Maps a lab's ID to a fault that stops all of its traffic. The explanation pane should then say that no messages are
+ * being exchanged.
  */
 const SILENCING_FAULTS: Readonly<Record<string, string>> = { "two-generals": "crash g1" };
 
@@ -36,7 +36,7 @@ const clientsOf = ({ manifest }: LabSession): string[] =>
 const serversOf = ({ manifest }: LabSession): string[] =>
   manifest.nodes.filter(({ kind }) => kind !== "client").map(({ id }) => id);
 
-/** Counts the requests made since a time or, in a lab without clients, the messages sent. */
+/** Counts the requests made since time `from`. In a lab without clients, it counts the messages sent instead. */
 function activitySince(session: LabSession, from: number): number {
   const wanted = clientsOf(session).length > 0 ? "call" : "send";
   const rows = rowsIn(session.run, "all", { from, to: session.run.time });
@@ -140,7 +140,7 @@ describe.each(labIds)("the %s lab", (id) => {
         .map((node) => `crash ${node}`)
         .join("; "),
     );
-    // Sparse traffic can delay the first request that runs into the outage.
+    // If traffic is light, it can take a while before any request runs into the outage.
     const { length } = rowsIn(session.run, "all", { from: 0, to: session.run.time });
     const hasTried = (): boolean =>
       session.run.rows.all.slice(length).some(({ type }) => type === "drop");
@@ -171,7 +171,7 @@ test.each(labsWith("requests"))(
             ({ id, type, node, label }) =>
               id > event && type === "call" && node === client && label.includes(request),
           );
-        // A client that is busy sends the request after its current one.
+        // Allow some time, because a busy client finishes its current request before it sends this one.
         if ((await session.timeUntil(isSent, 6 * SECOND)) === Infinity)
           unsent.push(`${client} ${request}`);
       }

@@ -52,8 +52,8 @@ test("exporting and reimporting a ShiViz log preserves the order of events", asy
   const { text } = await send({ type: "export", as: "shiviz" }, "export");
   await send({ type: "open", script: recordingOfTrace(text)! }, "opened");
   const again = await send({ type: "export", as: "shiviz" }, "export");
-  // Export a run as a ShiViz log, import it, and export it again. The second log should contain the first one's events
-  // as log events, along with sends and deliveries of its own.
+  // The run was exported as a ShiViz log, imported, and exported again. The second log should contain the first log's
+  // events in the same causal order. Filter out the extra sends and deliveries that the import added.
   const [first, second] = [
     eventsIn(text),
     eventsIn(again.text).filter(({ text: line }) => /^\S+ s \S+ s /.test(line)),

@@ -5,7 +5,7 @@ import type { TraceEvent } from "../sim/trace.ts";
 import { Rows } from "./rows.ts";
 
 /**
- * Returns the label of an operation's return row.
+ * Returns the label that the event log shows when an operation ends with this outcome.
  * @param answered Whether the client got a response. Omit it if the client doesn't report that.
  */
 function labelOf(outcome: Outcome, answered?: boolean): string {

@@ -100,7 +100,7 @@ const VERDICTS: Readonly<Record<CheckResult["verdict"], string>> = {
   unknown: "unknown",
 };
 
-/** Converts one scenario's trace events to rows. */
+/** Converts one scenario's trace events to the rows of the event log. */
 export class Rows {
   private readonly kinds: ReadonlyMap<string, NodeRenderer | undefined>;
   private readonly messages = new WeakMap<Message, MessageView>();
@@ -334,14 +334,13 @@ export class Rows {
   private describeReturn(event: TraceEventOf<"return">): RowDescription {
     const { operation, outcome, value, began, data } = event.data;
     const operationText = describeOperation(operation);
-    // Some lessons name their only operation “request.” Leave the name out then, to avoid “c1’s request ‘request.’”
+    // If the operation is itself named “request,” omit the name to avoid “c1’s request ‘request.’”
     const request = `${event.node}’s request${operationText === "request" ? "" : ` “${operationText}”`}`;
     const after = formatSpan(event.time - began);
     const reason = describeReason(data ?? {});
     const answered = data?.["answered"];
     const node = event.node!;
-    // Don't claim that a failed request had no effect if it's an imported OpenTelemetry span, because it may have had
-    // one.
+    // A failed OpenTelemetry span may still have had an effect, so its description must not say “It had no effect.”
     const isSpan = this.scenario.recorded?.facts.model === "none";
     switch (outcome) {
       case "ok": {

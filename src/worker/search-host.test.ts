@@ -25,7 +25,7 @@ const searchMessage = (more: Partial<SearchMessage> = {}): SearchMessage => ({
   ...more,
 });
 
-/** A fake runner whose clock advances on every read and that stops the search after `slices` time slices. */
+/** Returns a fake runner that stops the search after `slices` time slices. Its clock advances each time it's read. */
 function runner(slices = Number.POSITIVE_INFINITY): Runner {
   let now = 0;
   let left = slices;

@@ -12,8 +12,8 @@ import { scriptSchemaOf } from "../sim/script-schema.ts";
 const MAX_SILENCE = 5 * SECOND;
 
 /**
- * Gets a run moving for the lab. It releases any held messages and timers, turns traffic on if it's off, and runs the
- * lab guide's `start` commands.
+ * Starts activity in a run when the lab opens. It releases any held messages and timers, turns traffic on if it's off,
+ * and runs the lab guide's `start` commands.
  */
 export function startTraffic(run: Run<LessonScenario>): void {
   const { lab, parameters } = run.scenario;
@@ -35,7 +35,7 @@ export function startTraffic(run: Run<LessonScenario>): void {
       for (const action of parseActions(line, scriptSchemaOf(run.scenario), run.time))
         run.intervene(action);
     } catch (error) {
-      // Skip a command that names a node that is down or that doesn't exist under these settings.
+      // Skip the command if its node is down or doesn't exist under these settings.
       if (!(error instanceof ActionError || error instanceof ScriptError)) throw error;
     }
   }

@@ -1,4 +1,4 @@
-/** Builds a recording's text from its lines and a default header, which `header` extends. */
+/** Builds a recording's text from its lines. The fields in `header` are added to a default header. */
 export function recordingText(lines: readonly unknown[], header: object = {}): string {
   const head = {
     netsplit: "recording",

@@ -170,7 +170,7 @@ function lenientList<const Entries extends v.ObjectEntries>(entries: Entries) {
   return v.optional(v.pipe(v.unknown(), orEmpty, v.array(lenientObject(entries))), []);
 }
 
-/** A label that is truncated if it is too long, and replaced if it is missing or empty. */
+/** A schema for a label. It truncates a long label, and replaces a missing or empty one with `fallback`. */
 function label(maxLength: number, fallback = "unnamed") {
   const truncate = v.transform((text: string) => text.slice(0, maxLength));
   return v.fallback(v.pipe(v.string(), v.nonEmpty(), truncate), fallback);

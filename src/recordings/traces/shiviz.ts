@@ -18,7 +18,9 @@ interface Event {
   readonly line: number;
 }
 
-/** The log has no timestamps, so each event is placed this long after its latest predecessor. */
+/**
+ * The log has no timestamps, so each event is given a time this long after the latest event that happened before it.
+ */
 const STEP = 200 * MILLISECOND;
 /** Lines with more characters than this aren't searched for a vector clock. */
 const MAX_LINE_LENGTH = 10_000;
@@ -90,8 +92,8 @@ function knows(event: Event, other: Event): boolean {
 }
 
 /**
- * Infers which events on other hosts sent a message to this event, from the vector clock entries that increased. Events
- * that it learned about only through another sender are left out.
+ * Returns the events on other hosts that sent a message to this event. They're inferred from the vector clock entries
+ * that increased. If host C heard about host A only through host B, then only B counts as a sender.
  */
 function sendersOf(
   event: Event,
@@ -157,7 +159,7 @@ function stampOf(line: string): (Pick<Event, "host" | "clock"> & { rest: string 
   const found = /\{\s*"[^{}]*\}/.exec(line);
   const clock = found && clockOf(found[0]);
   if (!clock) return null;
-  // The host is the name from the vector clock that appears last in the text before the clock.
+  // Find the host name. Of the names in the vector clock, it's the one that appears closest before the clock.
   const before = line.slice(0, found.index);
   const [host] = [...clock.keys()]
     .filter((name) => name !== "" && before.includes(name))

@@ -1,6 +1,6 @@
 /**
  * A minimal lesson for testing the search. A sender broadcasts increasing numbers, and three receivers record them.
- * Turning off each rule plants one bug that takes a known number of interventions to trigger.
+ * Turning off a rule introduces a bug, and each bug takes a known number of interventions to trigger.
  */
 import type { Behavior, Boot, Effect, NodeId, NodeEvent } from "../../sim/behavior.ts";
 import { HOLDS, type CheckResult, type Monitor } from "../../sim/monitor.ts";

@@ -5,7 +5,7 @@ import type { Wording } from "./level.ts";
 
 export interface ActiveFault {
   readonly type: "crash" | "network" | "other";
-  /** A clause without a period that can serve as a headline: `n3 is down`. */
+  /** A short description that can serve as a headline, such as `n3 is down`. It has no final period. */
   readonly summary: string;
   /** A full sentence with more detail. Omitted if the summary says it all. */
   readonly detail?: string;

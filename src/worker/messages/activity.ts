@@ -12,10 +12,7 @@ import type {
   VerdictFrame,
 } from "./frame.ts";
 
-/**
- * The parts of a run's current state that the lab's status display needs. After a rewind, `rows` includes future
- * events.
- */
+/** The run data that the lab's status display needs. After a rewind, `rows` also includes events after the playhead. */
 export interface RunSnapshot {
   readonly time: Micros;
   readonly event: number;
@@ -47,9 +44,7 @@ export interface RequestActivity {
   readonly succeeded: readonly TraceRow[];
   /** Requests that were refused, failed, or timed out. */
   readonly failed: readonly TraceRow[];
-  /**
-   * Requests that were still unanswered at the end of the period, and had either waited too long or lost their message.
-   */
+  /** Unanswered requests that, by the end of the period, had waited too long or had lost their message. */
   readonly stuck: readonly OpenRequest[];
 }
 
@@ -78,8 +73,8 @@ function firstWhere(rows: readonly TraceRow[], test: (row: TraceRow) => boolean)
 }
 
 /**
- * Groups the requests in a time range by outcome. Stuck requests count too, because a client that hangs reports no
- * failure.
+ * Sorts the requests in a time range into succeeded, failed, and stuck. Stuck requests need their own group because a
+ * client that hangs never reports a failure.
  */
 export function requestsIn(
   run: RunSnapshot,
@@ -107,8 +102,8 @@ export function requestsIn(
 }
 
 /**
- * Finds the messages from waiting clients that were lost or stalled in a time range. Returns each as its sender and
- * send time, such as `c1 4000000`.
+ * Finds the lost or stalled messages in a time range whose senders are still waiting for a response. Each is returned
+ * as its sender and send time, such as `c1 4000000`.
  */
 function lostRequests(
   run: RunSnapshot,
@@ -141,7 +136,7 @@ export function messagesIn(
   return counts;
 }
 
-/** Returns the actions of the current branch that have already happened, oldest first. */
+/** Returns the interventions on the current timeline branch up to the playhead, oldest first. */
 export function actionsSoFar(run: RunSnapshot): BranchFrame["interventions"] {
   const actions = run.branches.find(({ current }) => current)?.interventions ?? [];
   return actions.filter(({ event }) => event !== null && event <= run.event);

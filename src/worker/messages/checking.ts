@@ -88,7 +88,7 @@ export interface ParsedHistoryInfo {
   readonly operations: number;
   readonly processes: number;
   readonly model: string;
-  /** Explains how the data model (such as a register or queue) was detected, plus any other notes from the parser. */
+  /** A note from the parser, including how it detected the data model (such as a register or queue). */
   readonly note: string;
   /** The data models (such as a register or queue) that support every type of operation in the history. */
   readonly models: readonly ModelInfo[];

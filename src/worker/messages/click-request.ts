@@ -2,7 +2,7 @@
 import { actionsSoFar, type RunSnapshot } from "./activity.ts";
 import type { LabGuide } from "./manifest.ts";
 
-/** Returns the client's next request as a script writes it (`write x v1`), or null if the lab has no requests for it. */
+/** Returns the client's next request in script syntax (`write x v1`), or null if the lab has no requests for it. */
 export function nextRequest(run: RunSnapshot, guide: LabGuide, client: string): string | null {
   const requests = guide.requests?.[client] ?? guide.requests?.["*"];
   if (!requests) return null;

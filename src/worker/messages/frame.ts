@@ -38,7 +38,7 @@ export interface Frame {
   readonly step: number;
   /** The ID of the last event at or before the playhead. The event log has later events too if the user has rewound. */
   readonly event: EventId;
-  /** The latest time that this branch of the timeline has been played to. */
+  /** The latest time that playback has reached on this branch of the timeline. */
   readonly end: Micros;
   /** The run's hash at the playhead. */
   readonly hash: string;
@@ -110,7 +110,10 @@ export interface PacketFrame {
   readonly type: string;
   readonly view: MessageView;
   readonly sent: Micros;
-  /** The packet moves at constant speed from `progress` at time `since` to 1 at time `arrives`. */
+  /**
+   * When the packet was at position `progress` on its link (0 to 1). From there, it moves at constant speed and reaches
+   * the end at time `arrives`.
+   */
   readonly since: Micros;
   readonly progress: number;
   readonly arrives: Micros;
@@ -119,16 +122,13 @@ export interface PacketFrame {
    * deliver it or for the receiving `node` to be ready. At its sender, it can wait for a `retransmission`.
    */
   readonly waits: "user" | "node" | "retransmission" | null;
-  /**
-   * The ID of the packet's `send` event. If a stalled link held the packet back, it's the latest event about that
-   * instead.
-   */
+  /** The ID of the packet's `send` event, or of its latest `stalled` or `resent` event if it has one. */
   readonly cause: EventId;
 }
 
 /**
- * Whether the user can drop, delay, or otherwise act on a message. They can't while it's queued at its sender or
- * recipient.
+ * Returns whether the user can drop, delay, or otherwise act on a message. A message is out of reach while it's queued
+ * at its sender or recipient.
  */
 export function isInReach({ waits }: Pick<PacketFrame, "waits">): boolean {
   return waits === null || waits === "user";
@@ -178,7 +178,7 @@ export interface StallsFrame {
 export interface ConditionsFrame extends Conditions {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The link's default conditions if the user has changed them, otherwise null. */
+  /** The link's default conditions. It's null unless the user has changed this link. */
   readonly usual: Conditions | null;
 }
 
@@ -232,11 +232,9 @@ export interface TraceRow {
   readonly label: string;
   /** Text shown next to the event in the space-time diagram, such as its timestamp or the value written. */
   readonly mark?: string;
-  /**
-   * Whether a cut, such as a snapshot's, passes through this event in the space-time diagram. The next field,
-   * `control`, draws a message with a dashed line.
-   */
+  /** Whether the space-time diagram draws a cut, such as a snapshot's cut, through this event. */
   readonly cut?: true;
+  /** Whether the space-time diagram draws the message with a dashed line. */
   readonly control?: true;
   readonly eli5: string;
   readonly expert: string;
@@ -257,7 +255,9 @@ export interface TraceRow {
   readonly began?: Micros;
   /** For events that end a client request: why it didn't succeed, if the client knows. */
   readonly reason?: string;
-  /** The name of a log event, the word of an annotation (such as `stale`), or the monitor ID of a verdict. */
+  /**
+   * For log events, the event's name. For annotations, the word shown, such as `stale`. For verdicts, the monitor's ID.
+   */
   readonly name?: string;
   /** For verdict events: whether the invariant holds, is violated, or is unknown. */
   readonly verdict?: CheckResult["verdict"];

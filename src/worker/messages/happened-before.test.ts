@@ -13,7 +13,7 @@ import {
 
 const NODES = ["n1", "n2", "n3"];
 
-/** Random three-node traces. A step that needs a message picks one that is in flight, or is skipped. */
+/** Generates random traces for three nodes. A step that needs an in-flight message is skipped if there is none. */
 const traces: fc.Arbitrary<CausalRow[]> = fc
   .array(
     fc.record({

@@ -12,7 +12,10 @@ import type { TraceRow } from "./frame.ts";
  */
 export type CausalRow = Pick<TraceRow, "id" | "type" | "node" | "message" | "cause" | "of">;
 
-/** Events that happen to a message in flight. Their rows name the sender, but they aren't events on that node. */
+/**
+ * Events that happen to a message in flight. The event log lists them under the sender, but they don't count as the
+ * sender's events.
+ */
 const FATES = ["drop", "held", "stalled", "resent"] as const;
 const IN_FLIGHT_EVENTS: ReadonlySet<TraceRow["type"]> = new Set([
   "duplicate",
@@ -34,7 +37,7 @@ export const ITSELF = 3;
 
 /** The causal past and future of one event. {@link HappenedBefore.widen} extends it as the trace grows. */
 export interface Cone {
-  /** The event's row index. */
+  /** The event's index in the event log. */
   readonly at: number;
   /**
    * How each of the first `length` events relates to this one: {@link CONCURRENT}, {@link PAST}, {@link FUTURE}, or
@@ -42,17 +45,19 @@ export interface Cone {
    */
   sides: Uint8Array;
   length: number;
-  /** The number of events on nodes that happened before this event. `future` and `concurrent` count the rest. */
+  /** The number of node events that happened before this event. */
   past: number;
+  /** The number of node events that this event happened before. */
   future: number;
+  /** The number of node events that are concurrent with this event. */
   concurrent: number;
 }
 
 const NONE = -1;
 
 /**
- * The happened-before relation over a growing list of events (rows), which are identified by index. Each event stores
- * at most three direct predecessors, so finding an event's causal past and future takes one pass and no table of pairs.
+ * The happened-before relation over a growing list of events, which are identified by index. It stores only each
+ * event's direct predecessors (at most three). Finding an event's causal past and future takes one pass over the list.
  */
 export class HappenedBefore {
   readonly #rows: CausalRow[] = [];
@@ -61,7 +66,8 @@ export class HappenedBefore {
   /** For each row, the index of the event that sent its message. */
   readonly #origin: number[] = [];
   /**
-   * For each event, the index of its cause. It's set only if one of the two isn't on a node, as with an intervention.
+   * For each event, the index of the event that caused it. It's set only if the event or its cause belongs to no node,
+   * as with interventions.
    */
   readonly #outside: number[] = [];
   readonly #last = new Map<NodeId, number>();
@@ -138,7 +144,7 @@ export class HappenedBefore {
     return cone;
   }
 
-  /** Updates an event's causal future (its cone) to cover the events that were added since it was computed. */
+  /** Updates `cone`, an event's causal past and future, with the events that were added since it was computed. */
   widen(cone: Cone): void {
     const { length } = this.#rows;
     if (cone.sides.length < length) {
@@ -178,11 +184,14 @@ export class HappenedBefore {
   }
 }
 
-/** An event on a node with its vector clock. */
+/** A node's event, paired with its vector clock. */
 export interface Stamped<R extends CausalRow> {
   readonly row: R;
   readonly node: NodeId;
-  /** The number of events on each node in this event's causal past, including itself. A missing node counts as 0. */
+  /**
+   * For each node, how many of its events are in this event's causal past. The event itself counts, and a missing node
+   * means 0.
+   */
   readonly clock: Readonly<Record<NodeId, number>>;
 }
 

@@ -95,7 +95,7 @@ function overTime(
   return { value: history.at(-1) ?? null, history };
 }
 
-/** Rounds down, so that 100% means that nothing went wrong. */
+/** Returns the percentage of good outcomes. It rounds down, so that 100% means that nothing went wrong. */
 function percentage(good: number, bad: number): number | null {
   return good + bad === 0 ? null : Math.floor((100 * good) / (good + bad));
 }

@@ -11,9 +11,9 @@ export type { AttemptTarget } from "../../sdk/teaching/attempt.ts";
 /** A request from the page to the worker. Each gets exactly one {@link Reply} with the same request number. */
 export type Request =
   /**
-   * Opens a full script, applies `changes`, and seeks to the script's end time, if it has one. `from: "start"` stays at
-   * the start instead. `withTraffic` also turns on the lab's traffic, and falls back to the lesson's default run if
-   * nothing happens in this one. The reply is `opened`.
+   * Opens a full script, applies `changes`, and seeks to the script's end time, if it has one. With `from: "start"`, it
+   * doesn't seek. With `withTraffic`, it also turns on the lab's traffic. If the run still has no activity, it opens
+   * the lesson's default run instead. The reply is `opened`.
    */
   | {
       readonly type: "open";
@@ -72,7 +72,7 @@ export type TraceFormat = "trace" | "shiviz";
 
 /** Overrides for a script's lesson, seed, or settings. An overridden setting applies to the whole run. */
 export interface ScriptChanges {
-  /** For a recording of a real system, opens the simulation of the same experiment instead. */
+  /** If the script plays a recording of a real system, this flag opens a simulation of the same experiment instead. */
   readonly counterpart?: true;
   readonly scenario?: string;
   readonly seed?: number;
@@ -83,8 +83,8 @@ export interface ScriptChanges {
 }
 
 /**
- * Cancels any long seek whose request number is at most this message's. A canceled request still replies, with the run
- * at whatever time it reached. The stop message itself gets no reply.
+ * Cancels long seeks, up to and including the request with this message's number. A canceled seek still replies, and
+ * leaves the run at the time it reached. The stop message itself gets no reply.
  */
 export interface Stop {
   readonly type: "stop";

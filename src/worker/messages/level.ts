@@ -1,4 +1,4 @@
-/** Maps the three reading levels (five-year-old, student, and expert) to the version of a text that each one sees. */
+/** Chooses which version of a text to show at each reading level: five-year-old, student, or expert. */
 import type { LeveledText } from "../../sdk/teaching/lab-guide.ts";
 import type { Level } from "../../sdk/teaching/scenes.ts";
 
@@ -7,7 +7,7 @@ export type { Level } from "../../sdk/teaching/scenes.ts";
 export const LEVELS: readonly Level[] = ["five", "student", "expert"];
 
 /**
- * The two versions of each log message, check, rule, and glossary entry: for a child (`eli5`) and technical (`expert`).
+ * Each log message, check, rule, and glossary entry has a simple version (`eli5`) and a technical version (`expert`).
  */
 export type Wording = "eli5" | "expert";
 

@@ -50,7 +50,7 @@ export interface Manifest {
   /** The lab's guide, which defines its opening screen and explanations. Omitted for recordings of real systems. */
   readonly lab?: LabGuide;
   readonly invariants: readonly InvariantInfo[];
-  /** The statechart for each node kind, extracted from the machine that actually runs. */
+  /** The statechart for each kind of node. It's generated from the state machine that the simulator runs. */
   readonly charts: Readonly<Record<string, StyledChart>>;
   /** Whether any metric provides plots. */
   readonly plots: boolean;
@@ -91,7 +91,7 @@ export interface PresetInfo {
   readonly label: string;
   readonly help: string;
   readonly key?: string;
-  /** Script lines for a new run that replaces the current one. Without them, the preset acts on the current run. */
+  /** If set, the preset starts a new run from these script lines. Otherwise, it acts on the current run. */
   readonly opens?: readonly string[];
 }
 

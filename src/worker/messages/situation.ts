@@ -1,6 +1,6 @@
 /**
- * Writes the explanation pane's description of what is happening now. It measures the faults and their effects from the
- * run, and takes the explanation of why from the lesson's lab guide.
+ * Writes the text of the explanation pane, which tells the user what is happening now. The faults and their effects are
+ * measured from the run. The reasons for them come from the lesson's lab guide.
  */
 import type { FaultExplanation, LabGuide } from "../../sdk/teaching/lab-guide.ts";
 import { plural } from "../../sim/text/plural.ts";
@@ -26,7 +26,7 @@ export interface Situation {
    */
   readonly outcome: "working" | "degraded" | "failing" | "waiting" | "neutral" | "idle";
   readonly headline: string;
-  /** The active faults and what was measured, as full sentences. */
+  /** Full sentences that describe the active faults and their measured effects. */
   readonly facts: readonly string[];
   /** Why the system behaves this way, from the lesson's lab guide. It may contain markup for glossary terms. */
   readonly why: string | null;
@@ -46,7 +46,9 @@ interface Scope extends Period {
  * User actions that don't count as a change to the system: sending a request, firing a timer, and delivering a message.
  */
 const ROUTINE_ACTIONS: ReadonlySet<string> = new Set(["client", "fire", "deliver"]);
-/** After this long without any message or request, the text says that nothing is happening. In simulated µs. */
+/**
+ * After this much simulated time (in µs) without a message or request, the explanation says that nothing is happening.
+ */
 const QUIET_AFTER = 2_000_000;
 
 /** Describes the run at the playhead for a reader at this level. */
