@@ -35,7 +35,7 @@ export interface CheckJson {
   readonly operations: number;
   /** The operations that together prove a violation. */
   readonly evidence?: readonly OperationJson[];
-  /** The ID of the offending operation, whose result completes the proof of the violation. */
+  /** The ID of the operation whose result reveals the violation. */
   readonly highlighted?: number;
   /** A dependency cycle between transactions. `from` and `to` are operation IDs. */
   readonly cycle?: readonly {
@@ -45,22 +45,25 @@ export interface CheckJson {
     readonly reason: string;
   }[];
   /**
-   * A valid order of the operations. Present if the history passes and the consistency model is defined by a single
-   * order, as linearizability is.
+   * A valid order of the operations. It is present only if the history passes a model that requires one total order,
+   * such as linearizability.
    */
   readonly witness?: readonly Pick<OperationJson, "id" | "line">[];
-  /** Command-line flags that would interpret the history differently and make this violation disappear. */
+  /** Suggests command-line flags that change how the history is read. With these flags, the violation disappears. */
   readonly suggestion?: { readonly message: string; readonly flags: string };
   /** The anomaly's name in the literature. */
   readonly anomaly?: string;
-  /** The reason for the verdict, in everyday and in technical language. Both are empty for "yes". */
+  /**
+   * The reason for the verdict. `eli5` uses plain language, and `message` uses technical terms. Both are empty if the
+   * history passes.
+   */
   readonly eli5: string;
   readonly message: string;
   /** The detected file format. */
   readonly format: string;
-  /** Why the checker inferred this data model from the history. Empty if the model was specified. */
+  /** Explains why the checker chose this data model. It is empty if the model was given explicitly. */
   readonly modelReason: string;
-  /** Anything else worth knowing about how the file was read. */
+  /** Extra notes for the user about how the file was parsed. */
   readonly annotation: string;
   readonly seconds: number;
 }
@@ -74,11 +77,11 @@ interface OperationJson {
   readonly input: unknown;
   readonly output: unknown;
   readonly outcome: string;
-  /** The line of the invocation, if the file has one. */
+  /** The line number of the operation's invocation in the history file, or null if there is none. */
   readonly line: number | null;
-  /** The line of the response, if it is a different line. */
+  /** The line number of the operation's response, or null if the response has no line of its own. */
   readonly endLine: number | null;
-  /** For example, "process 3 wrote 1". */
+  /** The operation in words, such as "process 3 wrote 1". */
   readonly description: string;
 }
 

@@ -44,8 +44,8 @@ export async function claimsCommand(paths: readonly string[]): Promise<CommandRe
 }
 
 /**
- * Checks the claims that one script file makes about its run. If `x.txt` has a recording `x.jsonl` next to it, the
- * claims can also compare the simulation with that recording.
+ * Checks the claims (assertions about the run) in one script file. If the script `x.txt` has a recording `x.jsonl` next
+ * to it, its claims can also refer to that recording.
  */
 function checkFile(file: string, text: string, scenario: LessonScenario): CheckedClaim[] {
   const recording = file.replace(/\.txt$/, ".jsonl");

@@ -5,15 +5,12 @@ export const EXIT = { ok: 0, violation: 1, badInput: 2, inconclusive: 4 } as con
 
 /** What a command produces. */
 export interface CommandResult<Json> {
-  /** The output with `--json`. Its field names are public, so build it field by field, never by spreading. */
+  /** The output with `--json`. Its field names are a public API, so don't spread internal objects into it. */
   readonly json: Json;
   /** The output without `--json`. */
   readonly text: string;
   readonly code: (typeof EXIT)[keyof typeof EXIT];
-  /**
-   * Data to print to standard output in place of the normal output, which then goes to standard error. Used by
-   * `--history -`.
-   */
+  /** The data that `--history -` writes to standard output. If it is set, the normal output goes to standard error. */
   readonly piped?: string | undefined;
 }
 
@@ -26,8 +23,8 @@ export interface Output {
 }
 
 /**
- * Adds a command's arguments, options, help, and action to an empty command. The action imports the implementation
- * lazily, because checking a short history takes less time than loading the simulator.
+ * A function that sets up a subcommand's arguments, options, help, and action. Each action imports its implementation
+ * lazily, so that a quick command such as `check` doesn't wait for the simulator to load.
  */
 export type DefineCommand = (command: Command, output: Output) => Command;
 

@@ -7,7 +7,10 @@ const found = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
   import: "scenario",
 });
 
-/** Maps the path of each lesson recording, and of each script that simulates one, to a function that loads the file. */
+/**
+ * Loaders for the files in the lessons' `recordings` folders, by path. The `.jsonl` files are recordings of real
+ * systems, and the `.txt` files are scripts that simulate them.
+ */
 export const shelf = import.meta.glob<string>("/src/lessons/*/recordings/*.{jsonl,txt}", {
   query: "?raw",
   import: "default",

@@ -32,7 +32,7 @@ export interface OutcomeJson {
 export interface VerdictJson {
   readonly name: string;
   readonly verdict: "holds" | "violated" | "unknown";
-  /** Whether the system is supposed to guarantee this property with the settings in effect at the end of the run. */
+  /** Whether the protocol guarantees this property under the run's final settings. */
   readonly guaranteed: boolean;
   readonly evidence?: {
     readonly message: string;

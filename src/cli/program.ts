@@ -10,7 +10,7 @@ import { defineRun } from "./commands/run.ts";
 import { defineSearch } from "./commands/search.ts";
 import { UsageError } from "./usage.ts";
 
-/** Where the CLI writes. */
+/** The output streams that the CLI writes to. */
 export interface Streams {
   stdout(this: void, text: string): void;
   stderr(this: void, text: string): void;

@@ -24,7 +24,7 @@ interface EventJson {
   readonly time: Micros;
   readonly type: string;
   readonly node: NodeId | null;
-  /** The ID of the event that caused this one, or 0. */
+  /** The ID of the event that caused this one, or 0 if there is none. */
   readonly cause: EventId;
   readonly text: string;
 }
@@ -71,7 +71,7 @@ const EVENT_TYPES: Readonly<Record<TraceEventType, string>> = {
 };
 
 /**
- * Collects the requested details of a finished run. This moves the run to the last `--at` time.
+ * Collects the data that `--events` and `--at` ask for. As a side effect, it seeks the run to the last `--at` time.
  * @throws UsageError if a time is after the end of the run.
  */
 export function detailsToJson(

@@ -28,7 +28,7 @@ export type RunJson = OutcomeJson & DetailsJson;
 
 /** The JSON output of `replay`. */
 export interface ReplayJson extends RunJson {
-  /** Whether the replayed run has the hash that the script recorded, or null if there is no hash to compare. */
+  /** Whether the replay produced the hash that is saved in the script. It is null if there is no hash to compare. */
   readonly hashMatches: boolean | null;
   /** The name and version of the recorded software, if the file is a recording of a real system. */
   readonly recorded?: string;
@@ -156,8 +156,8 @@ export function applyOptions(
 }
 
 /**
- * Checks that the script's steps are still valid after `--set` has changed parameters that are fixed at the start of a
- * run, such as the number of servers.
+ * Checks that `--set` hasn't made any of the script's steps invalid. For example, `crash n5` becomes invalid with
+ * `--set servers=3`.
  */
 function checkSteps(base: Script, parameters: Script["parameters"], schema: ScriptSchema): void {
   const changed = schema.atStart.filter(

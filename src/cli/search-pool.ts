@@ -1,6 +1,4 @@
-/**
- * Runs the counterexample search on Node's worker threads, using the worker pool that the CLI shares with the browser.
- */
+/** Runs the counterexample search on Node's worker threads. The browser uses the same pool code with Web Workers. */
 import { Worker } from "node:worker_threads";
 import type { Explored, Found, Outcome, Report, SearchRequest } from "../search/request.ts";
 import { SearchPool, type SpawnWorker, type WorkerEvent } from "../worker/messages/search-pool.ts";

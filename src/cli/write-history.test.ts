@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const file = join(folder, "history.json");
 const script = join(folder, "script.txt");
 
-/** c2 is cut off along with two servers that answer from their local state. */
+/** In this script, a partition isolates client c2 with two servers, which then return stale data. */
 const STALE = `scenario cap
 seed 1
 set mode AP

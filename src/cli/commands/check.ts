@@ -11,7 +11,7 @@ export interface CheckOptions {
   readonly html?: string;
   /** The time limit for the check, in wall-clock µs. */
   readonly budget?: Micros;
-  /** The memory limit for the checker's visited states, in MB. */
+  /** The maximum memory that the checker can use to remember visited states, in MB. */
   readonly memory?: number;
   readonly json?: boolean;
 }

@@ -13,7 +13,7 @@ export interface Attempt {
   readonly seed: number;
 }
 
-/** How many times to retry picking random parameters when they all come out as the defaults. */
+/** The maximum number of tries to pick random parameters that differ from the defaults. */
 const MAX_DRAWS = 20;
 
 /** Cycles through the lessons forever, with new parameters each time. The same seed gives the same sequence. */

@@ -26,8 +26,8 @@ interface Saved {
 }
 
 /**
- * Saves counterexample scripts in a folder. It keeps only the shortest script for each combination of lesson,
- * invariant, and names of changed parameters.
+ * Saves counterexample scripts in a folder. Two scripts count as duplicates if they use the same lesson, violate the
+ * same invariant, and change the same parameters. Only the shorter one is kept.
  */
 export class CounterexampleFolder {
   private readonly saved = new Map<string, Saved>();
@@ -39,8 +39,7 @@ export class CounterexampleFolder {
   }
 
   /**
-   * Returns the IDs of the invariants for which a saved counterexample already applies to the given lesson and
-   * parameters.
+   * Returns the IDs of the invariants that saved counterexamples already violate with this lesson and these parameters.
    */
   knownViolations({ scenario, parameters: attempted }: Attempt): readonly string[] {
     return [...this.saved.values()]

@@ -39,7 +39,8 @@ interface FuzzConfig {
 const WALKS = 60;
 
 /**
- * Searches the lessons in turn, with all rules on and random parameters, until `signal` aborts.
+ * Searches each lesson in turn for counterexamples until `signal` aborts. Each search uses random parameters and leaves
+ * all of the protocol's rules on.
  * @param search Runs one search.
  * @param onSaved Called as soon as a counterexample is saved.
  */

@@ -24,8 +24,8 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const loading = useInPhase("loading");
   const recording = useRecording();
   const roomy = useRoomyCanvas();
-  // Presenter mode hides the violation banner, because the caption reports violations. When it compares two runs, it
-  // also moves the metrics below the canvases.
+  // Presenter mode hides the violation banner, because the caption reports violations. In a side-by-side comparison,
+  // presenter mode also moves the metrics below the canvases.
   const presenter = usePage((page) => page.presenter);
   const compared = usePage((page) => page.compared !== null);
   const embedded = usePage((page) => page.embed !== null);
@@ -71,7 +71,7 @@ function LabOverlay({ legend }: { readonly legend: boolean }) {
         <MetricCards />
       </div>
       <div className={styles.overlayBottom}>
-        {/* The manifest lists each link once per direction. */}
+        {/* Double the limit, because `links` lists each link once per direction. */}
         <GestureHint touch={touch} showsLinks={links !== "all" && links.length <= 2 * MANY_LINKS} />
         {legend && <Legend />}
       </div>

@@ -22,7 +22,10 @@ const Drawer = lazy(() => import("./Drawer.tsx").then((file) => ({ default: file
 
 const PANE = { min: 260, max: 680 };
 
-/** The lab on a wide screen: the canvas, the playback bar below it, and the explanation on the right. “More tools” adds a column and a drawer. */
+/**
+ * The lab's layout on a wide screen. The playback bar is below the canvas, and the explanation is on the right. The
+ * “More tools” button adds a column of panels and a drawer.
+ */
 export function DesktopLayout() {
   const projector = useMedia("(max-width: 1180px)");
   const small = useMedia("(max-width: 940px)");

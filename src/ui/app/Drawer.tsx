@@ -11,7 +11,7 @@ import { useViews } from "../features/view-list.ts";
 
 const HEIGHT = { min: 96, max: 560 };
 
-/** The other views of the run, below the canvas: the event log, the diagrams, and the charts. */
+/** The drawer below the canvas, which holds the event log, the diagrams, and the charts. */
 export function Drawer() {
   const lab = useLab();
   const { views, chosen: tab } = useViews();

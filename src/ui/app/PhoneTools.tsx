@@ -9,10 +9,7 @@ import { useViews } from "../features/view-list.ts";
 import styles from "./App.module.css";
 import { RunButtons } from "./RunButtons.tsx";
 
-/**
- * The “More tools” section on a phone. It has a button to open each panel, plus the controls that the basic layout
- * omits.
- */
+/** The “More tools” section on a phone. It has a button for each panel, and the controls that are otherwise hidden. */
 export function PhoneTools() {
   const lab = useLab();
   const isRecording = useRecording() !== undefined;

@@ -5,7 +5,7 @@ import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { RecordingBar } from "../features/recording/lazy.ts";
 import styles from "./App.module.css";
 
-/** The bar above the canvas while it shows a recording or a comparison. An ordinary run has none. */
+/** The bar above the canvas. It appears only for a recording of a real system or a side-by-side comparison. */
 export function RunBar({ narrow = false }: { readonly narrow?: boolean }) {
   const lab = useLab();
   const recording = useRecording();

@@ -68,10 +68,7 @@ function mount(element: HTMLElement, lab: Lab, heard: DiagramListeners): Diagram
 /** The maximum number of nodes that the diagram shows for a large cluster. */
 const MAX_NODES = 40;
 
-/**
- * Caches a copy of a large cluster's manifest that lists only the nodes in the diagram. The same object is reused until
- * those nodes change.
- */
+/** Caches the last result of `partOf`, which trims a large cluster's manifest to the nodes that the diagram shows. */
 let shown: { readonly of: Manifest; readonly nodes: string; readonly manifest: Manifest } | null =
   null;
 

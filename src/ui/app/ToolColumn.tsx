@@ -8,8 +8,8 @@ import styles from "./App.module.css";
 import { PanelContent } from "./lazy-panels.tsx";
 
 /**
- * The column of panels beside the canvas. It offers every panel while “More tools” is open, and otherwise shows only
- * the panel that the user opened.
+ * The column of panels beside the canvas. While “More tools” is open, the user can switch between all panels. Otherwise
+ * the column shows only the panel that the user opened.
  */
 export function ToolColumn() {
   const lab = useLab();

@@ -18,8 +18,8 @@ const known = new WeakMap<
 >();
 
 /**
- * Returns the messages dropped between `since`, in simulated µs, and the playhead. Omits those that reached a crashed
- * node, because the canvas already shows that the node is down.
+ * Returns the messages that were dropped between `since` (in simulated µs) and the playhead. It omits messages to a
+ * crashed node, because the canvas already shows that the node is down.
  */
 export function droppedSince(
   { rows, revision, event }: Run,

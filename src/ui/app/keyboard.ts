@@ -4,7 +4,7 @@ import type { Lab } from "../store/lab.ts";
 import type { Target } from "../store/target.ts";
 import { LEVELS } from "../../worker/messages/level.ts";
 
-/** The lab's keyboard shortcuts. Lessons can assign the remaining letters to their presets. */
+/** The lab's keyboard shortcuts. A lesson can use any other letter as the shortcut for one of its presets. */
 const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
   " ": (lab) => lab.playbackControls.toggle(),
   ",": (lab) => void lab.playbackControls.step(-1),
@@ -32,7 +32,7 @@ const EVERYWHERE: ReadonlySet<string> = new Set(["?", "e"]);
 export function listenToKeys(lab: Lab): void {
   watchClicks();
   window.addEventListener("keydown", (event) => {
-    // Prefetch the palette as soon as the modifier goes down, so that Ctrl+K opens it without a delay.
+    // Start loading the command palette when Ctrl or Cmd is pressed, so that Ctrl+K opens it without a delay.
     if (event.key === "Control" || event.key === "Meta") Palette.fetch().catch(() => undefined);
     if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {
       event.preventDefault();
@@ -88,8 +88,8 @@ function presetOf(lab: Lab, key: string): ((lab: Lab) => void) | null {
 }
 
 /**
- * Returns the node or link that a keyboard shortcut acts on. The one that is hovered or focused takes precedence over
- * the selected one.
+ * Returns the node or link that a keyboard shortcut acts on. A hovered or focused item takes precedence over the
+ * selected item.
  */
 function keyTarget(lab: Lab): Target | null {
   const { pointed, selected } = lab.page.getState();
@@ -133,8 +133,8 @@ function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
 }
 
 /**
- * Handles Escape by resetting the tool or clearing the selection. It never ends a presentation, because clickers also
- * send Escape.
+ * Handles Escape by resetting the pointer tool or clearing the selection. Escape never exits presenter mode, because
+ * presentation clickers also send that key.
  */
 function back(lab: Lab): void {
   const { tool, selected, moreTools } = lab.page.getState();
@@ -153,8 +153,8 @@ export function isTyping(target: EventTarget | null): boolean {
 }
 
 /**
- * Returns whether Space should activate the focused control. It shouldn't if the control got focus from a mouse click,
- * in which case Space plays or pauses the run.
+ * Returns whether Space should activate the focused control. If the control was focused by a mouse click, Space plays
+ * or pauses the run instead.
  */
 export function isKeyboardActivated(target: EventTarget | null): boolean {
   return (

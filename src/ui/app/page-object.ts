@@ -20,9 +20,9 @@ export interface PageState {
     readonly name: string;
     readonly verdict: "holds" | "violated" | "unknown";
   }[];
-  /** The run hash at the playhead. Runs with the same observable behavior have the same hash. */
+  /** A fingerprint of the run up to the playhead. Runs with the same observable behavior have the same hash. */
   readonly hash: string;
-  /** The ID of the most recent trace event as of the playhead's time. */
+  /** The ID of the last trace event at or before the playhead. */
   readonly event: number;
   readonly playing: boolean;
 }
@@ -31,13 +31,13 @@ export interface PageState {
 export interface PageEvents {
   /** Fires when the displayed state of the run changes, such as during playback or after a seek. */
   readonly frame: PageState;
-  /** The run halted because of a violation or an error. */
+  /** Fires when the run halts because of a violation or an error. */
   readonly alarm: {
     readonly kind: "violation" | "fault";
     readonly event: number;
     readonly sentence: string;
   };
-  /** A lesson or a shared run was opened. */
+  /** Fires when a lesson or a shared run is opened. */
   readonly open: PageState;
 }
 
@@ -49,14 +49,14 @@ export interface PageObject {
   /** Resolves when the first lesson is open. */
   readonly ready: Promise<void>;
   /**
-   * Runs script commands, such as `crash n1; at 5s heal`, at the playhead. Setting a parameter that is fixed at the
-   * start of a run, as in `set servers 3`, starts a new run. If the script is invalid, rejects with the parser's error
-   * message.
+   * Runs script commands, such as `crash n1; at 5s heal`, at the playhead. Some settings, such as `set servers 3`,
+   * can't change during a run, so they start a new one. If the script is invalid, the promise rejects with the parser's
+   * error message.
    */
   do(script: string): Promise<void>;
   /**
-   * Opens a whole script, whose first line is like `scenario cap`. If the script is invalid, rejects and keeps the
-   * current run open.
+   * Opens a complete script, which starts with a line such as `scenario cap`. If the script is invalid, the promise
+   * rejects and the current run stays open.
    */
   open(script: string): Promise<void>;
   state(): PageState;
@@ -69,7 +69,7 @@ export interface PageObject {
   search(options?: SearchOptions): Promise<SearchResult>;
   /** Moves the playhead to a time in simulated µs. */
   seek(micros: number): Promise<void>;
-  /** Steps forward (1) or back (-1) by one entry in the simulator's event queue or by one user intervention. */
+  /** Moves one step forward (1) or back (-1). A step is one simulator event or one user intervention. */
   step(by: 1 | -1): Promise<void>;
   play(): void;
   pause(): void;
@@ -119,7 +119,7 @@ export function installPageObject(lab: Lab, opened: Promise<unknown>): void {
         if (event === "frame") send(stateOf(lab));
         else if (run.breakReason) {
           const { type, event: at } = run.breakReason;
-          // The break reason "error" is named "fault" in the public API.
+          // The public API reports a halt caused by an "error" as a "fault".
           send({
             kind: type === "error" ? "fault" : type,
             event: at,

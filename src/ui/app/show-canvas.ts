@@ -83,8 +83,8 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   if (inLesson && page.staged === null) return null;
   const staged = inLesson ? page.staged : null;
   const since = staged?.since ?? null;
-  // Highlight an event that was selected in another view as if it were hovered. Its node or message isn't selected, so
-  // actions don't apply to it.
+  // If the user selected an event in another view, highlight its node or message as if hovered. Don't select that node
+  // or message, or actions would apply to it.
   const highlighted = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
   const insets = shown.insets?.();
   const actsDirectly = !inLesson && shown.live === lab.live && !manifest.recording;
@@ -129,8 +129,7 @@ type CanvasFigures = Pick<Scene, "outlines" | "arrows">;
 
 const NOTHING: CanvasFigures = { outlines: NONE, arrows: NONE };
 /**
- * Caches the outlines and arrows for each set of figures, so that the canvas doesn't redraw them when nothing has
- * changed.
+ * Caches the outlines and arrows that a lesson draws on the canvas. Reusing the same objects avoids needless redraws.
  */
 const drawn = new WeakMap<Run["figures"], Map<readonly string[], CanvasFigures>>();
 

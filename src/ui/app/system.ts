@@ -13,8 +13,8 @@ export function isReduced(): boolean {
 }
 
 /**
- * How long to wait after the page loads before checking whether it is idle, in wall ms. The page looks idle while its
- * worker starts, which can take this long on a slow phone.
+ * The delay between page load and the first idle check, in wall ms. The page looks idle while its worker is starting,
+ * and that can take this long on a slow phone.
  */
 const STARTUP_DELAY = 2_500;
 

@@ -1,8 +1,8 @@
 import type { Taps } from "../store/taps.ts";
 
 /**
- * Reports touch events to `taps`, which postpones other rendering until the response to a tap is painted. The mouse and
- * the keyboard don't need this, because each press is a single event.
+ * Reports touch events to `taps`, which postpones other rendering until the page has responded to a tap. Mouse and
+ * keyboard input don't need this.
  */
 export function watchTaps(taps: Taps): void {
   // A quick tap is too short for a button's `:active` style to be painted. Instead, mark the button with `data-touched`

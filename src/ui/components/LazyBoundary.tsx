@@ -32,15 +32,16 @@ export class LazyBoundary extends Component<LazyBoundaryProps, { readonly failed
 interface LoadErrorProps {
   readonly message?: string;
   /**
-   * If given, the message floats over the page and has a Close button. Use it for failures that have no place in the
-   * layout.
+   * If this callback is given, the error message floats over the page and has a Close button. Use it when the layout
+   * has no place for the message.
    */
   readonly onClose?: () => void;
 }
 
 /**
- * Reports that something failed to load and offers a retry. Browsers cache failed module imports, and a new release has
- * different files, so a retry reloads the page into the same run. It reloads only if the server is reachable.
+ * Reports that something failed to load and offers a retry. If the server is reachable, the retry reloads the page and
+ * reopens the current run. Repeating the import wouldn't work, because browsers cache failed imports and a new release
+ * has different files.
  */
 export function LoadError({
   message = "Couldn’t load this part of the page.",

@@ -10,12 +10,12 @@ interface Choice<T extends string> {
 
 interface SegmentedProps<T extends string> {
   readonly name: string;
-  /** Whether to show the name before the choices. Otherwise only screen readers get it. */
+  /** Whether to show the control's name before the choices. Screen readers announce the name either way. */
   readonly showName?: boolean;
   readonly choices: readonly Choice<T>[];
   readonly value: T;
   readonly wide?: boolean;
-  /** Larger, with the chosen segment in the accent color. */
+  /** Makes the control larger and shows the chosen segment in the accent color. */
   readonly prominent?: boolean;
   readonly onChange: (value: T) => void;
 }

@@ -9,7 +9,10 @@ interface SelectProps {
   readonly onChange: (value: string) => void;
 }
 
-/** A native drop-down list. After a choice with the mouse it gives up focus, so that the page's keyboard shortcuts keep working. */
+/**
+ * A native drop-down list. It gives up focus after the user picks an option with the mouse, so that the page's keyboard
+ * shortcuts keep working.
+ */
 export function Select({ name, choices, value, className, onChange }: SelectProps) {
   const openedByPointer = useRef(false);
   return (

@@ -8,7 +8,7 @@ interface SplitterProps {
   readonly size: number;
   readonly min: number;
   readonly max: number;
-  /** Called with the new size of the region to the right of or below the splitter, in CSS pixels. */
+  /** Called with the new size of the second region (the right or bottom one), in CSS pixels. */
   readonly onSize: (size: number) => void;
 }
 

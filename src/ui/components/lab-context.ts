@@ -41,7 +41,7 @@ export function useRecording(): RecordingFacts | undefined {
   return usePage((page) => page.manifest?.recording);
 }
 
-/** Returns which version of explanatory text to show, plain or technical, based on the user's explanation level. */
+/** Returns whether to show plain or technical text, based on the explanation level that the user chose. */
 export function useWording(): Wording {
   return usePage((page) => wordingFor(page.level));
 }

@@ -1,9 +1,9 @@
 import { lazy, useState, type ComponentType } from "react";
 
 /**
- * Creates a lazy component that can be prefetched and then renders immediately. React's `lazy` suspends once even if
- * the code has loaded, and then shows the fallback for 300 ms. Wrap the result in a `LazyBoundary` like any lazy
- * component. Its `fetch` method rejects if the code can't be loaded.
+ * Like React's `lazy`, but adds a `fetch` method that preloads the component. A preloaded component renders
+ * immediately, whereas `lazy` would still show its fallback for 300 ms. `fetch` rejects if the code can't be loaded.
+ * Wrap the result in a `LazyBoundary`.
  */
 export function lazyAhead(load: () => Promise<ComponentType>) {
   let loaded: ComponentType | null = null;

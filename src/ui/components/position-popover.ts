@@ -22,14 +22,15 @@ interface Point {
 }
 
 /**
- * Keeps an open popover next to its anchor and inside the window, also when the page scrolls or either of them resizes.
+ * Keeps an open popover next to its anchor and inside the window, even when the page scrolls or an element resizes.
  *
- * A popover on an element opens below it, or above it if there is more room there. It scrolls instead of covering the
- * element. A popover on a point opens to the lower right, and slides over the point if it needs the room.
+ * If the anchor is an element, the popover opens below it, or above it if there is more room there. A tall popover
+ * scrolls instead of covering the element. If the anchor is a point, the popover opens to the lower right and may cover
+ * the point to fit.
  *
  * The first position is set in a microtask, so call this from a layout effect to have it ready before the next paint.
  * The popover needs `position: fixed` and `inset: auto`. Import this file only from code that loads lazily, because
- * Floating UI doesn't fit in the budget for the first load.
+ * Floating UI is too large for the initial bundle.
  *
  * @returns a function that stops the updates.
  */

@@ -1,11 +1,11 @@
 import { useEffect, useState } from "react";
 
-/** How long to show the user's choice without confirmation from the run, in wall ms. */
+/** How long to keep showing the user's choice if the simulation doesn't confirm it, in wall ms. */
 const TIMEOUT = 800;
 
 /**
- * Shows the user's choice optimistically while the worker processes it. The run's actual value takes over when it
- * changes, and a rejected choice reverts after a timeout.
+ * Lets a control show the user's choice before the worker confirms it. The control goes back to showing `actual` when
+ * `actual` changes or a timeout expires.
  */
 export function useOptimisticValue<T>(actual: T): readonly [shown: T, choose: (value: T) => void] {
   const [chosen, setChosen] = useState<{ readonly value: T; readonly instead: T } | null>(null);

@@ -5,7 +5,10 @@ import type { Simulation } from "./simulation.ts";
 
 /** Asks the worker to grade the current run as the learner's attempt at an exercise or a challenge. */
 export interface Attempts {
-  /** Starts grading, or stops it if `what` is null. Returns null, or the reason why the worker rejected the request. */
+  /**
+   * Starts grading, or stops grading if `what` is null. Returns null on success, or the reason why the worker rejected
+   * the request.
+   */
   follow(what: AttemptTarget | null): Promise<Rejection | null>;
   /** Calls `callback` whenever the attempt's status changes. */
   onFollowed(callback: (status: AttemptStatus) => void): void;

@@ -1,6 +1,7 @@
 /**
- * The lab's challenges. With one of the lesson's rules turned off, the learner tries to violate an invariant in fewer
- * actions than the search needed. The worker grades the attempt, and this module tracks its status.
+ * The lab's challenges. A challenge turns off one protocol rule and asks the learner to violate an invariant. The goal
+ * is to use fewer actions than the automated search did. The worker grades the attempt, and this module tracks its
+ * status.
  */
 import type { StoreApi } from "zustand/vanilla";
 import type { AttemptStatus } from "../../worker/messages/frame.ts";
@@ -59,8 +60,8 @@ export class Challenges {
   }
 
   /**
-   * Starts grading the open run as an attempt at the challenge for `rule`. Does nothing if turning the rule off
-   * violates the invariant all by itself, because that leaves the learner nothing to do.
+   * Starts grading the open run as an attempt at the challenge that turns off `rule`. Does nothing if the violation
+   * requires no actions from the learner.
    */
   async gradeOpenRun(rule: string): Promise<void> {
     if (this.#findRecord(rule)?.actions.length) await this.#startAttempt(rule, 0);
@@ -87,7 +88,7 @@ export class Challenges {
   }
 
   /**
-   * Returns the URL hash of the attempt. Opening it grades the attempt again.
+   * Returns a URL hash for sharing the attempt. Opening the link grades the attempt again.
    *
    * @throws Error with a message for the user.
    */

@@ -13,9 +13,9 @@ export interface ClickAction {
 }
 
 /**
- * Returns what a click on the target does, or null if it only selects.
+ * Returns the action that a click on the target performs, or null if the click only selects the target.
  *
- * @param overTcp whether links stall instead of dropping messages.
+ * @param overTcp whether a cut link queues messages, as TCP does, instead of dropping them.
  */
 export function clickAction(
   target: Target,

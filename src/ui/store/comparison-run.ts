@@ -9,8 +9,8 @@ import { emptyRun, applyFrame, type Run } from "./run.ts";
 const PANEL_INTERVAL = 200;
 
 /**
- * The second run of a comparison, simulated in its own worker. It follows the lab's playhead instead of having its own,
- * and it can be changed only through its script.
+ * The second run of a side-by-side comparison. It has its own worker, but it follows the main run's playhead. The only
+ * way to change it is to open a different script.
  */
 export class ComparisonRun {
   /** The run's state, updated on every frame. */
@@ -40,8 +40,8 @@ export class ComparisonRun {
   }
 
   /**
-   * Opens a script with `changes` applied and moves to `at`, in simulated µs. Returns null, or the reason why it
-   * failed.
+   * Opens a script with `changes` applied and moves to `at`, in simulated µs. Returns null on success, or an error
+   * message.
    */
   async open(script: string, changes: ScriptChanges, at: number): Promise<string | null> {
     this.#clock = at;
@@ -100,8 +100,8 @@ export class ComparisonRun {
 
   #receive(reply: Reply): void {
     if (reply.type !== "opened" && reply.type !== "frame") return;
-    // Store the manifest before applying the frame, which triggers a redraw. The canvas can't draw without the
-    // manifest, and a paused run sends no later frame to trigger another try.
+    // Store the manifest first, because applying the frame triggers a redraw that needs it. If the run is paused, there
+    // won't be another redraw.
     if (reply.type === "opened") this.manifest = reply.manifest;
     const before = reply.type === "opened" ? emptyRun() : this.live.getState();
     this.live.setState(applyFrame(before, reply.frame, this.now()), true);

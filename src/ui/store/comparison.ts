@@ -25,7 +25,7 @@ interface ComparisonDependencies {
   readonly toast: (text: string, tone: "wrong") => void;
 }
 
-/** Shows a second run beside the lab's own. */
+/** The actions that show a second run beside the main run. */
 export interface ComparisonActions {
   /** The second run, or null if nothing is being compared. */
   readonly comparisonRun: ComparisonRun | null;
@@ -45,7 +45,7 @@ export function createComparisonActions(lab: ComparisonDependencies): Comparison
       return comparison?.comparisonRun ?? null;
     },
     compare(compared) {
-      // Two canvases need the room that the tool column and the drawer take.
+      // Close the tool column and the drawer to make room for two canvases.
       const collapsed = { drawerOpen: false, moreTools: false, panel: null };
       lab.page.setState({ compared, ...(compared && collapsed) });
     },

@@ -272,7 +272,7 @@ describe("the search on the page", () => {
     await search.show();
     expect(calls.filter((item) => item.startsWith("open"))).toHaveLength(2);
     expect(search.state.getState().own).toEqual(own);
-    // Simulate the user opening another run, which replaces the saved run as the one to return to.
+    // Simulate the user opening another run. The search should now save that run as the one to return to.
     page.setState({ opened: page.getState().opened + 1 });
     expect(search.showing).toBe(false);
     await search.show();

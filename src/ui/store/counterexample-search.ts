@@ -128,8 +128,8 @@ export class CounterexampleSearch {
   }
 
   /**
-   * Loads the open lesson's default limits on how many faults the search can inject. Does nothing if they were already
-   * requested.
+   * Loads the open lesson's default fault budget, which limits how many faults the search can inject. Does nothing if
+   * the budget was already requested.
    */
   prepare(): void {
     const lesson = this.lab.page.getState().manifest?.scenario ?? null;
@@ -171,8 +171,8 @@ export class CounterexampleSearch {
   }
 
   /**
-   * The settings to search with, normally those of the run on the canvas. If the canvas shows a counterexample, the
-   * search may have changed its parameters, so the parameters of the user's own run are used instead.
+   * The settings for the next search, which normally come from the run on the canvas. While the canvas shows a
+   * counterexample, the parameters come from the user's own run, because the counterexample may have changed them.
    */
   get settings(): Run["settings"] {
     const { settings } = this.lab.live.getState();
@@ -224,8 +224,7 @@ export class CounterexampleSearch {
     const { found, own } = this.state.getState();
     if (!found) return;
     if (!this.showing) {
-      // Save the current run so that the user can return to it, unless it is itself a counterexample from an earlier
-      // search.
+      // Save the current run so that the user can return to it. Don't save a counterexample from an earlier search.
       const kept = this.#showsAnyResult ? own : await this.#ownRun();
       const rejection = await this.lab.loader.open({ script: found.script, from: "start" });
       if (rejection) return this.lab.notifications.toast(formatRejection(rejection), "wrong");
@@ -253,7 +252,7 @@ export class CounterexampleSearch {
     );
   }
 
-  /** A key made of the current branch and its number of interventions, used to detect changes. */
+  /** A key that changes whenever the user intervenes or switches to another branch of the run. */
   get #branchKey(): string {
     const branch = this.lab.live.getState().branches.find((branch) => branch.current);
     return `${branch?.id} ${branch?.interventions.length}`;

@@ -3,8 +3,8 @@ import { linkTo } from "./routes.ts";
 import { pack } from "./link.ts";
 
 /**
- * Converts a deep link, which describes a moment in a lesson's simulation, to a URL hash that opens the run paused at
- * that moment.
+ * Converts a deep link to a URL hash. A deep link describes a moment in a lesson's simulation, and the hash opens the
+ * run paused at that moment.
  *
  * @throws Error in the same cases as {@link expandDeepLink}.
  */

@@ -3,7 +3,7 @@ import type { Explanation, SearchReply } from "../../worker/messages/searching.t
 import type { SearchDependencies } from "./counterexample-search.ts";
 
 /**
- * Returns an explanation of why the open run violates the invariant that `monitor` checks.
+ * Explains why the open run violates an invariant. `monitor` is the invariant's ID.
  *
  * @throws Error with a message for the user.
  */

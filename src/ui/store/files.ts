@@ -25,7 +25,7 @@ export class FileError extends Error {
 /** The script that was found in a file. */
 export interface ExtractedScript {
   readonly script: string;
-  /** A warning if the file's format differs from the one that this version writes, otherwise null. */
+  /** A warning that the file uses a different version of the file format, or null. */
   readonly note: string | null;
 }
 
@@ -53,7 +53,7 @@ export async function extractScript(file: Blob): Promise<ExtractedScript> {
 }
 
 /**
- * Converts another program's trace to a Netsplit recording that opens with the playhead at the end. Returns null if the
+ * Converts a trace from another program to a Netsplit recording. The recording opens at its end. Returns null if the
  * text isn't a trace.
  */
 async function convertTrace(text: string): Promise<string | null> {

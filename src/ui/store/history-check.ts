@@ -33,11 +33,13 @@ export interface HistoryCheckState {
   /** The consistency model to check against, or null for the default. */
   readonly question: Consistency | null;
   readonly rejection: Rejection | null;
-  /** The current step. During `comparing`, the verdict is ready and the other consistency models are being checked. */
+  /**
+   * What the checker is doing, or null if it is idle. `comparing` means that the main verdict is ready and the other
+   * consistency models are being checked.
+   */
   readonly busy: "reading" | "checking" | "comparing" | null;
   /**
-   * The checker's progress: the length of the longest valid order of operations so far, and the total number of
-   * operations.
+   * The checker's progress. At best, it has put `placed` operations in a valid order so far, out of a total of `of`.
    */
   readonly progress: { readonly placed: number; readonly of: number } | null;
   readonly result: Result | null;
@@ -75,7 +77,7 @@ export class HistoryCheck {
   }
 
   /**
-   * Replaces the text with one that was typed, pasted, or picked from the examples. Parses it once the user stops
+   * Sets the history's text after the user types, pastes, or picks an example. The text is parsed once the user stops
    * typing.
    */
   write(text: string, name: string | null = null): void {
@@ -105,8 +107,8 @@ export class HistoryCheck {
   }
 
   /**
-   * Parses the same text again with different options. A change to the initial value isn't parsed until the next check,
-   * because the user may still be typing it.
+   * Changes the parse options and parses the text again. If the initial value changed, parsing waits until the next
+   * check, because the user may still be typing that value.
    */
   choose(choice: ParseOptions): void {
     const { parseOptions, question, busy } = this.state.getState();

@@ -14,8 +14,8 @@ import type { SessionSlice } from "./slices/session.ts";
 export type Interventions = ReturnType<typeof createInterventions>;
 
 /**
- * Creates the actions that intervene in a run: script lines, the lesson's presets, and chaos mode. An action that
- * changes the run's initial configuration starts a new run.
+ * Creates the actions that let the user change a run by running script commands, applying presets, or turning on chaos
+ * mode. An action that changes the initial configuration starts a new run.
  */
 export function createInterventions(
   simulation: Simulation,

@@ -33,10 +33,7 @@ export interface Environment {
   readonly display: Display;
   /** Returns the wall time in ms. */
   readonly now: () => number;
-  /**
-   * Navigates to a URL hash. If `before` is given, the current history entry is first changed to `before`, so that the
-   * Back button leads there.
-   */
+  /** Navigates to a URL hash. If `before` is given, the Back button then leads to that hash. */
   readonly showAddress: (hash: string, before?: string) => void;
   readonly dark: boolean;
   readonly reducedMotion: boolean;
@@ -53,7 +50,7 @@ export interface CanvasImage {
 export interface Lab {
   /** The state that panels show. It changes a few times per second. */
   readonly page: StoreApi<Page>;
-  /** The run's state, updated on every frame, for views that draw it. */
+  /** The run's state for animated views such as the canvas. It updates on every frame. */
   readonly live: StoreApi<Run>;
   readonly playback: Playback;
   readonly taps: Taps;

@@ -1,4 +1,6 @@
-/** Manages a lecturer's captions and the link that contains them, both in lessons and in the lab. */
+/**
+ * Manages a lecturer's custom captions and builds links to the presentation. It works both in lessons and in the lab.
+ */
 import { MAX_CAPTIONS } from "./presentation.ts";
 import type { Queries } from "./queries.ts";
 import { getLessonPlayer, type LessonPlayerDependencies } from "./lesson-player.ts";
@@ -23,7 +25,7 @@ export async function linkToScreen(
   audience: "lecturer" | "class",
 ): Promise<string> {
   const player = getLessonPlayer(lab);
-  // An exercise contains the user's own interventions, so link to the run instead of the scene.
+  // During an exercise, link to the run, because a link to the scene would omit the user's interventions.
   const manual = audience === "class" && player.state.getState().exercise !== null;
   return inScenes(lab) && !manual ? player.link(audience) : lab.queries.link(audience);
 }

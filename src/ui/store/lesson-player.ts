@@ -48,7 +48,7 @@ export interface LessonPlayerState extends Position {
   readonly settled: boolean;
   /** The answer to the current question. `shown` is true if the learner revealed the answer instead of choosing it. */
   readonly answer: { readonly option: number; readonly shown: boolean } | null;
-  /** Whether presenter mode skips the lesson steps that aren't on the lesson's playlist for lectures. */
+  /** Whether presenter mode shows only the steps on the lesson's playlist, a shortened version for lectures. */
   readonly playList: boolean;
   /** The lecturer's captions, which replace the lesson's during a presentation. */
   readonly captions: Captions;
@@ -62,7 +62,7 @@ export interface LessonPlayerState extends Position {
   } | null;
 }
 
-/** How far “Rewind” goes back before the learner's last action: about one network hop, in simulated µs. */
+/** “Rewind” goes back to this many simulated µs before the learner's last action. It is about one message delay. */
 const REWIND_MARGIN = 100_000;
 
 /** An exercise's speed while the learner may need to act, in simulated seconds per wall second. */
@@ -72,14 +72,14 @@ const WAITING_PACE = 1;
 /** How long playback stays slow after an action so that the learner can see its effect, in simulated µs. */
 const WATCH_DURATION = 1_000_000;
 
-/** The exercise tools that the learner operates with controls next to the text instead of by clicking the canvas. */
+/** The exercise tools whose controls are next to the lesson's text. The other tools work by clicking the canvas. */
 const OFF_CANVAS_TOOLS: ReadonlySet<string> = new Set(["client", "lie", "rule", "set"]);
 
 /** A scene's run, which has already been simulated to its end. */
 interface OpenRun {
   readonly scene: LessonScene;
   readonly segment: SceneSegment;
-  /** For each step of the scene, the times at which its playback instructions (moves) end, in simulated µs. */
+  /** One list per lesson step in `segment`. Each holds the end times of that step's instructions, in simulated µs. */
   readonly stops: readonly (readonly number[])[];
   readonly ways: ReadonlySet<string>;
 }
@@ -287,8 +287,8 @@ export class LessonPlayer {
     if (rejection) return lab.page.setState({ notice: formatRejection(rejection) });
     await lab.attempts.follow({ type: "task", task });
     const { shows } = lesson!.scenes[scene]!;
-    // If the exercise requires clicking the canvas, show the canvas, and move any figure that normally replaces it to
-    // the side.
+    // Some scenes show a figure in place of the canvas. If the exercise requires clicking the canvas, move that figure
+    // to the side.
     const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
     lab.page.setState({
       staged: {

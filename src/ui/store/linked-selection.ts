@@ -7,7 +7,8 @@ import type { Run } from "./run.ts";
 import type { Target } from "./target.ts";
 
 /**
- * Returns whether a trace event is the hovered or selected item (`target`), or involves that node, link, or message.
+ * Returns whether a trace event matches the hovered or selected item (`target`). It matches if it is the target event
+ * or involves the target node, link, or message.
  */
 export function isAbout(row: TraceRow, target: Target | null): boolean {
   switch (target?.type) {
@@ -29,8 +30,8 @@ export function isAbout(row: TraceRow, target: Target | null): boolean {
 }
 
 /**
- * Returns what to highlight on the canvas for a hovered or selected event: the event's message if it is still in
- * flight, or else the node where the event happened. A node, link, or message is returned unchanged.
+ * Converts a hovered or selected event to something that the canvas can highlight. That is the event's message if it is
+ * still in flight, or else the event's node. Other targets are returned unchanged.
  */
 export function toCanvasTarget(run: Run, target: Target | null): Target | null {
   if (target?.type !== "event") return target;
@@ -40,7 +41,7 @@ export function toCanvasTarget(run: Run, target: Target | null): Target | null {
   return row.node === null ? null : { type: "node", id: row.node };
 }
 
-/** Returns the ID of the target node, or of the node where the target event happened. Otherwise returns null. */
+/** Returns the node ID for a node target, or the ID of the event's node for an event target. Otherwise returns null. */
 export function nodeOf(run: Run, target: Target | null): string | null {
   if (target?.type === "node") return target.id;
   return target?.type === "event" ? (run.rows.find(target.id)?.node ?? null) : null;

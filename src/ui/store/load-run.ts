@@ -27,11 +27,11 @@ import type { PlaybackControls } from "./playback-controls.ts";
 
 /** The things that the lab can open. */
 export type Openable =
-  /** A URL hash for a lesson, a shared run, or a standalone page. Nothing happens if it is already open. */
+  /** Opens the lesson, shared run, or page at this URL hash, unless it is already open. */
   | { readonly address: string }
-  /** A lesson from the start, with its default settings. */
+  /** Opens a lesson from the start, with its default settings. */
   | { readonly lesson: string; readonly seed?: number }
-  /** The current lesson from the start, with the current settings. */
+  /** Restarts the current lesson with this seed and the current settings. */
   | { readonly seed: number }
   /** Switches from the guided lesson to its free-form lab, continuing the run that is on the screen. */
   | { readonly lab: true }
@@ -55,8 +55,8 @@ export interface RunLoader {
   /** The URL hash of what is currently open, including the `#`. */
   readonly address: string;
   /**
-   * Opens a run or a page. Returns null, or the reason why it was rejected. A rejected lesson or link also shows a
-   * notice.
+   * Opens a run or a page. Returns null on success, or the reason for the failure. If a lesson or link fails to open,
+   * the user also sees a notice.
    */
   open(what: Openable): Promise<Rejection | null>;
   /**
@@ -164,14 +164,14 @@ export function createRunLoader({
   }
 
   /**
-   * Loads a lesson in the background while a page without a simulation is shown. A page about a lesson loads that
-   * lesson. The home page loads the default lesson if none is open yet.
+   * Preloads a lesson while the user is on a page that has no simulation. A lesson's reference article or teaching
+   * notes preload that lesson. The home page preloads the default lesson if none is open yet.
    */
   async function openBackgroundLesson(): Promise<Rejection | null> {
     const { route, lesson, manifest } = page.getState();
     const first = route.type === "home" && lesson === null ? DEFAULT_LESSON : lesson;
     const wanted = "lesson" in route ? route.lesson : first;
-    // A page about a lesson describes its simulation, so reload the lesson if one of its recordings is open instead.
+    // A page about a lesson needs the lesson's simulation, so an open recording of a real system doesn't count.
     const isOpen = wanted === lesson && !("lesson" in route && manifest?.recording);
     if (isOpen || wanted === null || findLesson(wanted) === null) return null;
     // Forget the last opened URL, so that a later navigation to the lesson isn't skipped as already open.
@@ -245,8 +245,8 @@ export function createRunLoader({
    */
   async function continueInLab(): Promise<Rejection | null> {
     const { lesson, manifest, staged } = page.getState();
-    // Open the lab for the scenario that the scene runs. If the scene is still loading, the open run is unrelated, so
-    // use the lesson's ID.
+    // A scene can run another lesson's scenario, so open that scenario's lab. While the scene is still loading, fall
+    // back to the current lesson.
     const own = (staged && manifest?.scenario) ?? lesson!;
     const hash = linkToLab(own);
     const left = { type: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
@@ -335,11 +335,11 @@ export function createRunLoader({
     if (generation !== latest) return null;
     const { embed, route, reducedMotion, presenter } = page.getState();
     if (embed === null && route.type === "scenes") page.setState(labState(reply.manifest.scenario));
-    // Start playback before awaiting the link's compression, or it could override a pause or seek that the user makes
-    // in the meantime. Presenter mode stays paused until the lecturer clicks.
+    // Start playback before the `await` below. Starting it later could override a pause or seek by the user. Presenter
+    // mode stays paused until the lecturer clicks.
     if (plays || (reply.until === null && !reducedMotion && !presenter)) play();
     if (embed !== null) return null;
-    // The URL is updated so that reloading and the Back button lead where the user expects.
+    // Put the run in the URL, so that reloading the page or pressing Back can restore it.
     const packed = await pack(reply.script);
     if (generation !== latest) return null;
     const hash = linkTo(reply.manifest.scenario, fitsLink(reply.script, packed) ? packed : null);
@@ -372,8 +372,8 @@ export function createRunLoader({
 }
 
 /**
- * Returns the page state that shows a lesson's lab. A scene can borrow another lesson's scenario, in which case
- * `lesson` must be the lesson that owns the scenario.
+ * Returns the page state that shows a lesson's lab. `lesson` must be the lesson that defines the open scenario, even if
+ * another lesson's scene opened it.
  */
 function labState(lesson: string): Pick<State, "route" | "lesson" | "lessonMeta"> {
   return { route: { type: "lesson" }, lesson, lessonMeta: findLesson(lesson) };

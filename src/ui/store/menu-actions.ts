@@ -1,6 +1,6 @@
 /**
- * An action that the user can perform on a node, link, or message. The inspector, context menu, and palette share
- * these.
+ * Lists the actions that the user can perform on a node, link, or message. The inspector, the context menu, and the
+ * command palette all use these lists.
  */
 import { isInReach, type PacketFrame } from "../../worker/messages/frame.ts";
 import { linked, type Manifest } from "../../worker/messages/manifest.ts";

@@ -1,6 +1,6 @@
 /**
- * Composes the page's store from the slices in `slices/`, one for each feature. The state is flat, so one update can
- * span several slices. A feature's logic names only the slices that it uses and never imports this file.
+ * Builds the page's store from the slices in `slices/`, one for each feature. The state is flat, so one update can
+ * change several slices. Feature code imports only the slices that it needs and never imports this file.
  */
 import { initialAppearance, type AppearanceSlice } from "./slices/appearance.ts";
 import { initialChallenge, type ChallengeSlice } from "./slices/challenge.ts";

@@ -27,8 +27,8 @@ export function leaderOf(run: Run): string | null {
 /**
  * Returns the partition presets that apply to this network.
  *
- * @param center the node that some presets target. Null means the leader, or else the first server.
- * @param other the node that the single-link preset cuts off from `center`. Null means the first node linked to
+ * @param center the node that some presets isolate or cut links from. Null means the leader, or else the first server.
+ * @param other the other end of the link, for the preset that cuts a single link. Null means the first neighbor of
  * `center`, preferring servers.
  */
 export function partitionPresets(

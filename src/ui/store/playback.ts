@@ -27,7 +27,7 @@ export type PlaybackEvent =
 type Transitions = { readonly [event in PlaybackEvent["type"]]?: Phase };
 
 /**
- * The transition table. An event is ignored if it is listed neither for the current phase nor as a global transition.
+ * Maps each phase and event to the next phase. An event is ignored unless it is listed here or in `GLOBAL_TRANSITIONS`.
  */
 const TRANSITIONS: Readonly<Record<Phase, Transitions>> = {
   empty: {},

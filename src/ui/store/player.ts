@@ -24,7 +24,7 @@ export interface Player {
   stop(): void;
 }
 
-/** The most wall ms to play in one step, so that a late animation frame doesn't make the run jump. */
+/** The maximum wall time that one animation frame can play, in ms. It keeps a late frame from making the run jump. */
 const MAX_STEP_DURATION = 50;
 /** With reduced motion, the run advances in steps of this many wall ms. */
 const REDUCED_MOTION_STEP = 250;

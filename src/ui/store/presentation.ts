@@ -11,7 +11,7 @@ export interface Presentation {
   readonly present: boolean;
   /** The explanation level, or null to keep the user's choice. */
   readonly level: Level | null;
-  /** Whether to skip the lesson steps that aren't on the lesson's playlist for lectures. */
+  /** Whether to show only the steps on the lesson's playlist, a shortened version for lectures. */
   readonly playList: boolean;
   readonly compared: Compared | null;
   readonly captions: Captions;
@@ -52,8 +52,8 @@ function readBeside(text: string): ComparisonSource | null {
 }
 
 /**
- * Adds presentation settings to the URL hash of a run or a scene. If the settings compare the run with another branch,
- * that branch must be given as a compressed script.
+ * Adds presentation settings to the URL hash of a run or a scene. To include a comparison with another branch, pass
+ * that branch as a compressed script, because a branch ID can't be stored in a link.
  */
 export function withPresentation(hash: string, presentation: Partial<Presentation>): string {
   const { present, level, playList, compared, captions = {} } = presentation;

@@ -5,7 +5,8 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 
 /**
- * The kinds of progress entries. `tour` and `prediction` come from earlier versions and are preserved but not counted.
+ * The kinds of progress entries. Only earlier versions created `tour` and `prediction` entries, which are now kept but
+ * not counted.
  */
 export const ACHIEVEMENTS = [
   "opened",
@@ -20,14 +21,12 @@ export type Achievement = (typeof ACHIEVEMENTS)[number];
 
 /** One achievement in a lesson. */
 export interface Done {
-  /**
-   * The lesson's ID. Entries for lessons that this version doesn't have, such as from an imported file, are preserved.
-   */
+  /** The lesson's ID. An imported file may name a lesson that this version doesn't have, and such entries are kept. */
   readonly lesson: string;
   readonly what: Achievement;
   /**
-   * Identifies what was achieved. It is the challenge's ID for a challenge, the scene's number for a scene or its
-   * exercise (`turn`), and the lesson's ID for `opened` and `lesson`.
+   * Identifies what was completed. A challenge uses its ID, and a scene or an exercise (`turn`) uses the scene's
+   * number. `opened` and `lesson` entries use the lesson's ID.
    */
   readonly id: string;
   /** The best score over all attempts, from 0 to 3. Absent for achievements that aren't scored. */
@@ -42,7 +41,7 @@ export interface ProgressStorage {
 }
 
 export const PROGRESS_VERSION = 1;
-/** The most entries to keep, far more than 70 lessons can produce. A file with more is rejected. */
+/** The maximum number of entries. Completing all 70 lessons produces far fewer. A file with more is rejected. */
 export const MAX_DONE = 4_000;
 export const STARS = 3;
 const KEY = "netsplit.progress";

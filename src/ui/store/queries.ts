@@ -19,7 +19,9 @@ type State = AppearanceSlice & ComparisonSlice & PresenterSlice & SessionSlice;
 
 type ReplyOf<K extends Reply["type"]> = Extract<Reply, { readonly type: K }>;
 
-/** Creates read-only queries for the data that frames don't include, such as scripts, exports, and histories. */
+/**
+ * Creates read-only queries for data that the worker sends only on request, such as scripts, exports, and histories.
+ */
 export function createQueries(simulation: Simulation, page: StoreApi<State>) {
   /**
    * Sends a request and returns its reply.

@@ -13,7 +13,7 @@ export function getRejection(reply: Reply): Rejection | null {
   return reply.type === "refused" ? reply : null;
 }
 
-/** Formats a rejection for a program that sent the script, such as `line 1: there is no node “n9”`. */
+/** Formats a rejection with its line number, for API callers. An example is `line 1: there is no node “n9”`. */
 export function withLine({ why, line }: Rejection): string {
   return line > 0 ? `line ${line}: ${why}` : why;
 }

@@ -57,8 +57,8 @@ export interface Address {
   /** The script of a shared run, compressed and encoded for the URL. */
   readonly run: string | null;
   /**
-   * If the link is an attempt at a challenge, the ID of the protocol rule that the challenge turns off. Opening the
-   * link replays and grades the attempt.
+   * Marks the link as an attempt at a challenge, by naming the protocol rule that the challenge turns off. Opening such
+   * a link replays and grades the attempt.
    */
   readonly without: string | null;
   /** The seed for a new run. */
@@ -104,7 +104,7 @@ export function linkTo(lesson: string, packed: string | null): string {
   return packed === null ? `#/${lesson}` : `#/${lesson}?run=${packed}`;
 }
 
-/** Adds a parameter to a run's link that marks the run as an attempt at the challenge in which `rule` is turned off. */
+/** Marks a run's link as an attempt at the challenge that turns off `rule`. */
 export function linkToAttempt(link: string, rule: string): string {
   return `${link}&challenge=without-${rule}`;
 }
@@ -128,8 +128,8 @@ export function linkToScene(lesson: string, at: string | null): string {
 }
 
 /**
- * Returns the link from the lab back to the lesson step that the user left, or else to the start of the lesson. Returns
- * null if the lesson has no scenes.
+ * Returns the link that leads from the lab back to the lesson. It opens the step where the user left off, or else the
+ * first step. Returns null if the lesson has no scenes.
  */
 export function linkBackToLesson(
   lesson: string | null,

@@ -4,8 +4,9 @@ import type { TraceRow } from "../../worker/messages/frame.ts";
 const DEFAULT_LIMIT = 200_000;
 
 /**
- * The page's copy of the trace, sorted by ID. It is mutable because a long run has 100,000 rows and each frame adds
- * only a few, so views watch `revision` to detect changes. The oldest rows are discarded when a run goes on for hours.
+ * The page's copy of the trace events (rows), sorted by ID. The list is changed in place, because copying 100,000 rows
+ * on every frame would be slow. Views watch `revision` to detect changes. The oldest rows are discarded when a run goes
+ * on for hours.
  */
 export class Rows {
   /** A counter that increases with every change. */

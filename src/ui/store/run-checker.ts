@@ -84,15 +84,15 @@ const CHECK_INTERVAL = 500;
 const NOTHING: Checked = { status: null, failed: null };
 
 /**
- * Checks the run's history as operations complete, as long as a view is watching. It checks immediately while the run
- * is paused and periodically while it plays, and never runs two checks at the same time.
+ * Checks the consistency of the run's history while a view is showing the results. It checks immediately while the run
+ * is paused and periodically while it plays. Only one check runs at a time.
  */
 export class RunChecker {
   readonly checked: StoreApi<Checked> = createStore<Checked>(() => NOTHING);
   readonly #checker: Checker;
   #watchers = 0;
   #unsubscribe: (() => void) | null = null;
-  /** Identifies the history that was checked last or is being checked, so that the same history isn't checked twice. */
+  /** Identifies the history of the most recent check, so that the same history isn't checked twice. */
   #checkedKey = "";
   #busy = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
@@ -139,7 +139,7 @@ export class RunChecker {
     this.#busy = true;
     this.#checkedKey = key;
     const operations = await this.lab.queries.history().catch((error: Error) => error);
-    // Skip this check if every view closed while the history was loading. A newer check may have started since then.
+    // Abandon this check if it was canceled or replaced by a newer one while the history was loading.
     if (!this.#busy || this.#checkedKey !== key) return;
     const receive = (reply: CheckerReply): void => {
       if (reply.type === "status") this.checked.setState({ status: reply, failed: null });

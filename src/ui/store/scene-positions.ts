@@ -33,8 +33,8 @@ export function beatAt(lesson: SceneLesson, position: Position): string | null {
 }
 
 /**
- * Returns the next (1) or previous (-1) position, or null if there is none. If `playList` is true, it visits only the
- * steps on the lesson's playlist and the questions that follow them.
+ * Returns the next (1) or previous (-1) position in a lesson, or null if there is none. If `playList` is true, it
+ * visits only the steps chosen for lectures and their questions.
  */
 export function stepFrom(
   lesson: SceneLesson,
@@ -55,8 +55,8 @@ export function stepFrom(
 }
 
 /**
- * Parses a position such as `2.3`. Returns null if the scene doesn't exist. If only the step doesn't exist, returns the
- * start of the scene.
+ * Parses a position such as `2.3` (scene 2, step 3). Returns null if the scene doesn't exist. If the scene has no such
+ * step, returns the start of the scene.
  */
 export function positionOf(lesson: SceneLesson, text: string): Position | null {
   if (text === END) return { scene: lesson.scenes.length, part: 0 };

@@ -1,4 +1,4 @@
-/** Runs the counterexample search on Web Workers, using the worker pool that the browser shares with the CLI. */
+/** Runs the counterexample search on Web Workers. The CLI uses the same pool code with Node's worker threads. */
 import {
   SearchPool,
   type PoolListener,

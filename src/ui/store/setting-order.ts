@@ -1,7 +1,4 @@
-/**
- * Sorts a setting's values for display. A scenario lists the default value first, even if that is out of numerical
- * order.
- */
+/** Sorts a setting's values for display. They need sorting because a scenario always lists the default value first. */
 import type { Manifest } from "../../worker/messages/manifest.ts";
 
 type Values = Manifest["parameters"][number]["values"];

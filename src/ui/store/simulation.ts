@@ -21,10 +21,7 @@ import type { PlaybackSlice } from "./slices/playback.ts";
 import { nearestSpeed } from "./speed.ts";
 import type { Taps } from "./taps.ts";
 
-/**
- * The slices of the page's state that the simulation updates. Opening a run resets fields in most of them at the same
- * time.
- */
+/** The slices of the page's state that the simulation updates. Opening a run resets most of them. */
 type State = ChallengeSlice &
   ExplanationsSlice &
   InterventionsSlice &
@@ -44,8 +41,8 @@ const PANEL_INTERVAL = 200;
 const CRASH_LOOP_WINDOW = 30_000;
 
 /**
- * Mirrors the worker's run in the page. `live` updates on every frame, for views that draw. `page.shown` updates a few
- * times per second, for panels.
+ * Keeps the page's copy of the run in sync with the worker. Animated views read `live`, which updates on every frame.
+ * Panels read `page.shown`, which updates a few times per second.
  */
 export class Simulation {
   readonly live: StoreApi<Run> = createStore<Run>(() => emptyRun());
@@ -88,7 +85,7 @@ export class Simulation {
     this.#port.stop();
   }
 
-  /** Sends a request to the worker. Returns null, or the reason why it was rejected. */
+  /** Sends a request to the worker. Returns null on success, or the reason why the request was rejected. */
   async attempt(request: Request): Promise<Rejection | null> {
     return getRejection(await this.request(request));
   }
@@ -112,7 +109,7 @@ export class Simulation {
     this.#replacedAt = this.now();
     const { branches, time } = this.live.getState();
     const { captions, manifest } = this.page.getState();
-    // A recording already contains its interventions.
+    // Don't add interventions to a recording's script, because the recording already contains them.
     const steps = manifest?.recording
       ? []
       : (branches.find(({ current }) => current)?.interventions ?? []);

@@ -4,9 +4,8 @@ const CLICK_TIMEOUT = 50;
 const PAINT_TIMEOUT = 200;
 
 /**
- * Gives priority to the visual response to a tap. From the time the finger lifts until the next paint, updates to the
- * run, the canvas, and the panels are deferred. On a slow phone, each of them would delay the response by 40 ms or
- * more.
+ * Makes the page respond to a tap quickly. When the finger lifts, updates to the run, the canvas, and the panels wait
+ * until after the next paint. On a slow phone, each of those updates would delay the response by 40 ms or more.
  */
 export class Taps {
   #waiting: Set<() => void> | null = null;

@@ -1,4 +1,4 @@
-/** Something that the user can hover over or select in any view. The canvas's own types have the same shape. */
+/** Something that the user can hover over or select in any view. */
 export type Target =
   | { readonly type: "node"; readonly id: string }
   | { readonly type: "link"; readonly from: string; readonly to: string }

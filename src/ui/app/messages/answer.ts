@@ -1,8 +1,9 @@
 /**
- * Exposes `window.netsplit` to an embedding page through `postMessage`.
+ * Lets a page that embeds Netsplit call `window.netsplit` through `postMessage`.
  *
- * Any origin can make any call. This is safe because the lab has no accounts or secrets, a message can do only what the
- * user could do directly, its contents are validated and never run as code, and each response goes only to the sender.
+ * Any origin can make any call, which is safe for several reasons. The lab has no accounts or secrets, and a call can
+ * do only what the user could do directly. Messages are validated and never run as code. Each response goes only to the
+ * sender.
  */
 import type { PageEvents, PageObject } from "../page-object.ts";
 import { readMessage } from "./calls.ts";
@@ -19,7 +20,7 @@ export function answerEmbeddingPage(page: PageObject, embedding: Window): void {
     if (event.source !== embedding) return;
     const message = readMessage(event.data);
     if (!message) return;
-    // A sandboxed page has an opaque origin, which can't be used as a target.
+    // A sandboxed page has the origin "null", which `postMessage` doesn't accept as a target origin.
     const target = event.origin === "null" ? "*" : event.origin;
     const send: Send = (message) => embedding.postMessage({ netsplit: 1, ...message }, target);
     const { id } = message;

@@ -115,7 +115,7 @@ export function readMessage(data: unknown): Incoming | null {
     : reject(`“args” for ${quote(name)} must be ${call.usage}.`);
 }
 
-/** Formats an untrusted value for an error message about an unknown name. The value might not be a string. */
+/** Formats an unknown name for an error message. The name is untrusted input and might not be a string. */
 function quote(name: unknown): string {
   return typeof name === "string" ? `“${name.slice(0, 40)}”` : `of type ${typeof name}`;
 }

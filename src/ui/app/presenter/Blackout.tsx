@@ -6,8 +6,8 @@ import styles from "./Presenter.module.css";
 export function Blackout({ onEnd }: { readonly onEnd: () => void }) {
   const lab = useLab();
   useEffect(() => {
-    // Resume afterward only if playback had no end time. A lesson step has one, and when interrupted, it jumps to its
-    // end and must stay there.
+    // Resume afterward only if playback was open-ended. A lesson step isn't resumed, because pausing it makes it jump
+    // to its end.
     const playing = lab.playbackControls.playing && lab.playbackControls.end === null;
     lab.playbackControls.pause();
     const end = (event: Event): void => {

@@ -17,7 +17,7 @@ interface Props {
   readonly onIdle: () => void;
 }
 
-/** The presenter's toolbar, which stays above the canvas while it is in use. */
+/** The presenter's toolbar above the canvas. It hides when it is idle. */
 export function PresenterTools({ children, onIdle }: Props) {
   const recording = useRecording();
   const bar = useRef<HTMLDivElement>(null);

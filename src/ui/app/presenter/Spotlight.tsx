@@ -8,7 +8,10 @@ window.addEventListener("pointermove", ({ clientX, clientY }) => {
   pointer = { x: clientX, y: clientY };
 });
 
-/** Dims everything but a circle around the pointer or the node that has keyboard focus. The circle moves without a React render. */
+/**
+ * Dims the screen except for a circle, which follows the pointer or the node with keyboard focus. The circle moves
+ * without a React render.
+ */
 export function Spotlight() {
   const shade = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -9,9 +9,9 @@ import { isViolation } from "./stops.ts";
 const isTurn = ({ weight }: TraceRow): boolean => weight === "turn";
 
 /**
- * Returns the event that explains why the presentation paused at the current time: a violation, or else a turning point
- * such as an election. When two runs are compared, any notable event qualifies, because the normal caption describes
- * only the left run.
+ * Returns the event that explains why the presentation paused here. It prefers a violation, and then a turning point
+ * such as an election. In a side-by-side comparison, it falls back to any notable event, because the default caption
+ * describes only the left run.
  */
 function reasonToStop({ rows, time, event }: Run, compared: boolean): TraceRow | null {
   const here = rows.notable.filter(

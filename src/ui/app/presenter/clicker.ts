@@ -4,19 +4,19 @@ import type { Run } from "../../store/run.ts";
 import { isViolation, stopsOf } from "./stops.ts";
 
 /**
- * To skip to the next point worth pausing at, the clicker simulates ahead in steps of `SLICE`, up to a total of
- * `HORIZON`. Both are in simulated µs.
+ * When the clicker looks for the next place to pause, it simulates `SLICE` at a time and gives up after `HORIZON`. Both
+ * are in simulated µs.
  */
 const SLICE = 2_000_000;
 const HORIZON = 60_000_000;
 
 export class Clicker {
   /**
-   * Whether the clicker has asked to play to the next stop (an intervention, a turning point, or a caption). A manual
-   * pause doesn't clear this. If false, playback pauses only at a violation.
+   * Whether playback should pause at the next intervention, turning point, or caption. If false, it pauses only at a
+   * violation. Pressing the clicker's forward button sets this flag, and a manual pause doesn't clear it.
    */
   #heading = false;
-  /** False once the presentation has ended, so that queued presses can't move the playhead afterward. */
+  /** Whether the presentation is active. Once it ends, queued button presses must not move the playhead. */
   #watching = false;
   /** The time at which playback started, in simulated µs. */
   #from = 0;

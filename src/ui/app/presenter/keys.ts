@@ -25,7 +25,7 @@ export function usePresenterKeys(table: KeyTable): void {
       if (event.ctrlKey || event.metaKey || event.altKey) return;
       // Page Up and Page Down come from the clicker, so a focused field must not capture them.
       if (isTyping(event.target) && !event.key.startsWith("Page")) return;
-      // If a glossary definition is open, let Escape close it instead of the explanation pane that contains it.
+      // If a glossary definition is open, Escape should close only the definition, not the explanation pane around it.
       if (event.key === "Escape" && document.querySelector("[data-definition]:popover-open"))
         return;
       const name = `${event.shiftKey ? "shift+" : ""}${event.key.toLowerCase()}`;

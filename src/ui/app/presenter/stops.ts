@@ -3,11 +3,11 @@ import type { Run } from "../../store/run.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 
 /**
- * Returns whether a trace event is an error in a node or an invariant violation, even of an invariant that the protocol
+ * Returns whether a trace event is a node error or an invariant violation. This includes invariants that the protocol
  * doesn't guarantee. A presentation always pauses at these events.
  */
 export function isViolation({ type, verdict }: TraceRow): boolean {
-  // A violation outside the protocol's fault model has the verdict `unknown`.
+  // A violation has the verdict `unknown` if the run contains faults that the protocol isn't designed to tolerate.
   return type === "error" || verdict === "violated" || verdict === "unknown";
 }
 

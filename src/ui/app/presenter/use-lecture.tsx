@@ -23,7 +23,7 @@ const HOLD_THRESHOLD = 500;
  * Provides the lecturer's shortcuts, buttons, and overlays, both in lessons and in the lab. Most letter shortcuts use
  * Shift, because lessons use the plain letters.
  *
- * @param keys the layout's own shortcuts, named as in `usePresenterKeys`.
+ * @param keys extra shortcuts for the calling layout, by key name, such as `shift+f`.
  */
 export function useLecture(keys: Readonly<Record<string, KeyHandler | null>> = {}) {
   const lab = useLab();

@@ -12,12 +12,12 @@ import { LazyCanvasMenu } from "../LazyCanvasMenu.tsx";
 import { showCanvas } from "../show-canvas.ts";
 
 /**
- * The canvas in a lesson. Clicking a node, link, or message inspects it. During an exercise, the click performs an
- * action that the exercise allows instead.
+ * The canvas in a lesson. Clicking a node, link, or message normally inspects it. During an exercise, a click performs
+ * one of the exercise's allowed actions.
  */
 export function SceneCanvas() {
   const lab = useLab();
-  // An exercise needs the whole canvas, so the node details appear beside it instead.
+  // During an exercise, the node details must not cover the canvas, so they appear beside it.
   const turn = useStore(getLessonPlayer(lab).state, (player) => player.exercise !== null);
   // The canvas is hidden when a figure replaces it.
   const hidden = usePage((page) => (page.staged?.shows ?? null) !== null);
@@ -83,7 +83,7 @@ function press(lab: Lab, target: Target | null, at: { readonly x: number; readon
   );
   const [first, ...more] = actions;
   if (!first) lab.page.setState({ selected: target });
-  // A link needs no menu, because its first action covers both directions.
+  // Clicking a link runs its first action without a menu, because that action applies to both directions.
   else if (more.length === 0 || target.type === "link")
     void lab.interventions.tryIntervene(first.line);
   else lab.selection.openMenu(target, at);

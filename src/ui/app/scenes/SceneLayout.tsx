@@ -28,8 +28,8 @@ export function SceneLayout({ route }: SceneLayoutProps) {
     pagedown: { down: () => void getLessonPlayer(lab).next() },
     pageup: { down: () => void getLessonPlayer(lab).back() },
   });
-  // Whether the lecturer last used the pointer rather than the keyboard. Hover alone isn't enough to show the caption's
-  // buttons, because a pointer left resting there would keep them on the projector.
+  // Whether the lecturer last used the pointer rather than the keyboard. The caption's buttons appear on hover only
+  // while this is true. Otherwise a resting pointer would keep them on the screen.
   const [pointing, setPointing] = useState(false);
   useEffect(() => {
     const player = getLessonPlayer(lab);

@@ -21,7 +21,7 @@ export function listenToSceneKeys(lab: Lab, player: LessonPlayer): () => void {
       if (overlay !== null) return;
       const { target } = event;
       const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-      // Leave Space to a focused button, and the arrow keys to a focused input.
+      // Don't intercept Space on a focused button or the arrow keys in a focused input.
       if (key === " " && isKeyboardActivated(target)) return;
       if (key.startsWith("Arrow") && target instanceof HTMLInputElement) return;
       const { exercise, settled } = player.state.getState();

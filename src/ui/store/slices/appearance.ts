@@ -8,7 +8,7 @@ export type Theme = "auto" | "light" | "dark";
 export interface AppearanceSlice {
   readonly level: Level;
   readonly theme: Theme;
-  /** Whether the page is dark, with the theme `auto` resolved. */
+  /** Whether the page is currently dark. With the `auto` theme, this follows the operating system. */
   readonly dark: boolean;
   readonly reducedMotion: boolean;
 }

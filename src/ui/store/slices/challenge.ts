@@ -1,6 +1,6 @@
 import type { AttemptStatus } from "../../../worker/messages/frame.ts";
 
-/** A learner's attempt to violate an invariant while one rule is off. */
+/** A learner's attempt at a challenge. The goal is to violate an invariant while one protocol rule is turned off. */
 export interface ChallengeAttempt {
   readonly lesson: string;
   /** The rule that is off. */

@@ -1,8 +1,8 @@
 import type { ScriptChanges } from "../../../worker/messages/index.ts";
 
 /**
- * Where the second run of a comparison comes from: another branch of the run, a script stored in a link, or the same
- * script with different settings.
+ * The source of a comparison's second run. It can be another branch, a script from a link, or the main run's script
+ * with different settings.
  */
 export type ComparisonSource =
   | { readonly branch: number }

@@ -40,12 +40,12 @@ export function createExplanationActions(
       panels.openView("events");
     },
 
-    /** Chooses the consistency model that the history view discusses. */
+    /** Chooses the consistency model that the history view checks. */
     setQuestion(question: Consistency | null): void {
       page.setState({ question });
     },
 
-    /** Opens the history view and shows the evidence for its verdict on a consistency model. */
+    /** Opens the history view to show why the history does or doesn't satisfy a consistency model. */
     showProof(question: Consistency): void {
       page.setState({ question });
       panels.openView("history");

@@ -1,8 +1,8 @@
 import type { ChaosLevel } from "../../../worker/messages/index.ts";
 
 /**
- * An earlier run that was replaced when the user changed the scenario or a setting that requires a restart. Undo
- * returns to it.
+ * A previous run that Undo can restore. A run is replaced when the user changes the scenario or a setting that requires
+ * a restart.
  */
 export interface ReplacedRun {
   /** A description of the change that replaced the run, such as `Servers: 3`. */
@@ -10,10 +10,7 @@ export interface ReplacedRun {
   readonly script: string;
 }
 
-/**
- * The state of the user's interventions that isn't stored in the run's script: chaos mode and the runs that Undo can
- * restore.
- */
+/** Holds the chaos mode level and the previous runs that Undo can restore. Neither is stored in the run's script. */
 export interface InterventionsSlice {
   /** The level of chaos mode, where 0 is off. */
   readonly chaosLevel: ChaosLevel;

@@ -10,9 +10,12 @@ export interface Toast {
 /** Messages to the user. */
 export interface NotificationsSlice {
   readonly toast: Toast | null;
-  /** A warning that stays until the user closes it, such as for a damaged link or a replay that differs. */
+  /**
+   * A warning that stays until the user closes it. For example, it reports a damaged link or a replay that differs from
+   * the original run.
+   */
   readonly notice: string | null;
-  /** The error message for a load failure that no particular panel can display. */
+  /** The message for a loading error that doesn't belong to any one panel. */
   readonly missing: string | null;
 }
 

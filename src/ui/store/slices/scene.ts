@@ -3,7 +3,7 @@ import type { LessonScene, Highlight } from "../../../lessons/catalog/lesson-sce
 /** How the canvas shows a lesson's scene. */
 export interface SceneView {
   readonly places: LessonScene["stage"];
-  /** The directed links that carry messages in this run, such as `c1>n1`. A client's other links aren't drawn. */
+  /** The directed links that carry messages in this run, such as `c1>n1`. The canvas hides a client's unused links. */
   readonly ways: ReadonlySet<string>;
   readonly light: Highlight | null;
   readonly rings: LessonScene["rings"];

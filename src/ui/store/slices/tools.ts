@@ -4,12 +4,12 @@ import type { Tool } from "../target.ts";
 /** The pointer's tool on the canvas, and its options. */
 export interface ToolsSlice {
   readonly tool: Tool;
-  /**
-   * Whether drawing a line with the partition tool splits the existing groups of nodes further instead of replacing
-   * them.
-   */
+  /** Whether the partition tool subdivides the current partition instead of replacing it. */
   readonly divide: boolean;
-  /** Whether the cut and partition tools stall links instead of cutting them, in lessons that offer it. */
+  /**
+   * Whether the cut and partition tools make links queue messages, as TCP does, instead of dropping them. Only some
+   * lessons offer this option.
+   */
   readonly overTcp: boolean;
 }
 
