@@ -4,7 +4,7 @@ import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations, PANELS } from "./pages/scan.ts";
 
-/** Returns the timed commands (`at …` lines) of the saved counterexample that violates a guarantee with `rule` off. */
+/** Finds the saved counterexample for the protocol with `rule` turned off, and returns its `at …` script lines. */
 function recordOf(rule: string): readonly string[] {
   const found = JSON.parse(
     readFileSync("src/lessons/raft-election/counterexamples.json", "utf8"),

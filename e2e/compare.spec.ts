@@ -90,7 +90,8 @@ test.describe("two runs of the same script", () => {
         .getByRole("row", { name: new RegExp(`^${run} `) })
         .getByRole("cell")
         .allInnerTexts();
-    // The columns are messages, bytes, lost, answered, mean latency, rejected, unanswered, and guarantees.
+    // In the comparison table, column 3 counts answered requests, column 5 counts rejected requests, and column 7
+    // reports violated guarantees.
     await expect
       .poll(async () => Number((await cells("AP"))[3]))
       .toBeGreaterThan(Number((await cells("CP"))[3]));
@@ -122,7 +123,7 @@ test.describe("two runs of the same script", () => {
     await page.keyboard.press("Enter");
     const right = page.getByRole("region", { name: "without pre-vote" });
     await expect(right.getByRole("button", { name: /^Node n1, / })).toBeAttached();
-    // The comparison canvas is read-only. It only mirrors interventions from the main run.
+    // The second run's canvas is read-only, so pressing Enter on one of its nodes only selects that node.
     await right.getByRole("button", { name: /^Node n3, / }).focus();
     await page.keyboard.press("Enter");
     await lab.run("Go to Inspector");

@@ -1,7 +1,6 @@
 /**
- * Runs the same browser checks on every lesson. Lessons are discovered from their folders, so a new one is tested
- * automatically. `scenes.spec.ts` covers the player behavior that all lessons share, and claims, solutions, and rules
- * are tested without a browser.
+ * Runs the same browser checks on every lesson. New lessons are found automatically from their folders. The lesson
+ * player itself is tested in `scenes.spec.ts`. Each lesson's claims, solutions, and rules are tested without a browser.
  */
 import { expect, test } from "@playwright/test";
 import type { SceneLesson } from "../src/sdk/teaching/scenes.ts";

@@ -29,8 +29,8 @@ test.describe("manual delivery", () => {
     expect(await inList()).toBe(true);
 
     /**
-     * Moves to the first matching item in the “Pending messages” list, and presses Enter to deliver that message or
-     * fire that timer.
+     * Finds the first matching item in the “Pending messages” list and presses Enter on it. This delivers the item if
+     * it's a message, or fires it if it's a timer.
      */
     const take = async (wanted: (name: string) => boolean) => {
       const all = await names();

@@ -210,7 +210,7 @@ test("when presenting a lesson, a clicker advances it, questions are large, and 
   await expect(reader.text.getByRole("button")).toHaveCount(3);
   expect(await axeViolations(page)).toEqual([]);
   await page.keyboard.press("PageDown");
-  // Only the correct answer and its explanation remain.
+  // Revealing the answer hides the wrong choices, so only the correct one remains.
   await expect(reader.text.getByRole("button")).toHaveCount(1);
   await page.keyboard.press(".");
   const black = page.getByText("The screen is blank.");

@@ -62,8 +62,8 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
       expect(await reader.waitForBeat(caption)).toEqual(beat);
       expect(page.url()).toBe(address);
 
-      // The lab continued the lesson's run and added one command to start traffic. Removing that command from the
-      // script should reproduce the state that the lesson was in.
+      // The lab's script is the lesson's run plus one command that starts client traffic. Without that command, the
+      // script should reproduce the lesson's state.
       const withoutTraffic = script.replace(/^at .*\n(until .*\n)hash .*/m, "$1");
       await lab.open(lesson);
       await page.evaluate((text) => window.netsplit.open(text), withoutTraffic);

@@ -7,7 +7,7 @@ import { Lab } from "./pages/lab.ts";
 import { SearchPanel } from "./pages/search.ts";
 import { axeViolations, PANELS } from "./pages/scan.ts";
 
-/** A search uses all but one core, so it can be slow while another test is running. */
+/** A counterexample search uses all but one CPU core, so it needs a long timeout when other tests are running. */
 const LONG_TIMEOUT = { timeout: 90_000 };
 
 async function opened(page: Page): Promise<{ lab: Lab; bad: SearchPanel }> {

@@ -140,7 +140,7 @@ test.describe("the space-time diagram", () => {
     await expect(view.eventDescription).toHaveText(
       /: \d+ events? happened before, .+ happened after, .+ concurrent\.$/,
     );
-    // The event log shows the same selection.
+    // The event that is selected in the diagram is also selected in the event log.
     await lab.tab("Event log").click();
     await expect(page.locator('[data-selected="true"]')).toBeVisible();
     await lab.tab("Space").click();

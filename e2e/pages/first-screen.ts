@@ -30,7 +30,7 @@ export function measureFirstScreen(page: Page): Promise<FirstScreen> {
       .map((control) => control.closest("fieldset") ?? control);
     const overlays = all("[data-main-setting], #stage dl > div, #stage p > span, #stage li")
       .filter(isOnScreen)
-      // Ignore metrics that don't fit in their list. They wrap onto an extra row, which is clipped and can't be seen.
+      // Ignore the metrics that have overflowed their container, because they're clipped and invisible.
       .filter(
         (overlay) =>
           overlay.getBoundingClientRect().top <

@@ -6,7 +6,9 @@ import type { Lab } from "./lab.ts";
 const MAX_CONTROLS = 16;
 const MIN_CANVAS_SHARE = 0.6;
 
-/** Checks the open lab in a 1440 × 900 window. */
+/**
+ * Checks that the lab looks uncluttered on a laptop (1440 × 900): few controls, a large canvas, and no covered nodes.
+ */
 export async function expectQuietFirstScreen(lab: Lab): Promise<void> {
   for (const name of ["This system", "Right now", "Try this"])
     await expect(lab.page.getByRole("region", { name })).toBeInViewport();
@@ -17,7 +19,7 @@ export async function expectQuietFirstScreen(lab: Lab): Promise<void> {
   expect(coveredNodes).toEqual([]);
 }
 
-/** Checks the open lab on a 360 × 640 screen. */
+/** Checks that the lab's essential controls and its nodes are visible on a phone (360 × 640). */
 export async function expectPhoneFirstScreen(lab: Lab): Promise<void> {
   const { page } = lab;
   await page.setViewportSize({ width: 360, height: 640 });

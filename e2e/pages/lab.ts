@@ -139,8 +139,8 @@ export class Lab {
   }
 
   /**
-   * Returns a point near a message: `forward` pixels ahead of it on its link (negative for behind) and `right` pixels
-   * to its right.
+   * Returns a point `forward` pixels ahead of a message and `right` pixels to its right. Both offsets are relative to
+   * the message's direction of travel, and can be negative.
    */
   async pointNearMessage(id: number, forward: number, right: number): Promise<Point> {
     const name = (await this.message(id).getAttribute("aria-label")) ?? "";
@@ -239,7 +239,7 @@ export class Lab {
       .click();
   }
 
-  /** Opens one of the drawer's views, such as the event log. */
+  /** Opens a view of the run, such as the event log, by clicking its tab under “More tools.” */
   async openView(name: string): Promise<void> {
     await this.moreTools();
     const sheet = this.button(/^(Panels|Dashboard)$/);

@@ -1,4 +1,7 @@
-/** Draws the persistent arrows between nodes that show who informed whom. */
+/**
+ * Draws arrows between nodes to show which node passed information to which. Unlike messages, the arrows stay on
+ * screen.
+ */
 import type { Arrow } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";

@@ -7,7 +7,9 @@ import type { NodePosition } from "./layout.ts";
 
 type Cell = NodeFrame["view"]["cells"][number];
 
-/** The maximum number of data cells (such as log entries) drawn under a node. If there are more, the last are shown. */
+/**
+ * The maximum number of data cells (such as log entries) drawn under a node. Extra cells are omitted from the start.
+ */
 const MAX_CELLS = 8;
 /** The minimum node radius, in pixels, at which data cells (such as log entries) are drawn under the node. */
 export const MIN_RADIUS_FOR_CELLS = 11;
@@ -17,7 +19,10 @@ interface PlacedCell extends Box {
   readonly text: string;
 }
 
-/** Lays out the cells that fit under a node in one row. Also sets their font on `ctx`. */
+/**
+ * Lays out a node's data cells (such as log entries) in a row below it, omitting any that don't fit. Also sets their
+ * font on `ctx`.
+ */
 export function placeCells(
   ctx: DrawContext,
   palette: Palette,

@@ -55,8 +55,8 @@ const TONES: Readonly<Record<Tone, string>> = {
 };
 
 /**
- * Reads the color tokens for a theme. A custom property holds only its source text (`light-dark(…)`), so each token
- * is assigned to the `color` of a probe element, which makes the browser resolve it.
+ * Reads a theme's colors from its CSS custom properties. Reading a property directly would return unresolved text such
+ * as `light-dark(…)`, so this applies each one to a temporary element and reads the computed color.
  */
 export function readPalette(element: HTMLElement, dark: boolean): Palette {
   const probe = document.createElement("span");

@@ -12,13 +12,14 @@ export interface CutTarget {
 }
 
 /**
- * On a link shorter than this, in pixels, a plain click cuts both directions, because the ends are too small to aim at.
+ * The minimum link length, in pixels, at which clicking near an end cuts just one direction. On shorter links, the ends
+ * are too small to aim at.
  */
 const MIN_ZONED_LENGTH = 72;
 
 /**
- * Returns the direction or directions of a link that a cut at this point would affect.
- * @param oneWay If true (as when Shift is down), always picks one direction: the one that leaves the nearer node.
+ * Returns which directions of a link would be cut by a click at this point.
+ * @param oneWay If true, picks only the direction that leaves the nearer node. The user holds Shift for this.
  */
 export function cutTargetAt(path: LinkPath, at: Point, oneWay: boolean): CutTarget {
   const { pair } = path;

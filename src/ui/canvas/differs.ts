@@ -2,7 +2,7 @@
 import { sameTarget } from "./hits.ts";
 import type { Scene } from "./scene.ts";
 
-/** Returns whether two scenes would look different for any reason other than their time. */
+/** Returns whether two scenes would be drawn differently, ignoring their simulated times. */
 export function differs(a: Scene, b: Scene): boolean {
   return (
     a.manifest !== b.manifest ||

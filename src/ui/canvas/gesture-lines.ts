@@ -7,8 +7,8 @@ import type { Plan } from "./plan.ts";
 import { crossedBy, splitBy } from "./stroke.ts";
 
 /**
- * Returns the command that toggles a link or one direction of it: `heal` if it's already cut, and otherwise `cut` (or
- * `stall` with `overTcp`).
+ * Returns the command that cuts a working link or heals a cut one. The command can apply to one direction or both. If
+ * `overTcp` is set, it stalls the link instead of cutting it.
  */
 export function cutOrHeal(
   { path, way }: CutTarget,
@@ -24,8 +24,8 @@ export function cutOrHeal(
 }
 
 /**
- * Returns the working links that a line drawn by the user crosses. If there are too many links to draw them all, only
- * the visible ones count.
+ * Returns the links that the user's drawn line crosses, except those that are already cut. Links that are hidden to
+ * reduce clutter are ignored.
  */
 export function linksToCut(stroke: readonly Point[], plan: Plan): LinkPath[] {
   const { listed } = plan.paths;
@@ -34,8 +34,8 @@ export function linksToCut(stroke: readonly Point[], plan: Plan): LinkPath[] {
 }
 
 /**
- * Returns the command that partitions the network along a line drawn by the user, or null if every node is on the same
- * side. If `within` holds the current partition's groups, the line subdivides them instead of replacing them.
+ * Returns the command that partitions the network along the user's drawn line, or null if all nodes are on one side. To
+ * subdivide an existing partition instead of replacing it, pass its groups as `within`.
  */
 export function partitionLine(
   stroke: readonly Point[],

@@ -1,12 +1,12 @@
 /**
- * Turns mouse, pen, and touch input into clicks, drawn lines (strokes), and message drags. The host decides what they
- * do to the simulation.
+ * Turns mouse, pen, and touch input into clicks, drawn lines (strokes), and message drags. A `GestureHost` decides how
+ * each gesture affects the simulation.
  */
 import type { Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
 import type { Target, Tool } from "./scene.ts";
 
-/** The interface that the canvas implements to answer the gesture recognizer's questions and to receive gestures. */
+/** The callbacks through which the gesture recognizer queries the canvas and reports gestures to it. */
 export interface GestureHost {
   tool(): Tool;
   /** Whether one finger scrolls the surrounding page instead of drawing. */
@@ -17,7 +17,7 @@ export interface GestureHost {
   under(at: Point, touch: boolean): Target | null;
   hover(target: Target | null, at: Point | null): void;
   click(at: Point, touch: boolean, shift: boolean): void;
-  /** Whether a drag from this point draws a line. */
+  /** Returns whether dragging from this point would draw a line to cut links or partition the network. */
   draws(at: Point): boolean;
   /** Called with the points so far while the user draws a line, and with null when the line is finished or canceled. */
   stroke(points: readonly Point[] | null): void;
@@ -30,7 +30,10 @@ export interface GestureHost {
   drag(at: Point, copy: boolean): void;
   /** Called when the user releases a dragged message. `at` is null if the drag was canceled. */
   release(at: Point | null, copy: boolean): void;
-  /** Called on a right click or a long press. `client` is `at` in client coordinates. Returns whether a menu opened. */
+  /**
+   * Called on a right click or a long press. Returns whether a context menu opened. `at` is the position on the canvas,
+   * and `client` is the same position in client coordinates.
+   */
   menu(at: Point, touch: boolean, client: Point): boolean;
 }
 
@@ -167,7 +170,8 @@ export function listen(surface: HTMLElement, host: GestureHost): Gestures {
     signal,
     passive: false,
   });
-  // Chromium would treat a quick stroke as a fling, and then swallow the next tap to stop it.
+  // Cancel touch moves while the user draws. Otherwise, Chromium treats a quick stroke as a scroll with momentum and
+  // ignores the next tap.
   surface.addEventListener(
     "touchmove",
     (event) => press && !host.scrolls() && event.cancelable && event.preventDefault(),

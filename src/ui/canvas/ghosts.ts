@@ -7,7 +7,9 @@ import type { DroppedMessage, Scene } from "./scene.ts";
 
 /** How long a dropped message takes to fade out, in wall-clock ms. */
 const FADE_DURATION = 900;
-/** While the run is paused, messages dropped within this many simulated µs stay visible. */
+/**
+ * While the run is paused, a dropped message stays visible if it was dropped at most this long ago, in simulated µs.
+ */
 const RECENT = 150_000;
 
 /** Tracks when each dropped message first appeared on screen, so that it fades in real time at any playback speed. */
@@ -28,7 +30,7 @@ export class DropAnimations {
       const age = scene.time - dropped.time;
       const stays = !scene.playing && age >= 0 && (dropped.reason === null || age <= RECENT);
       const faded = stays ? 0 : (now - seen) / FADE_DURATION;
-      // After a rewind, a negative age means that the drop hasn't happened yet.
+      // Skip messages that have faded out. Also skip drops that are in the future because the user rewound.
       if (faded >= 1 || age < 0) continue;
       const { from, to } = dropped.packet;
       if (dropped.reason === null && !isDirectionHighlighted(scene.highlight, from, to)) continue;
@@ -73,8 +75,8 @@ function toGhost(
 }
 
 /**
- * Returns a string that changes only when the fading dropped messages (ghosts) need to be redrawn. Their opacity
- * changes in a few discrete steps.
+ * Encodes the ID and opacity level of each dropped message (ghost) as a string. If the string hasn't changed, those
+ * messages don't need to be redrawn.
  */
 export function ghostFingerprint(ghosts: readonly Ghost[]): string {
   return ghosts.map((ghost) => `${ghost.mark.id}:${fadeStep(ghost)}`).join(" ");

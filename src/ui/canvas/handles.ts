@@ -107,8 +107,8 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
 }
 
 /**
- * In a large cluster, only nodes within this many pixels of the current node get buttons. That's enough for the arrow
- * keys to always find a neighbor.
+ * In a large cluster, a node gets an accessible button only if it's within this many pixels of the hovered or selected
+ * node. This is far enough for the arrow keys to always find a neighbor.
  */
 const NEAR = 70;
 
@@ -126,8 +126,8 @@ function neighbors(scene: Scene, { layout }: Plan): NodeFrame[] {
 }
 
 /**
- * Returns where to put a link's button, from 0 to 1 along the link. It's as close to the preferred position (`anchor`)
- * as it can be without being covered by a message's button.
+ * Returns where to put a link's button, from 0 to 1 along the link. Picks the spot closest to `path.anchor` that no
+ * message's button covers.
  */
 function uncoveredPosition(path: LinkPath, marks: readonly Mark[]): number {
   const near = marks.filter((mark) => distanceToPath(mark, path) < MIN_TARGET_SIZE);
@@ -217,7 +217,7 @@ interface Shown {
 export class Handles {
   readonly layer = document.createElement("div");
   private readonly shown = new Map<string, Shown>();
-  /** For each type of item (node, link, or message), the key of the button that most recently had the focus. */
+  /** Maps each item type (node, link, or message) to the key of its most recently focused button. */
   private readonly stops = new Map<Target["type"], string>();
   /** The last button in the DOM for each type of item, keyed by {@link ORDER}. New buttons of that type go after it. */
   private readonly last = new Map<number, HTMLElement>();

@@ -7,7 +7,8 @@ export interface Highlight {
   /** The highlighted link directions, such as `n1>n2`. */
   readonly ways: ReadonlySet<string>;
   /**
-   * If true, only the link directions in `ways` are highlighted. If false, so are all links between highlighted nodes.
+   * If true, only the link directions in `ways` are highlighted. If false, any link between two highlighted nodes is
+   * highlighted too.
    */
   readonly only: boolean;
 }

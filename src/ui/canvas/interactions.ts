@@ -52,8 +52,8 @@ export class Interactions {
   /** Resumes the simulation, which is paused while the user drags a message. */
   private resume: (() => void) | null = null;
   /**
-   * The last message move made with the keyboard. `packet` is the message before the move, and `to` is its new position
-   * as a percentage of the link.
+   * The user's latest attempt to move a message with the keyboard. `packet` is the message before the move, and `to` is
+   * its destination as a percentage of the link's length.
    */
   private nudged: { readonly packet: PacketFrame; readonly to: number } | null = null;
 
@@ -91,8 +91,8 @@ export class Interactions {
   }
 
   /**
-   * Returns the item that a click at this point acts on. With the `direct` tool, clicking a moving message counts as
-   * clicking its link.
+   * Returns the node, link, or message that a click at this point acts on. With the `direct` tool, clicks pass through
+   * a message unless it's waiting for manual delivery.
    */
   clickTarget(at: Point, touch: boolean): Target | null {
     const { scene, plan } = this.host;
@@ -201,7 +201,7 @@ export class Interactions {
     const name = `m${packet.id}`;
     const by = event.shiftKey ? { ArrowLeft: -NUDGE, ArrowRight: NUDGE }[event.key] : undefined;
     if (by !== undefined) {
-      // If the previous key press hasn't taken effect yet, continue from its destination.
+      // If the simulation hasn't applied the previous key press yet, start from where that press will put the message.
       const { nudged } = this;
       const from =
         nudged?.packet === packet ? nudged.to : progressAt(packet, scene.time, null) * 100;

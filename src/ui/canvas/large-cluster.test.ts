@@ -1,4 +1,4 @@
-/** Tests a canvas with 1,000 fully connected nodes, whose million link directions must never be listed. */
+/** Tests that the canvas handles 1,000 fully connected nodes without enumerating their million one-way links. */
 import { describe, expect, it } from "vitest";
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";

@@ -74,7 +74,7 @@ describe("the layout", () => {
   it("enlarges nodes in presenter mode if there is room", () => {
     const plain = layOut(around, 1280, 720, false);
     expect(layOut(around, 1280, 720, true).r).toBeGreaterThan(plain.r);
-    // Nodes take up the same fraction of a very large screen as of a small projector.
+    // In presenter mode, nodes keep growing with the screen, even on a very large one.
     expect(layOut(around, 3816, 1640, true).r).toBeGreaterThan(120);
   });
 });

@@ -88,8 +88,8 @@ export function layOut(
 }
 
 /**
- * Returns the largest node radius that leaves enough room between nodes, including for the data and captions below
- * them.
+ * Returns the largest node radius at which the nodes don't crowd each other. It allows for the data and caption below
+ * each node.
  */
 function maxRadius(
   nodeInfos: Manifest["nodes"],
@@ -196,7 +196,8 @@ export function nodesNear(layout: Layout, { x, y }: Point, half: number): NodePo
 }
 
 /**
- * Returns the height of the label above a node (such as `stale`) and the gap between it and the node's ring, in pixels.
+ * Returns the height of a node's annotation (a label such as `stale`) and its distance above the node's ring, in
+ * pixels.
  */
 export function annotationSize({ r, client }: NodePosition): {
   readonly gap: number;

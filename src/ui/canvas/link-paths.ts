@@ -59,8 +59,8 @@ interface Ends {
 }
 
 /**
- * Returns both directions of each link that the user has cut, reconfigured, or set to hold messages. It's used for
- * large clusters, which have too many links to list.
+ * Finds the links that the user has cut, reconfigured, or set to hold messages, and returns both directions of each. A
+ * large cluster tracks only these links, because it has too many to list them all.
  */
 export function changedDirections({ cut, held, conditions }: NetworkFrame): Ends[] {
   return [...cut, ...held, ...conditions].flatMap(({ from, to }) => [
@@ -108,8 +108,8 @@ export function pathsOf(pairs: readonly Pair[], layout: Layout): LinkPaths {
 const MAX_CACHED_PATHS = 20_000;
 
 /**
- * Returns link paths for a fully connected large cluster, computing each one when it's first requested. A key such as
- * `n1-n2` must name the nodes in the order in which the lesson lists them.
+ * Returns a lookup that computes a large cluster's link paths on demand. In a key such as `n1-n2`, the two nodes must
+ * be in the order in which the lesson lists them.
  */
 export function largeClusterPaths(layout: Layout): LinkPaths {
   const made = new Map<string, LinkPath>();

@@ -241,8 +241,8 @@ function drawHourglass(ctx: DrawContext, palette: Palette, r: number, { x, y }: 
 }
 
 /**
- * Marks each direction of a link that holds messages for manual delivery, with two bars in front of its receiver. With
- * `sparing`, it draws one bar to reduce clutter.
+ * Draws two bars across a link, just before the receiver, to show that messages are held for manual delivery. If
+ * `sparing` is set, draws only one bar to reduce clutter.
  */
 function drawGates(
   ctx: DrawContext,
@@ -287,7 +287,10 @@ export function alteredLabel(
   return { box: { x: p.x - width / 2, y: p.y + Math.min(11, r * 0.19) + 3, width, height }, font };
 }
 
-/** If the user has changed the conditions of more links than this, they get icons without labels, to avoid clutter. */
+/**
+ * The maximum number of links that get a label for changed conditions, such as latency. With more, only icons are
+ * drawn.
+ */
 export const MAX_ALTERED_LABELS = 6;
 
 /** Draws a wave icon on a link whose latency, loss, or ordering the user has changed, with an optional label. */

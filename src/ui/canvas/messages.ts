@@ -20,14 +20,19 @@ export interface Mark extends Point {
   /** The distance traveled so far, in pixels. The trail drawn behind the message can't be longer than this. */
   readonly traveled: number;
   readonly waits: PacketFrame["waits"];
-  /** Set if so many messages are traveling the same way on this link that they are drawn small and without labels. */
+  /**
+   * Set if the message is one of many traveling the same way on its link. Such messages are small and have no label.
+   */
   readonly inFlood?: true;
 }
 
 /** With more messages than this on the canvas, the motion trails behind them aren't drawn. */
 export const MANY_MESSAGES = 150;
 
-/** Returns how far along its link a message is, from 0 to 1. With `steps`, it advances in that many jumps. */
+/**
+ * Returns how far along its link a message is, from 0 to 1. If `steps` is set, the message crosses the link in that
+ * many jumps instead of moving smoothly.
+ */
 export function progressAt(packet: PacketFrame, time: number, steps: number | null): number {
   if (isStalled(packet)) return 0;
   const span = packet.arrives - packet.since;
@@ -112,7 +117,8 @@ function queuePositions(
     if (!path) continue;
     const direction = `${packet.from}>${packet.to}`;
     const { heading } = onLane(path, packet.from, 1, lane);
-    // If a message arrives from below, stop it early so that it doesn't cover the data and caption under the receiver.
+    // If the link approaches the receiver from below, start the queue farther away so that it doesn't cover the
+    // receiver's data and caption.
     const first = size * 2 + (heading.y < -0.4 ? (r * 0.62) / -heading.y : 0);
     const inRow = Math.max(1, Math.floor((path.length * 0.9 - first) / step) + 1);
     for (let at = next.get(direction) ?? 0; ; at++) {
@@ -377,7 +383,7 @@ function drawWaits(ctx: DrawContext, palette: Palette, marks: readonly Mark[], s
 export interface Ghost {
   readonly mark: Mark;
   readonly faded: number;
-  /** Whether the message is fading out now. If false, it stays visible for as long as the simulation is paused. */
+  /** True if the message is fading out. False if it's being kept visible while the simulation is paused. */
   readonly fading: boolean;
   /** Why the message was dropped, or null if its label already says why. */
   readonly reason: string | null;
@@ -455,8 +461,8 @@ function drawTrailsAt(
 export interface Tag extends Point {
   readonly text: string;
   /**
-   * Set if the label describes a queue of messages centered on this point. Such a label goes directly above or below
-   * the point, if there is room.
+   * Set if the label describes a whole queue of messages. It's placed directly above or below the queue's center, if
+   * there is room.
    */
   readonly centered?: true;
   /** A fallback for when `text` doesn't fit. */

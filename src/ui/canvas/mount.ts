@@ -27,11 +27,9 @@ const KEYS =
 
 const UP: Point = { x: 0, y: -1 };
 
-/**
- * The smallest font size on the canvas, in px. `LEGIBLE` is the smallest size that is readable from the back of a
- * lecture hall, as a fraction of the screen's height.
- */
+/** The smallest font size on the canvas, in px. */
 const MIN_FONT_SIZE = 10;
+/** The smallest font size that is readable from the back of a lecture hall, as a fraction of the screen's height. */
 const LEGIBLE = 0.025;
 
 /** Mounts a canvas that fills the element. */
@@ -64,8 +62,8 @@ class MountedCanvas implements CanvasView, InteractionHost {
   private height = 0;
   private zoom: Zoom = { k: 1, x: 0, y: 0 };
   /**
-   * The magnification used on a projector. The layout is computed for a smaller canvas and then scaled up by this
-   * factor, which `zoom` already includes.
+   * The factor by which the drawing is enlarged on a projector. The layout is computed for a smaller canvas and then
+   * scaled up. `zoom` already includes this factor.
    */
   private magnified = 1;
   private zooming: Zooming | null = null;

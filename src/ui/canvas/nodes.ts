@@ -23,7 +23,7 @@ export function toneOf(frame: NodeFrame): Tone {
 /** Returns the role to show for a node, which is `down` if it has crashed and `traitor` if it's Byzantine. */
 export function roleOf(frame: NodeFrame): string {
   if (frame.status === "crashed") return "down";
-  // The role that a Byzantine node's own protocol reports is meaningless.
+  // A Byzantine node doesn't follow the protocol, so ignore the role that it reports.
   return frame.traitor === null ? frame.view.role : "traitor";
 }
 

@@ -111,7 +111,7 @@ function hull(
   return polygonHull(points) ?? points;
 }
 
-/** Returns the node to put an outline's label next to, preferring one that is in no other group. */
+/** Chooses the node that an outline's label goes next to. Prefers a node that no other outline encloses. */
 function labelAnchor(
   positions: readonly NodePosition[],
   own: Outline,

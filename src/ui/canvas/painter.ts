@@ -1,6 +1,6 @@
 /**
- * Runs the canvas's draw loop. It draws only when something has changed, and extrapolates time between updates of the
- * run.
+ * Runs the canvas's draw loop, which draws only when something has changed. Between simulation updates, it estimates
+ * the current time to keep the animation smooth.
  */
 import { timer, type Timer } from "d3";
 import { readPalette, type Palette } from "./colors.ts";
@@ -165,7 +165,10 @@ export class Painter {
     }
   }
 
-  /** Returns the time to draw, in simulated µs. During playback, it's extrapolated slightly without ever going backward. */
+  /**
+   * Returns the simulated time to draw, in µs. During playback, this runs slightly ahead of the last simulation update
+   * to keep the motion smooth. Small backward jumps are suppressed.
+   */
   private timeAt(now: number, scene: Scene): number {
     if (!scene.playing) return scene.time;
     const maxAhead = MAX_EXTRAPOLATION * 1_000 * scene.speed;

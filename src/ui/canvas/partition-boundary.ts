@@ -1,7 +1,7 @@
 /**
- * Computes the line drawn between the groups of a network partition. The line runs through the points that are equally
- * far from two groups. The distance to a group is a smoothed minimum of the distances to its nodes, which keeps the
- * line smooth and clear of every node in any layout. A scattered group gets several separate regions.
+ * Computes the boundary line between the groups of a network partition. Each point on the line is equally far from two
+ * groups. Distances are smoothed, so the line curves gently and stays clear of the nodes. A group whose nodes are
+ * scattered can get several separate regions.
  */
 import type { Box, Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
@@ -17,8 +17,8 @@ export function boundaryLines(groups: readonly (readonly string[])[], layout: La
   const present = new Set(samples.map((sample) => sample.group));
   if (present.size < 2) return [];
   const field = fieldOf(samples, groups.length, layout);
-  // Separate each group only from the groups after it, and skip the regions of the groups before it. For example, the
-  // line between the second and third groups must stop where the first group's region begins.
+  // Trace the boundary between each group and the groups after it. A boundary stops where it reaches an earlier group's
+  // region. For example, the line between groups 2 and 3 ends at the region of group 1.
   const lines: Point[][] = [];
   for (let group = 0; group < groups.length - 1; group++) {
     if (present.has(group)) lines.push(...joinSegments(segments(field, group)));
@@ -34,8 +34,7 @@ function samplesOf(groups: readonly (readonly string[])[], layout: Layout): Samp
       const position = layout.positions.get(id);
       if (!position) continue;
       centers.push({ x: position.x, y: position.y, group });
-      // Treat a point below the node as part of its group too, so that the boundary avoids the data drawn under the
-      // node.
+      // Add an extra point below the node, so that the boundary also avoids the data drawn there.
       if (!position.client && !layout.largeCluster)
         below.push({ x: position.x, y: position.y + position.ring * 1.35, group });
     }

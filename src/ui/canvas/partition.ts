@@ -12,7 +12,9 @@ export interface Boundary {
   readonly label: Point | null;
 }
 
-/** Returns the boundary of a partition, or null if there is none. The planner caches it for each partition and layout. */
+/**
+ * Computes the lines that separate a partition's groups, and where to label them. Returns null if there are no lines.
+ */
 export function computeBoundary(
   partition: NetworkFrame["partition"],
   layout: Layout,

@@ -1,6 +1,9 @@
 /** The maximum number of canvas pixels per CSS pixel. */
 const MAX_RATIO = 3;
-/** The pixel ratio that a slow device uses while animating. It looks the same in motion and takes a third of the work. */
+/**
+ * The pixel ratio that a slow device uses during animation. The lower resolution isn't noticeable in motion, and it
+ * takes a third of the work.
+ */
 const SLOW_RATIO = 1.5;
 /** The number of frames to time. If most of them take longer than `LATE` milliseconds, the device counts as slow. */
 const SAMPLE_SIZE = 12;

@@ -22,7 +22,7 @@ import type { Scene, Target } from "./scene.ts";
 
 export interface Plan {
   readonly layout: Layout;
-  /** The pairs of linked nodes. For a large cluster, it includes only the links that the user has changed. */
+  /** The pairs of linked nodes. For a large cluster, this lists only the pairs whose link the user has changed. */
   readonly pairs: readonly Pair[];
   readonly paths: LinkPaths;
   readonly states: ReadonlyMap<string, PairState>;
@@ -97,7 +97,10 @@ export class Planner {
   }
 }
 
-/** Returns the links to draw. If there are many, returns only the cut or changed ones and those of the selected node. */
+/**
+ * Returns the links to draw. If there are too many, it keeps only cut links, changed links, and the selected node's
+ * links.
+ */
 function visibleLinks(
   all: readonly LinkPath[],
   states: ReadonlyMap<string, PairState>,

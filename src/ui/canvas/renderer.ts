@@ -1,7 +1,7 @@
 /**
- * Renders the canvas in three layers. The backdrop has the background dots, links, and partition boundary. The ground
- * layer adds the static parts of the nodes. Both are cached offscreen, so each frame just copies the ground layer and
- * draws whatever moves on top. When a node changes, only its own area is repainted.
+ * Renders the canvas in three layers. The backdrop layer has the background dots, links, and partition boundary. The
+ * ground layer adds the static parts of the nodes. The top layer has everything that moves. The first two layers are
+ * cached offscreen, and a change to a node repaints only that node's area.
  */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
@@ -279,14 +279,14 @@ export class Renderer {
   }
 }
 
-/** Returns the nodes of a large cluster that might overlap a node's repaint area. */
+/** Returns the nodes that are close enough to `own` to need repainting along with it. Used for large clusters. */
 function near(own: NodePosition, { plan, scene }: RenderFrame): NodeFrame[] {
   const within = (own.ring + 6) * 2;
   return nodesNear(plan.layout, own, within).flatMap(({ id }) => scene.nodes.get(id) ?? []);
 }
 
 /**
- * Returns whether two snapshots of a node look the same. Timers and clocks are ignored, because they need no repaint.
+ * Returns whether two snapshots of a node look the same in the cached image. That image doesn't show timers or clocks.
  */
 function looksSame(a: NodeFrame, b: NodeFrame): boolean {
   if (a.status !== b.status || a.annotation !== b.annotation) return false;

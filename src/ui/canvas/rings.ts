@@ -6,13 +6,16 @@ import type { Palette, Tone } from "./colors.ts";
 import type { Layout, NodePosition } from "./layout.ts";
 import { badgeRadius, toneOf } from "./nodes.ts";
 
-/** Returns the timer that a node's ring shows, or null if it isn't running. */
+/** Returns the timer shown as a countdown ring around a node, or null if no such timer is running. */
 export function ringTimer(frame: NodeFrame): TimerFrame | null {
   if (frame.status === "crashed" || frame.view.ring === undefined) return null;
   return frame.timers.find((timer) => timer.label === frame.view.ring) ?? null;
 }
 
-/** Returns the fraction of a timer that remains, from 1 to 0. `whole` is the duration of a full ring, in simulated µs. */
+/**
+ * Returns how full a timer's countdown ring is, from 1 (full) to 0 (expired). `whole` is the duration that a full ring
+ * represents, in simulated µs.
+ */
 export function remainingFraction(
   timer: TimerFrame,
   time: number,

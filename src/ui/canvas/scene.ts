@@ -12,9 +12,11 @@ export type Target =
   | { readonly type: "event"; readonly id: number };
 
 /**
- * What the pointer does on the canvas. With `direct`, a click acts on a node or link, and drawing a line partitions the
- * network. With `point`, a click only selects. With `cut` and `partition`, the user draws a line, which can start
- * anywhere, to cut links or partition the network.
+ * The active pointer tool.
+ * - `direct`: A click acts on a node or link, and drawing a line partitions the network.
+ * - `point`: A click only selects.
+ * - `cut`: Drawing a line cuts the links that it crosses. The line can start anywhere.
+ * - `partition`: Drawing a line partitions the network. The line can start anywhere.
  */
 export type Tool = "direct" | "point" | "cut" | "partition";
 
@@ -23,7 +25,10 @@ export interface DroppedMessage {
   readonly packet: Pick<PacketFrame, "id" | "from" | "to"> & {
     readonly view: Pick<PacketFrame["view"], "glyph" | "tone" | "label">;
   };
-  /** Why the message was dropped. If null, the message stays visible and its label gives the reason. */
+  /**
+   * Why the message was dropped, or null if its label already says why. If null, it doesn't fade while the run is
+   * paused.
+   */
   readonly reason: string | null;
   readonly at: number;
   /** When the message was dropped, in simulated µs. */
@@ -67,7 +72,7 @@ export interface Scene {
   readonly presenter: boolean;
   /** Whether the canvas is shown on a projector. If so, the minimum text size depends on the screen's size. */
   readonly projected?: boolean;
-  /** What the lesson's scene highlights while the rest is dimmed, or null to dim nothing. */
+  /** The nodes and links that the lesson highlights. Everything else is dimmed. If null, nothing is dimmed. */
   readonly highlight: Highlight | null;
   /** The nodes whose timers are drawn as rings. */
   readonly rings: "all" | readonly string[];
@@ -105,7 +110,7 @@ export interface CanvasView {
 
 /** Lets the canvas postpone its work until the page has visibly responded to a tap. */
 export interface Taps {
-  /** Whether the page has yet to paint its response to a tap. The canvas draws nothing until it has. */
+  /** True from a tap until the page has painted its response. The canvas doesn't draw during that time. */
   readonly answering: boolean;
   /** Calls `act` once the page has painted its response to a tap, or immediately if no response is pending. */
   after(act: () => void): void;

@@ -1,6 +1,7 @@
 /**
  * Draws a smooth curve guided by a list of points, as a uniform cubic B-spline (de Boor 1978). The curve stays inside
- * the points' convex hull. Importing a library's version would add all of its other curves to the initial bundle.
+ * the points' convex hull. It's implemented here because importing it from a library would add unused curve types to
+ * the initial bundle.
  */
 import type { DrawContext } from "./draw-context.ts";
 import type { Point } from "./geometry.ts";

@@ -3,7 +3,8 @@ import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Mark, Tag } from "./messages.ts";
 
 /**
- * Where the oldest waiting message is drawn, as a fraction of its link. This is just before the link's hourglass icon.
+ * The position of the first message in a stalled link's queue, from 0 to 1 along the link. It's just before the link's
+ * hourglass icon.
  */
 const FRONT = 0.36;
 /** The space that each waiting message takes on the link, as a multiple of the message's size. */

@@ -29,9 +29,9 @@ export function isLasso(stroke: readonly Point[]): boolean {
 }
 
 /**
- * Splits the nodes into two groups along a line drawn by the user, or returns null if one group would be empty. An open
- * line is extended to the edges of the canvas, and a closed loop separates inside from outside. Nodes keep their order,
- * and the group with the first node comes first.
+ * Splits the nodes into two groups, one on each side of the user's drawn line. Returns null if a group would be empty.
+ * An open line is extended to the edges of the canvas, and a closed loop separates inside from outside. The nodes keep
+ * their original order, and the first group contains the first node.
  */
 export function splitBy(
   stroke: readonly Point[],

@@ -19,7 +19,7 @@ export interface Anchor {
  * tooltip's button without the tooltip moving away.
  */
 const REST = 180;
-/** The tooltip hides immediately when the pointer has left its target and is this many pixels from the tooltip. */
+/** Once the pointer has left the hovered item, moving this many pixels away from the tooltip hides it immediately. */
 const MAX_DISTANCE = 60;
 const MARGIN = 6;
 

@@ -1,4 +1,7 @@
-/** Zooms and pans with the wheel, two fingers, or the middle button. It's loaded after the first frame, because d3-zoom is large. */
+/**
+ * Zooms and pans with the wheel, two fingers, or the middle button. This module is loaded after the first frame,
+ * because d3-zoom is large.
+ */
 import { select, zoom, zoomIdentity, type ZoomTransform } from "d3";
 import type { Zoom } from "./renderer.ts";
 
@@ -59,7 +62,10 @@ export class Zooming {
     select(this.root).on(".zoom", null);
   }
 
-  /** Two fingers on a touchpad arrive as wheel events. They pan a zoomed canvas, and otherwise scroll the page. */
+  /**
+   * Pans the canvas when the user scrolls with a wheel or touchpad. If the canvas isn't zoomed, the page scrolls
+   * instead.
+   */
   private panByWheel(event: WheelEvent): void {
     const { k } = this.transform;
     if (event.ctrlKey || event.metaKey || k === 1) return;
@@ -69,8 +75,8 @@ export class Zooming {
 }
 
 /**
- * Returns whether an event starts a zoom or a pan. The left button and a single finger don't, because they draw.
- * Browsers report a touchpad pinch as a wheel event with Ctrl down.
+ * Returns whether an event starts a zoom or a pan. The left button and a single finger are reserved for drawing. Note
+ * that browsers report a touchpad pinch as a wheel event with Ctrl down.
  */
 function startsZoom(event: Event): boolean {
   if (event instanceof WheelEvent) return event.ctrlKey || event.metaKey;

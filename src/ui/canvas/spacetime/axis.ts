@@ -7,7 +7,10 @@ import type { View } from "./view.ts";
 /** The space that each axis label needs, in pixels. */
 const TICK_SPACING = 84;
 
-/** Formats a time in simulated µs, such as `3.4 s`, with enough precision to tell apart ticks that are `step` apart. */
+/**
+ * Formats a time as an axis label, such as `3.4 s`. The tick interval `step` determines the precision. Both arguments
+ * are in simulated µs.
+ */
 export function formatAxisTime(time: number, step: number): string {
   if (step < 1_000) return `${Math.round(time)} µs`;
   if (step < 10_000 && time < 1_000_000) return `${Math.round(time / 1_000)} ms`;

@@ -163,7 +163,7 @@ export class Handles {
     this.#current.style.transform = `translate(${(at.x - 12).toFixed(1)}px, ${(at.y - 12).toFixed(1)}px)`;
   }
 
-  /** Makes an event the one that Tab reaches, without moving the focus. */
+  /** Sets which event gets the focus when the user tabs into the diagram. Doesn't move the focus. */
   setTabStop(row: TraceRow | null): void {
     if (!row || this.focused) return;
     this.#name(row);

@@ -93,8 +93,8 @@ function eventAt(at: Point, view: View, reach: number): number | null {
 }
 
 /**
- * A bonus for each event type, in pixels, that makes it count as closer to the pointer. When events overlap, a click
- * then selects the most visible one.
+ * The number of pixels subtracted from an event's distance to the pointer, by event type. This makes a click on
+ * overlapping events select the most visible one.
  */
 const HIT_PRIORITY: Readonly<Partial<Record<TraceRow["type"], number>>> = {
   deliver: 2,

@@ -93,7 +93,7 @@ export function listen(element: HTMLElement, callbacks: PointerCallbacks, stop: 
     const by = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 16 : 1;
     const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey;
     if (sideways) callbacks.pan(-(event.deltaX || event.deltaY) * by);
-    // A touchpad pinch arrives as many small wheel events, and a notch of a mouse wheel as one large event.
+    // Zoom more per unit for small deltas, because a touchpad pinch sends much smaller deltas than a mouse wheel.
     else
       callbacks.zoom(
         Math.exp(event.deltaY * by * (Math.abs(event.deltaY) < 30 ? 0.01 : 0.002)),

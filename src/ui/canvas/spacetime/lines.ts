@@ -34,7 +34,7 @@ export function endsOf(line: Line, { layout, range, scene }: View): Ends {
   const from = layout.tracks[line.from]!;
   const to = layout.tracks[line.to]!;
   const now = Math.max(scene.time, scene.end);
-  // A duplicate made in flight starts where the original was at that time.
+  // If this message was duplicated in flight, its line starts at the original's position at that moment.
   const began = line.of ? progressAt(line.of, line.sent, now) : 0;
   const end = line.end ?? now;
   // A message that is waiting for the user to deliver it is drawn just beside its receiver's timeline.
@@ -339,7 +339,7 @@ function labelLines(
   { layout, palette, scene }: View,
   drawn: readonly Drawn[],
 ): void {
-  // Skip the labels for an imported trace, because the brackets for its spans already show the same text there.
+  // Don't label the messages of an imported trace, because its operations already have labels with the same text.
   if (scene.manifest.recording?.model === "none") return;
   ctx.font = `400 10.5px ${palette.mono}`;
   ctx.textAlign = "left";

@@ -15,7 +15,7 @@ import type { View } from "./view.ts";
 const MIN_TIMER_GAP = 2.5;
 /** The minimum width of a label, in pixels. */
 const MIN_LABEL_WIDTH = 20;
-/** With more timer marks than this, they are drawn faintly. */
+/** Timer marks are drawn faintly when more than this many are in view. */
 const MANY_TIMERS = 90;
 
 /** Draws fired timers, key log events, crashes, and errors on each node's timeline. */
@@ -112,8 +112,8 @@ export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
     const y = layout.tracks[i]! + layout.band / 2 + 4;
     const begins = (k: number): number => traceIndex.rows[spans[k]!.rowIndex]!.time;
     const isSeen = (k: number): boolean => (spans[k]!.end ?? Infinity) >= range.from;
-    // Binary search for the first visible operation. In an imported recording, operations can be nested, so their end
-    // times aren't sorted and the scan starts at 0.
+    // Binary search for the first visible operation. Imported recordings start at 0 instead, because their operations
+    // can be nested and aren't sorted by end time.
     const first = scene.manifest.recording ? 0 : findFirstIndex(spans.length, isSeen);
     let labelEnd = -Infinity;
     let last = -Infinity;
@@ -200,7 +200,10 @@ export interface InterventionMark {
 
 const MIN_MARK_GAP = 17;
 
-/** Returns icons for the visible interventions and guarantee check results, grouping those too close to tell apart. */
+/**
+ * Returns the icons for the user interventions and guarantee check results in view. Events that are close together
+ * share one icon.
+ */
 export function visibleInterventions(view: View): InterventionMark[] {
   const { traceIndex, layout, range } = view;
   const to = xToTime(layout, range, layout.right);

@@ -26,11 +26,10 @@ import {
 import type { Spacetime, SpacetimeHandlers, SpacetimeScene, View } from "./view.ts";
 import { lastBefore, walk } from "./walk.ts";
 
-/** How much time the diagram initially shows, measured in seconds of playback at the lesson's default speed. */
+/** The diagram initially shows as much simulated time as the lesson plays in this many seconds at its default speed. */
 const INITIAL_SPAN = 14;
 /**
- * During playback, the minimum interval between updates of the accessible buttons and of the counts of causally related
- * events, in wall-clock ms.
+ * The minimum interval, in wall-clock ms, between updates of the accessible buttons and event counts during playback.
  */
 const NOTIFY_INTERVAL = 200;
 
@@ -162,7 +161,7 @@ class MountedSpacetime implements Spacetime {
     const last = traceIndex.rows.at(-1);
     const grown = traceIndex.follow(scene.rows, scene.revision);
     traceIndex.expect(scene.packets.values());
-    // Discard the selected event's cached causal past and future if trace events were replaced, not just appended.
+    // If earlier trace events were replaced, the cached causal past and future of the selected event are stale.
     if (grown && (traceIndex.rows.length < length || traceIndex.rows[length - 1] !== last))
       this.#cone = null;
     return grown;
@@ -347,9 +346,7 @@ class MountedSpacetime implements Spacetime {
     this.#notify(view);
   }
 
-  /**
-   * Updates the accessible buttons and notifies the listeners. This is immediate while paused and throttled otherwise.
-   */
+  /** Updates the accessible buttons and notifies the listeners. Updates are throttled during playback. */
   #notify(view: View): void {
     const { scene, layout, range, traceIndex } = view;
     const now = performance.now();

@@ -44,7 +44,9 @@ export function paint(ctx: DrawContext, view: View): Counts {
   return { bands, messages: visible.length, lost, held };
 }
 
-/** Paints the diagram for export. Adds the background and the node names, which are HTML elements on the page. */
+/**
+ * Paints the diagram for export. Also paints the background and node names, which the page normally renders in HTML.
+ */
 export function paintForExport(ctx: DrawContext, view: View): void {
   const { layout, palette, traceIndex } = view;
   ctx.fillStyle = palette.surface;

@@ -6,11 +6,9 @@ export interface TimeRange {
   readonly span: number;
 }
 
-/**
- * The shortest time range that the user can zoom in to, in simulated µs. Zooming out stops at slightly more than the
- * whole run, or than `LEAST_WHOLE` if the run is shorter.
- */
+/** The shortest time range that the user can zoom in to, in simulated µs. */
 const SHORTEST = 1_000;
+/** The user can zoom out to at least this time range, in simulated µs, even if the run is shorter. */
 const LEAST_WHOLE = 5_000_000;
 /** The playhead's position while the diagram follows it, as a fraction of the width. */
 const NEAR_RIGHT = 0.82;

@@ -1,7 +1,7 @@
 /**
- * Organizes a run's trace events (rows) for the space-time diagram: each node's states and events, a line for each
- * message, and the user's interventions and guarantee check results. The index is updated incrementally when events are
- * appended, or discarded because the run has branched.
+ * Indexes a run's trace events (rows) for the space-time diagram. The index holds each node's states and events, each
+ * message's line, the user's interventions, and the results of guarantee checks. It's updated incrementally as the run
+ * grows or branches.
  */
 import type { PacketFrame, TraceRow } from "../../../worker/messages/frame.ts";
 import { HappenedBefore, processOf } from "../../../worker/messages/happened-before.ts";
@@ -54,16 +54,15 @@ export interface Line {
   readonly label: string;
   readonly tone: Tone;
   readonly glyph: Glyph;
-  /**
-   * The position in the trace of the event that sent or duplicated the message. `sent` is its time, in simulated µs.
-   */
+  /** The position in the trace of the event that sent or duplicated the message. */
   readonly rowIndex: number;
+  /** When the message was sent or duplicated, in simulated µs. */
   readonly sent: number;
   /** The original message, if this one was duplicated in flight. */
   readonly of: Line | null;
   /**
-   * The message's history on a stalled link. Even entries are when it got stuck at its sender, and odd entries are when
-   * it was resent.
+   * The times at which the message got stuck on a stalled link and was resent. The entries alternate: stuck, resent,
+   * stuck, and so on.
    */
   stalls: readonly { readonly rowIndex: number; readonly time: number }[];
   /** When the message began to wait for the user to deliver it, in simulated µs. */
@@ -84,8 +83,8 @@ export interface Line {
 
 const NOT_FOUND = -1;
 /**
- * Messages that take longer than this, in simulated µs, are kept in a separate list. All other messages in a time range
- * can then be found by searching on their send time.
+ * Messages that take longer than this to arrive, in simulated µs, are kept in a separate list. That way, a search for
+ * the other messages in a time range only has to look back this far.
  */
 const LONG_DURATION = 1_500_000;
 
@@ -93,10 +92,9 @@ export class TraceIndex {
   readonly rows: TraceRow[] = [];
   readonly tracks: readonly Track[];
   readonly lines: Line[] = [];
-  /**
-   * The positions in `rows` of the user's interventions. `verdicts` does the same for the results of guarantee checks.
-   */
+  /** The positions in `rows` of the user's interventions. */
   readonly interventions: number[] = [];
+  /** The positions in `rows` of the results of guarantee checks. */
   readonly verdicts: number[] = [];
   readonly order: HappenedBefore = new HappenedBefore();
   readonly #index: ReadonlyMap<string, number>;
@@ -120,7 +118,10 @@ export class TraceIndex {
     );
   }
 
-  /** Syncs the index with `rows`, and returns whether anything changed. Unchanged rows must keep their object identity. */
+  /**
+   * Updates the index to match the trace events in `rows`, and returns whether anything changed. Events that haven't
+   * changed must be the same objects as in the previous call.
+   */
   follow(rows: readonly TraceRow[], revision: number): boolean {
     if (rows === this.#source && revision === this.#revision) return false;
     this.#source = rows;
@@ -253,7 +254,7 @@ export class TraceIndex {
       default:
         break;
     }
-    // Events that happen to a message in flight belong to the message's line, not to the sender's timeline.
+    // Add only the node's own events to its timeline. Network events, such as a drop, are shown on the message's line.
     if (track && (processOf(row) !== null || row.type === "retransmit"))
       track.events.push(rowIndex);
     if (track && (MARKED_TYPES.has(row.type) || (row.type === "log" && row.weight === "turn")))
@@ -306,8 +307,7 @@ export class TraceIndex {
     const { time } = row;
     if (row.type === "stateName") {
       const { from, to } = row.stateName ?? { from: "", to: "" };
-      // The start of the trace was discarded, so infer the node's earlier state from the state that this transition
-      // leaves.
+      // If the start of the trace was discarded, assume that the node has been in the `from` state since time 0.
       if (!last && from !== "") bands.push(this.#band(track, rowIndex, 0, "up", from));
       bands.push(
         this.#band(track, rowIndex, time, last?.status === "paused" ? "paused" : "up", to),
@@ -362,8 +362,8 @@ const MARKED_TYPES: ReadonlySet<TraceRow["type"]> = new Set([
 ]);
 
 /**
- * Marks the client operation that a return event belongs to as finished. In an imported recording, the return event
- * identifies its call. Otherwise, it belongs to the oldest pending operation.
+ * Ends a client operation, given its return event. In an imported recording, that event identifies the operation.
+ * Otherwise, the oldest pending operation is ended.
  */
 function closeSpan(track: Track, row: TraceRow, rowIndex: number): void {
   const span =

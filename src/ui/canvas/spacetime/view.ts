@@ -16,8 +16,9 @@ export interface SpacetimeScene {
    */
   readonly rows: readonly TraceRow[];
   readonly revision: number;
-  /** The playhead's time, in simulated µs. `end` is the latest time that the simulation has reached. */
+  /** The playhead's time, in simulated µs. */
   readonly time: number;
+  /** The latest time that the simulation has reached, in simulated µs. */
   readonly end: number;
   /** The ID of the last event that has happened as of the playhead. */
   readonly event: number;
@@ -47,7 +48,10 @@ export interface SpacetimeHandlers {
   visit(event: number): void;
   /** Asks the page to show the chain of events that caused this event. */
   why(event: number): void;
-  /** Reports how many events are before, after, and concurrent with the selected event, or null if none is selected. */
+  /**
+   * Called with the number of events that are before, after, and concurrent with the selected event. `counts` is null
+   * if no event is selected.
+   */
   cone(counts: ConeCounts | null): void;
   /** Called when the diagram starts or stops following the playhead. */
   follows(on: boolean): void;

@@ -5,14 +5,14 @@ import { findFirstIndex, type TraceIndex } from "./trace-index.ts";
 export type Step = "back" | "on" | "up" | "down" | "first" | "last";
 
 /**
- * Returns the event that keyboard navigation reaches from event `from` in the direction `step`, or null if there is
- * none.
+ * Returns the event to focus when the user presses a navigation key on event `from`, or null if there is none in that
+ * direction.
  */
 export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow | null {
   const { rows, tracks, order } = traceIndex;
   const here = rows[order.indexOf(from)];
   if (!here) return lastBefore(traceIndex, Infinity);
-  // From an event that has no node, continue on the timeline of the node that caused it.
+  // If the current event doesn't belong to a node, use the timeline of the event that caused it.
   const track = traceIndex.trackOf(here.node ?? rows[order.indexOf(here.cause)]?.node ?? null);
   const at = track < 0 ? 0 : track;
   const events = tracks[at]?.events ?? [];
@@ -46,7 +46,7 @@ export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow
   }
 }
 
-/** Returns the last event on any node's timeline whose ID is at most `id`. */
+/** Returns the latest event with an ID of at most `id`, ignoring events that aren't on a node's timeline. */
 export function lastBefore(traceIndex: TraceIndex, id: number): TraceRow | null {
   const { rows } = traceIndex;
   for (
