@@ -73,13 +73,13 @@ function reportAll(name: string, rows: readonly Row[]): void {
 }
 
 /**
- * Checks histories in a new process and includes its startup time. That's how people use the checker, and how Porcupine
- * was measured.
+ * Times the checker in a new process, including startup. This matches how people run the checker and how Porcupine was
+ * measured.
  */
 function inProcess(texts: readonly string[]): Row {
   const args = [fileURLToPath(import.meta.url), CHILD];
   const input = JSON.stringify(texts);
-  // Node loads extra certificates at startup, which takes longer than most checks.
+  // Unset NODE_EXTRA_CA_CERTS, because loading those certificates at startup takes longer than most checks.
   const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
   return JSON.parse(execFileSync(process.execPath, args, { input, env, encoding: "utf8" })) as Row;
 }

@@ -7,12 +7,15 @@ import { between, drawAgain, streamOf } from "../../src/sim/random.ts";
 /** Returns a random nonnegative integer less than `n`. */
 type Draw = (n: number) => number;
 
-/** An operation's name, its argument, and a function that applies it and returns the result (undefined if it fails). */
+/**
+ * A request to the store: the operation's name, its argument, and a function that performs it. The function returns the
+ * result, or undefined if the operation fails.
+ */
 type Request = readonly [f: string, value: unknown, apply: () => unknown];
 
 /**
- * A request generator for each data type, such as a register. Each factory creates a fresh instance of its type and
- * returns a function that generates the nth request to it.
+ * The data types that a history can use, such as a register. Each function creates an empty instance and returns a
+ * function that makes random requests to it.
  */
 const OBJECTS = {
   register(draw: Draw) {

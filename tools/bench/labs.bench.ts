@@ -1,10 +1,9 @@
 /**
- * Measures what every lab shows when it opens at 1440 × 900, and how quickly the lab responds to a fault. The goals are
- * at most 16 controls, a canvas that covers 60% of the window, and a visible effect within a few simulated seconds.
+ * Measures every lab's opening screen at 1440 × 900, and how quickly the lab responds to a fault. The goals are at most
+ * 16 controls, a canvas that covers 60% of the window, and a visible effect within a few simulated seconds.
  *
- * The explanation pane names a fault immediately, so this times how long the pane takes to report a consequence. That
- * can be a lost message, a failed request, or traffic that still gets through. If it never reports one, the result is
- * Infinity.
+ * A fault counts as visible once the explanation pane reports a consequence, such as a lost message, a failed request,
+ * or traffic that still gets through. If the pane never reports one, the result is Infinity.
  */
 import { measureFirstScreen } from "../../e2e/pages/first-screen.ts";
 import { scenarioIds } from "../../src/worker/scenarios.ts";

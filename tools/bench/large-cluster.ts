@@ -62,7 +62,7 @@ const layout: Record<NodeId, Position> = Object.fromEntries(
 );
 
 export const scenario: LessonScenario = {
-  // This scenario replaces a real lesson, so that the benchmark can measure the real page.
+  // Use the CAP lesson's ID, so that the real page loads this scenario in place of that lesson.
   id: "cap",
   version: 1,
   nodes: ids.map((id) => ({ id, kind: "member", behavior: member })),

@@ -1,7 +1,7 @@
 /**
- * Measures the cost of the live linearizability check per completed operation, and how it grows with the history. The
- * goal is at most 2 ms over 2,000 operations. It runs the CAP lesson with random faults, and the baseline is the same
- * run without the linearizability monitor.
+ * Measures how much time the live linearizability check adds to each operation as the history grows. The goal is at
+ * most 2 ms per operation in a run of 2,000 operations. It runs the CAP lesson with random faults, with and without the
+ * check.
  */
 import { randomFaults } from "../../src/sim/random-faults.ts";
 import { emptyScript } from "../../src/sim/intervention.ts";
@@ -18,7 +18,10 @@ const unchecked: LessonScenario = {
   monitors: scenario.monitors.filter((monitor) => monitor.id !== "linearizable"),
 };
 
-/** Returns the wall ms that each batch of `WINDOW` operations took, and the simulated µs at which the run ended. */
+/**
+ * Runs the scenario and times each batch of `WINDOW` operations, in wall ms. Also returns the run's end time, in
+ * simulated µs.
+ */
 function windows(
   checked: LessonScenario,
   mode: string,

@@ -1,10 +1,11 @@
 /**
- * Measures the space-time diagram on runs of 10,000 and 100,000 events (in headless Chromium without a GPU, at
- * 1280×720). It times the first draw, including indexing, from the click on the tab (goal 0.5 s for 10,000 events). It
- * also measures main-thread time per frame while panning with most events in view (CDP's TaskDuration; goal 8 ms of the
- * 16.7 ms available at 60 fps).
+ * Measures the space-time diagram on runs of 10,000 and 100,000 events, in headless Chromium without a GPU at 1280×720.
+ * There are two measurements:
+ * - The time from clicking the tab to the first draw, including indexing. The goal is 0.5 s for 10,000 events.
+ * - The main-thread time per frame (CDP's TaskDuration) while panning with most events in view. The goal is 8 ms of the
+ * 16.7 ms available at 60 fps.
  *
- * The baseline is ShiViz, which takes 4–8 s to draw 10,000 events and pans a document with that many elements.
+ * For comparison, ShiViz takes 4–8 s to draw 10,000 events, and has to move that many DOM elements to pan.
  */
 import { openBuilt } from "./browser.ts";
 

@@ -3,9 +3,8 @@
  * workers. The measurements are the time to open a lesson (goal 3 s), the lab's frame rate (goal 30 fps), and the delay
  * from a tap to the next paint (Event Timing, goal 100 ms).
  *
- * On the first visit, the caches are empty and the service worker stores every file. Later visits vary a lot, so there
- * are several. The baselines are the same page at full speed, and a tap on a page that has only a button and a moving
- * square.
+ * The first visit starts with empty caches. Several more visits follow, because their times vary a lot. There are two
+ * baselines: the same page at full speed, and a tap on a minimal page with one button and a moving square.
  */
 import { devices, type BrowserContext, type Locator, type Page } from "@playwright/test";
 import { openBuilt } from "./browser.ts";
@@ -80,7 +79,7 @@ async function newTab(phone: BrowserContext, rate: number): Promise<Page> {
 }
 
 /**
- * Opens a lesson in a new tab, measures it and its lab, and closes the tab once the service worker has cached every
+ * Measures one visit to a lesson and its lab in a new tab. The tab closes once the service worker has cached every
  * file.
  */
 async function visit(phone: BrowserContext, lesson: string, rate: number): Promise<Visit> {

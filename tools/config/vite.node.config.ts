@@ -9,8 +9,8 @@ import { defineConfig } from "vite";
 import { texts } from "../vite/texts.ts";
 
 function benchmarks(): Record<string, string> {
-  // NETSPLIT_BENCHMARKS lets two builds that are being compared use the same entry files. The entries determine how
-  // code is split into chunks, which can affect the results.
+  // When two commits are compared, NETSPLIT_BENCHMARKS makes both build the same benchmark files. Different files would
+  // split the code into different chunks, which can affect the results.
   const files = process.env["NETSPLIT_BENCHMARKS"]?.split(",") ?? readdirSync("tools/bench");
   return Object.fromEntries(
     files
@@ -37,7 +37,7 @@ export default defineConfig(({ mode }) => ({
         mode === "bench"
           ? benchmarks()
           : { netsplit: "src/cli/main.ts", "search-worker": "src/cli/search-worker.ts" },
-      // Keep every file in one folder, so that a command can find its worker next to whichever chunk it ends up in.
+      // Put all output in one folder, so that any chunk can find the worker script next to itself.
       output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
     },
   },

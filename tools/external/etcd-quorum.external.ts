@@ -14,8 +14,8 @@ function cases(file: string): DataDrivenCase[] {
 }
 
 /**
- * Parses the two voter sets of a test case's joint configuration. `byVoter` maps each voter to its log index or its
- * vote. The test case lists those values in the order in which the voters first appear.
+ * Parses a test case's joint configuration into its two sets of voters. The returned `byVoter` function maps each voter
+ * to its log index or vote, which the test case lists in voter order.
  */
 function parseQuorum({ given }: DataDrivenCase): {
   voters: string[];

@@ -352,7 +352,8 @@ describe("etcd's tables for the Raft paper", () => {
         followers: tables.figure7[which],
       };
       for (const [name, log] of Object.entries(followers)) {
-        // There are three servers, as in etcd's test. The third has an empty log, so its vote elects the leader.
+        // Use three servers, as etcd's test does. The third has an empty log, so it always votes for n1 and gives it a
+        // majority.
         const disks = [
           { currentTerm: leaderTermBefore - 1, log: logOf(leaderLog) },
           { currentTerm: leaderTermBefore - 1, log: logOf(log) },

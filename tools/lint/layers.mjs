@@ -135,8 +135,7 @@ export const LAYERS = [
 ];
 
 /**
- * Maps a protocol to the one other protocol that it builds on and can import. All other imports between protocols are
- * forbidden.
+ * The only imports allowed between protocols. In each pair, the first protocol builds on the second and can import it.
  */
 export const BASE_PROTOCOLS = new Map([
   ["three-phase-commit", "two-phase-commit"],

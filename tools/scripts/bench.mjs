@@ -60,7 +60,7 @@ function exitOnFailure(status) {
 }
 
 /**
- * Returns the first of `paths` that exists in `tree`, because older commits use a different layout.
+ * Returns the first of `paths` that exists in the checkout `tree`. Older commits keep their files in different places.
  * @param {string} tree
  * @param {string[]} paths
  */

@@ -36,7 +36,8 @@ const SOURCES = [
 ];
 
 /**
- * Returns the latest modification time of a file, or of anything in a folder. A folder's own time reveals deletions.
+ * Returns the latest modification time of a file, or of a folder and everything in it. The folder's own time counts
+ * because it changes when a file is deleted.
  * @param {string} path
  * @returns {number}
  */

@@ -120,8 +120,8 @@ for (const { lesson, name, flags } of cases) {
     sentence: outcome.message,
     script,
   };
-  // Keep the previously saved counterexample if it still works and needs fewer interventions than the new one. Its
-  // count is the score that learners try to beat.
+  // Keep the saved counterexample if it still works and needs fewer interventions than the new one. Learners try to
+  // match or beat that number of interventions.
   const isComparable =
     replayed && (invariantOptions.length === 0 || replayed.breaks === found.breaks);
   if (isComparable && replayed.interventions < found.interventions)

@@ -15,7 +15,7 @@ export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 export const RECORDER = join(ROOT, "tools", "recorder");
 
 /**
- * Whether npm's record of the installed packages matches the lock file. This also detects a manual `npm ci`.
+ * Returns whether the installed packages match the lock file, even if they were installed by a manual `npm ci`.
  * @param {string} folder
  * @param {string} lock the lock file's text
  */

@@ -266,8 +266,8 @@ function stop(text: string, line: number): Stop {
 }
 
 /**
- * Parses the nodes and links to highlight, such as `n1 n2 n1>n3`. With `n1 n2 only`, messages between the nodes stay
- * dimmed.
+ * Parses the nodes and links to highlight, such as `n1 n2 n1>n3`. Adding the word `only` highlights the nodes but not
+ * the messages between them.
  */
 function parseHighlight(text: string, line: number): Highlight {
   if (text === "") throw new LessonError(line, "“light” needs nodes or links, such as n1 n1>n2");
@@ -364,8 +364,8 @@ function parseQuestion(section: Section): Question {
 }
 
 /**
- * Moves the correct answer, which authors write first, to a position that varies by question but is the same on every
- * build.
+ * Authors write the correct answer first, so this picks a position for it. The position depends on the question and is
+ * the same in every build.
  */
 function shuffleAnswers(answers: readonly Answer[], question: string): readonly Answer[] {
   const wrong = answers.filter(({ right }) => !right);
@@ -393,7 +393,9 @@ function parseAnswer(item: Node): Answer {
 
 const EXERCISE_PREFIX = "Your turn: ";
 
-/** Returns when an exercise without an `until` directive ends: shortly after the end of its script. */
+/**
+ * Returns an exercise's default end time, which is shortly after its script ends. An `until` directive overrides it.
+ */
 function defaultEnd(script: string): Micros {
   return (
     (parseDuration(/^until (.+)$/m.exec(script)?.[1] ?? "") ?? DEFAULT_DURATION) + GRACE_PERIOD

@@ -1,6 +1,6 @@
 /**
- * Importing `./reference.mdx?terms` yields the glossary terms that the file links to, without its text. This lets the page
- * show which lessons use a term without downloading every lesson.
+ * Handles imports such as `./reference.mdx?terms`, which yield only the IDs of the glossary terms that the file links
+ * to. This lets the page show which lessons use a term without downloading every lesson.
  */
 import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";

@@ -90,8 +90,8 @@ export class Timeline {
   }
 
   /**
-   * Returns the time ranges during which a node had a given role (`mode`), such as leader. A change of term or detail
-   * alone doesn't start a new range.
+   * Returns the time ranges during which a node had a given role (`mode`), such as leader. A range ends only when the
+   * role changes, even if the term changes earlier.
    */
   spans(node: string, mode: string): Span[] {
     const changes = this.modes(node).filter((entry, i, all) => entry.mode !== all[i - 1]?.mode);

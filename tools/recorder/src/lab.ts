@@ -139,8 +139,8 @@ export class Lab {
     this.over = true;
     const [began, ended] = [this.began!, now()];
     const events = structuredClone(this.events);
-    // Wait for the last messages, which count as delivered only once they're acknowledged. tcpdump also reports packets
-    // late.
+    // Wait before ending the capture. The last messages still need to be acknowledged, and tcpdump reports packets with
+    // a delay.
     await sleep(1500);
     const messages = messagesIn(await this.endCapture(), this.queues, this.protocol, this.hosts);
     const recorded = <T extends { time: number }>(list: T[]) =>

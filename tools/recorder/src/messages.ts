@@ -107,8 +107,9 @@ export interface Thinning {
 }
 
 /**
- * Drops most routine messages, such as heartbeats, to keep the recording small. In each period, it keeps the first
- * message with each combination of sender, receiver, type, term, and outcome (lost, late, or on time).
+ * Drops most routine messages, such as heartbeats, to keep the recording small. It keeps only the first of several
+ * similar messages in each `period`. Messages are similar if they have the same sender, receiver, type, term, and
+ * outcome (lost, late, or on time).
  */
 export function thin(messages: readonly Message[], { types, period }: Thinning): Message[] {
   const kept = new Set<string>();

@@ -1,7 +1,7 @@
 /**
- * Samples TCP send queues, which hold bytes that a program wrote but that aren't acknowledged yet. TCP soon stops
- * transmitting across a cut, so a packet capture alone would first see a message after the heal and get its send time
- * wrong.
+ * Samples TCP send queues to find out when a program really sent each message. A send queue holds bytes that were
+ * written but not yet acknowledged. A packet capture isn't enough, because TCP soon stops transmitting over a cut link,
+ * and later messages appear only after the link heals.
  */
 import { readFileSync } from "node:fs";
 import { now } from "./clock.ts";

@@ -1,6 +1,6 @@
 /**
- * The switch is a bridge in the sandbox's network namespace, with a link to each host. Cuts happen here instead of on
- * the hosts, so the sender isn't notified and its packets can still be captured.
+ * The virtual network switch that connects the hosts: a Linux bridge in the sandbox. Links are cut at the switch, so
+ * the sender isn't notified and its packets can still be captured.
  */
 import { writeFileSync } from "node:fs";
 import type { Intervention } from "../../../src/sim/intervention.ts";

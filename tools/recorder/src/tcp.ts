@@ -25,8 +25,8 @@ export class Stream {
   private readonly transmitted: Mark[] = [];
   private readonly arrived: Mark[] = [];
   /**
-   * How many bytes were acknowledged over time. `accepted` uses the time when the receiver sent each ACK, and
-   * `confirmed` uses the time when the ACK reached the sender.
+   * The number of acknowledged bytes over time. `accepted` records each ACK when the receiver sends it, and `confirmed`
+   * records each ACK when it reaches the sender.
    */
   private readonly accepted: Mark[] = [];
   private readonly confirmed: Mark[] = [];
@@ -64,8 +64,9 @@ export class Stream {
   }
 
   queue({ time, bytes }: SendQueue): void {
-    // The sender's total bytes written are its acknowledged bytes plus its send queue. Ignore ACKs from the last 50 ms,
-    // which it might not have processed yet. This can make an estimated send time too late, but never too early.
+    // Estimate how many bytes the sender has written: the acknowledged bytes plus the queued bytes. Ignore ACKs from
+    // the last 50 ms, because the sender might not have processed them yet. As a result, a send time can be too late
+    // but never too early.
     const confirmed = this.confirmed.findLast((mark) => mark.time < time - 50 * MS)?.end ?? 0;
     advance(this.queued, time, confirmed + bytes);
   }
@@ -97,8 +98,8 @@ export class Stream {
   }
 
   /**
-   * Returns when the receiver had the first `end` bytes in order, or null if it never acknowledged them (for example,
-   * because its socket was closed).
+   * Returns the time at which the first `end` bytes had all reached the receiver. Returns null if the receiver never
+   * acknowledged them, for example because its socket was closed.
    */
   arrivedAt(end: number): number | null {
     return (reached(this.accepted, end) && reached(this.arrived, end)?.time) ?? null;

@@ -13,8 +13,7 @@ export function BranchesDialog() {
   const lab = useLab();
   const played = useRun((run) => run.end);
   const reported = useRun((run) => run.branches);
-  // The end time that the worker reported for the current branch goes stale during playback, so replace it with the
-  // live one.
+  // Use the live end time for the current branch. The end time from the worker goes stale during playback.
   const branches = reported.map((branch) => (branch.current ? { ...branch, end: played } : branch));
   const end = Math.max(1, ...branches.map((branch) => branch.end));
   return (

@@ -14,7 +14,7 @@ export function Caption() {
   const level = usePage((page) => page.level);
   const wording = useWording();
   const summary = usePage((page) => page.manifest?.recording?.what ?? page.lessonMeta?.summary);
-  // Presentations and embeds have no event log, so "Why?" would have nowhere to show its answer.
+  // Presenter mode and embedded pages have no event log, which is where the "Why?" button shows its answer.
   const isStandalone = usePage((page) => page.presenter || page.embed !== null);
   const text = caption?.[wording] ?? "";
   return (

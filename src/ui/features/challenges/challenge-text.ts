@@ -14,8 +14,8 @@ interface ChallengeText {
 }
 
 /**
- * Builds a challenge's text from the best known counterexample, a run that violates an invariant when the challenge's
- * rule is off.
+ * Builds the text of a challenge from its best known solution. `record` is a run that violates an invariant with one
+ * protocol rule turned off.
  */
 export function challengeText(record: SearchRecord, manifest: Manifest): ChallengeText {
   const {

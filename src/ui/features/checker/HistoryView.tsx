@@ -9,7 +9,7 @@ import { TriedOrders } from "./TriedOrders.tsx";
 import { useRunChecker } from "./use-run-checker.ts";
 
 /**
- * Draws the run's client operations as bars on a simulated time axis, with the result for the selected consistency
+ * Draws the run's client operations as bars on a time axis, and says whether they satisfy the selected consistency
  * model.
  */
 export function HistoryView() {

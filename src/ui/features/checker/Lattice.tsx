@@ -12,8 +12,8 @@ interface LatticeProps {
 }
 
 /**
- * Draws the lattice of consistency models with the result for each. The strongest model is at the top, and lines lead
- * to the models it implies.
+ * Draws the consistency models as a lattice, and marks whether the history satisfies each one. The strongest model is
+ * at the top. Lines connect each model to the weaker models that it implies.
  */
 export function Lattice({ lattice, chosen, running, onChoose }: LatticeProps) {
   const height = latticeHeight(lattice);

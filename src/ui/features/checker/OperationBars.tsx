@@ -30,10 +30,7 @@ interface OperationBarsProps {
   readonly cursor?: (scale: { readonly from: number; readonly to: number }) => ReactNode;
 }
 
-/**
- * The room that a bar's label needs, in pixels. The chart widens until at least three quarters of the bars have this
- * much.
- */
+/** The width that a bar's label needs, in pixels. The chart is stretched so that three quarters of the labels fit. */
 const LABEL_WIDTH = 112;
 /** The width of the process name column, in pixels. */
 const NAME_COLUMN_WIDTH = 84;
@@ -173,7 +170,7 @@ function OperationBar({ bar, isUnexplained, dim, shown, stop, onShow }: Operatio
 }
 
 /**
- * Returns the screen reader text for an operation's bar: its process, request, outcome, time, and part in the checker's
+ * Describes an operation for screen readers: its process, request, outcome, and time, and how it affects the checker's
  * verdict.
  */
 function describeBar({ op, evidenceNumber, order }: Bar, isUnexplained: boolean): string {

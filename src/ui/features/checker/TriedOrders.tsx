@@ -8,7 +8,7 @@ interface TriedOrdersProps {
 }
 
 /**
- * Lists the orderings of operations that the checker tried. Each one ends where no operation could validly come next.
+ * Lists the operation orders that the checker tried. Each order is shown up to the point where the checker got stuck.
  */
 export function TriedOrders({ verdict, operations }: TriedOrdersProps) {
   const byId = new Map(operations.map((op) => [op.id, op]));

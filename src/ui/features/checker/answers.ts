@@ -7,8 +7,7 @@ import type {
 } from "../../../worker/messages/checking.ts";
 
 /**
- * The icon for each answer that the checker can give, such as "yes" or "no," so that answers don't differ by color
- * alone.
+ * Maps each checker answer, such as "yes" or "no," to an icon. The icons help users who can't tell the colors apart.
  */
 export const ANSWER_ICONS: Readonly<Record<Answer, LucideIcon>> = {
   yes: Check,
@@ -34,8 +33,8 @@ export function selectedResult(
 }
 
 /**
- * Returns the nearest weaker consistency model that was checked and found violated, or null if there is none. Violating
- * a weaker model proves that the model in `result` is violated too.
+ * Finds the closest weaker consistency model that the history violates, which proves that it also violates the model in
+ * `result`. Returns null if the checker found no such model.
  */
 export function provenBy(
   lattice: readonly LatticeResult[],

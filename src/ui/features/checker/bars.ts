@@ -6,13 +6,17 @@ export interface Bar {
   readonly from: number;
   readonly to: number;
   /**
-   * The position that the bar's label must not extend past: the start of the next bar in the row, or 1 (the right edge)
-   * for the last bar.
+   * The right-hand limit for this bar's label. It's where the next bar in the row starts, or 1 if this is the last bar.
    */
   readonly labelEnd: number;
-  /** The operation's number, from 1, among the operations that prove a violation. Null if it isn't one of them. */
+  /**
+   * The operations that prove a violation are numbered from 1. This is the operation's number, or null if it isn't part
+   * of the proof.
+   */
   readonly evidenceNumber: number | null;
-  /** The operation's position, from 1, in the valid order that the checker found. Null if it isn't in such an order. */
+  /**
+   * If the checker found a valid order, this is the operation's position in it, starting at 1. Otherwise, it's null.
+   */
   readonly order: number | null;
 }
 
@@ -31,9 +35,9 @@ export interface Bars {
   readonly to: number;
   readonly timed: boolean;
   /**
-   * The room for a label on one of the narrower bars, as a fraction of the chart's width. It's the 25th percentile over
-   * all bars. If a bar that proves a violation has less room, its room is used instead, down to half of that
-   * percentile.
+   * The space available to the label of a narrow bar, as a fraction of the chart's width. The chart is stretched until
+   * a label fits in this space. The value is the 25th percentile of all bars, reduced by up to half if a bar that
+   * proves a violation has less space.
    */
   readonly narrow: number;
 }

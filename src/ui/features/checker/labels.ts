@@ -52,8 +52,8 @@ export function outcomeText(op: HistoryOperation): string {
 }
 
 /**
- * Returns the number of the line in the history file where the operation completed. Falls back to the line of its call,
- * and then to 0.
+ * Returns the line number of the operation's response in the history file. If that is unknown, returns the line number
+ * of its call, or 0 if both are unknown.
  */
 export function sourceLine(op: HistoryOperation): number {
   return op.endLine ?? op.line ?? 0;

@@ -27,8 +27,8 @@ const COLUMN: Readonly<Record<Consistency, number>> = {
 export const COLUMNS = 4;
 
 /**
- * Some edges of the diagram skip a row of boxes. This maps each such edge ("stronger weaker") to the horizontal
- * position where it passes between that row's boxes.
+ * Tells each long edge of the diagram where to pass between the boxes in its way. The key names the edge's two
+ * consistency models, stronger first. The value is a horizontal position, in box widths.
  */
 const BYPASS_COLUMNS: Readonly<Record<string, number>> = {
   "linearizable eventual": 3.5,

@@ -82,7 +82,9 @@ function Invariants({ run }: { readonly run: Run }) {
   );
 }
 
-/** Returns the invariants that a run has violated, starting with those that its settings guarantee. */
+/**
+ * Returns the invariants that a run has violated. Those that the system guarantees under the run's settings come first.
+ */
 function violatedInvariants(
   run: Run,
 ): readonly { readonly id: string; readonly guaranteed: boolean }[] {

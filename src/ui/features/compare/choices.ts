@@ -6,8 +6,8 @@ import type { Manifest } from "../../../worker/messages/manifest.ts";
 /** The comparison runs that the user can choose from. */
 export interface Choices {
   /**
-   * The runs that differ in one setting, in groups. Each parameter has a group that lists its other values, and one
-   * more group lists the protocol rules to toggle.
+   * The runs that differ from the current run in one setting. There is one group for each parameter, and one group for
+   * turning protocol rules on or off.
    */
   readonly settings: readonly { readonly label: string; readonly choices: readonly Compared[] }[];
   readonly branches: readonly Compared[];

@@ -11,7 +11,7 @@ import { PartitionPresets } from "./PartitionPresets.tsx";
 import styles from "./Controls.module.css";
 
 /**
- * The panel of fault controls, for everything that isn't done by clicking the canvas.
+ * The “Inject faults” panel: fault presets, partitions, chaos mode, and options for the canvas.
  * @param onDone Called after a fault is injected.
  */
 export function FaultsPanel({ onDone = () => undefined }: { readonly onDone?: () => void }) {

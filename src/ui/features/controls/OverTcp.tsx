@@ -2,8 +2,8 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { Switch } from "../../components/Switch.tsx";
 
 /**
- * The TCP mode switch, which makes cuts and partitions stall messages instead of dropping them. Hidden if the lesson
- * doesn't support stalls, and in the lesson player, where the exercise sets the mode.
+ * The TCP mode switch. In TCP mode, cuts and partitions delay messages instead of dropping them. The switch appears
+ * only in the lab, and only if the lesson supports this mode.
  */
 export function OverTcp() {
   const lab = useLab();

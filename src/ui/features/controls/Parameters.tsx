@@ -10,10 +10,7 @@ import styles from "./Controls.module.css";
 
 type Parameter = Manifest["parameters"][number];
 
-/**
- * The maximum width of a segmented control in the Settings panel, in characters. It counts all labels and their
- * padding.
- */
+/** The maximum width of a row of option buttons in the Settings panel, in characters, including padding. */
 const MAX_SEGMENTED_WIDTH = 40;
 
 interface ParametersProps {

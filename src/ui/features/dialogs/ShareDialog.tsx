@@ -16,10 +16,7 @@ interface Share {
   readonly script: string;
 }
 
-/**
- * The dialog that shows a link to the run and its script. Open it by calling `shareRun`, which prepares both and copies
- * the link.
- */
+/** Shows the run's link and script. To open this dialog, call `shareRun`, which also copies the link. */
 export function ShareDialog() {
   const lab = useLab();
   const lesson = usePage((page) => page.manifest?.scenario ?? null);

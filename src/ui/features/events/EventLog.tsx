@@ -13,17 +13,14 @@ import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { visibleRange, rowOffset, totalHeight, type Layout } from "./window.ts";
 
 /**
- * The heights of the log's rows, in pixels. If the log is less than `NARROW` pixels wide, each row has two lines of
- * text.
+ * The height of a row in the event log, in pixels. A log narrower than `NARROW` pixels uses two-line rows, whose height
+ * is `TALL_ROW`.
  */
 const ROW = 30;
 const TALL_ROW = 48;
 const NARROW = 560;
 
-/**
- * Maps each arrow key to the number of buttons that it moves the focus by. Every row has two buttons: the event and
- * "Why?".
- */
+/** How many buttons each arrow key moves the focus by. Each row of the log has two buttons: the event and "Why?". */
 const ARROWS: Readonly<Record<string, number>> = {
   ArrowUp: -2,
   ArrowDown: 2,

@@ -11,7 +11,7 @@ interface EventRowProps {
   /** Whether the event comes after the playhead. */
   readonly future: boolean;
   readonly selected: boolean;
-  /** Whether the event is, or involves, the item that the user is hovering over in any view. */
+  /** Whether the user is hovering over this event, or over something that it involves, in any view. */
   readonly pointed: boolean;
   readonly open: boolean;
   readonly onWhy: () => void;

@@ -57,8 +57,7 @@ export function CounterexampleLink({ rule, children }: CounterexampleLinkProps) 
 }
 
 /**
- * Returns the ID of the lesson whose article is being shown. That's the lesson in the URL if there is one, and
- * otherwise the open lesson.
+ * Returns the ID of the lesson named in the URL. If the URL names none, returns the ID of the lesson that is loaded.
  */
 export function lessonAt({ route, lesson }: Page): string | null {
   return "lesson" in route ? route.lesson : lesson;

@@ -22,7 +22,7 @@ const AfterText = lazy(() =>
 );
 
 interface ExplainProps {
-  /** Whether the pane shows the legend, because the canvas has no room for it. */
+  /** Whether to show the legend in this pane. Set it when the canvas has no room for the legend. */
   readonly legend?: boolean;
   /** Whether the pane describes the latest event. Presenter mode turns this off because it has its own caption. */
   readonly caption?: boolean;

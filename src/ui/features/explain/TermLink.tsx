@@ -5,8 +5,9 @@ import { useWording } from "../../components/lab-context.ts";
 import { positionPopover } from "../../components/position-popover.ts";
 import styles from "./TermLink.module.css";
 
-/** How long the mouse must hover before the popover opens, and be away before it closes, in ms. */
+/** How long the mouse must hover over a term before its definition opens, in ms. */
 const OPEN_DELAY = 120;
+/** How long the definition stays open after the mouse leaves, in ms. */
 const CLOSE_DELAY = 180;
 
 const FAILED = "The glossary couldn’t be loaded. Check your connection and reload the page.";
@@ -99,7 +100,7 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
       }}
       onBlur={(event) => leaves(event.relatedTarget) && now(false)}
     >
-      {/* A real button can't wrap across lines with the text around it. */}
+      {/* Use a span, because a <button> can't wrap across lines like the text around it. */}
       <span
         ref={anchor}
         role="button"
@@ -117,7 +118,7 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
       >
         {children}
       </span>
-      {/* Safari doesn't focus a clicked link. The popover takes the focus instead, so it stays open for the click. */}
+      {/* Safari doesn't focus clicked links. Make the popover focusable, so that clicking a link in it keeps it open. */}
       <span
         ref={bubble}
         id={bubbleId}

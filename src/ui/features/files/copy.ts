@@ -1,6 +1,8 @@
 /**
- * Copies text to the clipboard and returns a message for the user. The message is `done` on success, the result of
- * `blocked` if the browser refuses, or the error's message if the `text` promise rejects.
+ * Copies text to the clipboard and returns a message for the user:
+ * - `done` if the copy succeeds.
+ * - `blocked(text)` if the browser refuses.
+ * - The error's message if `text` is a promise that rejects.
  *
  * Safari only allows a copy that starts during a click. Call this before any `await`, and pass a promise if the text
  * isn't ready.

@@ -85,7 +85,7 @@ function keepRunInHistory(lab: Lab, event: MouseEvent<HTMLAnchorElement>): void 
     .then(() => location.assign(hash));
 }
 
-/** The lesson list, the command palette, and the offer to install the app. */
+/** The header buttons that open the lesson list, open the command palette, and install the app. */
 export function SiteButtons() {
   const lab = useLab();
   const installable = usePage((page) => page.installable);

@@ -52,8 +52,8 @@ export function HoldList() {
       const row = target instanceof Element ? target.closest("li") : null;
       focused.current = row && element ? [...element.children].indexOf(row) : 0;
     };
-    // Forget which row had the focus only if the user moved the focus outside the list. Removing the focused row
-    // doesn't count, and `relatedTarget` is null in that case.
+    // Forget the focused row when the user moves the focus out of the list. If the row was removed instead,
+    // `relatedTarget` is null and the row's index is kept.
     const onFocusOut = ({ relatedTarget }: FocusEvent): void => {
       if (relatedTarget instanceof Node && !element?.contains(relatedTarget))
         focused.current = null;

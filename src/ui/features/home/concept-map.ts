@@ -117,8 +117,8 @@ export function neighbor(map: ConceptMap, id: string, key: Direction): LessonBox
 }
 
 /**
- * Returns each lesson's direct prerequisites, without those that another prerequisite already implies (the transitive
- * reduction).
+ * Returns each lesson's direct prerequisites (the transitive reduction). For example, if C requires A and B, and B
+ * requires A, then C gets only B.
  */
 function directPrerequisites(
   lessons: readonly LessonMeta[],

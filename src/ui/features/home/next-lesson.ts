@@ -25,8 +25,11 @@ export function nextLesson(
 }
 
 /**
- * Returns the lesson to suggest after `lesson`. The first choice is an unopened lesson that builds on it. The fallbacks
- * are the next unopened lesson on the concept map, and then any lesson that builds on it.
+ * Returns the lesson to suggest after `lesson`. In order of preference, that is:
+ * 1. An unopened lesson that has `lesson` as a prerequisite.
+ * 2. The next unopened lesson.
+ * 3. Any lesson that has `lesson` as a prerequisite.
+ * 4. The next lesson.
  */
 export function lessonAfter(
   lessons: readonly LessonMeta[],

@@ -4,10 +4,7 @@ import { Setting } from "./Setting.tsx";
 
 interface AmountProps {
   readonly label: string;
-  /**
-   * `text` is the formatted value in the text field next to the slider. `hint` is an example of the format that the
-   * field accepts.
-   */
+  /** The value as shown in the text field next to the slider. `hint`, below, is an example of valid input. */
   readonly text: string;
   readonly hint: string;
   readonly onText: (text: string) => void;

@@ -148,8 +148,8 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
 }
 
 /**
- * Returns a link's latency settings with the typical latency (`middle`) changed to `to`. `jitter` scales in proportion,
- * unless it describes a long tail (`tail`), in which case it isn't scaled.
+ * Returns a link's latency settings with the typical latency (`middle`) set to `to`. The jitter is scaled by the same
+ * factor, unless the link has a long-tailed latency distribution (`tail`).
  */
 function scaled(
   { middle, jitter, tail }: { middle: number; jitter: number; tail: boolean },

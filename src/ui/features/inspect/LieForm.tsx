@@ -6,8 +6,8 @@ import styles from "./Inspect.module.css";
 
 interface LieFormProps {
   /**
-   * Limits which nodes can lie and which topics they can lie about, by ID. If the list names no nodes, all nodes are
-   * offered. The same goes for topics.
+   * The IDs of the nodes that can lie and of the topics that they can lie about. A list with no node IDs allows every
+   * node, and a list with no topic IDs allows every topic.
    */
   readonly only: readonly string[];
 }

@@ -17,8 +17,8 @@ export function MessageInspector({ id }: { readonly id: number }) {
   const [delay, setDelay] = useState(200_000);
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
-  // In a recording of a real system, the canvas slows messages down to make them visible. Show the message's trace
-  // events instead of its progress, because they have the real times.
+  // For a recording of a real system, always show the message's trace events, which have the real times. Its progress
+  // on the canvas would mislead, because the canvas slows messages down.
   if (!packet || manifest?.recording) return <MessageHistory id={id} />;
   const { view, from, to, waits } = packet;
   const percent = Math.round(progressAt(packet, time) * 100);

@@ -14,10 +14,7 @@ interface Setting {
   readonly command: string;
 }
 
-/**
- * The maximum width, in characters, at which the setting's choices are shown side by side. It includes labels and
- * padding.
- */
+/** The setting's choices appear side by side if they fit in this many characters, including padding. */
 const MAX_WIDTH = { narrow: 42, wide: 66 };
 const PADDING = 4;
 

@@ -4,10 +4,7 @@ import { Button } from "../../components/Button.tsx";
 import { highlightedNodes, violatedInvariant } from "./highlighted.ts";
 import styles from "./Overlays.module.css";
 
-/**
- * Explains why the run stopped (a violated invariant or an error in a node), and offers to explain, rewind, or
- * continue.
- */
+/** Says which invariant violation or node error stopped the run. The user can ask why, rewind, or continue. */
 export function BreakBanner() {
   const lab = useLab();
   const breakReason = useRun((run) => run.breakReason);
@@ -26,7 +23,7 @@ export function BreakBanner() {
       ? "Guarantee violated."
       : `Guarantee violated: ${title}.`
     : "A node’s program threw an error.";
-  // The log text starts by naming the invariant. Strip that prefix, because the heading already shows it.
+  // If the message starts with the same text as the banner's heading, remove that text so that it doesn't appear twice.
   const message = breakReason[wording].startsWith(`${head} `)
     ? breakReason[wording].slice(head.length + 1)
     : breakReason[wording];

@@ -15,7 +15,7 @@ export function MetricList({ metricValues: all }: { readonly metricValues: Run["
   const large = usePage((page) => page.presenter);
   if (all.length === 0) return null;
   const many = large || all.length > MAX_IN_CORNER;
-  // A long row of metrics wraps onto more lines, so omit the ones that have no value yet.
+  // When the metrics are shown in a row, save space by omitting those that have no value yet.
   const metricValues = many ? all.filter((metric) => metric.value !== null) : all;
   return (
     <dl aria-label="Metrics" className={many ? styles.line : styles.metrics}>

@@ -1,7 +1,7 @@
 import type { VerdictFrame } from "../../../worker/messages/frame.ts";
 import type { Run } from "../../store/run.ts";
 
-/** Returns the verdict of the invariant whose violation stopped the run, or null if no violation stopped it. */
+/** If an invariant violation stopped the run, returns that invariant's verdict. Otherwise, returns null. */
 export function violatedInvariant(run: Run): VerdictFrame | null {
   const { breakReason } = run;
   if (breakReason?.type !== "violation") return null;

@@ -109,7 +109,7 @@ function runCommands(
   ];
 }
 
-/** Returns the commands that switch between the lesson and the lab, and the one that opens the challenges. */
+/** Returns the commands that open the lesson, the lab, or the challenges. */
 function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
   const { lesson, left, route } = lab.page.getState();
   const scenes = manifest && linkBackToLesson(lesson, left);

@@ -95,8 +95,8 @@ export function Timeline({ detailed }: { readonly detailed: boolean }) {
 }
 
 /**
- * Draws one of the run's other branches as a dashed line that starts where it diverges from the current branch. Its
- * label goes wherever there is room.
+ * Draws an inactive branch of the run as a labeled, dashed line. The line starts where that branch splits from the
+ * current one.
  */
 function Branch({ branch, span }: { readonly branch: InactiveBranch; readonly span: number }) {
   const lab = useLab();

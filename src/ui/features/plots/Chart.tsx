@@ -4,12 +4,12 @@ import { axisTitle, layOutChart, endLabels, FRAMES, type Variant } from "./chart
 import styles from "./Chart.module.css";
 
 /**
- * The labels of vertical marker lines alternate between these two heights above the plot area, so that neighboring
- * labels don't overlap.
+ * The two heights at which a vertical marker's label can sit above the plot. Neighboring labels alternate between them
+ * to avoid overlapping.
  */
 const MARKER_ROWS = [11, 25];
 
-/** For each chart variant, the numbers of the theme colors to use for its first series, second series, and so on. */
+/** The order in which each chart variant assigns the theme's numbered colors to its series. */
 const PALETTES: Record<Variant, readonly number[]> = {
   panel: [1, 2, 3, 4, 5, 6, 7, 8],
   figure: [5, 1, 3, 2, 4, 6, 7, 8],

@@ -2,7 +2,10 @@
 import { curveLinear, curveStepAfter, line, scaleLinear } from "d3";
 import type { Axis, Plot, Series } from "../../../worker/messages/plots.ts";
 
-/** A `panel` chart is wide and has a separate legend. A `figure` chart is part of a lesson, and labels each series at its end. */
+/**
+ * The style of a chart. A `panel` chart is wide and has a separate legend. A `figure` chart appears in a lesson and has
+ * a label at the end of each line.
+ */
 export type Variant = "panel" | "figure";
 
 /** A chart's view box. */
@@ -99,8 +102,8 @@ export function layOutChart(plot: Plot, area: Area): ChartLayout {
     return {
       series: entry,
       path: lined && drawn.length > 1 ? path : null,
-      // A line with only one point would be invisible, so that point goes in `points` below and is drawn as a dot.
       end: drawn.at(-1) ?? null,
+      // A line with only one point would be invisible, so draw that point as a dot.
       points: entry.shape === "points" || (lined && drawn.length === 1) ? drawn : [],
       bars:
         nth < 0

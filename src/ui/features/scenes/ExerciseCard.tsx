@@ -19,7 +19,7 @@ const LieForm = lazy(() =>
   import("../inspect/LieForm.tsx").then((file) => ({ default: file.LieForm })),
 );
 
-/** Maps each exercise tool that works through the canvas to the text that tells the learner how to use it. */
+/** The instructions for each exercise tool that the learner uses directly on the canvas. */
 const INSTRUCTIONS: Readonly<Record<string, string>> = {
   cut: "Click a link to cut it.",
   stall: "Click a link to stall it.",

@@ -25,8 +25,8 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   const finished = !parts;
   const step = (way: "next" | "back") => (): void => {
     const { hash } = location;
-    // The step is delayed until the browser has painted the button press. Skip it if the learner has navigated away by
-    // then.
+    // Let the browser paint the pressed button before moving through the lesson. Don't move if the learner has
+    // navigated away in the meantime.
     taps.after(() => location.hash === hash && void player[way]());
   };
   const next = step("next");

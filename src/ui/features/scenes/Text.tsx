@@ -5,8 +5,8 @@ import { TermLink } from "../explain/TermLink.tsx";
 import styles from "./Scenes.module.css";
 
 /**
- * A glossary term found in the lesson's HTML. It holds the term's element, emptied so that React can render into it,
- * and the markup that was inside.
+ * A place in the lesson's HTML where React renders a glossary term. `element` is the emptied container, and `label` is
+ * the HTML that it held.
  */
 interface TermSlot {
   readonly element: HTMLElement;

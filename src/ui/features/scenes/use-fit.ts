@@ -1,11 +1,13 @@
 import { useLayoutEffect, type RefObject } from "react";
 
-/** The font scales to try. At the smallest, text is still 2.5% of a projector screen's height. */
+/**
+ * The font scales to try, largest first. The smallest keeps text readable on a projector (2.5% of the screen's height).
+ */
 const SIZES = [1, 0.9, 0.8, 0.7];
 
 /**
- * While `on` is true, shrinks the element's text until it fits, by setting the CSS variable `--fit` to a font scale. A
- * lecturer with a presentation remote can't scroll.
+ * Shrinks an element's text until it fits, because a lecturer with a presentation remote can't scroll. It sets the CSS
+ * variable `--fit` to the font scale, and only while `on` is true.
  */
 export function useFit(ref: RefObject<HTMLElement | null>, on: boolean): void {
   useLayoutEffect(() => {

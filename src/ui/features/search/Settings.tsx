@@ -4,7 +4,7 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./Search.module.css";
 import { useSearch } from "./use-search.ts";
 
-/** Shows the rules and settings that the search uses, which are those of the run on the canvas. */
+/** Shows the protocol rules and settings that the counterexample search takes from the current run. */
 export function Settings() {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);

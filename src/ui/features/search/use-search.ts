@@ -12,7 +12,9 @@ export function useSearch(): CounterexampleSearch {
   return getSearch(useLab());
 }
 
-/** Returns the search's current state. Also loads the lesson's default fault budget once a component uses it. */
+/**
+ * Returns the state of the counterexample search. It also loads the lesson's default limits on the number of faults.
+ */
 export function useSearching(): SearchState {
   const search = useSearch();
   const lesson = usePage((page) => page.manifest?.scenario);

@@ -3,7 +3,7 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./Spacetime.module.css";
 import { describeCone, eventName } from "./describe-cone.ts";
 
-/** The selected event, and how many node events happened before it, happened after it, or are concurrent with it. */
+/** The selected event, with the numbers of events in its causal past, in its causal future, and concurrent with it. */
 export interface ConeCounts {
   readonly event: number;
   readonly past: number;

@@ -69,10 +69,7 @@ export function buildTables(
   });
 }
 
-/**
- * Returns the log indexes or store keys of all the nodes, sorted alphabetically but with numbers in numeric order (2
- * before 10).
- */
+/** Returns every log index or store key that any node has, in natural sort order (2 before 10). */
 function columnsOf(nodes: readonly NodeFrame[]): string[] {
   const columns = new Set(nodes.flatMap((node) => node.view.cells.map(columnOf)));
   return [...columns].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));

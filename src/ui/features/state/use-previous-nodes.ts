@@ -9,8 +9,8 @@ import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 export function usePreviousNodes(): ReadonlyMap<string, NodeFrame> | null {
   const lab = useLab();
   const paused = usePhase() !== "playing";
-  // This key identifies the current moment of the run. It includes the branch ID, because two branches can have the
-  // same hash even though their nodes' internal state differs.
+  // This string identifies the current moment of the run. The run's hash alone isn't enough, because two branches with
+  // different node states can have the same hash.
   const hash = useRun(
     (run) => `${run.hash} ${run.step} ${run.branches.find(({ current }) => current)?.id}`,
   );

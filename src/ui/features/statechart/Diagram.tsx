@@ -31,8 +31,8 @@ export function Diagram({ text, stateName, name }: DiagramProps) {
   useEffect(() => {
     const element = container.current;
     if (!element || stateName === "") return;
-    // Find the SVG groups of the active states. Only the innermost state counts, so `up.leader` doesn't highlight `up`.
-    // If parallel states are active, `stateName` joins them with `+`.
+    // Find the SVG group of each active state. `stateName` separates parallel states with `+`. For a nested state such
+    // as `up.leader`, only `leader` is highlighted.
     const states = stateName.split("+").map((state) => `-state-${mermaidId(state)}-`);
     const active = [...element.querySelectorAll("g[id]")].filter(({ id }) =>
       states.some((state) => id.includes(state)),

@@ -9,13 +9,13 @@ interface WhyProps {
   readonly explanation: Explanation;
   /** Called when the user clicks one of the events listed in the explanation, to jump to it. */
   readonly onShow: (fact: StoryStep) => void;
-  /**
-   * Called once the user has started the replay without the violation's cause, which replaces the run on the canvas.
-   */
+  /** Called after the user opens a replay in which the cause of the violation is removed. */
   readonly onDone?: () => void;
 }
 
-/** Explains a violation: its cause, the events that conflict, and a button that replays the run without the cause. */
+/**
+ * Explains a violation by showing its cause and the conflicting events. A button replays the run without that cause.
+ */
 export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps) {
   const lab = useLab();
   const wording = useWording();

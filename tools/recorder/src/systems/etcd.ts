@@ -59,8 +59,8 @@ async function start(lab: Lab, preVote: boolean): Promise<void> {
       onLine(line) {
         const role = /"ts":"([^"]+)".* became (\S+) at term (\d+)/.exec(line);
         if (!role) return;
-        // The log truncates times to whole ms. Round up, so that a role change never precedes the message that caused
-        // it.
+        // etcd's log truncates times to whole ms. Round up, so that a role change never appears before the message that
+        // caused it.
         const time = Math.min(now(), (Date.parse(role[1]!) + 1) * MS);
         lab.mode(host.name, { mode: role[2]!, term: Number(role[3]) }, time);
       },
@@ -133,8 +133,7 @@ function failover(run: Timeline, cut: number) {
   );
   const old = run.spans("n1", "leader").slice(0, 1);
   const both = overlap(old, run.spans(next.node, "leader"));
-  // Each election uses a new term, so the number of terms between the old and new leaders is the number of failed
-  // elections.
+  // Each election uses a new term, so every term between the old leader's and the new leader's was a failed election.
   const failed = next.term! - run.modes("n1")[0]!.term! - 1;
   const rounds =
     failed > 0
@@ -157,7 +156,7 @@ function failover(run: Timeline, cut: number) {
   };
 }
 
-/** Summarizes how the majority's leader was affected when `node` rejoined. */
+/** Summarizes whether the leader stepped down when `node` rejoined the cluster, and how long there was no leader. */
 function aftermath(run: Timeline, node: string) {
   const heal = run.when("heal");
   const all = run.modes("n1", "n2", "n3");
@@ -190,7 +189,7 @@ function late(run: Timeline) {
   };
 }
 
-/** Summarizes how long n1's heartbeats kept arriving after it stopped receiving packets. */
+/** Summarizes how long the other members kept receiving n1's heartbeats after the links into n1 were cut. */
 function stillHeard(run: Timeline) {
   const [cut, heal] = [run.when("cut"), run.when("heal")];
   const last = run.messages.findLast(

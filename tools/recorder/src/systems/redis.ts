@@ -11,8 +11,8 @@ const CLIENTS = { c1: "n1", c2: "n2" };
 const DOWN_AFTER_MS = 5000;
 
 /**
- * Opens a client that reconnects automatically, because Sentinel closes a server's connections when it changes its
- * role.
+ * Opens a client that reconnects automatically. Sentinel disconnects a server's clients whenever it promotes or demotes
+ * that server.
  */
 const connect = ({ address }: Host, port = REDIS_PORT, repeats = false) =>
   new Redis(port, address, { autoResendUnfulfilledCommands: repeats, retryStrategy: () => 50 }).on(

@@ -1,6 +1,6 @@
 /**
- * An experiment on three ZooKeeper servers led by n1. The lock is an ephemeral node, and a client that finds it taken
- * watches it.
+ * An experiment with a lock on three ZooKeeper servers, led by n1. The lock is an ephemeral znode. If another client
+ * holds the lock, a client watches that znode and waits.
  */
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";

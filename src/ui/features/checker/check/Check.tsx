@@ -14,8 +14,8 @@ export function Check() {
   const [check] = useState(() => new HistoryCheck(() => lab.makeChecker()));
   useEffect(() => () => check.close(), [check]);
   const checking = useStore(check.state);
-  // The React key of `CheckResult`. When a different consistency model is checked, the component remounts and its
-  // selection resets.
+  // This is the React key of `CheckResult`, so checking a different consistency model resets that component's
+  // selection.
   const checked = useStore(check.state, ({ result }) => result?.verdict.consistency ?? "none");
   const field = useRef<HTMLTextAreaElement>(null);
   const [over, setOver] = useState(false);

@@ -143,7 +143,7 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
   );
 }
 
-/** Quotes the lines of the user's history that contain the operations that prove the violation. */
+/** Quotes the lines of the user's input that prove the violation. */
 function Lines({ quotes }: { readonly quotes: readonly Quote[] }) {
   if (quotes.length === 0) return null;
   return (

@@ -18,8 +18,8 @@ export function seventy(): readonly LessonMeta[] {
   const lessons: LessonMeta[] = [];
   for (const [c, [chapter, count]] of CHAPTERS.entries()) {
     for (let i = 0; i < count; i++) {
-      // The first four lessons of a chapter have no prerequisite within it, and the rest have one. Some lessons also
-      // depend on one from the second chapter.
+      // After the first four lessons of a chapter, each lesson requires an earlier one in the same chapter. Some
+      // lessons also require a lesson from the second chapter.
       const own = i < 4 ? [] : [`c${c}-l${i - (i % 2 === 0 ? 4 : 3)}`];
       const other = c > 1 && i % 4 === 1 ? [`c1-l${i % 6}`] : [];
       lessons.push({

@@ -154,8 +154,8 @@ export function Branches({ figure }: { readonly figure: Tree }) {
 }
 
 /**
- * Returns the names of the visible nodes whose chain ends at this block, or `["all"]` if there are several and no
- * node's chain ends elsewhere.
+ * Returns the visible nodes whose copy of the blockchain ends at this block. If that is every visible node and there
+ * are at least two, returns `["all"]`.
  */
 function followersOf(
   { followers }: TreeBlock,

@@ -15,8 +15,8 @@ import { Spans } from "./Spans.tsx";
 const NONE: readonly string[] = [];
 
 /**
- * Shows the scene's figures for the current state of the run. It skips the large figure that replaces the canvas (see
- * `ShownFigure`), and the outlines and arrows that the canvas draws itself.
+ * Shows the scene's small figures for the current state of the run. `ShownFigure` shows the large figure, and the
+ * canvas draws any outlines and arrows.
  */
 export function Figures() {
   const names = usePage((page) => page.staged?.figures ?? NONE);

@@ -5,15 +5,9 @@ import styles from "./HashRing.module.css";
 import { arcPath, clockwise, assignRows, SIZE, pointAt } from "./ring-layout.ts";
 import { RingMessages } from "./RingMessages.tsx";
 
-/**
- * Node positions on the hash ring are labeled with node names only if there are at most this many. `MAX_LABELED_KEYS`
- * is the corresponding limit for keys.
- */
+/** If the hash ring has more node positions than this, they are drawn without names. */
 const MAX_LABELED_POINTS = 12;
-/**
- * Node positions on the hash ring get tick marks only if there are at most this many. More ticks would hide the colored
- * arcs.
- */
+/** If the hash ring has more node positions than this, they get no tick marks, which would hide the colored arcs. */
 const MAX_MARKED_POINTS = 120;
 const MAX_LABELED_KEYS = 24;
 
@@ -21,7 +15,7 @@ const MAX_LABELED_KEYS = 24;
 const NODE = 48;
 const KEY = 31;
 const DOT = 11;
-/** The distance between the ring and the arrow inside it that leads from a key to its node, in view box units. */
+/** How far inside the ring the arrow from a key to its node is drawn, in view box units. */
 const BAND = 32;
 
 /**

@@ -13,7 +13,7 @@ interface RingMessagesProps {
 
 /** The distance from a node's center at which a message starts and ends. */
 const EDGE = 52;
-/** The largest y-coordinate at which a client can be drawn without its caption being cut off at the bottom. */
+/** The lowest position (largest y) for a client. Any lower, and its caption would be cut off. */
 const LOWEST = SIZE - 84;
 
 /** Draws the scene's clients beside the ring, and the messages in flight between clients and nodes. */

@@ -33,7 +33,7 @@ export function getFigure(
   return make ? make(run, manifest, staged) : run.figures[name];
 }
 
-/** Builds a table of each node's data, with logs aligned by index and stores by key. */
+/** Builds a table of each node's data. Each column is a log index or a key in the store. */
 function contents(run: Run, manifest: Manifest, staged: SceneView): Table {
   const members = sceneNodes(manifest, staged).flatMap(({ id, kind }) => {
     const node = run.nodes.get(id);
@@ -41,7 +41,7 @@ function contents(run: Run, manifest: Manifest, staged: SceneView): Table {
   });
   const holds = ({ view }: (typeof members)[number]): boolean =>
     view.cells.some(({ column }) => column !== undefined);
-  // Include a node that has no data if other nodes of its kind have some, so that the figure shows what it's missing.
+  // If any node of a kind has data, show all nodes of that kind. An empty row then shows that a node is missing data.
   const kinds = new Set(members.filter(holds).map(({ kind }) => kind));
   const holding = members.filter(({ kind }) => kinds.has(kind));
   const found = new Set(

@@ -1,8 +1,8 @@
 import type { Color } from "../../../../worker/messages/frame.ts";
 
 /**
- * Returns a style that sets `--color` for a part of a figure. A named color (`tone`) takes priority, then the color of
- * the term or epoch number, then gray.
+ * Returns a style that sets `--color` for part of a figure. It uses the named color (`tone`) if there is one.
+ * Otherwise, it uses the epoch's color, or gray if there is no epoch.
  */
 export function colors({ tone, epoch }: Color): React.CSSProperties {
   const color =

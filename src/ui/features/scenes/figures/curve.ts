@@ -1,4 +1,4 @@
-/** Selects the part of a plot, and the interventions, that fall within a scene's time range. */
+/** Limits plots and their intervention markers to a scene's time range. */
 import type { Run } from "../../../store/run.ts";
 import type { Plot, Series } from "../../../../worker/messages/plots.ts";
 import type { Marker } from "../../plots/Chart.tsx";
@@ -12,8 +12,8 @@ interface Span {
 }
 
 /**
- * Clips a plot whose x-axis is in seconds to the scene's time range. A series drawn as steps keeps its last value up to
- * the current time.
+ * Clips a plot to the scene's time range, and extends each step series to the current time. The plot's x-axis must be
+ * in seconds.
  */
 export function clipToSpan(plot: Plot, span: Span, time: number): Plot {
   const [from, to, now] = [span.from, Math.max(span.to, time), time].map((at) => at / SECOND);

@@ -22,8 +22,7 @@ export interface SpacetimeLayout {
   /** Each message's full path, even if the message hasn't arrived yet. */
   readonly messages: readonly { readonly start: Point; readonly end: Point }[];
   /**
-   * The SVG path that shows a distributed snapshot's cut. It crosses each process's line where that process recorded
-   * its state, and connects the crossings on adjacent lines.
+   * The SVG path of a distributed snapshot's cut. It connects the points at which the processes recorded their state.
    */
   readonly cut: string;
 }
@@ -68,7 +67,7 @@ export function layOutSpacetime(
     neighbors.push([last, i]);
     placed[i]!.x = Math.max(x(at), placed[last]!.x + apart(last, i));
   });
-  // Move any event that overflows the right edge to the left, then shift earlier events left to make room for it.
+  // Keep every event inside the right edge of the figure, and push earlier events left to make room.
   placed.forEach((event, i) => {
     event.x = Math.min(event.x, width - wide(events[i]!.mark) / 2);
   });

@@ -78,8 +78,8 @@ export function clocks(run: Run, manifest: Manifest, staged: SceneView): Spaceti
 }
 
 /**
- * Returns the index in `events` of the diagram event for a trace row. The row shares its node's previous event if they
- * have the same time and label. Otherwise, a new event is added.
+ * Adds a trace row to the diagram as an event, and returns the event's index in `events`. If the node's latest event
+ * has the same time and label as the row, that event is reused.
  */
 function findOrAddEvent(
   events: Event[],
@@ -88,8 +88,9 @@ function findOrAddEvent(
   const last = events.findLastIndex((event) => event.node === node);
   const event = events[last];
   const fields = { ...(mark !== undefined && { mark }), ...(cut && { cut }) };
-  // Two kinds of rows can share the previous event even if the labels differ. A log row can label an unlabeled event,
-  // and a snapshot marker is sent from the event where the node recorded its state.
+  // In two cases, the node's latest event is reused even though its label differs from the row's:
+  // - The row is a log message, and the event has no label yet.
+  // - The row is a snapshot marker, and the event is where the node recorded its state.
   const joins = type === "log" ? event?.mark === undefined : control && event?.cut;
   if (event?.at === at && (event.mark === mark || joins)) {
     Object.assign(event, fields);

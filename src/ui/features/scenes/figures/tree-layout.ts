@@ -36,9 +36,8 @@ export function layOut(blocks: readonly TreeBlock[], room: number): TreeLayout {
 }
 
 /**
- * Maps each block's ID to its row in the drawing. A block's first child continues in the same row. Any other child
- * starts a new branch, in the next row that has room for the whole branch. A branch that is being kept secret always
- * gets its own row, even if it's the first child.
+ * Assigns each block to a row of the drawing. A block's first child stays in the same row. Every other child starts a
+ * branch in the next row that has room for it. A secret branch always starts a new row.
  */
 function rowsOf(blocks: readonly TreeBlock[]): ReadonlyMap<string, number> {
   const known = new Set(blocks.map(({ id }) => id));
