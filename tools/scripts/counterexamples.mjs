@@ -5,6 +5,8 @@
  *
  * After a change to a protocol's behavior, `--budget 0s` is enough: it replays the saved counterexamples and updates
  * their hashes.
+ *
+ * Exits with code 1 if a rule has no counterexample, and with code 2 if an option is invalid.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
@@ -13,7 +15,7 @@ import { join } from "node:path";
 import { ensureBuilt } from "./build.mjs";
 import { ensureInstalled, ROOT } from "./install.mjs";
 import { runTool } from "./tool.mjs";
-import { readOptions } from "./usage.mjs";
+import { badUsage, readOptions } from "./usage.mjs";
 
 const MODES = [
   { lesson: "cap", name: "mode AP", flags: ["--set", "mode=AP"] },
@@ -39,6 +41,7 @@ function netsplit(args) {
     ["--enable-source-maps", join(ROOT, "dist-cli", "netsplit.js"), ...args, "--json"],
     { encoding: "utf8", maxBuffer: 1 << 26 },
   );
+  if (status === 2) badUsage(stderr.trim());
   if (status !== 0 && status !== 1) throw new Error(stderr);
   return JSON.parse(stdout);
 }
@@ -72,6 +75,7 @@ const saved = new Map(
 );
 
 const only = options.only?.split(",") ?? null;
+only?.forEach(checkRuleExists);
 let missed = 0;
 for (const { lesson, name, flags } of cases) {
   const heading = `${lesson}: ${name}`;
@@ -137,6 +141,23 @@ runTool(
   lessons.map(({ id }) => counterexamplesPath(id)),
 );
 if (missed > 0) process.exitCode = 1;
+
+/**
+ * Exits with code 2 if an entry of `--only` selects nothing, which would otherwise look like success.
+ * @param {string} entry `RULE` or `LESSON/RULE`.
+ */
+function checkRuleExists(entry) {
+  if (cases.some(({ lesson, name }) => entry === name || entry === `${lesson}/${name}`)) return;
+  const [id] = entry.split("/");
+  const choices = cases
+    .filter(({ lesson }) => lesson === id)
+    .map(({ lesson, name }) => `${lesson}/${name}`);
+  const hint =
+    choices.length > 0
+      ? `choose from ${choices.join(", ")}`
+      : "“npm run -s netsplit -- list” lists the lessons and their rules";
+  badUsage(`--only “${entry}” matches no rule; ${hint}.`);
+}
 
 /** @param {string} lesson @param {Counterexample} counterexample */
 function replace(lesson, counterexample) {
