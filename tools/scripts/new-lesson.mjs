@@ -36,5 +36,5 @@ for (const parent of PARENTS) {
 
 console.log(`Created src/protocols/${id} and src/lessons/${id}. See CONTRIBUTING.md for the next steps.
 
-  npm run dev                    then open #/${id}
-  npm run unit -- lessons/${id}`);
+  To see it:   npm run dev, then open #/${id}
+  To test it:  npm run unit -- src/lessons/${id}`);

@@ -10,6 +10,7 @@ export const lab: LabGuide = {
   mainSetting: { rule: "newest-only" },
   start: ["fire w nextBulletin"],
   window: 4 * SECOND,
+  // The lab shows a built-in metric first (here, the share of messages delivered). Add up to two more.
   metrics: [{ type: "count", events: ["shown"], label: "bulletins shown" }],
   explanations: [
     {

@@ -2,8 +2,7 @@
 import type { LogEvents, Rule } from "#sdk";
 import { NEWEST_ONLY } from "./machine.ts";
 
-// The data that a display board logs when a weather bulletin arrives.
-
+/** The data that a board logs when a bulletin arrives. */
 interface Arrival {
   readonly number: number;
   /** The number of the bulletin that the board was showing before this one arrived. */
@@ -36,7 +35,6 @@ export const logEvents = {
 } satisfies LogEvents;
 
 /** The name and description of each invariant. The UI calls them guarantees. */
-
 export const invariantInfo = {
   neverBackwards: {
     id: "never-backwards",
@@ -58,7 +56,6 @@ export const verdicts = {
 export const help = { bulletin: "The last bulletin that this node sent or showed." };
 
 /** The rules that learners can turn off. Each one needs an entry in the lesson's `counterexamples.json`. */
-
 export const rules: readonly Rule[] = [
   {
     id: NEWEST_ONLY,
