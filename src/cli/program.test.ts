@@ -36,7 +36,9 @@ describe("bad usage gives one line and exit code 2", () => {
     [["run", "cap", "--seed", "x"], /--seed must be an integer from 0 to \d+, not “x”/],
     [["run", "cap", "--set", "mode"], /--set must be written like mode=AP, not “mode”/],
     [["run", "cap", "--set", "mod=AP"], /parameter “mod”.*“mode”/],
-    [["replay", "/nowhere/at/all"], /cannot read \/nowhere\/at\/all/],
+    [["replay", "/nowhere/at/all"], /cannot read \/nowhere\/at\/all: no such file or directory/],
+    [["replay", "https://example.com/#/cap"], /the link has no run in it/],
+    [["help", "serach"], /“serach”.*“search”/],
     [["replay", "#/cap?run=AAAA"], /the link is damaged/],
     [["fuzz", "--minutes", "0"], /--minutes must be a positive number/],
   ])("%j", async (argv, message) => {

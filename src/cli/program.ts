@@ -53,6 +53,15 @@ export async function runProgram(argv: readonly string[], streams: Streams): Pro
     warn: (message) => streams.stderr(`netsplit: ${message}\n`),
   };
   try {
+    // Commander would answer an unknown topic with the general help instead of an error.
+    const [first, topic] = argv;
+    if (
+      first === "help" &&
+      topic !== undefined &&
+      !COMMANDS.has(topic) &&
+      !HIDDEN_ALIASES.has(topic)
+    )
+      throw unknownCommand(topic);
     await createProgram(streams, output).parseAsync(argv, { from: "user" });
     return exitCode;
   } catch (error) {
@@ -62,6 +71,10 @@ export async function runProgram(argv: readonly string[], streams: Streams): Pro
     output.warn(error.message);
     return EXIT.badInput;
   }
+}
+
+function unknownCommand(name: string): UsageError {
+  return new UsageError(unknownWord("command", name, [...COMMANDS.keys()]));
 }
 
 function createProgram(streams: Streams, output: Output): Command {
@@ -83,7 +96,7 @@ function createProgram(streams: Streams, output: Output): Command {
     .addHelpText("after", examples("run cap --for 10s", "help search"))
     .addHelpText("afterAll", EXIT_CODE_HELP)
     .on("command:*", ([name = ""]: string[]) => {
-      throw new UsageError(unknownWord("command", name, [...COMMANDS.keys()]));
+      throw unknownCommand(name);
     });
   for (const [name, define] of [...COMMANDS, ...HIDDEN_ALIASES]) {
     const command = program.command(name, { hidden: HIDDEN_ALIASES.has(name) });

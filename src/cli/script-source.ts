@@ -9,7 +9,10 @@ const MAX_LINK_LENGTH = 64 * 1024;
 /** Reads a script from a file or from a shared link (`…#/cap?run=…`). @throws UsageError */
 export function readScript(source: string, maxBytes?: number): string {
   const run = /[?&]run=([^&\s]*)/.exec(source);
-  return run ? decodeRun(run[1]!) : readScriptFile(source, maxBytes);
+  if (run) return decodeRun(run[1]!);
+  if (/^https?:\/\//.test(source))
+    throw new UsageError("the link has no run in it; use Share in the lab to copy one that does");
+  return readScriptFile(source, maxBytes);
 }
 
 /** Reads a script file. @throws UsageError if it is unreadable or too large. */

@@ -1,3 +1,5 @@
+import { getSystemErrorMap } from "node:util";
+
 /** A mistake in the command line or its input. The CLI prints the message and exits with code 2. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
@@ -8,7 +10,8 @@ export function tryTo<T>(description: string, operation: () => T): T {
   try {
     return operation();
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const { errno = 0, message = String(error) } = error as NodeJS.ErrnoException;
+    const reason = getSystemErrorMap().get(errno)?.[1] ?? message;
     throw new UsageError(`cannot ${description}: ${reason}`);
   }
 }
