@@ -1,14 +1,13 @@
 /** Page object for the lesson player. */
-import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
-import { readLesson, runsBeside } from "../../tools/vite/lessons.ts";
+import { readLessonFile } from "../../tools/vite/lessons.ts";
 import type { PageState } from "../../src/ui/app/page-object.ts";
 import type { SceneLesson } from "../../src/sdk/teaching/scenes.ts";
 
 /** Parses a lesson's `lesson.md` and returns its scenes. */
 export function scenesOf(lesson: string): SceneLesson {
   const file = `src/lessons/${lesson}/lesson.md`;
-  return readLesson(readFileSync(file, "utf8"), runsBeside(file));
+  return readLessonFile(file);
 }
 
 export class Reader {

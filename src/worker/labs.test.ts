@@ -64,6 +64,8 @@ describe.each(labIds)("the %s lab", (id) => {
     if (guide.requests) expect([traffic, guide.stuckAfter]).not.toContain(undefined);
     if (traffic) expect(traffic.values.toSorted()).toEqual(valuesOf(traffic.parameter).toSorted());
     expect(metrics.length).toBeLessThanOrEqual(2);
+    const labels = session.metrics.map(({ label }) => label.toLowerCase());
+    expect(labels).toEqual([...new Set(labels)]);
     for (const metric of metrics)
       if (metric.type === "gauge")
         expect(run.metricValues.map((metricValue) => metricValue.id)).toContain(metric.metric);

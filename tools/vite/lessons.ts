@@ -560,7 +560,7 @@ function parsePlayList(
 }
 
 /** Parses the text of a `lesson.md`. @throws LessonError if the lesson is malformed. */
-export function readLesson(text: string, readRun: ReadRun): SceneLesson {
+function readLesson(text: string, readRun: ReadRun): SceneLesson {
   const { children } = markdown.parse(text) as Node as { readonly children: readonly Node[] };
   for (const child of children) linkRuns(child, readRun);
   const [whole] = splitSections(children, 1);
@@ -588,7 +588,7 @@ export function readLesson(text: string, readRun: ReadRun): SceneLesson {
 }
 
 /** Returns a function that reads scripts from the `runs` folder next to a lesson file. */
-export function runsBeside(file: string): ReadRun {
+function runsBeside(file: string): ReadRun {
   return (name) => {
     const run = join(dirname(file), "runs", `${name}.txt`);
     if (!/^[\w-]+$/.test(name) || !existsSync(run)) return null;
@@ -597,6 +597,16 @@ export function runsBeside(file: string): ReadRun {
       .map((line) => line.replace(/(^|\s)#.*$/, "").trimEnd());
     return `${lines.filter((line) => line !== "").join("\n")}\n`;
   };
+}
+
+/** Reads and parses a `lesson.md` file. @throws Error that names the file and the line if the lesson is malformed. */
+export function readLessonFile(file: string, text = readFileSync(file, "utf8")): SceneLesson {
+  try {
+    return readLesson(text, runsBeside(file));
+  } catch (error) {
+    if (error instanceof LessonError) error.message = `${file}: ${error.message}`;
+    throw error;
+  }
 }
 
 export function lessons(): Plugin {
@@ -609,15 +619,7 @@ export function lessons(): Plugin {
         const runs = join(dirname(file), "runs");
         if (existsSync(runs))
           for (const run of readdirSync(runs)) this.addWatchFile(join(runs, run));
-        try {
-          return {
-            code: `export default ${JSON.stringify(readLesson(text, runsBeside(file)))};`,
-            map: null,
-          };
-        } catch (error) {
-          if (error instanceof LessonError) return this.error(`${file}:${error.message}`);
-          throw error;
-        }
+        return { code: `export default ${JSON.stringify(readLessonFile(file, text))};`, map: null };
       },
     },
   };

@@ -1,8 +1,9 @@
 /** Tests that a lesson's reference text exists and that its deep links are valid. */
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";
-import { readLesson, runsBeside } from "../../../tools/vite/lessons.ts";
+import { readLessonFile } from "../../../tools/vite/lessons.ts";
 import { expandDeepLink } from "../catalog/deep-link.ts";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
@@ -14,7 +15,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
  */
 function beatPositions(scenario: string): readonly string[] {
   const file = new URL(`../${scenario}/lesson.md`, import.meta.url);
-  const { scenes } = readLesson(readFileSync(file, "utf8"), runsBeside(file.pathname));
+  const { scenes } = readLessonFile(fileURLToPath(file));
   return scenes.flatMap(({ parts }, scene) =>
     parts.filter(({ type }) => type === "beat").map((_, beat) => `${scene + 1}.${beat + 1}`),
   );

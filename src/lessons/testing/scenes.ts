@@ -2,10 +2,10 @@
  * Plays a lesson's scenes and tests that every step (beat) finishes. Also tests that every exercise is solvable, and
  * that doing nothing doesn't solve it.
  */
-import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { SECOND, type Intervention, type LessonScenario } from "#sdk";
-import { readLesson, runsBeside } from "../../../tools/vite/lessons.ts";
+import { readLessonFile } from "../../../tools/vite/lessons.ts";
 import { Run } from "../../sim/run.ts";
 import { parseActions, parseScript } from "../../sim/script.ts";
 import { Attempt } from "../../sdk/teaching/attempt.ts";
@@ -21,7 +21,7 @@ const TIMEOUT = 60 * SECOND;
 
 function lessonOf(scenario: LessonScenario): SceneLesson {
   const file = new URL(`../${scenario.id}/lesson.md`, import.meta.url);
-  return readLesson(readFileSync(file, "utf8"), runsBeside(file.pathname));
+  return readLessonFile(fileURLToPath(file));
 }
 
 function eventsOf(run: Run<LessonScenario>): readonly StopEvent[] {

@@ -95,7 +95,10 @@ export function testRules(scenario: LessonScenario): void {
     "$off: the counterexample violates $breaks",
     ({ off, breaks, script }) => {
       const text = script.join("\n");
-      expect(`hash ${reproduceAgain(scenario, text, breaks)?.hash()}`).toBe(script.at(-1));
+      expect(
+        `hash ${reproduceAgain(scenario, text, breaks)?.hash()}`,
+        "If the behavior changed on purpose, run: npm run counterexamples -- --budget 0s",
+      ).toBe(script.at(-1));
       const { steps, rules } = parseScript(text, scriptSchemaOf(scenario));
       expect(steps.length).toBeLessThanOrEqual(12);
       expect(rules).toEqual(scenario.rules.some(({ id }) => id === off) ? { [off]: false } : {});
