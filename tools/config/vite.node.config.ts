@@ -4,8 +4,9 @@
  * plugins as the page's build, so the CLI sees the same lessons.
  */
 import { readdirSync } from "node:fs";
-import { basename } from "node:path";
-import { defineConfig } from "vite";
+import { basename, dirname, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { defineConfig, type Plugin } from "vite";
 import { texts } from "../vite/texts.ts";
 
 function benchmarks(): Record<string, string> {
@@ -19,8 +20,18 @@ function benchmarks(): Record<string, string> {
   );
 }
 
+/** Keeps `tools/scripts` out of the bundle, because those files find the repository from their own location. */
+const externalScripts: Plugin = {
+  name: "netsplit:external-scripts",
+  enforce: "pre",
+  resolveId(specifier, importer = "") {
+    if (!specifier.startsWith("../scripts/")) return null;
+    return { id: pathToFileURL(resolve(dirname(importer), specifier)).href, external: true };
+  },
+};
+
 export default defineConfig(({ mode }) => ({
-  plugins: [texts()],
+  plugins: [texts(), externalScripts],
   publicDir: false,
   logLevel: "warn",
   // Bundling these two makes `netsplit check` start faster.
