@@ -9,6 +9,10 @@ const GOAL = 1_000;
 
 const measured = await openBuilt("home");
 const { address, page } = measured;
+// The home page opens as a list unless the user chose the map.
+await page.addInitScript(
+  () => location.protocol === "http:" && localStorage.setItem("netsplit.home", "map"),
+);
 const ready: number[] = [];
 const plays: number[] = [];
 // The first visit fills the cache.
