@@ -10,7 +10,7 @@ export function tryTo<T>(description: string, operation: () => T): T {
   try {
     return operation();
   } catch (error) {
-    const { errno = 0, message = String(error) } = error as NodeJS.ErrnoException;
+    const { errno = 0, message } = error as NodeJS.ErrnoException;
     const reason = getSystemErrorMap().get(errno)?.[1] ?? message;
     throw new UsageError(`cannot ${description}: ${reason}`);
   }
