@@ -63,13 +63,19 @@ export function availability(clientKind: string, layout: Positions): Metric<Serv
         const recent = side
           .flatMap((id) => state.outcomes.get(id) ?? [])
           .filter((outcome) => world.time - outcome.at <= WINDOW);
-        const share = recent.filter((outcome) => outcome.ok).length / recent.length;
-        const value = recent.length === 0 ? null : Math.round(100 * share);
+        // A request that has been open for a whole window counts as failed, or a blocked client would go unnoticed.
+        const stuck = side
+          .flatMap((id) => world.node(id).calls)
+          .filter(({ began }) => world.time - began > WINDOW);
+        const total = recent.length + stuck.length;
+        const share = recent.filter((outcome) => outcome.ok).length / total;
+        const value = total === 0 ? null : Math.round(100 * share);
         return {
           id: sides.length === 1 ? "available" : `available-${i + 1}`,
           label: answeredOn(i, sides, clientKind, world),
           value,
           unit: "%",
+          kind: "availability",
           tone: value === null ? "plain" : value >= 90 ? "good" : value < 50 ? "bad" : "plain",
           ...(sides.length === 1 ? {} : { nodes: side }),
         };
@@ -130,7 +136,10 @@ const SAMPLE = 5;
 
 interface Latencies {
   /** The durations of the most recent operations in each latency series, keyed by series ID. */
-  readonly series: ReadonlyMap<string, readonly Micros[]>;
+  readonly series: ReadonlyMap<
+    string,
+    { readonly durations: readonly Micros[]; readonly at: Micros }
+  >;
 }
 
 export interface LatencySeries {
@@ -155,13 +164,9 @@ export function latencies(id: string, series: readonly LatencySeries[]): Metric<
         const op = returnIn(event)!;
         for (const entry of series) {
           if (!entry.counts(op)) continue;
-          const before = next.series.get(entry.id) ?? [];
-          next = {
-            series: new Map(next.series).set(
-              entry.id,
-              [...before, op.ended - op.began].slice(-SAMPLE),
-            ),
-          };
+          const before = next.series.get(entry.id)?.durations ?? [];
+          const durations = [...before, op.ended - op.began].slice(-SAMPLE);
+          next = { series: new Map(next.series).set(entry.id, { durations, at: event.time }) };
         }
       }
       return next;
@@ -170,8 +175,10 @@ export function latencies(id: string, series: readonly LatencySeries[]): Metric<
       series.map((entry) => ({
         id: `${id}-${entry.id}`,
         label: entry.label,
-        value: median(state.series.get(entry.id) ?? []),
+        value: median(state.series.get(entry.id)?.durations ?? []),
         unit: "ms",
+        kind: "latency",
+        measuredAt: state.series.get(entry.id)?.at ?? null,
         tone: "plain",
       })),
   };

@@ -1,4 +1,4 @@
-import { isGuaranteed } from "../sim/monitor.ts";
+import { isGuaranteed, type Verdict } from "../sim/monitor.ts";
 import type { Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { formatDuration } from "../sim/time.ts";
@@ -31,7 +31,7 @@ export interface OutcomeJson {
 
 export interface VerdictJson {
   readonly name: string;
-  readonly verdict: "holds" | "violated" | "unknown";
+  readonly verdict: Verdict;
   /** Whether the protocol guarantees this property under the run's final settings. */
   readonly guaranteed: boolean;
   readonly evidence?: {

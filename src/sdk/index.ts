@@ -61,6 +61,7 @@ export {
   type Rule,
   type Settings,
 } from "../sim/settings.ts";
+export { integerRange, numberOf } from "../sim/parameter-range.ts";
 export type { Snapshot } from "../sim/statechart/stepper.ts";
 export {
   formatDuration,
@@ -170,6 +171,8 @@ export {
   defineChecks,
   withoutEntry,
   outOfModel,
+  notGuaranteed,
+  checkedUnless,
   figureMetric,
   withBoundedEntry,
   violated,
@@ -181,6 +184,8 @@ export {
 export {
   axis,
   badAbove,
+  computedValue,
+  formulaNote,
   errorCount,
   measuredSeries,
   metricValue,
@@ -189,6 +194,8 @@ export {
   percentValue,
   durationValue,
 } from "./metrics.ts";
+export { slidingWindow, totalsAt, withSample, type SlidingWindow } from "./sliding-window.ts";
+export { clientsServed } from "../checker/online/progress.ts";
 export { commonLatency, nodeSelectors, valuesByKey } from "./selectors.ts";
 export {
   assuming,
@@ -200,6 +207,7 @@ export {
 } from "../sim/assumptions.ts";
 export {
   HOLDS,
+  notChecked,
   type Annotation,
   type CheckResult,
   type MetricValue,
@@ -353,6 +361,16 @@ export {
 } from "../sim/conditions.ts";
 export { Engine } from "../sim/engine.ts";
 export type { Intervention, MessageId } from "../sim/intervention.ts";
+export {
+  anyFault,
+  groupFault,
+  isDisturbance,
+  isIdle,
+  linkFault,
+  nodeFault,
+  quorumFault,
+  type LinkLimits,
+} from "../sim/active-fault.ts";
 export { healthyWhen } from "../sim/is-healthy.ts";
 export { jsonLength } from "../sim/json-length.ts";
 export { LARGE_CLUSTER } from "../sim/large-cluster.ts";

@@ -9,10 +9,17 @@
  *       on: { log: { granted: (last, { token }, { id }) => (token > last ? token : violated({ … events: [id] })) } },
  *     });
  */
+import { isDisturbance } from "../sim/active-fault.ts";
 import { assuming, type Assumption } from "../sim/assumptions.ts";
 import type { Message, NodeId } from "../sim/behavior.ts";
 import type { Figure } from "./view/figure.ts";
-import { HOLDS, type CheckResult, type Monitor, type StepView } from "../sim/monitor.ts";
+import {
+  HOLDS,
+  notChecked,
+  type CheckResult,
+  type Monitor,
+  type StepView,
+} from "../sim/monitor.ts";
 import type { VisualMetric } from "./view/visual-metric.ts";
 import type { EventId, TraceData, TraceEvent, TraceEventOf, TraceEventType } from "../sim/trace.ts";
 import type { World } from "../sim/world.ts";
@@ -31,8 +38,51 @@ export function outOfModel(result: CheckResult, reason: string): CheckResult {
   return {
     ...result,
     verdict: "unknown",
+    guaranteed: false,
     eli5: `${result.eli5} ${reason}`,
     expert: `${result.expert} ${reason}`,
+  };
+}
+
+/**
+ * Reports a property that is visibly false while one of its assumptions fails, as when two leaders coexist across a cut
+ * link. The violation doesn't count against the protocol.
+ *
+ * @param fault - The assumption that fails, as a clause such as `the link from n5 to n6 is cut`.
+ */
+export function notGuaranteed(evidence: ViolationEvidence, fault: string): CheckResult {
+  const reason = `This isn’t guaranteed right now, because ${fault}.`;
+  return {
+    ...violated(evidence).result,
+    guaranteed: false,
+    eli5: `${evidence.eli5} ${reason}`,
+    expert: `${evidence.expert} ${reason}`,
+  };
+}
+
+/**
+ * Wraps a monitor that skips its check under some conditions, so that it says `not-checked` instead of `holds` there.
+ *
+ * @param obstacle - Names the assumption that fails, as a clause, or returns null. It's called at the start and after
+ * every fault, repair, or change of settings, and after every step while it names something.
+ */
+export function checkedUnless<M>(
+  monitor: Monitor<M>,
+  obstacle: (world: World) => string | null,
+): Monitor<{ readonly inner: M; readonly reason: string | null }> {
+  return {
+    ...monitor,
+    start: (world) => ({ inner: monitor.start(world), reason: obstacle(world) }),
+    observe(state, step, world) {
+      const inner = monitor.observe(state.inner, step, world);
+      const mayChange = state.reason !== null || step.events.some(isDisturbance);
+      const reason = mayChange ? obstacle(world) : null;
+      return inner === state.inner && reason === state.reason ? state : { inner, reason };
+    },
+    check({ inner, reason }, world) {
+      const result = monitor.check(inner, world);
+      return reason !== null && result.verdict === "holds" ? notChecked(reason) : result;
+    },
   };
 }
 
@@ -247,6 +297,7 @@ export function figureMetric(
 ): VisualMetric<EventId> {
   return {
     id,
+    current: true,
     start: () => 0,
     observe: (_, __, world) => world.lastEvent,
     read: () => [],

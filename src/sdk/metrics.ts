@@ -7,7 +7,9 @@ import { MILLISECOND, type Micros } from "../sim/time.ts";
  * Display options for a metric value. `tone` marks it as good or bad and can depend on the value. `nodes` lists the
  * nodes that it describes.
  */
-interface MetricStyle extends Partial<Pick<MetricValue, "unit" | "nodes">> {
+interface MetricStyle extends Partial<
+  Pick<MetricValue, "unit" | "nodes" | "kind" | "measuredAt" | "note">
+> {
   readonly tone?: MetricValue["tone"] | ((value: number) => MetricValue["tone"]);
 }
 
@@ -48,6 +50,28 @@ export function percentValue(
 ): MetricValue {
   const value = all === 0 ? null : Math.round((100 * part) / all);
   return metricValue(id, label, value, { unit: "%", ...style });
+}
+
+/**
+ * Creates a value that comes from a formula. It has a number only while the formula's assumptions hold.
+ *
+ * @param fault - The assumption that fails, as a clause such as `db is down`, or null if they all hold.
+ */
+export function computedValue(
+  id: string,
+  label: string,
+  value: number | null,
+  fault: string | null,
+  style?: MetricStyle,
+): MetricValue {
+  const note = fault === null ? {} : { note: formulaNote(fault) };
+  const shown = fault === null ? value : null;
+  return metricValue(id, label, shown, { ...style, ...note, kind: "computed" });
+}
+
+/** Returns the sentence that replaces a computed value in a table or plot when one of its assumptions fails. */
+export function formulaNote(fault: string): string {
+  return `The formula doesn’t apply, because ${fault}.`;
 }
 
 /** Creates a metric value that counts errors. It is marked good at zero and bad otherwise. */

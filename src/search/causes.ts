@@ -2,6 +2,7 @@
  * Finds the causes of a violation. It replays the run many times, each time leaving out one rule change, parameter
  * change, or intervention. If the violation disappears, the omitted item was a cause.
  */
+import { isUnviolated } from "../sim/monitor.ts";
 import type { Intervention, Script } from "../sim/intervention.ts";
 import { Run } from "../sim/run.ts";
 import type { Scenario } from "../sim/scenario.ts";
@@ -81,7 +82,7 @@ function holdsIn(scenario: Scenario, script: Script, until: number, monitor: str
     const run = new Run(scenario, script);
     run.seek(until);
     const at = run.scenario.monitors.findIndex(({ id }) => id === monitor);
-    return run.world.results[at]?.verdict === "holds";
+    return isUnviolated(run.world.results[at]!);
   } catch {
     return false;
   }

@@ -7,6 +7,7 @@ import { TRUE_RATE } from "./clock.ts";
 import type { Intervention } from "./intervention.ts";
 import {
   isGuaranteed,
+  isUnviolated,
   type CheckResult,
   type Monitor,
   type Replay,
@@ -281,12 +282,12 @@ function blamedFor(
 ): readonly AssumptionViolation[] {
   if (replay === null) return violations.slice(0, 1);
   const without = (amended: readonly AssumptionViolation[]) =>
-    replay(monitor, amendedBy(amended), REPLAY_MARGIN).verdict;
-  if (without(violations) === "violated") return [];
+    replay(monitor, amendedBy(amended), REPLAY_MARGIN);
+  if (without(violations).verdict === "violated") return [];
   let blamed = violations;
   for (const candidate of violations) {
     const fewer = blamed.filter((violation) => violation !== candidate);
-    if (fewer.length > 0 && without(fewer) === "holds") blamed = fewer;
+    if (fewer.length > 0 && isUnviolated(without(fewer))) blamed = fewer;
   }
   return blamed;
 }

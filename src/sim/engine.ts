@@ -9,7 +9,7 @@ import { Network } from "./network.ts";
 import { hashCall, hashResult, runHash } from "./run-hash.ts";
 import { membersOf, type Scenario, type ByzantineBehavior } from "./scenario.ts";
 import { applySetting, type Settings } from "./settings.ts";
-import { HOLDS, type CheckResult, type Replay } from "./monitor.ts";
+import { HOLDS, isUnviolated, type CheckResult, type Replay } from "./monitor.ts";
 import type { Micros } from "./time.ts";
 import type { EventId } from "./trace.ts";
 import { isOffLink, MessageTransport } from "./message-transport.ts";
@@ -191,6 +191,28 @@ export class Engine {
   reserveSlot(node: NodeState): Micros {
     node.busyUntil = Math.max(this.world.time, node.busyUntil) + node.slow;
     return node.busyUntil;
+  }
+
+  /** Changes a node's processing time, and reschedules its queued messages and timers at the new speed, in order. */
+  private setSpeed(node: NodeState, slow: Micros): void {
+    if (slow === node.slow) return;
+    const world = this.world;
+    const queued = [...world.packets.values(), ...node.timers]
+      .filter(
+        (entry) => entry.waits === "turn" && (entry.type === "timer" || entry.to === node.index),
+      )
+      .sort((a, b) => a.time - b.time || a.sequence - b.sequence);
+    node.slow = slow;
+    node.busyUntil = 0;
+    for (const [i, entry] of queued.entries()) {
+      // The node has already started on the first entry, so slowing it down doesn't delay that one.
+      const time = i === 0 ? Math.min(entry.time, world.time + slow) : node.busyUntil + slow;
+      const next = { ...entry, time, sequence: ++world.sequence };
+      node.busyUntil = time;
+      if (next.type === "packet") world.packets.set(next.id, next);
+      else replace(node.timers, entry as Timer, next);
+      world.queue.push(next);
+    }
   }
 
   private fire(timer: Timer, cause: EventId, payload = timer.event): void {
@@ -453,7 +475,7 @@ export class Engine {
       if (amended) replayEngine.apply(step.at, amended);
     }
     while (replayEngine.next(time)) continue;
-    while (found().verdict === "holds" && replayEngine.next(time + spare)) continue;
+    while (isUnviolated(found()) && replayEngine.next(time + spare)) continue;
     return found();
   };
 
@@ -500,7 +522,7 @@ export class Engine {
         else this.transport.rewire(world.network.after(what), event);
         return;
       case "slow":
-        world.node(what.node).slow = what.by;
+        this.setSpeed(world.node(what.node), what.by);
         return;
       case "traitor":
         world.node(what.node).traitor = what.as;

@@ -1,6 +1,6 @@
 import type { NodeId } from "./behavior.ts";
 import type { MessageId } from "./intervention.ts";
-import { isGuaranteed, type Replay } from "./monitor.ts";
+import { isGuaranteed, isUnviolated, type Replay } from "./monitor.ts";
 import type { Scenario } from "./scenario.ts";
 import {
   EVENT_TYPE_CODE,
@@ -83,6 +83,7 @@ export class Journal {
     world.monitorStates = monitors.map((monitor) => monitor.start(world));
     world.results = monitors.map((monitor, i) => monitor.check(world.monitorStates[i], world));
     world.metrics = this.metrics.map((metric) => metric.start(world));
+    world.metricsChangedAt = this.metrics.map(() => 0);
   }
 
   readonly emit: Emit = <K extends TraceEventType>(
@@ -129,12 +130,14 @@ export class Journal {
     const { metrics } = this;
     const { monitors } = this.scenario;
     const view = { node, before, events, replay: this.replay };
+    if (metrics.length > 0) noteActivity(world, events);
     for (let i = 0; i < metrics.length; i++) {
       const metric = metrics[i]!;
       const before = world.metrics[i];
       const state = metric.observe(before, view, world);
       if (state === before) continue;
       world.metrics[i] = state;
+      world.metricsChangedAt[i] = world.time;
       const annotation = metric.annotate?.(state, before);
       if (!annotation) continue;
       const { node: nodeId, word, eli5, expert, cause } = annotation;
@@ -155,6 +158,8 @@ export class Journal {
       }
       world.results[i] = result;
       if (result.verdict === last.verdict && result.guaranteed === last.guaranteed) continue;
+      // Checks pause and resume with every fault. That says nothing about the protocol, so it stays out of the trace.
+      if (isUnviolated(result) && isUnviolated(last)) continue;
       const cause = result.events?.at(-1) ?? events.at(-1)?.id ?? 0;
       const guaranteed = isGuaranteed(monitor, result, world.settings);
       const event = this.emit("verdict", null, null, 0, cause, {
@@ -165,5 +170,13 @@ export class Journal {
       if (result.verdict === "violated" && guaranteed)
         this.host.breakReason = { type: "violation", event };
     }
+  }
+}
+
+function noteActivity({ activity, time }: World, events: readonly TraceEvent[]): void {
+  for (const event of events) {
+    if (event.type === "deliver") activity.delivery = time;
+    else if (event.type === "call") activity.call = time;
+    else if (event.type === "return" && event.data.outcome === "ok") activity.success = time;
   }
 }

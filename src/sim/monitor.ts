@@ -5,9 +5,20 @@ import type { Micros } from "./time.ts";
 import type { EventId, TraceEvent } from "./trace.ts";
 import type { NodeState, World } from "./world.ts";
 
+/**
+ * What a monitor knows about its property.
+ *
+ * - `holds`: It checked the property and found no violation.
+ * - `violated`: The property is false. `guaranteed` says whether that counts against the protocol.
+ * - `not-checked`: It can't check the property right now, usually because an assumption fails. The result says which.
+ * - `unknown`: If `guaranteed` is false, the property is false because of a fault outside the protocol's model, such
+ *   as a wiped disk. Otherwise, the check was inconclusive.
+ */
+export type Verdict = "holds" | "violated" | "not-checked" | "unknown";
+
 /** A monitor's verdict on the run so far, with its evidence. */
 export interface CheckResult {
-  readonly verdict: "holds" | "violated" | "unknown";
+  readonly verdict: Verdict;
   /** An optional one-sentence explanation of the verdict, written for a child (`eli5`) and for an expert (`expert`). */
   readonly eli5?: string;
   readonly expert?: string;
@@ -16,12 +27,33 @@ export interface CheckResult {
    * determines it from the settings when it detects the violation.
    */
   readonly guaranteed?: boolean;
+  /** Why the verdict is `not-checked`, as a clause such as `n2 is down`. */
+  readonly reason?: string;
   /** The nodes and trace events that serve as evidence. */
   readonly nodes?: readonly NodeId[];
   readonly events?: readonly EventId[];
 }
 
 export const HOLDS: CheckResult = { verdict: "holds" };
+
+/**
+ * Creates the result of a check that can't run right now.
+ *
+ * @param reason - The assumption that fails, as a clause such as `the link from n5 to n6 is cut`.
+ * @param seen - A sentence about anything that looks wrong in the meantime, such as replicas that differ.
+ */
+export function notChecked(reason: string, seen?: string): CheckResult {
+  const text =
+    seen === undefined
+      ? `This isn’t being checked, because ${reason}.`
+      : `${seen} Nothing is guaranteed right now, because ${reason}.`;
+  return { verdict: "not-checked", reason, eli5: text, expert: text };
+}
+
+/** Returns whether a monitor has found nothing wrong, either because the property holds or because it wasn't checked. */
+export function isUnviolated({ verdict }: CheckResult): boolean {
+  return verdict === "holds" || verdict === "not-checked";
+}
 
 /**
  * Describes one simulation step to a monitor or metric. It is valid only during the `observe` call that receives it.
@@ -116,6 +148,18 @@ export interface MetricValue {
   readonly value: number | null;
   readonly unit: "%" | "ms" | "";
   readonly tone: "good" | "bad" | "plain";
+  /**
+   * What the value is. The four kinds of performance measurement have to reflect an outage. A `current` value (such as
+   * a queue's length) is read from the present state and a `computed` one comes from a formula, so neither can be stale.
+   * Omit the kind for other measurements, such as totals.
+   */
+  readonly kind?: "throughput" | "latency" | "availability" | "capacity" | "current" | "computed";
+  /** When the latest sample behind the value was taken, in simulated µs. It determines whether the value is stale. */
+  readonly measuredAt?: Micros | null;
+  /** Why the value is null, as a sentence. For a computed value, it names the assumption that fails. */
+  readonly note?: string;
+  /** Whether there is no recent data behind the value. `readMetricValues` sets this; metrics don't. */
+  readonly stale?: boolean;
   /** The nodes that the value applies to, such as one side of a partition. Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from "./behavior.ts";
 import { topicInfos, type TopicInfo } from "./byzantine.ts";
+import type { ParameterDomain } from "./parameter-range.ts";
 import { membersOf, type Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
 import { scenarioAt, type Choices } from "./variant.ts";
@@ -8,7 +9,7 @@ import { scenarioAt, type Choices } from "./variant.ts";
 export interface ScriptSchema {
   readonly nodes: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  readonly parameters: Readonly<Record<string, readonly string[]>>;
+  readonly parameters: Readonly<Record<string, ParameterDomain>>;
   /** The IDs of the parameters that can be set only before the run starts. */
   readonly atStart: readonly string[];
   readonly rules: readonly string[];
@@ -50,10 +51,7 @@ export function scriptSchemaOf(scenario: Scenario): ScriptSchema {
     nodes: scenario.nodes.map((node) => node.id),
     clients: scenario.nodes.filter((node) => node.kind === "client").map((node) => node.id),
     parameters: Object.fromEntries(
-      scenario.parameters.map((parameter) => [
-        parameter.id,
-        parameter.values.map((value) => value.value),
-      ]),
+      scenario.parameters.map((parameter) => [parameter.id, parameter]),
     ),
     atStart: scenario.parameters
       .filter((parameter) => parameter.atStart)

@@ -1,3 +1,4 @@
+import { parseParameterValue } from "./parameter-range.ts";
 import { parseLatency } from "./conditions.ts";
 import type { Intervention, LinkRef, Script, TimedIntervention } from "./intervention.ts";
 import { validateLie } from "./byzantine.ts";
@@ -390,16 +391,12 @@ function readIntervention(
       exactly(2);
       const parameter = word(0);
       const value = word(1);
-      if (schema) {
-        const values = Object.hasOwn(schema.parameters, parameter)
-          ? schema.parameters[parameter]!
-          : null;
-        if (!values)
-          throw new LineError(unknownWord("setting", parameter, Object.keys(schema.parameters)));
-        if (!values.includes(value))
-          throw new LineError(unknownWord(`value of ${parameter}`, value, values));
-      }
-      return { type: "set", parameter, value };
+      if (!schema) return { type: "set", parameter, value };
+      if (!Object.hasOwn(schema.parameters, parameter))
+        throw new LineError(unknownWord("setting", parameter, Object.keys(schema.parameters)));
+      const parsed = parseParameterValue(schema.parameters[parameter]!, value);
+      if ("error" in parsed) throw new LineError(parsed.error);
+      return { type: "set", parameter, value: parsed.value };
     }
     case "rule": {
       exactly(2);

@@ -1,4 +1,5 @@
 import type { Intervention } from "./intervention.ts";
+import type { ParameterRange } from "./parameter-range.ts";
 
 /**
  * The settings that the user can change: parameters (choices and numbers) and rules (switches for parts of the
@@ -15,8 +16,10 @@ export interface Parameter {
   readonly label: string;
   /** One sentence that explains the parameter's effect. */
   readonly help: string;
-  /** The allowed values. The first is the default. */
+  /** The listed values, which are always allowed. The first is the default. */
   readonly values: readonly ParameterValue[];
+  /** For a numeric parameter, the numbers that are allowed in addition to `values`. Read them with `numberOf`. */
+  readonly range?: ParameterRange;
   /**
    * If set, the parameter can be changed only before a run starts, because it determines the scenario's structure, such
    * as the number of nodes (see `variant.ts`).

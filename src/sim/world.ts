@@ -193,6 +193,10 @@ export class World {
   monitorStates: unknown[] = [];
   results: CheckResult[] = [];
   metrics: unknown[] = [];
+  /** When each metric's state last changed. */
+  metricsChangedAt: Micros[] = [];
+  /** When a message was last delivered, an operation last began, and one last succeeded. Only metrics use these. */
+  activity: Record<"delivery" | "call" | "success", Micros> = { delivery: 0, call: 0, success: 0 };
   past: Past;
 
   constructor(
@@ -261,6 +265,8 @@ export class World {
     copy.monitorStates = this.monitorStates.slice();
     copy.results = this.results.slice();
     copy.metrics = this.metrics.slice();
+    copy.metricsChangedAt = this.metricsChangedAt.slice();
+    copy.activity = { ...this.activity };
     copy.past = this.past;
     return copy;
   }

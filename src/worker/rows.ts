@@ -96,6 +96,7 @@ type Level = Pick<RowDescription, "eli5" | "expert">;
 
 const VERDICTS: Readonly<Record<CheckResult["verdict"], string>> = {
   holds: "holds",
+  "not-checked": "not checked",
   violated: "violated",
   unknown: "unknown",
 };

@@ -3,7 +3,7 @@ import type { NodeId } from "../../sim/behavior.ts";
 import { TRUE_RATE } from "../../sim/clock.ts";
 import { SECOND } from "../../sim/time.ts";
 import { TraceRecord, type TraceEvent } from "../../sim/trace.ts";
-import type { NodeState, World } from "../../sim/world.ts";
+import type { NodeState, Timer, World } from "../../sim/world.ts";
 import { convergence } from "./convergence.ts";
 
 const monitor = convergence({
@@ -23,6 +23,7 @@ function replica(id: NodeId, disk: Readonly<Record<string, string>>): Partial<No
     traitor: null,
     lies: [],
     calls: [],
+    timers: [{} as Timer],
     disk,
   };
 }

@@ -3,8 +3,8 @@
  * replicas must agree within a fixed time. The check runs at the first event after that time has passed.
  */
 import type { NodeId, Operation } from "../../sim/behavior.ts";
-import { healthyWhen } from "../../sim/is-healthy.ts";
-import { HOLDS, type CheckResult, type Monitor } from "../../sim/monitor.ts";
+import { anyFault, isIdle } from "../../sim/active-fault.ts";
+import { HOLDS, notChecked, type CheckResult, type Monitor } from "../../sim/monitor.ts";
 import type { Settings } from "../../sim/settings.ts";
 import { formatSeconds, type Micros } from "../../sim/time.ts";
 import type { TraceEvent } from "../../sim/trace.ts";
@@ -30,29 +30,55 @@ export interface ConvergenceOptions {
 interface QuietPeriod {
   /** The time of the last fault or write. */
   readonly since: Micros;
-  /** True once the replicas have been compared since the last fault or write. */
-  readonly checked: boolean;
+  /** When to compare the replicas next. Infinity once they have been found equal since the last fault or write. */
+  readonly nextCheck: Micros;
   readonly result: CheckResult;
 }
 
-/** Creates a monitor that checks that the replicas agree after faults and writes stop. */
+/** While the replicas differ or a fault lasts, they are compared this many times per time limit. */
+const CHECKS_PER_LIMIT = 4;
+const STILL_SETTLING = notChecked("the replicas haven’t had enough time without writes or faults");
+
+/**
+ * Creates a monitor that checks that the replicas agree after faults and writes stop. Until then, its verdict is
+ * `not-checked`. A violation lasts until a later comparison finds the replicas equal.
+ */
 export function convergence(options: ConvergenceOptions): Monitor<QuietPeriod> {
-  const faultless = healthyWhen((slowest) => slowest <= options.within / (options.trips ?? TRIPS));
+  const { within, trips = TRIPS } = options;
+  const limits = { maxDelay: within / trips };
+  const settling = (since: Micros, last: CheckResult, fault: string | null): QuietPeriod => {
+    const waiting = fault === null ? STILL_SETTLING : notChecked(fault);
+    return {
+      since,
+      nextCheck: since + within,
+      result: last.verdict === "violated" ? last : waiting,
+    };
+  };
   return {
     id: "eventual",
     title: "Eventual consistency",
     eli5: "When everybody can talk again and nobody writes, all copies become the same.",
     source: "Vogels 2009; DeCandia 2007 §4.6",
     guaranteed: (settings) => options.guaranteed(settings),
-    start: () => ({ since: 0, checked: false, result: HOLDS }),
-    observe(state, step, world) {
-      if (step.events.some(restartsQuietPeriod)) {
-        if (state.since === world.time && !state.checked) return state;
-        return { ...state, since: world.time, checked: false };
-      }
-      if (state.checked || world.time - state.since < options.within) return state;
-      if (!faultless(world) || !nobodyUpdates(world) || overdue(world, state.since)) return state;
-      return { ...state, checked: true, result: compare(options, world, state.since) };
+    start: () => settling(0, HOLDS, null),
+    observe(before, step, world) {
+      const restarts = step.events.some(restartsQuietPeriod);
+      const state = restarts
+        ? settling(world.time, before.result, anyFault(world, limits))
+        : before;
+      // An idle system takes no more steps, so this is the last chance to compare its replicas.
+      if (state.nextCheck === Infinity || (world.time < state.nextCheck && !isIdle(world)))
+        return state;
+      const nextCheck = world.time + within / CHECKS_PER_LIMIT;
+      const fault = anyFault(world, limits) ?? pendingUpdate(world, state.since);
+      const found = findDifference(options, world);
+      if (fault === null)
+        return found
+          ? { ...state, nextCheck, result: diverged(found, state.since) }
+          : { ...state, nextCheck: Infinity, result: HOLDS };
+      if (state.result.verdict === "violated") return { ...state, nextCheck };
+      const seen = found ? `The replicas still differ: ${found.text}.` : undefined;
+      return { ...state, nextCheck, result: notChecked(fault, seen) };
     },
     check: (state) => state.result,
   };
@@ -89,21 +115,20 @@ function updates({ f }: Operation): boolean {
  */
 const TRIPS = 4;
 
-function nobodyUpdates({ nodes }: World): boolean {
-  return !nodes.some((node) => node.calls.some((call) => updates(call.operation)));
+/** Describes an update that may still change a replica: an open write, or a message that the user delayed. */
+function pendingUpdate({ nodes, packets }: World, since: Micros): string | null {
+  const writer = nodes.find((node) => node.calls.some((call) => updates(call.operation)));
+  if (writer) return `${writer.spec.id} is still writing`;
+  for (const packet of packets.values())
+    if (packet.sent < since) return "a delayed message is still in flight";
+  return null;
 }
 
-/**
- * Returns true if a message sent before `since`, the time of the last fault or write, is still in flight. The user
- * delayed it, and it may still deliver an update.
- */
-function overdue(world: World, since: Micros): boolean {
-  for (const packet of world.packets.values()) if (packet.sent < since) return true;
-  return false;
-}
-
-function compare(options: ConvergenceOptions, world: World, since: Micros): CheckResult {
-  const replicas = world.nodes.filter((node) => node.spec.kind === options.kind);
+/** Describes a key on which two running replicas differ, or returns null if they all agree. */
+function findDifference(options: ConvergenceOptions, world: World): Difference | null {
+  const replicas = world.nodes.filter(
+    (node) => node.spec.kind === options.kind && node.status !== "crashed",
+  );
   const held = replicas.map((node) => options.copies(node));
   for (const key of new Set(held.flatMap((copies) => Object.keys(copies)))) {
     const holders = options.holders?.(key, world);
@@ -112,13 +137,22 @@ function compare(options: ConvergenceOptions, world: World, since: Micros): Chec
       .filter(({ id }) => holders?.includes(id) ?? true);
     const other = rest.find((item) => item.holds !== first?.holds);
     if (!first || !other) continue;
-    const quietSince = formatSeconds(since);
-    return {
-      verdict: "violated",
-      eli5: `${first.id} still shows ${key} = ${first.holds} and ${other.id} shows ${key} = ${other.holds}, although everybody has been able to talk for a long time.`,
-      expert: `${key} is ${first.holds} at ${first.id} but ${other.holds} at ${other.id}, with no fault and no write since ${quietSince}: the replicas have not converged.`,
-      nodes: [first.id, other.id],
-    };
+    const text = `${key} is ${first.holds} at ${first.id} but ${other.holds} at ${other.id}`;
+    return { text, nodes: [first.id, other.id] };
   }
-  return HOLDS;
+  return null;
+}
+
+interface Difference {
+  readonly text: string;
+  readonly nodes: readonly NodeId[];
+}
+
+function diverged({ text, nodes }: Difference, since: Micros): CheckResult {
+  return {
+    verdict: "violated",
+    eli5: `${text}, although everybody has been able to talk for a long time.`,
+    expert: `${text}, with no fault and no write since ${formatSeconds(since)}: the replicas have not converged.`,
+    nodes,
+  };
 }

@@ -57,6 +57,8 @@ export interface Staleness {
   readonly count: number;
   /** The most recent stale reads, newest last. */
   readonly latest: readonly Stale[];
+  /** When an operation last succeeded. A system that answers nothing has no stale reads, but that isn't good news. */
+  readonly measuredAt: Micros;
 }
 
 /**
@@ -67,7 +69,7 @@ const REMEMBERED = 40;
 /** A metric that counts stale reads. Its state keeps the most recent ones with their evidence. */
 export const staleReads: Metric<Staleness> = {
   id: "stale",
-  start: () => ({ keys: new Map(), count: 0, latest: [] }),
+  start: () => ({ keys: new Map(), count: 0, latest: [], measuredAt: 0 }),
   observe(state, step) {
     let next = state;
     for (const event of step.events) {
@@ -99,6 +101,7 @@ export const staleReads: Metric<Staleness> = {
       value: state.count,
       unit: "",
       tone: state.count > 0 ? "bad" : "good",
+      measuredAt: state.measuredAt,
       ...(state.latest.length > 0 ? { nodes: [state.latest.at(-1)!.client] } : {}),
     },
   ],
@@ -141,7 +144,7 @@ function recordReturn(state: Staleness, op: Return): Staleness {
             : write,
         )
       : history.written;
-  const next = withKey(state, op.key, {
+  const next = withKey({ ...state, measuredAt: op.ended }, op.key, {
     observed: [...history.observed, ...observed].slice(-REMEMBERED),
     written,
   });

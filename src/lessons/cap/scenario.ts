@@ -6,7 +6,10 @@ import {
   afterMs,
   assuming,
   availability,
+  clientsServed,
   convergence,
+  groupFault,
+  quorumFault,
   dataOperations,
   disksSurvive,
   formatSeconds,
@@ -168,6 +171,20 @@ export const scenario = lesson({
       timersFire(CONVERGED_WITHIN),
       modeUnchanged,
     ),
+    clientsServed({
+      within: 12 * SECOND,
+      blockedBy(world, id) {
+        const limits = { maxDelay: 300 * MILLISECOND };
+        const mode = world.settings.parameters["mode"];
+        // CA gives up on both partitions and crashes, CP needs a majority, and AP needs any one replica.
+        if (mode === "CA") return groupFault(world, [...REPLICAS, id], limits);
+        return quorumFault(world, id, {
+          ...limits,
+          members: REPLICAS,
+          ...(mode === "AP" && { size: 1 }),
+        });
+      },
+    }),
   ],
   metrics: [
     availability("client", layout),

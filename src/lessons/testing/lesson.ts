@@ -6,6 +6,9 @@ import { describe } from "vitest";
 import type { LessonScenario } from "#sdk";
 import { IS_SLOW_TIER } from "../../../tools/vite/test-tiers.ts";
 import { testConformance } from "./conformance.ts";
+import { testHostileFaults } from "./hostile.ts";
+import { testOutages } from "./outage.ts";
+import { testParameterRanges } from "./parameters.ts";
 import { testRecords } from "./records.ts";
 import { testReference } from "./reference.ts";
 import { testRuns } from "./runs.ts";
@@ -20,8 +23,17 @@ export function testLesson(scenario: LessonScenario, faults?: FaultOptions): voi
   describe("random faults", () => {
     testSeeds(scenario, faults);
   });
+  describe("hostile faults", () => {
+    testHostileFaults(scenario);
+  });
   // The remaining tests are the same in the fast and slow test tiers, so only the fast tier runs them.
   if (IS_SLOW_TIER) return;
+  describe("metrics", () => {
+    testOutages(scenario);
+  });
+  describe("parameters", () => {
+    testParameterRanges(scenario);
+  });
   describe("rules", () => {
     testRules(scenario);
     testRecords(scenario);

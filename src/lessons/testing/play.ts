@@ -1,6 +1,7 @@
 /** Helpers for lesson tests. They play a script and inspect the figures that the lesson draws. */
 import { readFileSync } from "node:fs";
-import { SECOND, type Figure, type LessonScenario } from "#sdk";
+import { SECOND, type CheckResult, type Figure, type LessonScenario, type MetricValue } from "#sdk";
+import { readFigures, readMetricValues } from "../../sdk/view/read-metrics.ts";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
@@ -23,10 +24,22 @@ export function play(
 }
 
 /** Returns the figure that the metric with this ID draws at the run's current time. */
-export function figureOf(
-  { scenario: { metrics }, world }: Run<LessonScenario>,
-  id: string,
-): Figure | null {
-  const at = metrics.findIndex((metric) => metric.id === id);
-  return metrics[at]!.figure!(world.metrics[at], world);
+export function figureOf({ scenario, world }: Run<LessonScenario>, id: string): Figure | null {
+  const figure = readFigures(scenario, world)[id];
+  if (figure === undefined) throw new Error(`no metric draws the figure “${id}”`);
+  return figure;
+}
+
+/** Returns the result of the monitor with this ID at the run's current time. */
+export function resultOf({ scenario, world }: Run<LessonScenario>, id: string): CheckResult {
+  const result = world.results[scenario.monitors.findIndex((monitor) => monitor.id === id)];
+  if (!result) throw new Error(`there is no monitor “${id}”`);
+  return result;
+}
+
+/** Returns the metric value with this ID at the run's current time, as the page would show it. */
+export function metricValueOf({ scenario, world }: Run<LessonScenario>, id: string): MetricValue {
+  const found = readMetricValues(scenario, world).find((value) => value.id === id);
+  if (!found) throw new Error(`there is no metric value “${id}”`);
+  return found;
 }

@@ -55,6 +55,10 @@ export interface Table {
   readonly rows: readonly TableRow[];
   /** A summary shown below the table, such as `2 of 3`. */
   readonly below?: string;
+  /** A sentence shown with the table. If a computed value is left out, it names the assumption that fails. */
+  readonly note?: string;
+  /** Whether there is no recent data behind the table. `readFigures` sets this; metrics don't. */
+  readonly stale?: boolean;
 }
 
 export interface TableRow {

@@ -7,6 +7,10 @@ export interface Plot {
   readonly x: Axis;
   readonly y: Axis;
   readonly series: readonly Series[];
+  /** A sentence shown with the plot. If a computed series is left out, it names the assumption that fails. */
+  readonly note?: string;
+  /** Whether there is no recent data behind the plot. `readPlots` sets this; metrics don't. */
+  readonly stale?: boolean;
 }
 
 export interface Axis {

@@ -18,7 +18,7 @@ export interface PageState {
   }[];
   readonly verdicts: readonly {
     readonly name: string;
-    readonly verdict: "holds" | "violated" | "unknown";
+    readonly verdict: "holds" | "violated" | "not-checked" | "unknown";
   }[];
   /** A fingerprint of the run up to the playhead. Runs with the same observable behavior have the same hash. */
   readonly hash: string;
