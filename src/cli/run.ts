@@ -5,6 +5,7 @@ import { parseActions, parseScript, scenarioOf, ScriptError } from "../sim/scrip
 import { formatStep } from "../sim/script-text.ts";
 import { SECOND } from "../sim/time.ts";
 import { scriptSchemaOf, type ScriptSchema } from "../sim/script-schema.ts";
+import { parseParameterValue } from "../sim/parameter-range.ts";
 import { unknownWord } from "../sim/suggest.ts";
 import { playsRecording } from "../recordings/detect-format.ts";
 import { openRecording } from "../recordings/open.ts";
@@ -130,14 +131,11 @@ export function applyOptions(
 ): Script {
   const parameters = { ...base.parameters };
   for (const [parameter, value] of options.set ?? []) {
-    const values = Object.hasOwn(schema.parameters, parameter)
-      ? schema.parameters[parameter]!
-      : null;
-    if (!values)
+    if (!Object.hasOwn(schema.parameters, parameter))
       throw new UsageError(unknownWord("parameter", parameter, Object.keys(schema.parameters)));
-    if (!values.includes(value))
-      throw new UsageError(unknownWord(`value of ${parameter}`, value, values));
-    parameters[parameter] = value;
+    const parsed = parseParameterValue(schema.parameters[parameter]!, value);
+    if ("error" in parsed) throw new UsageError(parsed.error);
+    parameters[parameter] = parsed.value;
   }
   const rules = { ...base.rules };
   for (const rule of options.ruleOff ?? []) {
