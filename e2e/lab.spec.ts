@@ -250,13 +250,41 @@ test("“More tools” remembers that it was opened, and Ctrl K reaches what it 
   await expect(lab.tab("Faults")).toBeVisible();
 });
 
-test("numeric choices are listed in order", async ({ page }) => {
+test("a numeric setting takes any value in its range, by typing or with its slider", async ({
+  page,
+}) => {
   await lab.open("consistent-hashing");
   await lab.openPanel("Settings");
   const settings = page.getByRole("region", { name: "Settings" });
-  await expect(
-    settings.getByRole("combobox", { name: "Virtual nodes" }).getByRole("option"),
-  ).toHaveText(["1", "2", "5", "10", "20", "50", "100", "200"]);
+  const field = settings.getByRole("textbox", { name: /^Virtual nodes/ });
+  const slider = settings.getByRole("slider", { name: /^Virtual nodes/ });
+  await field.fill("37");
+  await field.press("Enter");
+  await expect(slider).toHaveAttribute("aria-valuetext", "37");
+  await slider.press("ArrowRight");
+  await expect(field).toHaveValue("38");
+  await field.fill("99999");
+  await field.press("Enter");
+  await expect(lab.toast).toContainText(/whole number from 1 to \d+; the nearest valid value is/);
+  await expect(field).toHaveValue("38");
+});
+
+test("during an outage, checks say that they aren’t running and metrics are marked as stale", async ({
+  page,
+}) => {
+  await lab.open("cap");
+  const crashes = ["n1", "n2", "n3", "n4", "n5"].map((id) => `at 5s crash ${id}`);
+  await page.evaluate(
+    (script) => window.netsplit.open(script),
+    ["scenario cap", ...crashes, "until 30s"].join("\n"),
+  );
+  await expect(page.getByRole("region", { name: "Guarantees" })).toContainText(
+    "Not checked, because n1 is down",
+  );
+  await lab.openPanel("Checks");
+  await expect(page.getByRole("region", { name: "All metrics" })).toContainText(
+    "Stale: no recent data.",
+  );
 });
 
 test("the browser’s Back button returns from the lesson to the run that was left", async ({

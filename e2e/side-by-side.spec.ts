@@ -13,7 +13,7 @@ test("one click compares two-phase and three-phase commit under the same partiti
   await new Lab(page).goTo(3.2);
   await expect(table.getByRole("row", { name: /^Two phases/ })).toContainText("none violated");
   await expect(table.getByRole("row", { name: /^Three phases/ })).toContainText(
-    "violated (expected in this mode): ",
+    "violated, but not guaranteed: ",
   );
 });
 

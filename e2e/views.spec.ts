@@ -232,8 +232,9 @@ test("an invalid setting is rejected with a reason and keeps its old value", asy
   await lab.openPanel("Settings");
   const answers = page
     .getByRole("region", { name: "Settings" })
-    .getByRole("combobox", { name: /^Read quorum/ });
-  await answers.selectOption("5");
+    .getByRole("textbox", { name: /^Read quorum/ });
+  await answers.fill("5");
+  await answers.press("Enter");
   await expect(lab.toast).toContainText("N = 3");
   await expect(answers).toHaveValue("2");
   expect((await lab.state()).hash).toBe(hash);

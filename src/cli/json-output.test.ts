@@ -28,11 +28,13 @@ const STALE_READ = [
 ];
 const OUTCOME =
   "scenario seed until hash events delivered nodes{id role status} " +
-  "verdicts{name verdict guaranteed evidence{message nodes events}} metrics{id label value unit} " +
+  "verdicts{name verdict guaranteed evidence{message nodes events} reason} metrics{id label value unit stale kind} " +
   "counters{sent delivered lost cut refused timers calls returns ok failed unknown latency bytes} errors";
 
 test("list", async () => {
-  expect(await fields("list")).toBe("id title chapter rules parameters startOnly");
+  expect(await fields("list")).toBe(
+    "id title chapter rules parameters startOnly ranges{parameter min max integer}",
+  );
 });
 
 test("run", async () => {

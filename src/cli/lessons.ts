@@ -39,6 +39,13 @@ export interface LessonJson {
   readonly parameters: readonly string[];
   /** The parameters that can't change once the run has started. */
   readonly startOnly: readonly string[];
+  /** The numbers that each numeric parameter accepts, written as in scripts. */
+  readonly ranges: readonly {
+    readonly parameter: string;
+    readonly min: string;
+    readonly max: string;
+    readonly integer: boolean;
+  }[];
 }
 
 export async function listLessons(): Promise<LessonJson[]> {
@@ -54,6 +61,11 @@ export async function listLessons(): Promise<LessonJson[]> {
       startOnly: scenario.parameters
         .filter((parameter) => parameter.atStart)
         .map((parameter) => parameter.id),
+      ranges: scenario.parameters.flatMap(({ id: parameter, range }) =>
+        range
+          ? [{ parameter, min: range.min, max: range.max, integer: range.integer ?? false }]
+          : [],
+      ),
     };
   });
   return await Promise.all(rows);

@@ -11,9 +11,14 @@ export async function listCommand(): Promise<CommandResult<LessonJson[]>> {
 
 function formatLesson(lesson: LessonJson): string {
   const indent = " ".repeat(ID_WIDTH);
-  const parameters = lesson.parameters.map((id) =>
-    lesson.startOnly.includes(id) ? `${id} (start only)` : id,
-  );
+  const parameters = lesson.parameters.map((id) => {
+    const range = lesson.ranges.find(({ parameter }) => parameter === id);
+    const notes = [
+      ...(range ? [`${range.min} to ${range.max}`] : []),
+      ...(lesson.startOnly.includes(id) ? ["start only"] : []),
+    ];
+    return notes.length === 0 ? id : `${id} (${notes.join(", ")})`;
+  });
   return [
     `${lesson.id.padEnd(ID_WIDTH - 1)} ${lesson.title}\n`,
     `${indent}rules: ${lesson.rules.join(", ") || "none"}\n`,

@@ -1,7 +1,8 @@
-import { isGuaranteed, type Verdict } from "../sim/monitor.ts";
+import { isGuaranteed, type MetricValue, type Verdict } from "../sim/monitor.ts";
 import type { Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { formatDuration } from "../sim/time.ts";
+import { readMetricValues } from "../sdk/view/read-metrics.ts";
 
 /** The JSON output of `run` and `replay`. Times are in simulated µs. */
 export interface OutcomeJson {
@@ -34,6 +35,8 @@ export interface VerdictJson {
   readonly verdict: Verdict;
   /** Whether the protocol guarantees this property under the run's final settings. */
   readonly guaranteed: boolean;
+  /** The assumption that fails, if the verdict is `not-checked`. */
+  readonly reason?: string;
   readonly evidence?: {
     readonly message: string;
     readonly nodes: readonly string[];
@@ -47,6 +50,11 @@ export interface MetricJson {
   /** Null if nothing was measured. */
   readonly value: number | null;
   readonly unit: "%" | "ms" | "";
+  /** Whether there is no recent data behind the value. */
+  readonly stale: boolean;
+  readonly kind?: MetricValue["kind"];
+  /** Why the value is missing, such as a formula's assumption that fails. */
+  readonly note?: string;
 }
 
 /** Summarizes a run at its current time. */
@@ -74,19 +82,26 @@ export function outcomeToJson(run: Run<LessonScenario>): OutcomeJson {
       status: node.status,
     })),
     verdicts: scenario.monitors.map((monitor, i): VerdictJson => {
-      const { verdict, expert, nodes = [], events = [] } = world.results[i]!;
+      const { verdict, reason, expert, nodes = [], events = [] } = world.results[i]!;
       const guaranteed = isGuaranteed(monitor, world.results[i]!, world.settings);
       return {
         name: monitor.id,
         verdict,
         guaranteed,
+        ...(reason === undefined ? {} : { reason }),
         ...(expert === undefined ? {} : { evidence: { message: expert, nodes, events } }),
       };
     }),
-    metrics: scenario.metrics.flatMap((metric, i) =>
-      metric
-        .read(world.metrics[i], world)
-        .map(({ id, label, value, unit }): MetricJson => ({ id, label, value, unit })),
+    metrics: readMetricValues(scenario, world).map(
+      ({ id, label, value, unit, stale = false, kind, note }): MetricJson => ({
+        id,
+        label,
+        value,
+        unit,
+        stale,
+        ...(kind === undefined ? {} : { kind }),
+        ...(note === undefined ? {} : { note }),
+      }),
     ),
     counters: {
       sent: world.counters.sent,
@@ -129,10 +144,7 @@ export function formatOutcome(
       ({ name, verdict, guaranteed, evidence }) =>
         `  ${verdict.padEnd(9)} ${name}${guaranteed ? "" : " (not guaranteed)"}${evidence ? `: ${evidence.message}` : ""}`,
     ),
-    ...outcome.metrics.map(
-      ({ label, value, unit }) =>
-        `  metric    ${label}: ${value === null ? "no data" : `${Number(value.toFixed(2))} ${unit}`.trim()}`,
-    ),
+    ...outcome.metrics.map((metric) => `  metric    ${metric.label}: ${formatMetric(metric)}`),
     ...outcome.errors.map(
       ({ node, time, message }) =>
         `  error     ${node ?? ""} at ${formatDuration(time)}: ${message}`,
@@ -140,4 +152,9 @@ export function formatOutcome(
     `  hash      ${outcome.hash}`,
   ];
   return `${lines.join("\n")}\n`;
+}
+
+function formatMetric({ value, unit, stale, note }: MetricJson): string {
+  if (value === null) return note ?? "no data";
+  return `${Number(value.toFixed(2))} ${unit}`.trim() + (stale ? " (stale: no recent data)" : "");
 }

@@ -15,6 +15,7 @@ import type { TraceRow } from "./messages/frame.ts";
 import type { Story, StoryStep } from "./messages/searching.ts";
 import { describeIntervention } from "./describe-intervention.ts";
 import { Rows } from "./rows.ts";
+import { describeIfChanged } from "./messages/parameters.ts";
 
 /**
  * The most events to list in a description, not counting interventions. Minor events are dropped first, oldest first.
@@ -78,10 +79,9 @@ export function describeCounterexample(
 
 function settingsOf({ parameters, rules }: LessonScenario, script: Script): readonly string[] {
   return [
-    ...parameters.flatMap(({ id, label, values }) => {
-      const value = values.find((candidate) => candidate.value === script.parameters[id]);
-      return value === undefined || value === values[0] ? [] : [`${label}: ${value.label}`];
-    }),
+    ...parameters.flatMap((parameter) =>
+      describeIfChanged(parameter, script.parameters[parameter.id]),
+    ),
     ...rules.filter(({ id }) => script.rules[id] === false).map(({ label }) => `without ${label}`),
   ];
 }

@@ -12,6 +12,7 @@ import { formatIntervention } from "../sim/script-text.ts";
 import type { Branch, Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { EventId } from "../sim/trace.ts";
+import { readFigures, readMetricValues } from "../sdk/view/read-metrics.ts";
 import type { NodeView } from "../sdk/view/view.ts";
 import type { InFlightMessage, NodeState, Timer, World } from "../sim/world.ts";
 import type {
@@ -300,17 +301,11 @@ export class Frames {
     if (!changed && world.time - this.readAt < METRICS_INTERVAL)
       return { metricValues: null, figures: null };
     this.readAt = world.time;
-    const { metrics } = this.run.scenario;
-    const metricValues = metrics.flatMap((metric, i) => [...metric.read(world.metrics[i], world)]);
-    if (!changed) return { metricValues, figures: null };
     this.metrics = world.metrics.slice();
+    const { scenario } = this.run;
     return {
-      metricValues,
-      figures: Object.fromEntries(
-        metrics.flatMap((metric, i) =>
-          metric.figure ? [[metric.id, metric.figure(world.metrics[i], world)] as const] : [],
-        ),
-      ),
+      metricValues: readMetricValues(scenario, world),
+      figures: readFigures(scenario, world),
     };
   }
 

@@ -2,7 +2,6 @@
 import type { BreakReason } from "../sim/journal.ts";
 import { UndoHistory } from "../sim/undo-history.ts";
 import { emptyScript, type Script, type TimedIntervention } from "../sim/intervention.ts";
-import type { Plot } from "../sdk/view/plot.ts";
 import { UNCHANGEABLE } from "../sim/driver.ts";
 import { ActionError, Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
@@ -21,6 +20,7 @@ import { Frames } from "./frames.ts";
 import { exportTrace } from "./export.ts";
 import { manifestOf } from "./manifest.ts";
 import { continues, startTraffic } from "./start-traffic.ts";
+import { readPlots } from "../sdk/view/read-metrics.ts";
 
 /** Loads scenarios by ID. */
 export interface Library {
@@ -235,7 +235,7 @@ export class Host {
           );
         return { type: "history", operations: historyIn(run) };
       case "plots":
-        return { type: "plots", plots: plotsOf(run) };
+        return { type: "plots", plots: readPlots(run.scenario, run.world) };
       default:
         throw new ActionError(
           `the page asked for something unknown: ${JSON.stringify(request satisfies never)}`,
@@ -392,11 +392,4 @@ function replayWarning(
     return `This run’s final state at ${formatSeconds(run.time)} differs from the recording’s, but you can still play it.`;
   }
   return null;
-}
-
-/** Returns the plots of all metrics at the playhead. */
-function plotsOf({ scenario, world }: Run<LessonScenario>): Plot[] {
-  return scenario.metrics.flatMap((metric, i) =>
-    metric.plots ? [...metric.plots(world.metrics[i], world)] : [],
-  );
 }

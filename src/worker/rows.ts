@@ -415,17 +415,15 @@ function isInitial(event: TraceEvent): boolean {
 function leadOf(title: string, verdict: CheckResult["verdict"], guaranteed: boolean): string {
   if (verdict === "holds") return `Holds again: ${title}.`;
   if (verdict === "unknown" && guaranteed) return `Inconclusive: ${title}.`;
-  if (verdict === "unknown") return `Not guaranteed: ${title}.`;
-  return guaranteed
-    ? `Guarantee violated: ${title}.`
-    : `Violated (expected in this mode): ${title}.`;
+  if (verdict === "not-checked") return `No longer checked: ${title}.`;
+  return guaranteed ? `Guarantee violated: ${title}.` : `Violated, but not guaranteed: ${title}.`;
 }
 
-/** Formats a failure reason in parentheses. `{0}` in the reason stands for the node that received the request. */
-function describeReason({ reason, coordinator }: Readonly<Record<string, unknown>>): string {
+/** Formats a failure reason in parentheses. */
+function describeReason({ reason }: Readonly<Record<string, unknown>>): string {
   if (typeof reason !== "string") return "";
   // An error message from a real system may already end with a period.
-  return ` (${reason.replace("{0}", String(coordinator)).replace(/\.$/, "")})`;
+  return ` (${reason.replace(/\.$/, "")})`;
 }
 
 function plain(label: string, sentence: string): RowDescription {

@@ -8,6 +8,7 @@ export interface FuzzOptions {
   readonly folder?: string;
   readonly seed?: number;
   readonly workers?: number;
+  readonly stress?: boolean;
   readonly json?: boolean;
 }
 
@@ -29,6 +30,7 @@ export const defineFuzz: DefineCommand = (command, { print, warn }) =>
     .addOption(single("--lesson <ids>", "search only these lessons, separated by commas"))
     .addOption(single("--folder <path>", "where to save counterexamples (default: fuzz)"))
     .addOption(single("--seed <n>", "the search's random seed (default: 1)", integer()))
+    .option("--stress", "ignore the fault models: add one-way cuts, slow nodes, and wiped disks")
     .addOption(workersOption())
     .addHelpText("after", examples("fuzz --minutes 30", "fuzz --lesson cap,paxos --minutes 0.5"))
     .action(async (options: FuzzOptions) => {

@@ -5,6 +5,9 @@ import { scenarioNamed } from "../lessons.ts";
 import { defaultWorkers } from "../options.ts";
 import { searchInPool } from "../search-pool.ts";
 import { fuzz, type FuzzJson } from "./fuzz.ts";
+import type { SearchRequest } from "../../search/request.ts";
+import type { CounterexampleJson } from "./counterexamples.ts";
+import { stress } from "./stress.ts";
 
 const MINUTE = 60_000;
 /** The time limit for one search, in wall ms. It keeps a slow lesson from starving the others. */
@@ -31,14 +34,12 @@ export async function fuzzCommand(
     options.minutes === undefined ? undefined : setTimeout(stop, options.minutes * MINUTE);
   try {
     const file = new URL("./search-worker.js", import.meta.url);
-    const json = await fuzz(
-      config,
-      (lesson, request) =>
-        searchInPool(file, [request], SEARCH_TIME_LIMIT, signal, (message) =>
-          warn(`${lesson}: ${message}`),
-        ),
-      (saved) => warn(`${saved.file}: ${saved.message}`),
-    );
+    const onSaved = (saved: CounterexampleJson) => warn(`${saved.file}: ${saved.message}`);
+    const search = (lesson: string, request: SearchRequest) =>
+      searchInPool(file, [request], SEARCH_TIME_LIMIT, signal, (message) =>
+        warn(`${lesson}: ${message}`),
+      );
+    const json = await (options.stress ? stress(config, onSaved) : fuzz(config, search, onSaved));
     const code = json.counterexamples.length > 0 ? EXIT.violation : EXIT.ok;
     return { json, text: formatFuzz(json), code };
   } finally {

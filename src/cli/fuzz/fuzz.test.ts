@@ -13,6 +13,7 @@ import { fieldNames } from "../testing/field-names.ts";
 import { generateAttempts } from "./attempts.ts";
 import { formatFuzz } from "./command.ts";
 import { fuzz, type FuzzJson } from "./fuzz.ts";
+import { stress } from "./stress.ts";
 
 const parameters = [bareParameter("mood", "good", "bad"), bareParameter("pace", "1", "2", "3")];
 const sound: LessonScenario = {
@@ -146,4 +147,13 @@ describe("counterexamples", () => {
     for (const { file } of counterexamples)
       expect(readFileSync(file, "utf8")).toMatch(/^(at .* )?set mood worse$/m);
   });
+});
+
+test("a stress run finds an invariant that omits its assumption about disks, and saves the script", async () => {
+  const trusting: LessonScenario = { ...sound, monitors: planted.monitors };
+  const controller = new AbortController();
+  const config = { scenarios: [trusting], seed: 1, workers: 1, folder, signal: controller.signal };
+  const { counterexamples } = await stress(config, () => controller.abort());
+  expect(counterexamples.map(({ invariant }) => invariant)).toEqual(["nothing-forgotten"]);
+  expect(readFileSync(counterexamples[0]!.file, "utf8")).toMatch(/restart r\d wiped/);
 });

@@ -22,7 +22,7 @@ interface LessonStatsJson {
   readonly counterexamples: number;
 }
 
-interface FuzzConfig {
+export interface FuzzConfig {
   readonly scenarios: readonly LessonScenario[];
   readonly seed: number;
   /** The number of concurrent searches. */

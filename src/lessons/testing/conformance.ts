@@ -251,6 +251,8 @@ export function testConformance(scenario: LessonScenario): void {
         }
         if (narration!.weight !== "detail") expect(narration!.source, event.data.name).toBeTruthy();
       }
+      if (event.type === "return")
+        expect(JSON.stringify(event.data), "unfilled placeholder").not.toMatch(/\{\d+\}/);
       if (event.type === "send")
         expect(renderer?.message(event.data.message).label, event.data.message.type).toMatch(/\S/);
     }

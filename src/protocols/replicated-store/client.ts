@@ -213,7 +213,11 @@ const clientNode = builder.machine({
             builder.return((client) => ({
               op: client.op,
               outcome: timeoutOutcome(client),
-              data: { coordinator: client.target, reason: "{0} does not answer", answered: false },
+              data: {
+                coordinator: client.target,
+                reason: `${client.target} does not answer`,
+                answered: false,
+              },
             })),
             builder.log("no-answer", (client) => {
               const { f, key = "", value } = client.operation!;

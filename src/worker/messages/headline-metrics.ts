@@ -72,8 +72,9 @@ function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric)
     }
     case "gauge": {
       const reading = run.metricValues.find(({ id }) => id === metric.metric);
-      const { value = null, unit = "", tone = "plain" } = reading ?? {};
-      const rounded = value === null ? null : Number(value.toFixed(Math.abs(value) < 10 ? 1 : 0));
+      const { value = null, unit = "", tone = "plain", stale = false } = reading ?? {};
+      const rounded =
+        value === null || stale ? null : Number(value.toFixed(Math.abs(value) < 10 ? 1 : 0));
       return { label: metric.label, value: rounded, unit, tone, history: [] };
     }
   }

@@ -6,6 +6,7 @@ import type { Run } from "../../store/run.ts";
 import { useRun } from "../../components/lab-context.ts";
 import { MEASURES } from "../measures.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { shownVerdict } from "../verdicts/status.ts";
 import styles from "./Compare.module.css";
 
 /** Shows the counters and violated invariants of the two compared runs, one row per run. */
@@ -75,7 +76,7 @@ function Invariants({ run }: { readonly run: Run }) {
       {violated.map(({ id, guaranteed }) => (
         <li key={id} className={guaranteed ? styles.violated : styles.expected}>
           {guaranteed ? <X aria-hidden="true" /> : null}
-          {guaranteed ? "violated" : "violated (expected in this mode)"}: {nameOf(id)}
+          {guaranteed ? "violated" : "violated, but not guaranteed"}: {nameOf(id)}
         </li>
       ))}
     </ul>
@@ -89,7 +90,7 @@ function violatedInvariants(
   run: Run,
 ): readonly { readonly id: string; readonly guaranteed: boolean }[] {
   return run.verdicts
-    .filter((verdict) => verdict.result.verdict === "violated")
+    .filter((verdict) => shownVerdict(verdict) === "violated")
     .map(({ id, guaranteed }) => ({ id, guaranteed }))
     .toSorted((a, b) => Number(b.guaranteed) - Number(a.guaranteed));
 }

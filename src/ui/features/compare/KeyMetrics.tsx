@@ -9,10 +9,10 @@ const SHOWN = 3;
 /** Shows a run's first few metrics in large type, below its canvas in a side-by-side presentation. */
 export function KeyMetrics({ run: { metricValues, counters } }: { readonly run: Run }) {
   const numbers = [
-    ...metricValues.map(({ label, value, unit, tone }) =>
+    ...metricValues.map(({ label, value, unit, tone, stale }) =>
       value === null
         ? { label, tone, text: "–", unit: "" }
-        : { label, tone, text: shortNumber(value), unit },
+        : { label, tone, text: shortNumber(value), unit: stale ? `${unit} (stale)` : unit },
     ),
     ...MEASURES.map(({ label, of }) => ({ label, tone: undefined, text: of(counters), unit: "" })),
   ];

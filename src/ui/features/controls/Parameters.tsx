@@ -6,6 +6,8 @@ import { Tooltip } from "../../components/Tooltip.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
 import { Select } from "../../components/Select.tsx";
 import { Switch } from "../../components/Switch.tsx";
+import { choicesWith, describeRange } from "../../../worker/messages/parameters.ts";
+import { NumberParameter } from "./NumberParameter.tsx";
 import styles from "./Controls.module.css";
 
 type Parameter = Manifest["parameters"][number];
@@ -20,8 +22,8 @@ interface ParametersProps {
 }
 
 /**
- * Renders a control for each parameter: a switch for on/off, a segmented control for a few values, or a dropdown for
- * many.
+ * Renders a control for each parameter: a switch for on/off, a slider for a number, a segmented control for a few
+ * values, or a dropdown for many.
  */
 export function Parameters({ parameters, roomy }: ParametersProps) {
   return parameters.map((parameter) => (
@@ -45,32 +47,36 @@ function ParameterControl({
   const help = choice?.help ?? parameter.help;
   const isSwitch =
     parameter.values.length === 2 && parameter.values.every((v) => /^(on|off)$/.test(v.value));
-  const choices = inDisplayOrder(parameter.values);
+  const choices = inDisplayOrder(choicesWith(parameter, now));
   const width = choices.reduce((sum, { label }) => sum + label.length + 4, 0);
   const fitsSideBySide = choices.length <= 4 && (!roomy || width <= MAX_SEGMENTED_WIDTH);
-  const choose = isSwitch ? (
-    <Switch on={now === "on"} onChange={(on) => set(on ? "on" : "off")}>
-      {parameter.label}
-    </Switch>
-  ) : fitsSideBySide ? (
-    <Segmented
-      name={parameter.label}
-      showName
-      choices={choices.map(({ value, label }) => ({ value, label }))}
-      value={now}
-      onChange={set}
-    />
-  ) : (
-    <label className={styles.select}>
-      <span>{parameter.label}</span>
-      <Select choices={choices} value={now} onChange={set} />
-    </label>
-  );
+  const { range } = parameter;
+  const choose =
+    range && roomy ? (
+      <NumberParameter parameter={parameter} range={range} value={now} onChange={set} />
+    ) : isSwitch ? (
+      <Switch on={now === "on"} onChange={(on) => set(on ? "on" : "off")}>
+        {parameter.label}
+      </Switch>
+    ) : fitsSideBySide ? (
+      <Segmented
+        name={parameter.label}
+        showName
+        choices={choices.map(({ value, label }) => ({ value, label }))}
+        value={now}
+        onChange={set}
+      />
+    ) : (
+      <label className={styles.select}>
+        <span>{parameter.label}</span>
+        <Select choices={choices} value={now} onChange={set} />
+      </label>
+    );
   const control = parameter.atStart ? (
-    <span className={styles.restarts}>
+    <div className={styles.restarts}>
       {choose}
       <RotateCcw role="img" aria-label="Starts a new run" />
-    </span>
+    </div>
   ) : (
     choose
   );
@@ -80,7 +86,7 @@ function ParameterControl({
       <div className={styles.setting}>
         {control}
         <p className={styles.help}>
-          {help} {restartNote}
+          {help} {range && `It takes ${describeRange(range)}.`} {restartNote}
         </p>
       </div>
     );

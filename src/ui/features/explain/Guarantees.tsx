@@ -1,5 +1,5 @@
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
-import { VERDICT_ICONS, verdictLabel } from "../verdicts/status.ts";
+import { shownVerdict, VERDICT_ICONS, verdictLabel } from "../verdicts/status.ts";
 import styles from "./Pane.module.css";
 
 /** Lists the system's guarantees, and whether each one has held in this run. */
@@ -10,7 +10,7 @@ export function Guarantees() {
   const verdicts = useRun((run) => run.verdicts);
   if (guarantees.length === 0) return null;
   const isViolated = (id: string): number =>
-    Number(verdicts.some((check) => check.id === id && check.result.verdict === "violated"));
+    Number(verdicts.some((check) => check.id === id && shownVerdict(check) === "violated"));
   // Put violated guarantees first, so that they're visible without scrolling.
   const sorted = guarantees.toSorted((a, b) => isViolated(b.id) - isViolated(a.id));
   return (
@@ -18,8 +18,9 @@ export function Guarantees() {
       <h2>Guarantees</h2>
       <ul>
         {sorted.map(({ id, title, eli5, source }) => {
-          const { result, guaranteed = true } = verdicts.find((check) => check.id === id) ?? {};
-          const verdict = result?.verdict ?? "unknown";
+          const check = verdicts.find((candidate) => candidate.id === id);
+          const { result, guaranteed = true } = check ?? {};
+          const verdict = shownVerdict(check);
           const Icon = VERDICT_ICONS[verdict];
           return (
             <li key={id} data-verdict={verdict} data-promised={guaranteed}>
@@ -30,8 +31,11 @@ export function Guarantees() {
                 </strong>{" "}
                 <span>
                   {verdictLabel(verdict, guaranteed)}
+                  {verdict === "not-checked" &&
+                    result?.reason !== undefined &&
+                    `, because ${result.reason}`}
                   {level === "expert" && ` · ${source}`}
-                  {verdict === "violated" && (
+                  {result?.verdict === "violated" && (
                     <>
                       {" · "}
                       <button type="button" onClick={() => lab.explanations.explainInvariant(id)}>

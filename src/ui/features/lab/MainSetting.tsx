@@ -3,6 +3,7 @@ import type { Manifest } from "../../../worker/messages/manifest.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Segmented } from "../../components/Segmented.tsx";
 import { Select } from "../../components/Select.tsx";
+import { choicesWith } from "../../../worker/messages/parameters.ts";
 import styles from "./MainSetting.module.css";
 
 interface Setting {
@@ -33,7 +34,7 @@ export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
     if ("parameter" in main) return settings.parameters[main.parameter] ?? "";
     return settings.rules[main.rule] === false ? "off" : "on";
   });
-  const setting = manifest && settingOf(manifest);
+  const setting = manifest && settingOf(manifest, value);
   if (!setting) return null;
   const { label, help, choices, captions, command } = setting;
   const change = (next: string): void => void lab.interventions.tryIntervene(`${command} ${next}`);
@@ -73,7 +74,7 @@ export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
   );
 }
 
-function settingOf({ lab, parameters, rules }: Manifest): Setting | null {
+function settingOf({ lab, parameters, rules }: Manifest, value: string): Setting | null {
   const main = lab?.mainSetting;
   if (!main) return null;
   if ("rule" in main) {
@@ -87,12 +88,13 @@ function settingOf({ lab, parameters, rules }: Manifest): Setting | null {
       command: `rule ${main.rule}`,
     };
   }
-  const { label, help, values } = parameters.find(({ id }) => id === main.parameter)!;
+  const parameter = parameters.find(({ id }) => id === main.parameter)!;
+  const { label, help } = parameter;
   const { captions = {} } = main;
   return {
     label,
     help,
-    choices: inDisplayOrder(values),
+    choices: inDisplayOrder(choicesWith(parameter, value)),
     captions,
     command: `set ${main.parameter}`,
   };

@@ -1,5 +1,6 @@
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { useOptimisticValue } from "../../components/use-optimistic-value.ts";
+import { numberOf } from "../../../worker/messages/parameters.ts";
 import styles from "./LabActions.module.css";
 
 /** Sets how much traffic the system gets. Labs without a traffic setting don't show it. */
@@ -7,8 +8,9 @@ export function TrafficSlider() {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const parameters = useRun((run) => run.settings.parameters);
-  const { parameter = "", values = [], gate, unit } = manifest?.lab?.traffic ?? {};
+  const { parameter = "", values: listed = [], gate, unit } = manifest?.lab?.traffic ?? {};
   const choices = manifest?.parameters.find(({ id }) => id === parameter)?.values ?? [];
+  const values = withCurrent(listed, parameters[parameter]);
   const isGated = gate !== undefined && parameters[gate] === "off";
   const stops = [
     ...(gate === undefined ? [] : [{ label: "Off", lines: [`set ${gate} off`] }]),
@@ -44,6 +46,13 @@ export function TrafficSlider() {
       />
     </label>
   );
+}
+
+/** Adds a stop for the current value, if the user typed a number that the slider doesn't have. */
+function withCurrent(values: readonly string[], current: string | undefined): readonly string[] {
+  if (current === undefined || values.length === 0 || values.includes(current)) return values;
+  const above = values.findIndex((value) => numberOf(value) > numberOf(current));
+  return values.toSpliced(above < 0 ? values.length : above, 0, current);
 }
 
 function withUnit(label: string, unit: string | undefined): string {

@@ -22,9 +22,10 @@ export function MetricList({ metricValues: all }: { readonly metricValues: Run["
       {metricValues.map((metric) => (
         <div key={metric.id}>
           <dt>{metric.label}</dt>
-          <dd data-tone={metric.tone}>
+          <dd data-tone={metric.tone} title={metric.note}>
             {metric.value === null ? "–" : shortNumber(metric.value)}
             {metric.value !== null && metric.unit !== "" && <span>{unitText(metric.unit)}</span>}
+            {metric.stale && <span title="No recent data"> (stale)</span>}
           </dd>
         </div>
       ))}

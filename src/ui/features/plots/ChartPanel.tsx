@@ -2,6 +2,7 @@ import { useState } from "react";
 import type { Axis, Plot, Series } from "../../../worker/messages/plots.ts";
 import { axisTitle, formatNumber, valueAt } from "./chart.ts";
 import { Chart, seriesStyle } from "./Chart.tsx";
+import { DataNote } from "../overlays/DataNote.tsx";
 import styles from "./Plots.module.css";
 
 /** A chart in the Charts view, with a legend that shows the values under the pointer, and a data table. */
@@ -10,6 +11,7 @@ export function ChartPanel({ plot }: { readonly plot: Plot }) {
   return (
     <figure className={styles.plot}>
       <figcaption>{plot.title}</figcaption>
+      <DataNote of={plot} />
       <Legend plot={plot} pointed={pointed} />
       <Chart plot={plot} variant="panel" pointed={pointed} onPoint={setPointed} />
       <DataTable plot={plot} />

@@ -39,8 +39,7 @@ export function CounterexampleView({ found, searching }: CounterexampleViewProps
     <section aria-label="Counterexample" className={styles.found}>
       <h3>
         <OctagonAlert aria-hidden="true" />
-        {found.guaranteed ? "Guarantee violated" : "Violated (expected in this mode)"}:{" "}
-        {found.title}
+        {found.guaranteed ? "Guarantee violated" : "Violated, but not guaranteed"}: {found.title}
       </h3>
       <p className={styles.verdict}>{found[wording]}</p>
       <p className={styles.quiet}>

@@ -1,6 +1,7 @@
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 
+import { describeIfChanged } from "../../../worker/messages/parameters.ts";
 import styles from "./Search.module.css";
 import { useSearch } from "./use-search.ts";
 
@@ -15,13 +16,9 @@ export function Settings() {
   const { settings } = search;
   if (!manifest) return null;
   const off = manifest.rules.filter((rule) => settings.rules[rule.id] === false);
-  const changed = manifest.parameters.flatMap((parameter) => {
-    const now = settings.parameters[parameter.id];
-    const value = parameter.values.find((candidate) => candidate.value === now);
-    return value === undefined || value === parameter.values[0]
-      ? []
-      : [`${parameter.label}: ${value.label}`];
-  });
+  const changed = manifest.parameters.flatMap((parameter) =>
+    describeIfChanged(parameter, settings.parameters[parameter.id]),
+  );
   return (
     <div className={styles.settings}>
       {changed.length > 0 && <p className={styles.quiet}>{changed.join(", ")}.</p>}

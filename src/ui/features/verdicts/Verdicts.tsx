@@ -8,7 +8,8 @@ import { seconds } from "../times.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { shortNumber, unitText } from "../overlays/Metrics.tsx";
-import { VERDICT_ICONS, verdictLabel } from "./status.ts";
+import { shownVerdict, VERDICT_ICONS, verdictLabel } from "./status.ts";
+import { DataNote } from "../overlays/DataNote.tsx";
 import styles from "./Verdicts.module.css";
 
 const RunLattice = lazy(() =>
@@ -25,7 +26,7 @@ export function Verdicts() {
       <p className={styles.quiet}>
         {recording
           ? "For a real system, only the responses that its clients received can be checked."
-          : "Every guarantee is checked after every step of the run."}
+          : "Each guarantee is checked as the run plays. If it can’t be checked right now, it says why."}
       </p>
       <ul>
         {invariants.map((invariant) => (
@@ -54,26 +55,23 @@ function Verdict({ invariant, verdict }: VerdictProps) {
   const wording = useWording();
   const level = usePage((page) => page.level);
   const rows = usePage((page) => page.shown.rows);
-  const result = verdict?.result ?? { verdict: "unknown" as const };
-  const Icon = VERDICT_ICONS[result.verdict];
+  const result = verdict?.result ?? { verdict: "not-checked" as const };
+  const shown = shownVerdict(verdict);
+  const Icon = VERDICT_ICONS[shown];
   const guaranteed = verdict?.guaranteed ?? true;
   const events = (result.events ?? []).slice(0, 8);
   return (
-    <li data-verdict={result.verdict} data-promised={guaranteed}>
+    <li data-verdict={shown} data-promised={guaranteed}>
       <h2>
         <Icon aria-hidden="true" />
         {invariant.title}
-        <span className={styles.word}>{verdictLabel(result.verdict, guaranteed)}</span>
+        <span className={styles.word}>{verdictLabel(shown, guaranteed)}</span>
       </h2>
       <p>
         {invariant.eli5} {level === "expert" && <small>{invariant.source}</small>}
       </p>
-      {!guaranteed && result.verdict !== "unknown" && (
-        <p className={styles.quiet}>
-          {result.verdict === "violated"
-            ? "The settings at the time didn’t guarantee this."
-            : "The system doesn’t guarantee this with the current settings."}
-        </p>
+      {!guaranteed && shown !== "violated" && (
+        <p className={styles.quiet}>The system doesn’t guarantee this with the current settings.</p>
       )}
       {result[wording] !== undefined && <p className={styles.result}>{result[wording]}</p>}
       {events.length > 0 && (
@@ -118,10 +116,15 @@ function Metrics() {
     <section aria-label="All metrics">
       <h2>Metrics</h2>
       <dl>
-        {metricValues.map(({ id, label, value, unit }) => (
-          <div key={id}>
-            <dt>{label}</dt>
-            <dd>{value === null ? "–" : shortNumber(value) + unitText(unit)}</dd>
+        {metricValues.map((metric) => (
+          <div key={metric.id} data-stale={metric.stale}>
+            <dt>
+              {metric.label}
+              <DataNote of={metric} />
+            </dt>
+            <dd>
+              {metric.value === null ? "–" : shortNumber(metric.value) + unitText(metric.unit)}
+            </dd>
           </div>
         ))}
         {MEASURES.filter(({ label }) => label !== unknown).map(({ label, help, of }) => (

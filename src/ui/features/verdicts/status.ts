@@ -1,6 +1,22 @@
-import { Check, CircleHelp, X } from "lucide-react";
+import { Check, CircleHelp, Minus, X } from "lucide-react";
+import type { VerdictFrame } from "../../../worker/messages/frame.ts";
 
-export const VERDICT_ICONS = { holds: Check, violated: X, unknown: CircleHelp } as const;
+export const VERDICT_ICONS = {
+  holds: Check,
+  violated: X,
+  "not-checked": Minus,
+  unknown: CircleHelp,
+} as const;
+
+/**
+ * Returns the verdict to display. A property that a fault outside the protocol's model made false has the verdict
+ * `unknown`, but to the learner it's a violation like any other that wasn't guaranteed.
+ */
+export function shownVerdict(check: VerdictFrame | null | undefined): keyof typeof VERDICT_ICONS {
+  if (!check) return "not-checked";
+  const { verdict } = check.result;
+  return verdict === "unknown" && check.result.guaranteed === false ? "violated" : verdict;
+}
 
 /**
  * Returns the label that says whether an invariant has held.
@@ -9,7 +25,8 @@ export const VERDICT_ICONS = { holds: Check, violated: X, unknown: CircleHelp } 
 export function verdictLabel(verdict: keyof typeof VERDICT_ICONS, guaranteed: boolean): string {
   return {
     holds: guaranteed ? "Holds so far" : "Holds, but not guaranteed",
-    violated: guaranteed ? "Violated" : "Violated (expected in this mode)",
-    unknown: guaranteed ? "Inconclusive" : "Not guaranteed",
+    violated: guaranteed ? "Violated" : "Violated, but not guaranteed",
+    "not-checked": "Not checked",
+    unknown: "Inconclusive",
   }[verdict];
 }

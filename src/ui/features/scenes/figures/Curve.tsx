@@ -2,6 +2,7 @@ import type { Plot } from "../../../../worker/messages/plots.ts";
 import { usePage, useRun } from "../../../components/lab-context.ts";
 import { Chart } from "../../plots/Chart.tsx";
 import { usePlots } from "../../plots/Plots.tsx";
+import { DataNote } from "../../overlays/DataNote.tsx";
 import styles from "./Curve.module.css";
 import { clipToSpan, interventionMarkers } from "./curve.ts";
 
@@ -17,7 +18,10 @@ export function Curve({ name, className }: CurveProps) {
   if (!plot) return null;
   return (
     <figure className={className}>
-      <figcaption>{plot.title}</figcaption>
+      <figcaption>
+        {plot.title}
+        <DataNote of={plot} />
+      </figcaption>
       <div className={styles.room}>
         <SceneChart plot={plot} />
       </div>

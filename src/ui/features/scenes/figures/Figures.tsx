@@ -4,6 +4,7 @@ import { getFigure } from "./built-in-figures.ts";
 import { Branches } from "./Branches.tsx";
 import { Cells } from "./Cells.tsx";
 import { Curve } from "./Curve.tsx";
+import { DataNote } from "../../overlays/DataNote.tsx";
 import styles from "./Figures.module.css";
 import { HashRing } from "./HashRing.tsx";
 import { Hashes } from "./Hashes.tsx";
@@ -64,6 +65,7 @@ export function Captioned({
       </figcaption>
       {renderFigure(figure)}
       {"below" in figure && <p>{figure.below}</p>}
+      {figure.type === "table" && <DataNote of={figure} />}
     </figure>
   );
 }
