@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { randomFaults } from "../sim/random-faults.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import type { Task } from "../sdk/teaching/scenes.ts";
 import { formatScript, formatStep } from "../sim/script-text.ts";
 import type { VisualMetric } from "../sdk/view/visual-metric.ts";
 import type { Plot } from "../sdk/view/plot.ts";
@@ -566,4 +567,30 @@ test("a large cluster's hash is up to date both during playback and after a seek
   expect(playing).toBe(rested);
   await hashOf({ type: "seek", to: 0 });
   expect(await hashOf({ type: "seek", to: 50_000 })).toBe(rested);
+});
+
+test("acting after a rewind keeps the faults that an exercise has scheduled", async () => {
+  const script = "scenario raft-election\nseed 7\nat 3s crash n1\n";
+  const task: Task = {
+    script,
+    opens: 0,
+    tools: ["cut"],
+    goals: [],
+    where: [],
+    never: [{ after: 0, events: ["n1 CRASHES"] }],
+    until: 4 * SECOND,
+    ends: 4 * SECOND,
+    acts: 0,
+    pace: null,
+    solution: [],
+    hints: [],
+  };
+  const { frame } = await openSession(script);
+  await frame({ type: "follow", what: { type: "task", task } });
+  await frame({ type: "seek", to: 2 * SECOND });
+  await frame({ type: "seek", to: SECOND });
+  const { followed } = await frame({ type: "act", text: "cut n2-n3" });
+  expect(followed).toMatchObject({ unfit: null, actions: 1 });
+  // A frame includes the status only if it has changed, so the exercise is still unsolved.
+  expect((await frame({ type: "seek", to: 4 * SECOND })).followed).toBeUndefined();
 });

@@ -310,12 +310,13 @@ export class Host {
     readonly breakReason: BreakReason | null;
     readonly rejections: readonly string[];
   } {
-    const { run } = this.session!;
+    const { run, following } = this.session!;
     let breakReason: BreakReason | null = null;
     const rejections: string[] = [];
     for (const action of actions) {
       try {
         breakReason = run.intervene(action) ?? breakReason;
+        following?.restoreSetup();
       } catch (error) {
         if (!(error instanceof ActionError)) throw error;
         rejections.push(error.message);

@@ -28,6 +28,7 @@ import type {
   Html,
   LessonScene,
   Highlight,
+  Hint,
   Move,
   Question,
   Level,
@@ -47,6 +48,7 @@ interface Node {
   readonly type: string;
   readonly depth?: number;
   readonly value?: string;
+  readonly ordered?: boolean | null;
   readonly checked?: boolean | null;
   readonly children?: readonly Node[];
   readonly position?: { readonly start: { readonly line: number } };
@@ -207,7 +209,7 @@ function parseDirectives(paragraph: Node): readonly Directive[] {
 
 /** Calls the handler for each of a section's directives. Throws a `LessonError` if a directive has no handler. */
 function applyDirectives(
-  { directives }: Section,
+  { directives }: Pick<Section, "directives">,
   handlers: Readonly<Record<string, (rest: string, line: number) => void>>,
 ): void {
   for (const { word, rest, line } of directives) {
@@ -394,7 +396,7 @@ function parseAnswer(item: Node): Answer {
 const EXERCISE_PREFIX = "Your turn: ";
 
 /**
- * Returns an exercise's default end time, which is shortly after its script ends. An `until` directive overrides it.
+ * Returns an exercise's default end time, which is shortly after its script ends. `until` and `ends` override it.
  */
 function defaultEnd(script: string): Micros {
   return (
@@ -412,13 +414,129 @@ const GRACE_PERIOD = 5_000_000;
 const DEFAULT_DURATION = 30_000_000;
 
 /**
- * Parses a goal such as `after 4.2s c2 RETURNS read: ok`. The time is optional, and `then` separates events in a
- * sequence.
+ * Parses a goal such as `after 4.2s c2 RETURNS read: ok`. The `after` and `before` times are optional, and `then`
+ * separates events in a sequence.
  */
 function taskEvent(text: string, line: number): TaskEvent {
-  const [, time, event] = /^after (\S+) (.+)$/.exec(text) ?? [];
-  const events = (event ?? text).split(" then ");
-  return { after: time === undefined ? 0 : duration(time, line), events };
+  const [, after, before, rest] = /^(?:after (\S+) )?(?:before (\S+) )?(.*)$/.exec(text)!;
+  const events = rest!.split(" then ");
+  if (events.some((event) => /^(after|before|then)\b|(^| then)$/.test(event)))
+    throw new LessonError(
+      line,
+      `“${text}” isn’t a condition; write it like: after 2s n1 CRASHES then c1 RETURNS read`,
+    );
+  return {
+    after: after === undefined ? 0 : duration(after, line),
+    ...(before !== undefined && { before: duration(before, line) }),
+    events,
+  };
+}
+
+const HINT_EXAMPLE =
+  "1. `if SCRIPT cut n1-n5` `try at 2s cut n1-n5` Right link, but cut it sooner.";
+
+/** Parses one item of an exercise's numbered list: its conditions, then any wrong attempts, then its text. */
+function parseHint(item: Node): Hint {
+  const line = lineOf(item);
+  const [paragraph, ...more] = item.children ?? [];
+  const nodes = paragraph?.type === "paragraph" ? paragraph.children! : [];
+  const start = nodes.findIndex((node) => node.type !== "inlineCode" && textOf(node).trim() !== "");
+  if (start <= 0 || more.length > 0)
+    throw new LessonError(line, `write a hint as one paragraph, like: ${HINT_EXAMPLE}`);
+  const types = new Set<Hint["type"]>();
+  const conditions: TaskEvent[] = [];
+  const tries: string[][] = [];
+  const condition = (type: "if" | "reject") => (rest: string, at: number) => {
+    types.add(type);
+    conditions.push(taskEvent(rest, at));
+  };
+  const directives = parseDirectives({ type: "paragraph", children: nodes.slice(0, start) });
+  applyDirectives(
+    { directives },
+    {
+      if: condition("if"),
+      reject: condition("reject"),
+      else: (rest, at) => {
+        if (rest !== "") throw new LessonError(at, "“else” takes no condition; use “if” instead");
+        types.add("else");
+      },
+      try: (rest, at) => {
+        const steps = rest.split(/;\s*/);
+        for (const step of steps) {
+          const [, time] = /^at (\S+) \S/.exec(step) ?? [];
+          if (time === undefined)
+            throw new LessonError(at, "each action needs a time, as in: try at 1s crash n1");
+          duration(time, at);
+        }
+        tries.push(steps);
+      },
+    },
+  );
+  const [type, ...others] = types;
+  if (type === undefined || others.length > 0)
+    throw new LessonError(line, "a hint needs exactly one of “if,” “reject,” and “else”");
+  return { type, conditions, tries, text: renderParagraph(nodes.slice(start)) };
+}
+
+function parseHints(list: Node | undefined): readonly Hint[] {
+  const items = list?.children ?? [];
+  const hints = items.map(parseHint);
+  const unreachable = items.find((_, i) => hints[i - 1]?.type === "else");
+  if (unreachable)
+    throw new LessonError(lineOf(unreachable), "this hint can never appear; put “else” last");
+  return hints;
+}
+
+/** Renders inline nodes as a paragraph, without the first `skip` characters and any leading space. */
+function renderParagraph([first, ...rest]: readonly Node[], skip = 0): Html {
+  const start = first?.value ? { ...first, value: first.value.slice(skip).trimStart() } : first;
+  return renderHtml([{ type: "paragraph", children: start ? [start, ...rest] : [] }]);
+}
+
+const SOLVED_LABEL = "Solved:";
+
+function isSolvedParagraph({ type, children: [label] = [] }: Node): boolean {
+  return type === "paragraph" && label?.type === "strong" && textOf(label) === SOLVED_LABEL;
+}
+
+/**
+ * Parses an exercise's task, hints, and explanation. If a paragraph starts with `**Solved:**`, the heading is the task.
+ * Otherwise, the heading is only a title, and the first paragraph is the task.
+ */
+function parseExerciseText({
+  heading,
+  body,
+}: Section): Pick<Exercise, "task" | "titleIsTask" | "hints" | "done"> {
+  const titleIsTask = body.some(isSolvedParagraph);
+  const afterTask = body.slice(titleIsTask ? 0 : 1);
+  const list = afterTask[0]?.ordered ? afterTask[0] : undefined;
+  const hints = parseHints(list);
+  const [done, ...more] = afterTask.slice(list ? 1 : 0);
+  if (!done || (!titleIsTask && body[0]!.type !== "paragraph"))
+    throw new LessonError(
+      lineOf(heading),
+      `an exercise needs a paragraph that starts with **${SOLVED_LABEL}** and says what it shows`,
+    );
+  if (titleIsTask && !isSolvedParagraph(done))
+    throw new LessonError(
+      lineOf(done),
+      `only a numbered list of hints can come before **${SOLVED_LABEL}**; the heading states the task`,
+    );
+  const stray = [done, ...more].find(
+    ({ type, children }) =>
+      type === "list" &&
+      /^(if|reject|else)\b/.test(children![0]!.children?.[0]?.children?.[0]?.value ?? ""),
+  );
+  if (stray)
+    throw new LessonError(lineOf(stray), "hints go in a numbered list before the explanation");
+  if (!titleIsTask)
+    return { task: renderHtml([body[0]!]), titleIsTask, hints, done: renderHtml([done, ...more]) };
+  return {
+    task: renderParagraph(heading.children!, EXERCISE_PREFIX.length),
+    titleIsTask,
+    hints,
+    done: renderParagraph(done.children!.slice(1)) + renderHtml(more),
+  };
 }
 
 function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exercise {
@@ -426,6 +544,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   let { script, opens } = scene;
   let tools: readonly string[] = [];
   let until: Micros | null = null;
+  let ends: Micros | null = null;
   let pace: number | null = null;
   let solution: readonly string[] = [];
   const goals: TaskEvent[] = [];
@@ -441,6 +560,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     never: (rest, at) => void never.push(taskEvent(rest, at)),
     where: (rest) => void where.push(rest),
     until: (rest, at) => void (until = duration(rest, at)),
+    ends: (rest, at) => void (ends = duration(rest, at)),
     pace: (rest, at) => void (pace = number(rest, at)),
     solution: (rest) => void (solution = rest.split(/;\s*/)),
   });
@@ -448,14 +568,13 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     throw new LessonError(line, "an exercise needs tools, a goal, and a solution");
   if (never.length > 0 !== (until !== null))
     throw new LessonError(line, "“never” and “until” must be used together");
-  const [task, ...done] = section.body;
-  if (!task || done.length === 0)
-    throw new LessonError(line, "an exercise needs two paragraphs: the task, then what it shows");
+  if (until !== null && ends !== null)
+    throw new LessonError(line, "“until” already ends the exercise, so remove “ends”");
   const title = section.title.slice(EXERCISE_PREFIX.length);
   return {
     title,
-    task: renderHtml([task]),
-    done: renderHtml(done),
+    ...parseExerciseText(section),
+    opens,
     script: `${script.replace(/^until .*\n/m, "")}until ${formatDuration(opens)}\n`,
     tools,
     goals,
@@ -463,7 +582,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     never,
     until,
     ...figures,
-    ends: until ?? defaultEnd(script),
+    ends: until ?? ends ?? defaultEnd(script),
     acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),
     pace,
     solution,

@@ -1,6 +1,6 @@
 /**
- * Plays a lesson's scenes and tests that every step (beat) finishes. Also tests that every exercise is solvable, and
- * that doing nothing doesn't solve it.
+ * Plays a lesson's scenes and tests that every step (beat) finishes. Also tests that every exercise is solvable,
+ * that doing nothing doesn't solve it, and that each hint's wrong attempts get that hint.
  */
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -16,11 +16,12 @@ import { scenarioNamedIn } from "./load-scenario.ts";
 
 /** The maximum number of characters in a caption. A longer caption doesn't fit on two lines under the canvas. */
 const MAX_CAPTION_LENGTH = 110;
-/** An exercise must finish within this much simulated time. */
+/** How long to play a script that has no `until` line, in simulated µs. */
 const TIMEOUT = 60 * SECOND;
 
-function lessonOf(scenario: LessonScenario): SceneLesson {
-  const file = new URL(`../${scenario.id}/lesson.md`, import.meta.url);
+/** Reads and parses the `lesson.md` of the lesson with this ID. */
+export function lessonOf(id: string): SceneLesson {
+  const file = new URL(`../${id}/lesson.md`, import.meta.url);
   return readLessonFile(fileURLToPath(file));
 }
 
@@ -49,7 +50,7 @@ async function play(script: string): Promise<Run<LessonScenario>> {
 }
 
 export function testScenes(scenario: LessonScenario): void {
-  const lesson = lessonOf(scenario);
+  const lesson = lessonOf(scenario.id);
 
   test("the lesson has at least three practice questions with answers", () => {
     expect(lesson.exam.length).toBeGreaterThanOrEqual(3);
@@ -102,7 +103,7 @@ export function testScenes(scenario: LessonScenario): void {
         run.seek(action.at);
         run.intervene(action);
       }
-      run.seek(TIMEOUT);
+      run.seek(task.ends);
       return attempted.status();
     };
     test("the exercise offers the tools that its solution needs", async () => {
@@ -125,6 +126,17 @@ export function testScenes(scenario: LessonScenario): void {
         met: { actions: turn.solution.length },
       });
       expect(await attempt(turn, []), turn.title).toMatchObject({ met: null });
+    });
+    test("every reject hint has a wrong attempt, such as `try at 1s crash c1`", () => {
+      const untested = turn.hints.filter(({ type, tries }) => type === "reject" && !tries.length);
+      expect(untested.map(({ text }) => text)).toEqual([]);
+    });
+    const wrongAttempts = turn.hints.flatMap(({ tries }, hint) =>
+      tries.map((lines) => [lines.join("; "), hint + 1, lines] as const),
+    );
+    test.each(wrongAttempts)("“%s” fails and gets hint %i", async (_text, number, lines) => {
+      const status = await attempt(turn, lines);
+      expect(status).toMatchObject({ forbidden: null, met: null, hint: number - 1 });
     });
   });
 }

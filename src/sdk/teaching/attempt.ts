@@ -14,7 +14,7 @@ import { unknownWord } from "../../sim/suggest.ts";
 import { violatesInvariant, type Goal, type GoalObserver } from "./goal.ts";
 import { searchRecords } from "./search-record.ts";
 import type { Task } from "./scenes.ts";
-import { goalOf } from "./task.ts";
+import { goalOf, HintObserver } from "./task.ts";
 
 /** What the learner is attempting. */
 export type AttemptTarget =
@@ -33,10 +33,17 @@ export interface AttemptStatus {
   /** The script line of the first intervention that wasn't allowed, or null if there was none. */
   readonly forbidden: string | null;
   /**
-   * How many interventions the learner needed to reach the goal. Null if the goal hasn't been reached, or if a
-   * forbidden intervention came first.
+   * How many interventions the learner needed to reach the goal. Null if the goal hasn't been reached, if a
+   * forbidden intervention came first, or if the attempt is rejected.
    */
   readonly met: { readonly actions: number } | null;
+  /** Whether one of the task's `reject` hints matches, which means that the attempt has failed for good. */
+  readonly rejected: boolean;
+  /**
+   * The index of the task's first matching hint, to show if the attempt fails. Null if no hint matches, if the goal is
+   * met, or if the learner hasn't done anything.
+   */
+  readonly hint: number | null;
 }
 
 interface Requirements {
@@ -62,6 +69,7 @@ export class Attempt {
    */
   #pendingSetup = new Map<string, number>();
   #observer: GoalObserver;
+  #hints: HintObserver | null = null;
   #actions = 0;
   #forbidden: string | null = null;
   #met: AttemptStatus["met"] = null;
@@ -80,16 +88,37 @@ export class Attempt {
   /** Returns the status at the current playback position. Returns the same object as long as the status is unchanged. */
   status(): AttemptStatus {
     this.#catchUp();
+    const acted = this.#actions > 0;
+    const rejected = acted && this.#hints?.rejected === true;
+    const met = rejected ? null : this.#met;
     const next: AttemptStatus = {
       type: this.what.type,
       unfit: this.#unfit(),
       actions: this.#actions,
       forbidden: this.#forbidden,
-      met: this.#met,
+      met,
+      rejected,
+      hint: acted && !met ? (this.#hints?.first ?? null) : null,
     };
     // The status is small, plain data, so comparing its JSON is enough.
     if (JSON.stringify(next) !== JSON.stringify(this.#status)) this.#status = next;
     return this.#status!;
+  }
+
+  /**
+   * Schedules the rest of an exercise's setup script again. Call it after each of the learner's interventions, because
+   * intervening after a rewind discards everything that was scheduled later, including the faults to be survived.
+   */
+  restoreSetup(): void {
+    const { run, what } = this;
+    if (what.type !== "task") return;
+    const scheduled = countLines(run.branch);
+    for (const step of this.#setup.steps) {
+      const key = `${step.at} ${formatIntervention(step.what)}`;
+      const count = scheduled.get(key) ?? 0;
+      if (count > 0) scheduled.set(key, count - 1);
+      else if (step.at > run.time) run.intervene(step);
+    }
   }
 
   #catchUp(): void {
@@ -100,6 +129,8 @@ export class Attempt {
       this.#lastRead = 0;
       this.#pendingSetup = countLines(this.#setup);
       this.#observer = this.#requirements.goal();
+      this.#hints =
+        this.what.type === "task" ? new HintObserver(this.what.task, run.scenario) : null;
       this.#actions = 0;
       this.#forbidden = null;
       this.#met = null;
@@ -116,8 +147,14 @@ export class Attempt {
   }
 
   #observe(event: TraceEvent): void {
+    const actions = this.#actions;
     if (event.type === "intervention") this.#count(event.time, formatIntervention(event.data.what));
+    const isSetup = event.type === "intervention" && this.#actions === actions;
     this.#observer.observe(event);
+    // The effects of a wrong solution can show up after the goal is met, so hints keep watching. They stop at the
+    // learner's next intervention, because experimenting with a solved exercise shouldn't cancel the success.
+    const isExperimenting = this.#met !== null && this.#met.actions < this.#actions;
+    if (!isSetup && !isExperimenting) this.#hints?.observe(event);
     this.#checkGoal(event.time);
   }
 
@@ -177,7 +214,7 @@ function requirementsFor({ scenario }: Run<LessonScenario>, what: AttemptTarget)
  * Returns whether a script line matches `tool`, an abbreviated line that names an allowed intervention. For example,
  * `client c2 read x` matches `client read`, and `lie g0>g1 order attack` matches `lie g0`.
  */
-function usesTool(line: string, tool: string): boolean {
+export function usesTool(line: string, tool: string): boolean {
   const [verb, ...words] = tool.split(" ");
   const [first, ...others] = line.split(/[ >]/);
   return verb === first && words.every((word) => others.includes(word));

@@ -242,6 +242,8 @@ function formatLines(lines: readonly Line[]): string {
  * formatted as text. Only whole words match, and differences in spacing are ignored.
  */
 export function matchesClaim(line: string, claim: string): boolean {
+  // Most lines lack even the claim's first word, and checking that is much cheaper than normalizing both texts.
+  if (!line.includes(/\w+/.exec(claim)?.[0] ?? "")) return false;
   const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((text) =>
     text.replace(/\s+/g, " ").replaceAll(" :", ":").trim(),
   ) as [string, ...string[]];

@@ -162,6 +162,8 @@ export interface Answer {
 export interface Task {
   /** The run's script up to the point where the learner takes over. */
   readonly script: string;
+  /** The time at which the learner takes over, in simulated µs. */
+  readonly opens: Micros;
   /**
    * The interventions that the learner may use, as abbreviated script lines such as `cut`, `set r`, or `client read`.
    */
@@ -185,12 +187,27 @@ export interface Task {
   readonly pace: number | null;
   /** The script lines of a solution. */
   readonly solution: readonly string[];
+  /** The hints for failed attempts. The learner sees the first one that matches. */
+  readonly hints: readonly Hint[];
+}
+
+/** Tells the learner what went wrong in one kind of failed attempt. */
+export interface Hint {
+  /** An `else` hint matches every attempt. A `reject` hint also makes the attempt fail, even if it meets the goal. */
+  readonly type: "if" | "reject" | "else";
+  /** The hint matches if any of these occurs at or after the task's `opens` time. Empty for an `else` hint. */
+  readonly conditions: readonly TaskEvent[];
+  /** Wrong attempts that must get this hint, each as a list of script lines. The lesson's tests play them. */
+  readonly tries: readonly (readonly string[])[];
+  readonly text: Html;
 }
 
 /** An event to match, written as the CLI prints it: `c2 RETURNS read: ok, value Rome`. */
 export interface TaskEvent {
   /** A time in simulated µs. Events before it are ignored. */
   readonly after: Micros;
+  /** A time in simulated µs, if there is a deadline. Events at or after it are ignored. */
+  readonly before?: Micros;
   /** The events to match, in order. There is usually just one. */
   readonly events: readonly string[];
 }
@@ -199,6 +216,8 @@ export interface TaskEvent {
 export interface Exercise extends Task {
   readonly title: string;
   readonly task: Html;
+  /** Whether the title is the instruction itself, in which case `task` repeats it. */
+  readonly titleIsTask: boolean;
   /** The explanation shown after the learner solves it. */
   readonly done: Html;
   /** The figures to show next to the exercise. Defaults to the scene's main figure (`shows`). */

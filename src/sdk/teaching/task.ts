@@ -4,9 +4,11 @@ import type { LessonScenario } from "../lesson-scenario.ts";
 import { parseScript } from "../../sim/script.ts";
 import type { Settings } from "../../sim/settings.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import type { Micros } from "../../sim/time.ts";
+import type { TraceEvent } from "../../sim/trace.ts";
 import { matchesClaim } from "./claims.ts";
 import type { Goal } from "./goal.ts";
-import type { Task } from "./scenes.ts";
+import type { Task, TaskEvent } from "./scenes.ts";
 
 export function goalOf(
   { script, goals, where, never, until }: Task,
@@ -17,8 +19,9 @@ export function goalOf(
     ...parseScript(script, scriptSchemaOf(scenario)).parameters,
   };
   return () => {
-    /** A goal is a sequence of events. Entry i counts how many events of goal i have occurred so far. */
-    let reached = goals.map(() => 0);
+    const required = goals.map((goal) => new Condition(goal));
+    const forbidden = never.map((event) => new Condition(event));
+    const conditions = [...required, ...forbidden];
     let parameters: Settings["parameters"] = initial;
     let failed = false;
     return {
@@ -26,23 +29,92 @@ export function goalOf(
         if (failed || (until !== null && event.time > until)) return;
         if (event.type === "intervention" && event.data.what.type === "set")
           parameters = { ...parameters, [event.data.what.parameter]: event.data.what.value };
-        const text = formatEvent(event, scenario);
-        failed = never.some(
-          ({ after, events }) => event.time >= after && matchesClaim(text, events[0]!),
-        );
-        reached = goals.map(({ after, events }, i) => {
-          const next = events[reached[i]!];
-          const counts = next !== undefined && event.time >= after && matchesClaim(text, next);
-          return reached[i]! + (counts ? 1 : 0);
-        });
+        observeAll(conditions, event, scenario);
+        failed = forbidden.some(({ occurred }) => occurred);
       },
       met: (time) =>
         !failed &&
-        goals.every(({ events }, i) => reached[i] === events.length) &&
+        required.every(({ occurred }) => occurred) &&
         where.every((condition) => holds(condition, parameters)) &&
         (until === null || time >= until),
     };
   };
+}
+
+/** Tracks which of a task's hints match an attempt. It sees only the events between the task's `opens` and `ends`. */
+export class HintObserver {
+  /** The conditions of each hint, in the order of the hints. */
+  readonly #conditions: readonly (readonly Condition[])[];
+
+  constructor(
+    private readonly task: Task,
+    private readonly scenario: LessonScenario,
+  ) {
+    this.#conditions = task.hints.map(({ conditions }) => conditions.map((c) => new Condition(c)));
+  }
+
+  observe(event: TraceEvent): void {
+    // The hint no longer changes once the attempt is rejected, because the page stops the run at that point.
+    if (event.time < this.task.opens || event.time > this.task.ends || this.rejected) return;
+    observeAll(this.#conditions.flat(), event, this.scenario);
+  }
+
+  /** Whether a `reject` hint matches. */
+  get rejected(): boolean {
+    return this.task.hints.some(({ type }, i) => type === "reject" && this.#matches(i));
+  }
+
+  /** The index of the first hint that matches, or null if none does. */
+  get first(): number | null {
+    const index = this.task.hints.findIndex(({ type }, i) => type === "else" || this.#matches(i));
+    return index < 0 ? null : index;
+  }
+
+  #matches(hint: number): boolean {
+    return this.#conditions[hint]!.some(({ occurred }) => occurred);
+  }
+}
+
+/** Tracks whether a sequence of events has occurred. */
+class Condition {
+  /** How many events of the sequence have occurred so far. */
+  #reached = 0;
+
+  constructor(private readonly sequence: TaskEvent) {}
+
+  get occurred(): boolean {
+    return this.#reached === this.sequence.events.length;
+  }
+
+  observe(time: Micros, spellings: readonly string[]): void {
+    const { events, after, before = Infinity } = this.sequence;
+    const next = events[this.#reached];
+    if (next === undefined || time < after || time >= before) return;
+    if (spellings.some((text) => matchesClaim(text, next))) this.#reached++;
+  }
+}
+
+function observeAll(
+  conditions: readonly Condition[],
+  event: TraceEvent,
+  scenario: LessonScenario,
+): void {
+  if (conditions.length === 0) return;
+  const spellings = spellingsOf(event, scenario);
+  for (const condition of conditions) condition.observe(event.time, spellings);
+}
+
+/**
+ * Returns the ways to write an event. The link `n1-n5` is also `n5-n1`. A plain `heal` is also `heal all`, so that a
+ * condition can tell it apart from healing one link.
+ */
+function spellingsOf(event: TraceEvent, scenario: LessonScenario): readonly string[] {
+  const text = formatEvent(event, scenario);
+  if (event.type !== "intervention" || !("link" in event.data.what)) return [text];
+  const { type, link } = event.data.what;
+  if (type === "heal" && link === null) return [`${text} all`];
+  if (!link || link === "timers" || !link.both) return [text];
+  return [text, text.replace(` ${link.from}-${link.to}`, ` ${link.to}-${link.from}`)];
 }
 
 /**

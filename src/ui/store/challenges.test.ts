@@ -82,6 +82,8 @@ describe("a challenge", () => {
       actions,
       forbidden: null,
       met: { actions },
+      rejected: false,
+      hint: null,
     });
     await bench.challenges.begin("quorum");
     bench.sendStatus(status("it begins with seed 4", 1));

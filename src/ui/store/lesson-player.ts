@@ -331,16 +331,18 @@ export class LessonPlayer {
   async goBack(): Promise<void> {
     const { exercise } = this.state.getState();
     const { lastAction } = this;
-    if (!exercise || lastAction === null) return this.startExercise();
+    // Seeking can't undo an action at the very start of the exercise, so start over in that case.
+    if (!exercise || lastAction === null || lastAction === exercise.began)
+      return this.startExercise();
     this.lab.playbackControls.pause();
     await this.lab.playbackControls.seek(Math.max(exercise.began, lastAction - REWIND_MARGIN));
   }
 
-  /** Plays or pauses the exercise, or rewinds it if its time is up. */
+  /** Plays or pauses the exercise, or rewinds it if its time is up or the attempt was rejected. */
   async toggleExercise(): Promise<void> {
-    const { lesson, scene } = this.state.getState();
+    const { lesson, scene, exercise } = this.state.getState();
     const ends = lesson?.scenes[scene]?.turn?.ends ?? Infinity;
-    if (this.lab.live.getState().time > ends) await this.goBack();
+    if (this.lab.live.getState().time > ends || exercise?.status?.rejected) await this.goBack();
     else this.lab.playbackControls.toggle();
   }
 

@@ -72,7 +72,7 @@ export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
         Your turn <Clock />
       </p>
       <h2>{exercise.title}</h2>
-      <Text html={exercise.task} />
+      {!exercise.titleIsTask && <Text html={exercise.task} />}
       {met === null && <Tools key={state.attempt} exercise={exercise} />}
       <div role="status">
         {met !== null && (

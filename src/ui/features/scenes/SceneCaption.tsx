@@ -84,22 +84,24 @@ function ExerciseControls() {
   const status = useStore(player.state, ({ exercise }) => exercise?.status ?? null);
   const ends = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.ends);
   const task = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.task);
+  const hints = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.hints);
   const began = useStore(player.state, ({ exercise }) => exercise?.began ?? 0);
   const late = useRun((run) => ends !== undefined && run.time > ends);
   const passed = useRun((run) => Math.min(1, (run.time - began) / ((ends ?? run.end) - began)));
   const playing = usePhase() === "playing";
   const met = status?.met != null;
-  const failed = late && !met;
+  const failed = !met && (late || status?.rejected === true);
   useEffect(() => {
     if (failed) lab.playbackControls.pause();
   }, [failed, lab]);
-  const acted = failed && player.lastAction !== null;
+  const acted = failed && status !== null && status.actions > 0;
+  const hint = failed && status?.hint != null ? hints?.[status.hint] : undefined;
   const message = met
     ? "Solved!"
     : failed
       ? acted
         ? "That didn’t work. Try again."
-        : "You didn’t change anything. Try again."
+        : "Make your move before time runs out. Try again."
       : playing
         ? "Running. You can act at any time."
         : `Make your move, then ${clickWord().toLowerCase()} Play.`;
@@ -110,9 +112,12 @@ function ExerciseControls() {
           <Text html={task} />
         </div>
       )}
-      <p className={met || failed ? styles.caption : styles.prompt} role="status">
-        {message}
-      </p>
+      <div
+        className={hint ? styles.hint : met || failed ? styles.caption : styles.prompt}
+        role="status"
+      >
+        {hint ? <Text html={hint.text} /> : message}
+      </div>
       <div className={styles.left} data-done={met} aria-hidden="true">
         <span style={{ width: `${100 * (1 - passed)}%` }} />
       </div>

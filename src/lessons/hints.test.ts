@@ -1,0 +1,123 @@
+/** Tests how hints are parsed and matched, using small exercises on one of the CAP lesson's runs. */
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import { readLessonFile } from "../../tools/vite/lessons.ts";
+import { Attempt } from "../sdk/teaching/attempt.ts";
+import type { Exercise } from "../sdk/teaching/scenes.ts";
+import { Run } from "../sim/run.ts";
+import { scriptSchemaOf } from "../sim/script-schema.ts";
+import { parseActions, parseScript } from "../sim/script.ts";
+import { scenario } from "./cap/scenario.ts";
+
+const FILE = fileURLToPath(new URL("cap/lesson.md", import.meta.url));
+const SOLVED = "**Solved:** One bad link is enough.";
+
+/** Parses an exercise whose `body` starts on line 8. In its run, c1 writes Park at 1 s, and c2 reads at 1.3 s. */
+function exerciseWith(body: string): Exercise {
+  const text = `# Title
+## Scene
+\`run 2-challenge\` \`opens 950ms\`
+### A beat.
+### Your turn: Make c2 read \`Zoo\`.
+\`tools cut, heal\` \`goal c2 RETURNS read: ok, value Zoo\` \`solution at 1s cut n1-n5\`\n\n${body}
+
+## Remember this
+## Exam questions`;
+  return readLessonFile(FILE, text).scenes[0]!.turn!;
+}
+
+/** Plays the learner's `actions` until the exercise ends, and returns the attempt's status. */
+function statusAfter(hints: string, actions: string) {
+  const task = exerciseWith(`${hints}\n\n${SOLVED}`);
+  const schema = scriptSchemaOf(scenario);
+  const run = new Run(scenario, parseScript(task.script, schema));
+  const attempt = new Attempt(run, { type: "task", task });
+  for (const action of actions === "" ? [] : parseActions(actions, schema, 0)) {
+    run.seek(action.at);
+    run.intervene(action);
+  }
+  run.seek(task.ends);
+  return attempt.status();
+}
+
+describe("parsing", () => {
+  test("with a Solved paragraph, the heading is the task", () => {
+    const hint = "1. `reject after 1s before 2s A then B` `try at 1s heal; at 2s heal` Not _that_.";
+    expect(exerciseWith(`${hint}\n\n${SOLVED}`)).toMatchObject({
+      titleIsTask: true,
+      task: "<p>Make c2 read <code>Zoo</code>.</p>",
+      done: "<p>One bad link is enough.</p>",
+      hints: [
+        {
+          type: "reject",
+          conditions: [{ after: 1_000_000, before: 2_000_000, events: ["A", "B"] }],
+          tries: [["at 1s heal", "at 2s heal"]],
+          text: "<p>Not <em>that</em>.</p>",
+        },
+      ],
+    });
+  });
+
+  test("without one, the first paragraph is the task", () => {
+    expect(exerciseWith("Do it.\n\n1. `else` No.\n\nDone.")).toMatchObject({
+      titleIsTask: false,
+      task: "<p>Do it.</p>",
+      done: "<p>Done.</p>",
+      hints: [{ type: "else" }],
+    });
+  });
+
+  test.each([
+    ["1. No condition.", 8, "write a hint as one paragraph"],
+    ["1. `if A`", 8, "write a hint as one paragraph"],
+    ["1. `when A` Text.", 8, "“when” isn’t a valid directive"],
+    ["1. `if` Text.", 8, "isn’t a condition"],
+    ["1. `if after 2s` Text.", 8, "isn’t a condition"],
+    ["1. `if A then` Text.", 8, "isn’t a condition"],
+    ["1. `if after soon A` Text.", 8, "“soon” isn’t a time"],
+    ["1. `else A` Text.", 8, "“else” takes no condition"],
+    ["1. `if A` `reject B` Text.", 8, "exactly one of"],
+    ["1. `try at 1s heal` Text.", 8, "exactly one of"],
+    ["1. `else` `try heal` Text.", 8, "each action needs a time"],
+    ["1. `else` Text.\n2. `if A` Text.", 9, "put “else” last"],
+    ["- `else` Text.", 8, "only a numbered list of hints"],
+    [`${SOLVED}\n\n1. \`else\` Text.`, 10, "hints go in a numbered list before"],
+  ])("%j is an error", (body, line, message) => {
+    expect(() => exerciseWith(`${body}\n\n${SOLVED}`)).toThrow(
+      new RegExp(`lesson\\.md: line ${line}: .*${message}`),
+    );
+  });
+});
+
+describe("matching", () => {
+  test("a failed attempt gets the first hint that matches, whichever way its link is written", () => {
+    const hints = "1. `if SCRIPT cut n1-n5` A.\n2. `if SCRIPT cut, n5` B.\n3. `else` C.";
+    const hintAfter = (actions: string) => statusAfter(hints, actions).hint;
+    expect(hintAfter("at 2s cut n5-n1")).toBe(0);
+    expect(hintAfter("at 2s cut n5>n1")).toBe(1);
+    expect(hintAfter("at 2s cut n2-n3")).toBe(2);
+    expect(hintAfter("at 1s cut n1-n5")).toBeNull();
+    expect(hintAfter("")).toBeNull();
+  });
+
+  test("hints don't see earlier events or the run's own interventions", () => {
+    const hints = "1. `if c1 CALLS write x Zoo` `if SCRIPT client` A.\n2. `if c1 CALLS write` B.";
+    expect(statusAfter(hints, "at 2s cut n2-n3").hint).toBe(1);
+  });
+
+  test.each([
+    ["before", "SCRIPT cut n5-n1"],
+    ["after", "after 2s is lost"],
+  ])("a reject that matches %s the goal is met cancels the success", (_, condition) => {
+    expect(statusAfter(`1. \`reject ${condition}\` No.`, "at 1s cut n1-n5")).toMatchObject({
+      met: null,
+      rejected: true,
+      hint: 0,
+    });
+  });
+
+  test("experimenting after a success doesn't cancel it", () => {
+    const status = statusAfter("1. `reject SCRIPT heal all` No.", "at 1s cut n1-n5; at 3s heal");
+    expect(status).toMatchObject({ met: { actions: 1 }, rejected: false });
+  });
+});
