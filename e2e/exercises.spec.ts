@@ -14,17 +14,61 @@ test("a learner who acts too late can rewind and try again earlier @fast", async
   await reader.button("Try it").click();
   await expect(reader.button("Play")).toBeVisible();
 
-  await lab.goTo(1.32);
+  await lab.goTo(1.25);
   await page.evaluate(() => window.netsplit.do("cut n1-n2"));
   await lab.goTo(60);
-  await expect(reader.caption).toContainText("That didn’t work.");
+  await expect(reader.caption).toContainText("Oslo had already reached n2.");
 
   await reader.button("Rewind").click();
-  await expect.poll(async () => (await lab.state()).time).toBe(1_220_000);
+  await expect.poll(async () => (await lab.state()).time).toBe(1_150_000);
   await page.evaluate(() => window.netsplit.do("cut n1-n2"));
   await lab.goTo(60);
   await expect(reader.caption).toHaveText("Solved!");
   expect(lab.consoleErrors).toEqual([]);
+});
+
+test("a wrong solution is rejected with a hint, and the right one is then solved", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const lesson = scenesOf("cap");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const part = lesson.scenes[0]!.parts.length - 1;
+  await page.goto(`./#/cap?scene=${formatPosition(lesson, { scene: 0, part })}`);
+  await reader.button("Try it").click();
+  await expect(reader.button("Play")).toBeVisible();
+  await lab.goTo(60);
+  await expect(reader.caption).toContainText("Make your move before time runs out.");
+  await reader.button("Try again").click();
+  await expect(reader.button("Play")).toBeVisible();
+
+  // Crashing c1 during its write meets the goal, because c1 never gets a response.
+  await lab.goTo(1.05);
+  await lab.node("c1").click();
+  await expect(reader.caption).toHaveText("Crashing the client doesn’t count. Crash a replica.");
+  await expect(reader.text).not.toContainText("Availability only covers");
+
+  await reader.button("Rewind").click();
+  await expect(reader.button("Play")).toBeVisible();
+  await lab.node("n1").click();
+  await expect(lab.node("n1")).toHaveAccessibleName(/down/);
+  await lab.goTo(60);
+  await expect(reader.caption).toHaveText("Solved!");
+  await expect(reader.text).toContainText("Availability only covers");
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("a failed attempt that matches no hint gets a neutral message", async ({ page }) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/lock-lease?scene=3.2");
+  await reader.button("Try it").click();
+  await expect(reader.button("Play")).toBeVisible();
+  await page.evaluate(() => window.netsplit.do("drift bob 2"));
+  await lab.goTo(60);
+  await expect(reader.caption).toContainText("That didn’t work.");
 });
 
 test("for a tool that takes an amount, a click selects the target and the amount is set next to the canvas", async ({
