@@ -145,13 +145,14 @@ interface Latencies {
 export interface LatencySeries {
   readonly id: string;
   readonly label: string;
-  /** Returns true if a successful operation belongs to this series. */
+  /** Returns true if an operation belongs to this series. */
   counts(op: Return): boolean;
 }
 
 /**
- * Creates a metric for the median latency of recent successful operations, in ms. It reports one value per series,
- * which is null if the series has no operations yet.
+ * Creates a metric for the median latency of recent operations, in ms. It reports one value per series,
+ * which is null if the series has no operations yet. A failed operation counts only if it took longer than the median,
+ * so timeouts raise the value and quick rejections can't lower it.
  */
 export function latencies(id: string, series: readonly LatencySeries[]): Metric<Latencies> {
   return {
@@ -160,12 +161,14 @@ export function latencies(id: string, series: readonly LatencySeries[]): Metric<
     observe(state, step) {
       let next = state;
       for (const event of step.events) {
-        if (event.type !== "return" || event.data.outcome !== "ok") continue;
+        if (event.type !== "return") continue;
         const op = returnIn(event)!;
         for (const entry of series) {
           if (!entry.counts(op)) continue;
           const before = next.series.get(entry.id)?.durations ?? [];
-          const durations = [...before, op.ended - op.began].slice(-SAMPLE);
+          const took = op.ended - op.began;
+          if (op.outcome !== "ok" && took <= (median(before) ?? Infinity) * MILLISECOND) continue;
+          const durations = [...before, took].slice(-SAMPLE);
           next = { series: new Map(next.series).set(entry.id, { durations, at: event.time }) };
         }
       }

@@ -64,7 +64,7 @@ test("reports a violation if replicas still differ long after the last update", 
 test.each(["write", "add", "remove", "increment", "insert"])(
   "%s restarts the quiet period",
   (f) => {
-    expect(verdict(f, "1", "2")).toBe("holds");
+    expect(verdict(f, "1", "2")).toBe("not-checked");
   },
 );
 
@@ -88,13 +88,41 @@ test("ignores nodes that aren't supposed to store the key", () => {
   expect(checked("1", "2")).toBe("violated");
 });
 
+const STEP = { node: null, before: undefined, events: [], replay: null };
+
+/** Returns the result after the monitor has observed one step in each of these worlds. */
+function resultAfter(...worlds: readonly World[]) {
+  const start = monitor.start(worlds[0]!);
+  const state = worlds.reduce((before, world) => monitor.observe(before, STEP, world), start);
+  return monitor.check(state, worlds.at(-1)!);
+}
+
 test.each([
-  ["timers are held", { holdTimers: true }, {}],
-  ["a node is slow", {}, { slow: SECOND }],
-])("skips the check while %s", (_, ofWorld, ofNode) => {
+  ["timers are on hold", { holdTimers: true }, {}],
+  ["n1 is slow", {}, { slow: SECOND }],
+  ["n1 is still writing", {}, { calls: [{ operation: { f: "write" } }] }],
+  ["a delayed message is still in flight", { packets: new Map([[1, { sent: -1 }]]) }, {}],
+])("reports the difference but checks nothing while %s", (reason, ofWorld, ofNode) => {
   const world = Object.assign(worldAt(7, "1", "2"), ofWorld);
   Object.assign(world.nodes[0]!, ofNode);
-  const step = { node: null, before: undefined, events: [], replay: null };
-  const state = monitor.observe(monitor.start(world), step, world);
-  expect(monitor.check(state, world).verdict).toBe("holds");
+  const result = resultAfter(world);
+  expect(result).toMatchObject({ verdict: "not-checked", reason });
+  expect(result.expert).toContain("x is 1 at n1 but 2 at n2");
+});
+
+test("claims nothing before the time limit", () => {
+  expect(resultAfter(worldAt(1, "1", "1")).verdict).toBe("not-checked");
+});
+
+test("checks an idle system before the time limit, because it takes no more steps", () => {
+  const world = worldAt(1, "1", "2");
+  for (const node of world.nodes) node.timers = [];
+  expect(resultAfter(world).verdict).toBe("violated");
+});
+
+test("a violation lasts through a fault, but only while the replicas differ", () => {
+  const faulty = (x2: string) => Object.assign(worldAt(9, "1", x2), { holdTimers: true });
+  expect(resultAfter(worldAt(7, "1", "2"), faulty("2")).verdict).toBe("violated");
+  expect(resultAfter(worldAt(7, "1", "2"), faulty("1")).verdict).toBe("not-checked");
+  expect(resultAfter(worldAt(7, "1", "2"), worldAt(9, "1", "1")).verdict).toBe("holds");
 });

@@ -3,7 +3,7 @@
  * replicas must agree within a fixed time. The check runs at the first event after that time has passed.
  */
 import type { NodeId, Operation } from "../../sim/behavior.ts";
-import { anyFault, isIdle } from "../../sim/active-fault.ts";
+import { anyFault, isDisturbance, isIdle } from "../../sim/active-fault.ts";
 import { HOLDS, notChecked, type CheckResult, type Monitor } from "../../sim/monitor.ts";
 import type { Settings } from "../../sim/settings.ts";
 import { formatSeconds, type Micros } from "../../sim/time.ts";
@@ -76,7 +76,7 @@ export function convergence(options: ConvergenceOptions): Monitor<QuietPeriod> {
         return found
           ? { ...state, nextCheck, result: diverged(found, state.since) }
           : { ...state, nextCheck: Infinity, result: HOLDS };
-      if (state.result.verdict === "violated") return { ...state, nextCheck };
+      if (found && state.result.verdict === "violated") return { ...state, nextCheck };
       const seen = found ? `The replicas still differ: ${found.text}.` : undefined;
       return { ...state, nextCheck, result: notChecked(fault, seen) };
     },
@@ -85,12 +85,13 @@ export function convergence(options: ConvergenceOptions): Monitor<QuietPeriod> {
 }
 
 /**
- * Returns true if an event restarts the wait for the replicas to converge: a user intervention, a change in a node's
- * status, or an update.
+ * Returns true if an event restarts the wait for the replicas to converge: a fault, a repair, a change of
+ * settings, or an update. A read doesn't, even if the user sends it.
  */
 function restartsQuietPeriod(event: TraceEvent): boolean {
   switch (event.type) {
     case "intervention":
+      return isDisturbance(event);
     case "crash":
     case "restart":
     case "pause":

@@ -50,6 +50,8 @@ interface Written {
 interface KeyHistory {
   readonly observed: readonly Observation[];
   readonly written: readonly Written[];
+  /** When the last of the writes that were dropped from `written` returned, or null if none has been dropped. */
+  readonly forgottenUntil: Micros | null;
 }
 
 export interface Staleness {
@@ -61,9 +63,7 @@ export interface Staleness {
   readonly measuredAt: Micros;
 }
 
-/**
- * The number of recent writes and observed values to remember per key. A read is rarely more versions behind than that.
- */
+/** The number of recent acknowledged writes, and of observed values, to remember per key. */
 const REMEMBERED = 40;
 
 /** A metric that counts stale reads. Its state keeps the most recent ones with their evidence. */
@@ -108,7 +108,7 @@ export const staleReads: Metric<Staleness> = {
 };
 
 function keyOf(state: Staleness, key: string): KeyHistory {
-  return state.keys.get(key) ?? { observed: [], written: [] };
+  return state.keys.get(key) ?? { observed: [], written: [], forgottenUntil: null };
 }
 
 function withKey(state: Staleness, key: string, change: KeyHistory): Staleness {
@@ -119,7 +119,15 @@ function recordCall(state: Staleness, call: Call): Staleness {
   if (call.f !== "write") return state;
   const history = keyOf(state, call.key);
   const written = [...history.written, { value: call.value, began: call.began, ended: null }];
-  return withKey(state, call.key, { ...history, written: written.slice(-REMEMBERED) });
+  // A write that was never acknowledged can take effect at any time, so only acknowledged writes are forgotten.
+  const acknowledged = written.filter(({ ended }) => ended !== null);
+  if (acknowledged.length <= REMEMBERED) return withKey(state, call.key, { ...history, written });
+  const oldest = acknowledged[0]!;
+  return withKey(state, call.key, {
+    ...history,
+    written: written.filter((write) => write !== oldest),
+    forgottenUntil: Math.max(history.forgottenUntil ?? 0, oldest.ended!),
+  });
 }
 
 function recordReturn(state: Staleness, op: Return): Staleness {
@@ -145,6 +153,7 @@ function recordReturn(state: Staleness, op: Return): Staleness {
         )
       : history.written;
   const next = withKey({ ...state, measuredAt: op.ended }, op.key, {
+    ...history,
     observed: [...history.observed, ...observed].slice(-REMEMBERED),
     written,
   });
@@ -163,7 +172,9 @@ function recordReturn(state: Staleness, op: Return): Staleness {
     event: op.event,
     evidence: newer.event,
   };
-  return { ...next, count: next.count + 1, latest: [...next.latest, stale].slice(-8) };
+  // A stale read isn't remembered, because a series of them would push out the newer value that exposes them.
+  const latest = [...state.latest, stale].slice(-8);
+  return { ...state, measuredAt: op.ended, count: state.count + 1, latest };
 }
 
 /** Returns true if `a`'s value was written after `b`'s. */
@@ -172,6 +183,8 @@ function isNewer(a: Observation, b: Observation, history: KeyHistory): boolean {
   if (b.value === null) return true;
   const writeA = history.written.findLast((write) => write.value === a.value);
   const writeB = history.written.findLast((write) => write.value === b.value);
+  const { forgottenUntil } = history;
+  if (writeA && !writeB && forgottenUntil !== null && forgottenUntil < writeA.began) return true;
   if (writeA && writeB) {
     if (writeB.ended !== null && writeB.ended < writeA.began) return true;
     if (writeA.ended !== null && writeA.ended < writeB.began) return false;
