@@ -103,6 +103,8 @@ export interface ClientStrategy<C extends ClientConfig, M extends object> {
   requestFields?(context: ClientContext<C> & M): object;
   /** Returns the state changes to make after a successful reply. */
   onReply?(context: ClientContext<C> & M, value: unknown, reply: Received<ClientReply>): Partial<M>;
+  /** Returns the state changes to make after a server rejects the operation permanently. */
+  onRejection?(context: ClientContext<C> & M): Partial<M>;
   /** Returns the state changes to make after the operation times out. */
   onTimeout?(context: ClientContext<C> & M): Partial<M>;
 }
@@ -221,12 +223,13 @@ function clientMachine<C extends ClientConfig, M extends object>(
               guard: "refuses for good",
               target: "idle",
               actions: [
-                assign(({ operation }, reply: ClientReply) => ({
+                assign((client, reply: ClientReply) => ({
                   last: {
-                    operation: operation!,
+                    operation: client.operation!,
                     outcome: refusedOutcome(reply),
                     value: reply.reason,
                   },
+                  ...strategy.onRejection?.(client),
                 })),
                 builders.return(({ op }, reply: ClientReply) => ({
                   op,
