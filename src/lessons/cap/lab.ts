@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Five friends each write down where you and your aunt will meet. You can call any of them to ask or to change the plan.",
+    five: "Some friends each write down where you and your aunt will meet. You can call any of them to ask or to change the plan.",
     student:
-      "Five [replicas](term:replica) each keep a copy of the same data, and two clients read and write it. When the network splits, the store can stay consistent or stay available, but not both.",
+      "The [replicas](term:replica) each keep a copy of the same data, and two clients read and write it. When the network splits, the store can stay consistent or stay available, but not both.",
   },
   mainSetting: { parameter: "mode", captions: { CP: "consistent", AP: "available" } },
   traffic: workloadTraffic,
@@ -20,9 +20,9 @@ export const lab: LabGuide = {
       settings: { mode: "CP" },
       down: "replica",
       text: {
-        five: "Three of the five friends have to be awake and talking. If the friend you call is asleep, you wait a while and then call another.",
+        five: "More than half of the friends have to be awake and talking. If the friend you call is asleep, you wait a while and then call another.",
         student:
-          "In CP mode, each request needs a [majority](term:majority), three of the five replicas. A client whose own replica is down has to time out before it tries another.",
+          "In CP mode, each request needs a [majority](term:majority) of the replicas. A client whose own replica is down has to time out before it tries another.",
       },
     },
     {
@@ -37,9 +37,9 @@ export const lab: LabGuide = {
     {
       settings: { mode: "CP" },
       text: {
-        five: "These friends are careful. They only answer after three of the five have talked it over.",
+        five: "These friends are careful. They only answer after more than half of them have talked it over.",
         student:
-          "In CP mode, a replica answers only after it hears from a [majority](term:majority), three of the five. If it can’t reach that many, it refuses.",
+          "In CP mode, a replica answers only after it hears from a [majority](term:majority). If it can’t reach that many, it refuses, and its client soon tries another replica.",
       },
     },
     {
@@ -53,7 +53,7 @@ export const lab: LabGuide = {
     {
       settings: { silence: "stop" },
       text: {
-        five: "These friends want all five to know every plan. If one doesn’t pick up the phone, they all stop.",
+        five: "These friends want everyone to know every plan. If one doesn’t pick up the phone, they all stop.",
         student:
           "In CA mode, the [primary](term:primary) waits for every replica, so one unreachable replica stops the whole store.",
       },

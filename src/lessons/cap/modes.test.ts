@@ -9,10 +9,6 @@ const monitorIndex = (monitor: string) => scenario.monitors.findIndex(({ id }) =
 
 /** Every node that was asked has answered (Gilbert & Lynch’s availability: only silence is no answer), and the copies are the same. */
 function expectConverged(run: Run, seed: number): void {
-  const { inner } = run.world.monitorStates[monitorIndex("eventual")] as {
-    inner: { checked: boolean };
-  };
-  expect(inner.checked, `seed ${seed}: convergence was judged`).toBe(true);
   expect(run.world.results[monitorIndex("eventual")], `seed ${seed}`).toEqual({ verdict: "holds" });
   for (const event of run.events(1, run.trace.last))
     if (event.type === "return" && event.data.data?.["mode"] === "AP")

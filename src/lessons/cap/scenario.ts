@@ -1,5 +1,5 @@
 /**
- * The CAP theorem: five replicas far apart, a client beside each end, and a switch for what the store gives up when the
+ * The CAP theorem: replicas far apart, a client beside each end, and a switch for what the store gives up when the
  * links between them are cut.
  */
 import {
@@ -25,11 +25,17 @@ import {
   staleReads,
   timersFire,
   DEFAULT_FAULTS,
+  isolate,
+  majority,
+  numberOf,
+  scaleByWorkload,
   type Assumption,
   type NodeId,
   type NodeSpec,
   type Position,
   type Settings,
+  type Choices,
+  type World,
 } from "#sdk";
 import { storeClient, type StoreClientConfig } from "../../protocols/replicated-store/client.ts";
 import { valuesPresent, versionsHeld } from "../../protocols/replicated-store/copies.ts";
@@ -37,7 +43,7 @@ import { replica } from "../../protocols/replicated-store/machine.ts";
 import type { StoreTimes } from "../../protocols/replicated-store/state.ts";
 import * as view from "../../protocols/replicated-store/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { parameters, presetTexts, rules } from "./text.ts";
+import { parameters, presetTexts, rules, splitText } from "./text.ts";
 import { lab } from "./lab.ts";
 
 const times: StoreTimes = {
@@ -64,29 +70,29 @@ const client: Omit<StoreClientConfig, "near" | "first" | "firstThought"> = {
   avoid: 6 * SECOND,
 };
 
-const REPLICAS = ["n1", "n2", "n3", "n4", "n5"];
-
-const c1: StoreClientConfig = {
-  ...client,
-  near: ["n1", "n2", "n3", "n5", "n4"],
-  first: 1,
-  firstThought: 60 * MILLISECOND,
-};
-const c2: StoreClientConfig = {
-  ...client,
-  near: ["n5", "n4", "n3", "n2", "n1"],
-  first: 2,
-  firstThought: 220 * MILLISECOND,
-};
-
-const nodes: NodeSpec[] = [
-  ...nodeGroup(REPLICAS, { kind: "replica", behavior: replica, config: times }),
-  { id: "c1", kind: "client", behavior: storeClient, config: c1 },
-  { id: "c2", kind: "client", behavior: storeClient, config: c2 },
-];
+function nodesOf(replicas: readonly NodeId[]): NodeSpec[] {
+  const c1: StoreClientConfig = {
+    ...client,
+    // In the layout for five replicas, n5 is nearer to c1 than n4 is.
+    near: replicas.length === 5 ? ["n1", "n2", "n3", "n5", "n4"] : replicas,
+    first: 1,
+    firstThought: 60 * MILLISECOND,
+  };
+  const c2: StoreClientConfig = {
+    ...client,
+    near: replicas.toReversed(),
+    first: 2,
+    firstThought: 220 * MILLISECOND,
+  };
+  return [
+    ...nodeGroup(replicas, { kind: "replica", behavior: replica, config: times }),
+    { id: "c1", kind: "client", behavior: storeClient, config: c1 },
+    { id: "c2", kind: "client", behavior: storeClient, config: c2 },
+  ];
+}
 
 /** Two stand left of x = 0.46, three right of it: one vertical stroke parts them. */
-const layout: Readonly<Record<NodeId, Position>> = {
+const LAYOUT_OF_FIVE: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.28, y: 0.24 },
   n2: { x: 0.36, y: 0.72 },
   n3: { x: 0.56, y: 0.14 },
@@ -95,6 +101,17 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c1: { x: 0.1, y: 0.5 },
   c2: { x: 0.92, y: 0.68 },
 };
+
+/** Places the replicas from left to right, alternating between two arcs, so that vertical strokes can split them. */
+function layoutOf(replicas: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
+  if (replicas.length === 5) return LAYOUT_OF_FIVE;
+  const positions = replicas.map((id, i): [NodeId, Position] => {
+    const aside = (2 * i) / (replicas.length - 1) - 1;
+    const height = 0.35 - 0.15 * aside * aside;
+    return [id, { x: 0.5 + 0.28 * aside, y: 0.49 + (i % 2 === 0 ? -height : height) }];
+  });
+  return { ...Object.fromEntries(positions), c1: { x: 0.07, y: 0.56 }, c2: { x: 0.93, y: 0.56 } };
+}
 
 /** CP stores a write at a majority and leaves it there. AP spreads only what is written under AP. */
 const modeUnchanged: Assumption = (violations, event) =>
@@ -118,37 +135,107 @@ function invariant({ parameters }: Settings): string | null {
   return parameters["mode"] === "CP" ? "CP" : null;
 }
 
-const presets = definePresets(presetTexts, {
-  split: () => ["partition n1 n2 c1 | n3 n4 n5 c2"],
-  "far-from-majority": () => ["partition n1 c1 | n2 n3 n4 | n5 c2"],
-  conflict(world) {
-    const number = world.counters.calls + 1;
-    return [`client c1 write x L${number}`, `client c2 write x R${number}`];
-  },
-  deaf: () => ["n2", "n3", "n4", "n5"].map((id) => `cut ${id}>n1`),
-  "half-a-write"(world) {
-    if (world.nodes.some((node) => node.status !== "up")) return [];
-    return [
-      "heal",
-      "set workload off",
-      "set mode CP",
-      // Whatever is under way is over by then, and the old value is everywhere.
-      afterMs(world, 2_000, "client c1 write x old"),
-      afterMs(world, 4_000, "client c1 write x new"),
-      // The questions for tags have arrived, the answers still come back, and the value can reach only n2.
-      ...["n3", "n4", "n5"].map((id) => afterMs(world, 4_180, `cut n1>${id}`)),
-      afterMs(world, 4_800, "crash n1"),
-      afterMs(world, 5_000, "partition n2 n4 n5 c2 | n3 n1 c1"),
-      afterMs(world, 5_100, "client c2 read x"),
-      afterMs(world, 6_200, "partition n3 n4 n5 c2 | n1 n2 c1"),
-      afterMs(world, 6_300, "client c2 read x"),
-    ];
-  },
-});
+function presetsOf(replicas: readonly NodeId[]) {
+  const quorum = majority(replicas.length);
+  const [left, right] = [replicas.slice(0, -quorum), replicas.slice(-quorum)];
+  return definePresets(
+    { ...presetTexts, split: splitText(left, right) },
+    {
+      split: (world) => [isolate(world, ...left, "c1")],
+      "far-from-majority": () => [
+        `partition n1 c1 | ${replicas.slice(1, -1).join(" ")} | ${replicas.at(-1)} c2`,
+      ],
+      conflict(world) {
+        const number = world.counters.calls + 1;
+        return [`client c1 write x L${number}`, `client c2 write x R${number}`];
+      },
+      deaf: () => replicas.slice(1).map((id) => `cut ${id}>n1`),
+      "half-a-write"(world) {
+        // The second read needs a majority without n1 and n2.
+        if (left.length < 2 || world.nodes.some((node) => node.status !== "up")) return [];
+        return [
+          "heal",
+          "set workload off",
+          "set mode CP",
+          // Whatever is under way is over by then, and the old value is everywhere.
+          afterMs(world, 2_000, "client c1 write x old"),
+          afterMs(world, 4_000, "client c1 write x new"),
+          // The questions for tags have arrived, the answers still come back, and the value can reach only n2.
+          ...replicas.slice(2).map((id) => afterMs(world, 4_180, `cut n1>${id}`)),
+          afterMs(world, 4_800, "crash n1"),
+          afterMs(world, 5_000, isolate(world, "n2", ...right.slice(1), "c2")),
+          afterMs(world, 5_100, "client c2 read x"),
+          afterMs(world, 6_200, isolate(world, ...right, "c2")),
+          afterMs(world, 6_300, "client c2 read x"),
+        ];
+      },
+    },
+  );
+}
+
+function variantOf({ servers = "5" }: Choices) {
+  const replicas = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
+  const layout = layoutOf(replicas);
+  const modes = ["CP", "AP", "CA"];
+  return {
+    nodes: nodesOf(replicas),
+    layout,
+    presets: presetsOf(replicas),
+    metrics: [
+      availability("client", layout),
+      latencies("latency", readWriteSeries),
+      latencies(
+        "price",
+        modes.map((mode) => ({
+          id: mode,
+          label: mode,
+          counts: (op) => op.outcome === "ok" && op.about["mode"] === mode,
+        })),
+      ),
+      staleReads,
+    ],
+  };
+}
+
+/** A CP operation takes four one-way delays, which have to fit in the coordinator's timeout. */
+const LIMITS = { maxDelay: 300 * MILLISECOND };
+
+/** CP needs a majority, and AP needs any one replica. CA needs them all, unless it's set to keep serving. */
+function blockedBy(world: World, id: NodeId): string | null {
+  const { mode, silence } = world.settings.parameters;
+  const replicas = world.nodes.filter(({ spec }) => spec.kind === "replica");
+  const members = replicas.map(({ spec }) => spec.id);
+  if (mode === "CP") return quorumFault(world, id, { ...LIMITS, members });
+  const unreachable = quorumFault(world, id, { ...LIMITS, members, size: 1 });
+  if (mode === "AP" || unreachable !== null) return unreachable;
+  if (silence === "stop") return groupFault(world, members, LIMITS);
+  // The replicas agree on who is silent only after crashes and clean partitions.
+  const running = replicas.filter(({ status }) => status === "up");
+  const isCut = (from: number, to: number) => world.network.link(from, to)?.cut === true;
+  for (const { index } of running) {
+    const side = running.filter((peer) => !isCut(index, peer.index) || !isCut(peer.index, index));
+    const fault = groupFault(
+      world,
+      side.map(({ spec }) => spec.id),
+      LIMITS,
+    );
+    if (fault !== null) return fault;
+  }
+  return null;
+}
+
+/** A client may lose one operation at each replica that can't serve it, and a second one at the first of them. */
+function servedWithin({ parameters: { servers, mode, workload } }: Settings): number {
+  const count = numberOf(servers);
+  const unusable = count - (mode === "CP" ? majority(count) : 1);
+  return (unusable + 1) * (client.timeout + scaleByWorkload(client.thinkHigh, workload));
+}
 
 export const scenario = lesson({
   id: "cap",
-  nodes,
+  version: 2,
+  ...variantOf({}),
+  variant: variantOf,
   links: serviceLinks([80 * MILLISECOND, 160 * MILLISECOND], [5 * MILLISECOND, 15 * MILLISECOND]),
   parameters,
   rules,
@@ -171,41 +258,13 @@ export const scenario = lesson({
       timersFire(CONVERGED_WITHIN),
       modeUnchanged,
     ),
-    clientsServed({
-      within: 12 * SECOND,
-      blockedBy(world, id) {
-        const limits = { maxDelay: 300 * MILLISECOND };
-        const mode = world.settings.parameters["mode"];
-        // CA gives up on both partitions and crashes, CP needs a majority, and AP needs any one replica.
-        if (mode === "CA") return groupFault(world, [...REPLICAS, id], limits);
-        return quorumFault(world, id, {
-          ...limits,
-          members: REPLICAS,
-          ...(mode === "AP" && { size: 1 }),
-        });
-      },
-    }),
-  ],
-  metrics: [
-    availability("client", layout),
-    latencies("latency", readWriteSeries),
-    latencies(
-      "price",
-      ["CP", "AP", "CA"].map((mode) => ({
-        id: mode,
-        label: mode,
-        counts: (op) => op.about["mode"] === mode,
-      })),
-    ),
-    staleReads,
+    clientsServed({ within: servedWithin, blockedBy }),
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: ["x", "y"],
   renderers: { replica: view.replicaRenderer, client: view.storeClientRenderer },
-  layout,
   legend: view.storeLegend,
-  presets,
   lab,
   recovery: 12 * SECOND,
   counterexamples,

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 
 // What each rule is for, and what history knows it by.
 
@@ -86,19 +86,22 @@ export const parameters: readonly Parameter[] = [
     ],
   },
   workloadParameter,
+  {
+    id: "servers",
+    label: "Replicas",
+    help: "How many replicas keep a copy of the data.",
+    values: ["5", "3", "9"].map((value) => ({ value, label: value })),
+    range: integerRange(3, 9),
+    atStart: true,
+  },
 ];
 
 /** What the presets’ buttons say, by their ids. */
 export const presetTexts = {
-  split: {
-    label: "Partition 2 | 3",
-    key: "S",
-    help: "Shuts the door: n1 and n2 with c1 on the left, n3, n4 and n5 with c2 on the right.",
-  },
   "far-from-majority": {
     label: "Clients lose the majority",
     key: "M",
-    help: "Each client keeps only the replica beside it; the three in the middle have nobody to serve.",
+    help: "Each client keeps only the replica beside it; the replicas in the middle have nobody to serve.",
   },
   conflict: {
     label: "Concurrent writes",
@@ -113,6 +116,15 @@ export const presetTexts = {
   "half-a-write": {
     label: "Partial write",
     key: "O",
-    help: "Under CP a write reaches n2 alone before its coordinator crashes; one read asks n2, the next does not.",
+    help: "Under CP a write reaches n2 alone before its coordinator crashes; one read asks n2, the next does not. It takes at least five replicas.",
   },
 };
+
+/** Returns the text of the preset that splits the replicas into these two groups. */
+export function splitText(left: readonly string[], right: readonly string[]) {
+  return {
+    label: `Partition ${left.length} | ${right.length}`,
+    key: "S",
+    help: `Splits the network: c1 with ${left.join(", ")} on the left, and c2 with ${right.join(", ")} on the right.`,
+  };
+}

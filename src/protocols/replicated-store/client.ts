@@ -2,6 +2,7 @@
  * A client of the store: asks one operation at a time, of the nearest replica that it does not take for dead. A request
  * that may have got lost is sent again to the same replica, which knows it for a copy; never to another one, which
  * would do it a second time. When its patience ends, a write may or may not have happened: the outcome is unknown.
+ * After a timeout or a repeated refusal, it sends its next operations to another replica, as database drivers do.
  */
 import {
   scaleByWorkload,
@@ -27,6 +28,7 @@ import {
   type Tag,
   type ThinkTime,
   type VersionVector,
+  type Received,
 } from "#sdk";
 import type { ClientMessage, Reply } from "./messages.ts";
 import type { logEvents } from "./text.ts";
@@ -64,15 +66,49 @@ export interface StoreClientContext extends ClosedLoop<LastAnswer> {
   readonly target: NodeId;
   /** Replicas that did not answer, until when it avoids them (monotonic local time). */
   readonly avoided: Readonly<Record<NodeId, Micros>>;
+  /** The kinds of operation that have failed and haven't succeeded since. While there are any, avoidance doesn't expire. */
+  readonly unserved: readonly string[];
   /** The highest tag it has met of each key: it notices itself when a read goes back behind it. */
   readonly met: Readonly<Record<string, Tag>>;
   /** The context of the last answer for each key: it says with a write what it has read. */
   readonly contexts: Readonly<Record<string, VersionVector>>;
 }
 
-/** The nearest replica that is not avoided; when all are, the nearest. */
-function choose({ config: { near }, avoided }: StoreClientContext, monotonic: Micros): NodeId {
-  return near.find((replica) => (avoided[replica] ?? 0) <= monotonic) ?? near[0]!;
+/** Returns the nearest replica that isn't avoided. If they all are, returns the one that failed longest ago. */
+function choose(
+  { config: { near }, avoided, unserved }: StoreClientContext,
+  monotonic: Micros,
+): NodeId {
+  const isUsable = (replica: NodeId) =>
+    !(replica in avoided) || (unserved.length === 0 && avoided[replica]! <= monotonic);
+  return near.find(isUsable) ?? near.reduce((a, b) => (avoided[b]! < avoided[a]! ? b : a));
+}
+
+type Routing = Partial<Pick<StoreClientContext, "avoided" | "unserved">>;
+
+/** Records that the current operation failed, and avoids its replica if `blamesReplica` is set. */
+function afterFailure(
+  client: StoreClientContext,
+  monotonic: Micros,
+  blamesReplica: boolean,
+): Routing {
+  const { avoided, target, config, unserved, operation } = client;
+  return {
+    unserved: [...new Set([...unserved, operation!.f])],
+    ...(blamesReplica && { avoided: { ...avoided, [target]: monotonic + config.avoid } }),
+  };
+}
+
+/**
+ * Updates the choice of replicas after a reply. A CP replica may refuse because it alone is cut off, so the client
+ * moves on if it's refused again. In the other modes, every replica would refuse alike.
+ */
+function afterReply(client: StoreClientContext, { result, monotonic }: Received<Reply>): Routing {
+  const { avoided, target, unserved, operation } = client;
+  if (result.outcome !== "ok")
+    return result.mode === "CP" ? afterFailure(client, monotonic, unserved.length > 0) : {};
+  const { [target]: _, ...others } = avoided;
+  return { avoided: others, unserved: unserved.filter((f) => f !== operation!.f) };
 }
 
 /** The answer's tag lies behind one that this client has met. */
@@ -138,13 +174,14 @@ const returnAnswer = builder.return(({ op }, { result }: Reply) => {
   return { op, outcome, ...valueField, data: { ...details, answered: true } };
 });
 
-const takeAnswer = assign((client, reply: Reply) => {
+const takeAnswer = assign((client, reply: Received<Reply>) => {
   const { outcome, value, tag, siblings, context: read } = reply.result;
   const operation = client.operation!;
   const key = operation.key!;
   const backwards = goesBack(client, reply);
   const known = tag !== null && !backwards && outcome === "ok";
   return {
+    ...afterReply(client, reply),
     met: known ? { ...client.met, [key]: tag } : client.met,
     contexts: outcome === "ok" ? { ...client.contexts, [key]: read } : client.contexts,
     last: {
@@ -167,6 +204,7 @@ const clientNode = builder.machine({
       operation: null,
       target: config.near[0]!,
       avoided: {},
+      unserved: [],
       queue: [],
       met: {},
       contexts: {},
@@ -224,7 +262,7 @@ const clientNode = builder.machine({
               return { f, key, value, replica: client.target, outcome: timeoutOutcome(client) };
             }),
             assign((client, { monotonic }) => ({
-              avoided: { ...client.avoided, [client.target]: monotonic + client.config.avoid },
+              ...afterFailure(client, monotonic, true),
               last: {
                 operation: client.operation!,
                 outcome: timeoutOutcome(client),

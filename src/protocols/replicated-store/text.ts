@@ -60,7 +60,7 @@ export const logEvents = {
       label: "refused",
       eli5: unsure
         ? `${n} had begun to pin ${key} = ${text(value)} to the boards, but too few friends said “done”. Nobody can promise that it stays, nor that it goes.`
-        : `${n} asked around, but only ${heard.length} of five boards could be seen. ${n} would rather say “ask later” than say something wrong.`,
+        : `${n} asked around, but only ${heard.length} of the boards could be seen. ${n} would rather say “ask later” than say something wrong.`,
       expert: unsure
         ? `${n} stored ${client}'s ${operation(data)} at ${list(stored)} only: no majority acknowledged within its patience, and the outcome is unknown.`
         : `${n} refused ${client}'s ${operation(data)}: only ${list(heard)} answered the query, and two minorities could disagree. The operation certainly had no effect.`,
