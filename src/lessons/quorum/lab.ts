@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "You tell a few friends where you live, and your aunt asks a few of them. If she asks enough friends, one of them has your new address.",
     student:
-      "Each key is stored on N of the five nodes. A write waits for W of them, and a read waits for R. Strict [quorums overlap](term:quorum-intersection) if R + W > N.",
+      "Each key is stored on N of the nodes. A write waits for W of them, and a read waits for R. Strict [quorums overlap](term:quorum-intersection) if R + W > N.",
   },
   mainSetting: { parameter: "r" },
   traffic: workloadTraffic,

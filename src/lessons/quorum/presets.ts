@@ -1,13 +1,18 @@
 /** What goes wrong with the store, as lines of script that begin now. x belongs to n1, n2 and n3 when N is 3. */
-import { soon, type World } from "#sdk";
+import { soon, isolate, type World } from "#sdk";
 
 /** A value that nobody has written yet. */
 function uniqueValue({ counters }: World, name: string): string {
   return `${name}${counters.calls + 1}`;
 }
 
+const CUT_OFF = ["n2", "n3", "c2", "c3"];
+
 /** n1 keeps its clients and loses the other two of x. */
-export const SPLIT = "partition n1 n4 n5 c1 | n2 n3 c2 c3";
+export function split(world: World): string {
+  const others = world.nodes.map(({ spec }) => spec.id).filter((id) => !CUT_OFF.includes(id));
+  return isolate(world, ...others);
+}
 
 /** Nodes n1 and n2 do not hear n3 while x is written; then everybody hears everybody. */
 export function isolatedWrite(world: World, until: number): readonly string[] {

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { HINTED_HANDOFF, READ_REPAIR, STRICT_QUORUM } from "../../protocols/dynamo/state.ts";
 
 // What each rule is for, and what history knows it by.
@@ -50,6 +50,7 @@ function count(
     id,
     label,
     help,
+    range: integerRange(1, 9),
     ...(atStart ? { atStart: true } : {}),
     values: values.map(([value, description]) => ({
       value,
@@ -77,8 +78,8 @@ export const parameters: readonly Parameter[] = [
   count(
     "n",
     "Replicas (N)",
-    "How many nodes keep a key, from 1 to 5: the first of its preference list. No fewer than R and W.",
-    [["3"], ["2"], ["1", "No copies: turn R and W down to 1 first."], ["4"], ["5", "All of them."]],
+    "How many nodes keep a key: the first of its preference list. No fewer than R and W, and no more than there are servers.",
+    [["3"], ["2"], ["1", "No copies: turn R and W down to 1 first."], ["4"], ["5"]],
     true,
   ),
   {
@@ -99,6 +100,14 @@ export const parameters: readonly Parameter[] = [
     ],
   },
   workloadParameter,
+  {
+    id: "servers",
+    label: "Servers",
+    help: "How many nodes are on the ring. Each key is stored on N of them.",
+    values: ["5", "3", "9"].map((value) => ({ value, label: value })),
+    range: integerRange(3, 9),
+    atStart: true,
+  },
 ];
 
 /** What the presets’ buttons say, by their ids. */
@@ -116,12 +125,12 @@ export const presetTexts = {
   split: {
     label: "Partition x’s replicas",
     key: "S",
-    help: "n1, n4, n5 and c1 on one side, n2, n3, c2 and c3 on the other: one of x’s home here, two there.",
+    help: "n1 and c1 stay with the remaining nodes, and n2, n3, c2 and c3 are cut off: one of x’s home here, two there.",
   },
   "split-and-write": {
     label: "Partition with a sloppy quorum",
     key: "N",
-    help: "The same split under a sloppy quorum: c1 writes x three times, and n4 and n5 keep it for n2 and n3.",
+    help: "The same split under a sloppy quorum: c1 writes x three times, and other nodes keep it for n2 and n3.",
   },
   "both-write": {
     label: "Concurrent writes",

@@ -1,6 +1,6 @@
 /**
  * A client of the store: asks one of the nodes that a key belongs to, drawn at random, as behind a load balancer (DeCandia 2007 §4.5). It avoids
- * for a few operations a node that has not answered it; when nobody of a key's home is left, it asks any other node. It never repeats a
+ * for a few operations a node that has not answered it or has found no quorum; when nobody of a key's home is left, it asks any other node. It never repeats a
  * request: another coordinator would do a write a second time, as something newer.
  */
 import {
@@ -24,11 +24,11 @@ export interface DynamoClientConfig extends ClientConfig {
 }
 
 interface ClientState {
-  /** Nodes that have not answered, with the operation of which they heard last. */
+  /** Nodes that timed out or found no quorum, with the operation of which they heard last. */
   readonly silent: Readonly<Record<NodeId, number>>;
 }
 
-/** For so many operations a silent node is not asked. */
+/** A node that failed is avoided for this many operations, or for N if that is more. */
 const AVOIDED = 5;
 
 function choose(
@@ -37,11 +37,16 @@ function choose(
   random: RandomValue,
 ): NodeId {
   const home = homeOf(key, config.ring, Number(parameters["n"]));
+  const avoided = Math.max(AVOIDED, home.length);
   const fit = (nodes: readonly NodeId[]) =>
-    nodes.filter((node) => op - (silent[node] ?? -AVOIDED) >= AVOIDED);
+    nodes.filter((node) => op - (silent[node] ?? -avoided) >= avoided);
   const nodes = [fit(home), fit(config.ring), home].find((nodes) => nodes.length > 0)!;
   return pick(drawAgain(random, 5), nodes);
 }
+
+const avoidTarget = ({ silent, target, op }: ClientContext & ClientState) => ({
+  silent: { ...silent, [target]: op },
+});
 
 /** A client of the store. `config` of its node is {@link DynamoClientConfig}. */
 export const dynamoClient = defineClient<DynamoClientConfig, ClientState>({
@@ -49,5 +54,6 @@ export const dynamoClient = defineClient<DynamoClientConfig, ClientState>({
   nextOperation: ({ id, op, config: { keys, reads } }, random) =>
     nextDataOperation({ type: "data", keys, reads }, random, op + 1, id),
   firstTarget: choose,
-  onTimeout: ({ silent, target, op }) => ({ silent: { ...silent, [target]: op } }),
+  onRejection: avoidTarget,
+  onTimeout: avoidTarget,
 });

@@ -5,11 +5,12 @@ import {
   compareTags,
   defineChecks,
   disksSurvive,
-  healthyWhen,
   formatSpan,
   formatValue,
   MILLISECOND,
   violated,
+  anyFault,
+  checkedUnless,
   type CheckResult,
   type EventId,
   type ObservedEvent,
@@ -24,7 +25,7 @@ import {
 } from "#sdk";
 import { invariantInfo, verdicts } from "./text.ts";
 import type { DynamoMessage } from "./messages.ts";
-import { isNewer } from "./state.ts";
+import { isNewer, quorumsOf } from "./state.ts";
 import { tagAt } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<LogEvents, DynamoMessage>();
@@ -164,10 +165,10 @@ interface Repairs {
   readonly due: readonly Due[];
 }
 
-const faultless = healthyWhen((slowest) => slowest <= IN_TIME);
+const repairFault = (world: World) => anyFault(world, { maxDelay: IN_TIME });
 
 function undisturbed(world: World): boolean {
-  return faultless(world) && world.nodes.every((node) => node.busyUntil <= world.time);
+  return repairFault(world) === null && world.nodes.every((node) => node.busyUntil <= world.time);
 }
 
 function found(state: Repairs, event: ObservedEvent<"return">): Repairs {
@@ -228,8 +229,13 @@ export const readRepaired = defineInvariant<Repairs>({
   },
 });
 
+function disjointQuorums({ settings }: World): string | null {
+  const { n, r, w } = quorumsOf(settings);
+  return r + w > n ? null : `R + W = ${r + w} isn’t greater than N = ${n}`;
+}
+
 export const dynamoInvariants: readonly Monitor[] = [
-  assuming(quorumIntersection, disksSurvive),
-  lastWriteStays,
-  readRepaired,
+  checkedUnless(assuming(quorumIntersection, disksSurvive), disjointQuorums),
+  checkedUnless(lastWriteStays, disjointQuorums),
+  checkedUnless(readRepaired, repairFault),
 ];

@@ -12,6 +12,9 @@ export const dynamoRenderers: Readonly<Record<string, NodeRenderer>> = {
 /** Why nobody could ever be answered; null when they can. */
 export function validateQuorums(settings: Settings): string | null {
   const { n, r, w } = quorumsOf(settings);
+  const servers = Number(settings.parameters["servers"]);
+  if (n > servers)
+    return `a key can’t belong to N = ${n} nodes when there are only ${servers}; set servers first, or turn N down`;
   if (r > n)
     return `a read cannot wait for R = ${r} answers when a key belongs to N = ${n} nodes; turn R down first, or N up`;
   if (w > n)

@@ -6,7 +6,6 @@
 import {
   axis,
   defineChecks,
-  healthyWhen,
   formatLatency,
   kStaleness,
   measuredSeries,
@@ -14,15 +13,20 @@ import {
   MILLISECOND,
   publishedSeries,
   sampleLatency,
+  anyFault,
+  computedValue,
+  formulaNote,
+  groupFault,
   type Micros,
   type Network,
   type Plot,
   type Settings,
   type Tag,
   type World,
+  type Series,
 } from "#sdk";
 import type { Done, logEvents } from "./text.ts";
-import { isNewer, quorumsOf, STRICT_QUORUM } from "./state.ts";
+import { isNewer, quorumsOf, STRICT_QUORUM, type DynamoConfig } from "./state.ts";
 import { predictConsistency } from "./wars.ts";
 import { replicasOf, ringOf } from "./selectors.ts";
 
@@ -59,16 +63,37 @@ export interface Staleness {
   readonly delays: readonly Share[];
   /** By k − 1: how many reads missed the k newest. */
   readonly versions: readonly Share[];
+  /** When the last read was counted. */
+  readonly measuredAt: Micros | null;
 }
 
-const faultless = healthyWhen(() => true);
+/** Names the assumption of PBS that fails: nothing is broken, and no coordinator times out or asks further nodes. */
+function modelFault(world: World): string | null {
+  const { settings } = world;
+  const { timeout, failover } = replicasOf(world)[0]!.spec.config as DynamoConfig;
+  const asksOnce = quorumsOf(settings).asks === "all" && settings.rules[STRICT_QUORUM] !== false;
+  const maxDelay = (asksOnce ? timeout : failover) / 2;
+  return anyFault(world) ?? groupFault(world, ringOf(world), { maxDelay });
+}
 
-/** N, R, W and the latencies between replicas, as text. */
-function predictionKey({ settings, network, nodes }: World): string {
-  const { n, r, w, asks } = quorumsOf(settings);
-  const latencies = [...network.directions()]
+function replicaLatencies({ network, nodes }: World): readonly string[] {
+  return [...network.directions()]
     .filter(([from, to]) => [from, to].every((i) => nodes[i]!.spec.kind === "replica"))
     .map(([from, to]) => formatLatency(network.link(from, to)!.conditions.latency));
+}
+
+/** Returns a plot's series, with a note in place of the published one if an assumption fails. */
+function beside(measured: Series, published: () => Series, fault: string | null) {
+  return fault === null
+    ? { series: [measured, published()] }
+    : { series: [measured], note: formulaNote(fault) };
+}
+
+/** N, R, W and the latencies between replicas, as text. */
+function predictionKey(world: World): string {
+  const { settings } = world;
+  const { n, r, w, asks } = quorumsOf(settings);
+  const latencies = replicaLatencies(world);
   const rules = Object.values(settings.rules).join();
   return [n, r, w, asks, settings.rules[STRICT_QUORUM], rules, ...latencies].join(" ");
 }
@@ -79,6 +104,7 @@ function nothing(world: World): Staleness {
     settings: world.settings,
     network: world.network,
     odds: predictionKey(world),
+    measuredAt: null,
     commits: {},
     delays: Array.from({ length: BINS }, share),
     versions: Array.from({ length: VERSIONS }, share),
@@ -109,7 +135,7 @@ function logRead(state: Staleness, { key, tag, took }: Done, at: Micros): Stalen
   const early = !before.some((commit) => commit.tag === tag) && isNewer(tag, last.tag);
   const bin = Math.floor((began - last.at) / WIDTH);
   if (!early && bin < BINS) delays = count(delays, bin, !isNewer(last.tag, tag));
-  return { ...state, versions, delays };
+  return { ...state, versions, delays, measuredAt: at };
 }
 
 function percent({ hits, of }: Share): number {
@@ -127,7 +153,7 @@ function prediction({ odds }: Staleness, world: World): readonly (readonly [numb
   if (predicted.odds === odds) return predicted.points;
   const { n, r, w, asks } = quorumsOf(world.settings);
   const indices = new Map(replicasOf(world).map(({ spec, index }) => [spec.id, index]));
-  // The first N of the ring stand for the home of every key: links between nodes are alike unless a hand has made them otherwise.
+  // The first N of the ring stand for the home of every key, because all links are alike.
   const home = ringOf(world)
     .slice(0, n)
     .map((id) => indices.get(id)!);
@@ -153,6 +179,7 @@ function visibility(state: Staleness, world: World): Plot {
   const shares = state.delays.flatMap((share, i) =>
     share.of < LEAST ? [] : [[((i + 0.5) * WIDTH) / MILLISECOND, percent(share)] as const],
   );
+  const linksDiffer = new Set(replicaLatencies(world)).size > 1;
   return {
     id: "visibility",
     title: "How soon a write is seen",
@@ -162,10 +189,12 @@ function visibility(state: Staleness, world: World): Plot {
       to: (BINS * WIDTH) / MILLISECOND,
     }),
     y: axis("reads that return it, or a newer one", { unit: "%", from: 0, to: 100 }),
-    series: [
+    ...beside(
       measuredSeries("measured", "this run", "points", shares),
-      publishedSeries("wars", "WARS, for these latencies", "line", prediction(state, world)),
-    ],
+      () => publishedSeries("wars", "WARS, for these latencies", "line", prediction(state, world)),
+      modelFault(world) ??
+        (linksDiffer ? "the links between replicas have different latencies" : null),
+    ),
   };
 }
 
@@ -183,16 +212,18 @@ function versions(state: Staleness, world: World): Plot {
     title: "How many writes a read is behind",
     x: axis("k", { from: 1, to: VERSIONS }),
     y: axis("reads that missed the k newest", { unit: "%", from: 0, to: 100 }),
-    series: [
+    ...beside(
       measuredSeries("measured", "this run", "bars", shares),
-      publishedSeries("closed-form", "drawn at random, at most", "points", bound),
-    ],
+      () => publishedSeries("closed-form", "drawn at random, at most", "points", bound),
+      modelFault(world),
+    ),
   };
 }
 
 export const staleness = defineChecks<typeof logEvents>().defineMetric<Staleness>({
   id: "pbs",
   start: nothing,
+  measuredAt: (state) => state.measuredAt,
   on: {
     // What a fault may have touched does not count.
     intervention: (state, { data }) =>
@@ -200,7 +231,7 @@ export const staleness = defineChecks<typeof logEvents>().defineMetric<Staleness
     log: {
       "write-done": (state, write, { time }) => logCommit(state, write, time),
       "read-done": (state, read, { time }, world) =>
-        faultless(world) ? logRead(state, read, time) : state,
+        anyFault(world) === null ? logRead(state, read, time) : state,
     },
   },
   step(state, _, world) {
@@ -210,16 +241,24 @@ export const staleness = defineChecks<typeof logEvents>().defineMetric<Staleness
   },
   read(state, world) {
     const [last] = state.versions;
-    const missed = last!.of < LEAST ? null : Math.round(percent(last!));
+    const fault = anyFault(world);
+    const missed = fault !== null || last!.of < LEAST ? null : Math.round(percent(last!));
     const bound = Math.round(100 * kStaleness(quorumsOf(world.settings), 1));
     return [
       metricValue("missed", "of reads missed the last write", missed, {
         unit: "%",
         tone: (percent) => (percent === 0 ? "good" : "bad"),
+        ...(fault !== null && { note: `Reads aren’t counted while ${fault}.` }),
       }),
-      metricValue("by-chance", "at most, drawn at random", missed === null ? null : bound, {
-        unit: "%",
-      }),
+      computedValue(
+        "by-chance",
+        "at most, drawn at random",
+        missed === null ? null : bound,
+        modelFault(world),
+        {
+          unit: "%",
+        },
+      ),
     ];
   },
   plots: (state, world) => [visibility(state, world), versions(state, world)],
