@@ -51,7 +51,7 @@ export const lab: LabGuide = {
       text: {
         five: "The friends keep comparing their check numbers. If the numbers for the whole book match, there’s nothing to fix.",
         student:
-          "Every 2 seconds, each replica compares its tree with a peer’s. If the root hashes match, the repair ends without sending any rows.",
+          "At each repair interval, a replica compares its tree with a peer’s. If the root hashes match, the repair ends without sending any rows.",
       },
     },
   ],

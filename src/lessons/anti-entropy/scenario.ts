@@ -1,4 +1,4 @@
-/** Two or three replicas of one table, and two clients that write, read and delete. */
+/** Replicas of one table, and two clients that write, read and delete. */
 import {
   afterMs,
   dataOperations,
@@ -12,6 +12,8 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  circleLayout,
+  numberOf,
   type Choices,
   type ClientConfig,
   type NodeSpec,
@@ -21,18 +23,17 @@ import { parameters, rules } from "../../protocols/anti-entropy/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { metrics } from "../../protocols/anti-entropy/metrics.ts";
-import { monitors } from "../../protocols/anti-entropy/invariants.ts";
+import { ATTEMPT, clientTimeout, monitors } from "../../protocols/anti-entropy/invariants.ts";
 import { REPLICA, replicaNode } from "../../protocols/anti-entropy/replica.ts";
 import { keys } from "../../protocols/anti-entropy/rows.ts";
 import { missedRows, SMALL } from "../../protocols/anti-entropy/table.ts";
 import { legend, renderers } from "../../protocols/anti-entropy/view.ts";
 
-const config: ClientConfig = {
+const clientTimes: Omit<ClientConfig, "timeout"> = {
   servers: REPLICA,
   thinkLow: SECOND,
   thinkHigh: 3 * SECOND,
-  attempt: SECOND,
-  timeout: 3 * SECOND,
+  attempt: ATTEMPT,
   retry: SECOND / 10,
 };
 
@@ -50,7 +51,11 @@ const client = defineClient<ClientConfig, object>({
 const POSITIONS = { n1: { x: 0.3, y: 0.2 }, n2: { x: 0.7, y: 0.2 }, n3: { x: 0.5, y: 0.74 } };
 
 function cluster({ replicas = "3", table = "small", missed }: Choices, seed: number) {
-  const positions = Object.entries(POSITIONS).slice(0, Number(replicas));
+  const count = numberOf(replicas);
+  const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+  const spots = count <= 3 ? POSITIONS : circleLayout(ids, { rx: 0.27, ry: 0.35, offset: -0.5 });
+  const positions = Object.entries(spots).slice(0, count);
+  const config: ClientConfig = { ...clientTimes, timeout: clientTimeout(count) };
   const current =
     table === "small" ? SMALL : { ...SMALL, ...missedRows(missed === "together", seed) };
   const nodes: NodeSpec[] = [
@@ -58,7 +63,7 @@ function cluster({ replicas = "3", table = "small", missed }: Choices, seed: num
       id,
       kind: REPLICA,
       behavior: replicaNode,
-      disk: { rows: id === "n2" ? SMALL : current },
+      disk: { rows: id === "n2" ? SMALL : current, ...(table !== "small" && { hasTable: true }) },
     })),
     ...nodeGroup(["c1", "c2"], { kind: "client", behavior: client, config }),
   ];
@@ -72,6 +77,7 @@ function cluster({ replicas = "3", table = "small", missed }: Choices, seed: num
 
 export const scenario = lesson({
   id: "anti-entropy",
+  version: 2,
   ...cluster({}, 1),
   variant: cluster,
   variantUsesSeed: true,

@@ -12,15 +12,22 @@ import {
   outOfModel,
   SECOND,
   violated,
+  clientsServed,
+  MILLISECOND,
+  numberOf,
+  quorumFault,
+  ruleOn,
   type CheckResult,
   type EventId,
   type ObservedEvent,
   type Micros,
   type World,
+  type NodeId,
+  type NodeState,
 } from "#sdk";
 import { invariantInfo, results, type Keyed, type logEvents } from "./text.ts";
-import { REPLICA, type Replica, type ReplicaMessage } from "./replica.ts";
-import { GRACE, isIntact, type Rows } from "./rows.ts";
+import { repairInterval, REPLICA, type Replica, type ReplicaMessage } from "./replica.ts";
+import { CHECKSUM, GRACE, isIntact, keys, type Rows } from "./rows.ts";
 import { isNumbered } from "./table.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents, ReplicaMessage>();
@@ -89,19 +96,54 @@ const damageContained = defineInvariant<null>({
 /** Versions are compared, not values: a bit may flip at any moment, also just before the judge looks. */
 const converges = convergence({
   kind: REPLICA,
-  guaranteed: ({ parameters }) => parameters["repair"] === "often",
+  guaranteed: (settings) => repairInterval(settings) <= 2 * SECOND,
   within: 12 * SECOND,
   trips: 40,
-  copies: (node) =>
-    Object.fromEntries(
-      Object.entries(replicas.contextOrDisk(node).rows ?? NONE)
-        .filter(([key, { value }]) => value !== null && !isNumbered(key))
-        .map(([key, { at }]) => [key, `the version of ${formatSeconds(at)}`]),
-    ),
+  copies: versionsHeld,
+});
+
+function versionsHeld(node: NodeState): Readonly<Record<string, string>> {
+  const { rows = NONE, hasTable } = replicas.contextOrDisk(node);
+  const named = Object.entries(rows)
+    .filter(([key, { value }]) => value !== null && !isNumbered(key))
+    .map(([key, { at }]) => [key, `the version of ${formatSeconds(at)}`] as const);
+  // The large table's changed rows are never deleted or rewritten, so equal counts mean equal rows.
+  const changed = Object.keys(rows).filter(isNumbered).length;
+  return {
+    ...Object.fromEntries(named),
+    ...(hasTable && { "the large table": `a copy with ${changed} changed rows` }),
+  };
+}
+
+/** A client needs one replica, and for each row one whose copy passes its checksum. */
+function blockedBy(world: World, client: NodeId): string | null {
+  const all = replicas.names(world);
+  const faultAmong = (members: readonly NodeId[]) =>
+    quorumFault(world, client, { members, size: 1, maxDelay: 400 * MILLISECOND });
+  const fault = faultAmong(all);
+  if (fault !== null || !ruleOn(world.settings, CHECKSUM)) return fault;
+  const isReadable = (id: NodeId, key: string) => {
+    const row = rowsAt(world, id)[key];
+    return row === undefined || isIntact(row);
+  };
+  const lost = keys.find((key) => faultAmong(all.filter((id) => isReadable(id, key))) !== null);
+  return lost === undefined ? null : `every copy of ${lost} that ${client} can reach is damaged`;
+}
+
+/** A client waits this long for each replica before it tries the next one. */
+export const ATTEMPT = SECOND;
+
+/** Returns how long a client waits in all, which is long enough to try every replica. */
+export const clientTimeout = (count: number): Micros => Math.max(3, count) * ATTEMPT;
+
+const progress = clientsServed({
+  within: ({ parameters }) => 2 * clientTimeout(numberOf(parameters["replicas"])),
+  blockedBy,
 });
 
 export const monitors = [
   assuming(staysDeleted, disksSurvive, clocksAgree),
   damageContained,
   converges,
+  progress,
 ];

@@ -1,7 +1,7 @@
 /** A Merkle tree over a replica's rows: a leaf is the hash of its rows, any other node the hash of its two children. */
 import { fingerprint, mix } from "#sdk";
 import type { Rows } from "./rows.ts";
-import { leafOf, type Shape } from "./table.ts";
+import { leafOf, rowsUnder, type Shape } from "./table.ts";
 
 /** The hashes of each level by their places, the root's level first. A node without stored rows is left out and counts as 0. */
 type Tree = readonly ReadonlyMap<number, number>[];
@@ -35,4 +35,19 @@ const built = new WeakMap<Rows, Tree>();
 export function hashAt(rows: Rows, shape: Shape, level: number, index: number): number {
   if (built.get(rows)?.length !== shape.depth + 1) built.set(rows, build(rows, shape));
   return built.get(rows)![level]!.get(index) ?? 0;
+}
+
+/**
+ * Returns a replica's hash at a place of a level. The large table's unchanged rows hash to 0, so a replica that lacks
+ * them differs from the others at every node that covers any of them.
+ */
+export function replicaHashAt(
+  { rows, hasTable }: { readonly rows: Rows; readonly hasTable: boolean },
+  shape: Shape,
+  level: number,
+  index: number,
+): number {
+  const hash = hashAt(rows, shape, level, index);
+  const lacksRows = shape.large && !hasTable && rowsUnder(shape, level, index) > 0;
+  return lacksRows ? mix(hash + 1) >>> 0 : hash;
 }

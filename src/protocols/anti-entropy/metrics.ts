@@ -5,12 +5,14 @@ import {
   measuredSeries,
   metricValue,
   publishedSeries,
+  formulaNote,
   type EventId,
   type World,
+  type NodeId,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { hashAt } from "./merkle.ts";
-import { rowsAt } from "./invariants.ts";
+import { replicas, rowsAt } from "./invariants.ts";
 import type { ReplicaMessage } from "./replica.ts";
 import { LARGE, LETTERS, MISSED, shapeOf } from "./table.ts";
 
@@ -21,42 +23,70 @@ export interface Traffic {
   readonly rows: number;
   /** The rows of the largest single shipment. */
   readonly most: number;
+  /** The last replica whose disk was wiped, or null. */
+  readonly wiped: NodeId | null;
 }
 
-/** 1 − (1 − p)^r in per cent, by multiplying, so that every engine agrees. */
+/** Returns 1 − (1 − p)^r in percent. It uses repeated squaring, so that every JavaScript engine gets the same result. */
 function computed(perLeaf: number): number {
   let equal = 1;
-  for (let row = 0; row < perLeaf; row++) equal *= 1 - MISSED;
+  for (let factor = 1 - MISSED, left = perLeaf; left > 0; factor *= factor, left >>= 1)
+    if (left & 1) equal *= factor;
   return 100 * (1 - equal);
 }
-const CURVE = Array.from({ length: 61 }, (_, i) => [50 * i, computed(50 * i)] as const);
 
-const scattered = ({ settings }: World) => settings.parameters["missed"] === "scattered";
+/** Returns the formula's curve, wide enough to include leaves of this size. */
+function curveUpTo(perLeaf: number) {
+  const step = Math.max(50, Math.ceil(perLeaf / 60));
+  return Array.from({ length: 61 }, (_, i) => [step * i, computed(step * i)] as const);
+}
+
+/** The formula assumes that one row in 1,000 differs, at random. */
+function formulaFault({ wiped }: Traffic, { settings }: World): string | null {
+  if (wiped !== null) return `${wiped}’s disk was wiped, so every row differed`;
+  return settings.parameters["missed"] === "scattered" ? null : "the missed rows are contiguous";
+}
+
+function withShipment(sent: Traffic, count: number): Traffic {
+  return { ...sent, rows: sent.rows + count, most: Math.max(sent.most, count) };
+}
 
 export const traffic = defineMetric<Traffic>({
   id: "traffic",
-  start: () => ({ hashes: 0, rows: 0, most: 0 }),
+  start: () => ({ hashes: 0, rows: 0, most: 0, wiped: null }),
   on: {
+    restart: (sent, { node, data }, world) =>
+      data.wiped && replicas.is(world.node(node)) ? { ...sent, wiped: node } : sent,
     send: {
       Hashes: (sent, { hashes }) => ({ ...sent, hashes: sent.hashes + hashes.length }),
-      Leaves: ({ hashes, rows, most }, { count }) => ({
-        hashes,
-        rows: rows + count,
-        most: Math.max(most, count),
-      }),
+      Leaves: (sent, { count }) => withShipment(sent, count),
     },
+  },
+  // A Write belongs to a repair if it answers Leaves.
+  step(sent, { events }) {
+    const messageOf = (type: "send" | "deliver") =>
+      events.flatMap((event) =>
+        event.type === type ? [event.data.message as ReplicaMessage] : [],
+      )[0];
+    if (messageOf("deliver")?.type !== "Leaves") return sent;
+    const reply = messageOf("send");
+    if (reply?.type !== "Write") return sent;
+    return withShipment(sent, reply.wholeTable ? LARGE : Object.keys(reply.rows).length);
   },
   read: ({ hashes, rows }) => [
     metricValue("hashes", "hashes sent", hashes),
     metricValue("rows", "rows shipped", rows),
   ],
-  figure({ hashes, most }, world) {
+  figure(sent, world) {
+    const { hashes, most } = sent;
+    const fault = formulaFault(sent, world);
     const { large, perLeaf } = shapeOf(world.settings);
     if (!large || most === 0) return null;
-    const shares = [(100 * most) / LARGE, ...(scattered(world) ? [computed(perLeaf)] : [])];
+    const shares = [(100 * most) / LARGE, ...(fault === null ? [computed(perLeaf)] : [])];
     return {
       type: "table",
       title: `${perLeaf} rows a leaf`,
+      ...(fault !== null && { note: formulaNote(fault) }),
       columns: ["measured", "computed"].slice(0, shares.length),
       rows: [
         {
@@ -67,16 +97,23 @@ export const traffic = defineMetric<Traffic>({
       ],
     };
   },
-  plots({ most }, { settings }) {
-    const { large, perLeaf } = shapeOf(settings);
+  plots(sent, world) {
+    const { most } = sent;
+    const fault = formulaFault(sent, world);
+    const { large, perLeaf } = shapeOf(world.settings);
     if (!large) return [];
     const point = most === 0 ? [] : [[perLeaf, (100 * most) / LARGE] as const];
     const series = [
-      publishedSeries("formula", "computed", "line", CURVE),
+      ...(fault === null
+        ? [publishedSeries("formula", "computed", "line", curveUpTo(perLeaf))]
+        : []),
       measuredSeries("shipped", "measured", "points", point),
     ];
     const [x, y] = [axis("rows a leaf"), axis("table shipped", { unit: "%", from: 0, to: 100 })];
-    return [{ id: "shipped", title: "If one row in 1,000 differs, at random", x, y, series }];
+    const note = fault === null ? {} : { note: formulaNote(fault) };
+    return [
+      { id: "shipped", title: "If one row in 1,000 differs, at random", x, y, series, ...note },
+    ];
   },
 });
 
@@ -93,6 +130,7 @@ const forget = (walk: Walk): Walk => ({ ...walk, compared: [] });
 
 const tree = defineMetric<Walk>({
   id: "tree",
+  current: true,
   start: () => ({ compared: [], event: 0 }),
   on: {
     log: { written: forget, rotted: forget, purged: forget },

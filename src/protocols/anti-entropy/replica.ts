@@ -10,6 +10,7 @@ import {
   protocol,
   ruleOn,
   SECOND,
+  numberOf,
   type ClientReply,
   type ClientRequest,
   type NodeId,
@@ -18,7 +19,7 @@ import {
   type StepInput,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { hashAt } from "./merkle.ts";
+import { replicaHashAt } from "./merkle.ts";
 import {
   CHECKSUM,
   damage,
@@ -32,18 +33,19 @@ import {
   type Row,
   type Rows,
 } from "./rows.ts";
-import { isNumbered, leafOf, shapeOf } from "./table.ts";
+import { isNumbered, LARGE, leafOf, rowsUnder, shapeOf } from "./table.ts";
 
 export const REPLICA = "replica";
 
 export type ReplicaMessage = Readonly<
   | ClientRequest
   | ClientReply
-  | { type: "Write"; rows: Rows }
+  /** `wholeTable`: the message also carries every unchanged row of the large table. */
+  | { type: "Write"; rows: Rows; wholeTable?: true }
   | { type: "Hashes"; level: number; hashes: readonly (readonly [place: number, hash: number])[] }
   | { type: "Equal" }
   /** `count`: how many rows these leaves hold, stored or only counted. */
-  | { type: "Leaves"; leaves: readonly number[]; rows: Rows; count: number }
+  | { type: "Leaves"; leaves: readonly number[]; rows: Rows; count: number; wholeTable?: true }
 >;
 type ReceivedMessage<T> = Received<Extract<ReplicaMessage, { type: T }>>;
 type Request = ReceivedMessage<"ClientRequest">;
@@ -51,6 +53,8 @@ type Request = ReceivedMessage<"ClientRequest">;
 /** What a replica has on disk. `done`: each client's last write here, so that a repeated one is applied once. */
 export interface Stored {
   readonly rows: Rows;
+  /** Whether it has the unchanged rows of the large table. A wiped disk doesn't. */
+  readonly hasTable: boolean;
   readonly done: Readonly<Record<NodeId, number>>;
 }
 
@@ -63,16 +67,33 @@ export interface Replica extends Stored, Settings {
 
 const HOUR = 3600 * SECOND;
 
+/** Returns the longest time between two repairs that a replica starts, in simulated µs. */
+export function repairInterval({ parameters: { repair } }: Pick<Settings, "parameters">): number {
+  return repair === "often" ? 2 * SECOND : repair === "hourly" ? HOUR : numberOf(repair);
+}
+
+/** Returns the mean time between two bit flips on a disk, in simulated µs. */
+function bitRotInterval({ parameters: { disks } }: Settings): number {
+  return disks === "sound" ? 1000 * HOUR : disks === "failing" ? 8 * SECOND : numberOf(disks);
+}
+
+/** Returns how many of the large table's rows a replica has in these leaves, whether they are changed or not. */
+function largeRowsIn(replica: Replica, leaves: readonly number[]): number {
+  const shape = shapeOf(replica);
+  if (!shape.large || !replica.hasTable) return 0;
+  return leaves.reduce((sum, leaf) => sum + rowsUnder(shape, shape.depth, leaf), 0);
+}
+
 const differing = (replica: Replica, { level, hashes }: ReceivedMessage<"Hashes">) => {
   const shape = shapeOf(replica);
   return hashes.flatMap(([at, hash]) =>
-    hashAt(replica.rows, shape, level, at) === hash ? [] : at,
+    replicaHashAt(replica, shape, level, at) === hash ? [] : at,
   );
 };
 
 function hashesAt(replica: Replica, level: number, indexes: readonly number[]): ReplicaMessage {
   const shape = shapeOf(replica);
-  const hashes = indexes.map((at) => [at, hashAt(replica.rows, shape, level, at)] as const);
+  const hashes = indexes.map((at) => [at, replicaHashAt(replica, shape, level, at)] as const);
   return { type: "Hashes", level, hashes };
 }
 
@@ -101,10 +122,11 @@ const { machine, action, restartTimer, applySettings } = protocol<
     id,
     peers,
     rows: {},
+    hasTable: false,
     done: {},
     repairs: 0,
   }),
-  durable: ["rows", "done"],
+  durable: ["rows", "hasTable", "done"],
   guards: {
     "new write": ({ done }, { from, op, operation }: Request) =>
       operation.f !== "read" && op > (done[from] ?? 0),
@@ -120,14 +142,13 @@ const { machine, action, restartTimer, applySettings } = protocol<
     "has a row": (replica) => nextRowToCorrupt(replica) !== undefined,
   },
   delays: {
-    repair: ({ parameters }, random) =>
-      parameters["repair"] === "hourly" ? HOUR : between(random, 1.5 * SECOND, 2 * SECOND),
+    repair(replica, random) {
+      const longest = repairInterval(replica);
+      return longest === HOUR ? HOUR : between(random, Math.round(0.75 * longest), longest);
+    },
     giveUp: () => SECOND,
     compaction: () => SECOND,
-    bitRot: ({ parameters }, random) =>
-      Math.ceil(
-        exponential(random) * (parameters["disks"] === "failing" ? 8 * SECOND : 1000 * HOUR),
-      ),
+    bitRot: (replica, random) => Math.ceil(exponential(random) * bitRotInterval(replica)),
   },
 });
 
@@ -159,7 +180,8 @@ const refuse = action((node, { op, operation }: Request) => {
   node.reply(clientReply(op, { ok: false, leader: peers.find((peer) => peer > id) ?? peers[0]! }));
 });
 
-const merge = action((node, { rows, from }: ReceivedMessage<"Write" | "Leaves">) => {
+const merge = action((node, { rows, from, wholeTable }: ReceivedMessage<"Write" | "Leaves">) => {
+  if (wholeTable) node.assign({ hasTable: true });
   const own = node.context.rows;
   const newer = Object.entries<Row>(winners(node.context, rows, own));
   if (newer.length === 0) return;
@@ -180,19 +202,23 @@ const descend = action((node, message: ReceivedMessage<"Hashes">) => {
 });
 
 const sendLeaves = action((node, message: ReceivedMessage<"Hashes">) => {
-  const { large, perLeaf } = shapeOf(node.context);
   const leaves = differing(node.context, message);
   const rows = rowsIn(node.context, leaves);
-  const count = large ? leaves.length * perLeaf : Object.keys(rows).length;
+  const count = largeRowsIn(node.context, leaves) || Object.keys(rows).length;
   node.log("shipped", { to: message.from, leaves: leaves.length, rows: count });
-  node.reply({ type: "Leaves", leaves, rows, count });
+  node.reply({ type: "Leaves", leaves, rows, count, ...(count === LARGE && { wholeTable: true }) });
 });
 
 /** The replica now has both versions of these leaves, so it sends back only the rows that the peer is missing. */
-const sendBack = action((node, { leaves, rows: theirs }: ReceivedMessage<"Leaves">) => {
-  const rows = winners(node.context, rowsIn(node.context, leaves), theirs);
-  if (Object.keys(rows).length > 0) node.reply({ type: "Write", rows });
-});
+const sendBack = action(
+  (node, { from, leaves, rows: theirs, wholeTable }: ReceivedMessage<"Leaves">) => {
+    const rows = winners(node.context, rowsIn(node.context, leaves), theirs);
+    if (!wholeTable && largeRowsIn(node.context, leaves) === LARGE) {
+      node.log("shipped", { to: from, leaves: leaves.length, rows: LARGE });
+      node.reply({ type: "Write", rows, wholeTable: true });
+    } else if (Object.keys(rows).length > 0) node.reply({ type: "Write", rows });
+  },
+);
 
 const agree = action((node, { from }: ReceivedMessage<"Hashes">) => {
   node.log("equal", { peer: from });

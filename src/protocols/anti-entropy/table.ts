@@ -1,6 +1,6 @@
 /**
  * The table that the replicas begin with, and its division into leaves. The small one has the rows a to p, two in a leaf. The large one
- * has nine million numbered rows. Of those, only the changed ones are stored: the others are equal everywhere, and are counted.
+ * has nine million numbered rows. Of those, only the changed ones are stored: the others are counted, and a replica records whether it has them.
  */
 import { drawAgain, exponential, streamOf, type Seed, type Settings } from "#sdk";
 import { rowOf, type Rows } from "./rows.ts";
@@ -19,7 +19,13 @@ export interface Shape {
 export function shapeOf({ parameters }: Pick<Settings, "parameters">): Shape {
   if (parameters["table"] === "small") return { large: false, perLeaf: 2, depth: 3 };
   const perLeaf = Number(parameters["table"]);
-  return { large: true, perLeaf, depth: 32 - Math.clz32(LARGE / perLeaf - 1) };
+  return { large: true, perLeaf, depth: 32 - Math.clz32(Math.ceil(LARGE / perLeaf) - 1) };
+}
+
+/** Returns how many rows of the large table belong under a node of the tree. The leaves at the far right are empty. */
+export function rowsUnder({ perLeaf, depth }: Shape, level: number, index: number): number {
+  const width = perLeaf * (1 << (depth - level));
+  return Math.max(0, Math.min(width, LARGE - index * width));
 }
 
 /** No script can name a row of the large table. */

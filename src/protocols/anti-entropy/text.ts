@@ -3,6 +3,7 @@ import {
   formatSeconds,
   plural,
   workloadParameter,
+  integerRange,
   type LogEvents,
   type Micros,
   type NodeId,
@@ -138,21 +139,24 @@ export const parameters: readonly Parameter[] = [
       { value: "often", label: "Every 2 s" },
       { value: "hourly", label: "Hourly", help: "Fire a replica’s repair timer to start one now." },
     ],
+    range: { min: "1s", max: "600s" },
   },
   {
     id: "disks",
     label: "Disks",
-    help: "How often a bit flips on a replica’s disk.",
+    help: "The mean time between bit flips on a replica’s disk.",
     values: [
       { value: "sound", label: "Healthy", help: "About once in 1,000 hours." },
       { value: "failing", label: "Failing", help: "About every 8 s." },
     ],
+    range: { min: "1s", max: "600s" },
   },
   {
     id: "replicas",
     label: "Replicas",
     help: "How many copies of the table there are.",
     values: ["3", "2"].map((value) => ({ value, label: value })),
+    range: integerRange(2, 9),
     atStart: true,
   },
   {
@@ -167,6 +171,7 @@ export const parameters: readonly Parameter[] = [
         costly: true as const,
       })),
     ],
+    range: integerRange(30, 100_000, "rows per leaf"),
     atStart: true,
   },
   {

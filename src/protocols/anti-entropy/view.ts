@@ -15,7 +15,7 @@ import {
 import { help, logEvents } from "./text.ts";
 import { REPLICA, type Replica, type ReplicaMessage, type Stored } from "./replica.ts";
 import { isIntact, keys, type Row, type Rows } from "./rows.ts";
-import { isNumbered } from "./table.ts";
+import { isNumbered, LARGE } from "./table.ts";
 
 const formatRow = ([key, { value }]: readonly [string, Row]) => `${key} ${value ?? "†"}`;
 const rowCount = (n: number) => plural(n, "{n} row", "{n} rows");
@@ -33,8 +33,8 @@ const messages: MessageStyles<ReplicaMessage> = {
     glyph: "triangle",
     tone: "follower",
     legend: "newer rows",
-    label: ({ rows }) => brief(rows),
-    varies: ({ rows }) => singleField("rows", brief(rows)),
+    label: ({ rows, wholeTable }) => brief(rows, wholeTable && LARGE),
+    varies: ({ rows, wholeTable }) => singleField("rows", brief(rows, wholeTable && LARGE)),
   },
   Hashes: {
     glyph: "ring",
