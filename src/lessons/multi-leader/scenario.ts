@@ -24,17 +24,16 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { LEADER, leaderNode, leaderIndex } from "../../protocols/multi-leader/leader.ts";
 import { metrics } from "../../protocols/multi-leader/metrics.ts";
-import { monitors } from "../../protocols/multi-leader/invariants.ts";
+import { ATTEMPT, clientTimeout, monitors } from "../../protocols/multi-leader/invariants.ts";
 import { legend, renderers } from "../../protocols/multi-leader/view.ts";
 
 const keys = ["x", "y"];
 
-const config: ClientConfig = {
+const clientTimes: Omit<ClientConfig, "timeout"> = {
   servers: LEADER,
   thinkLow: SECOND / 2,
   thinkHigh: 3 * SECOND,
-  attempt: 2 * SECOND,
-  timeout: 5 * SECOND,
+  attempt: ATTEMPT,
   retry: SECOND / 10,
 };
 
@@ -78,6 +77,7 @@ function cluster({
   const size = Number(leaders);
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   const clients = ["c1", "c2", "c3"].slice(0, size);
+  const config: ClientConfig = { ...clientTimes, timeout: clientTimeout(size) };
   const delay = (from: NodeSpec, to: NodeSpec) => {
     const ringDistance = (leaderIndex(to.id) - leaderIndex(from.id) + size) % size;
     const staggered = told === "in-turn" && from.kind === to.kind;
@@ -99,6 +99,7 @@ function cluster({
 
 export const scenario = lesson({
   id: "multi-leader",
+  version: 2,
   ...cluster({}),
   variant: (choices) => cluster(choices),
   parameters,

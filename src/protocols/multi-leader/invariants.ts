@@ -10,6 +10,11 @@ import {
   nodeSelectors,
   SECOND,
   violated,
+  checkedUnless,
+  clientsServed,
+  numberOf,
+  quorumFault,
+  type Micros,
 } from "#sdk";
 import { invariantInfo, lost, type logEvents } from "./text.ts";
 import { LEADER, rowsIn, type Leader } from "./leader.ts";
@@ -67,4 +72,24 @@ const converges = convergence({
     ),
 });
 
-export const monitors = [noWriteLost, assuming(converges, disksSurvive)];
+/** A client waits this long for each leader before it tries the next one. */
+export const ATTEMPT = 2 * SECOND;
+
+/** Returns how long a client waits in all, which is long enough to try every leader. */
+export const clientTimeout = (count: number): Micros => Math.max(5 * SECOND, count * ATTEMPT);
+
+export const monitors = [
+  noWriteLost,
+  checkedUnless(assuming(converges, disksSurvive), ({ settings }) =>
+    settings.parameters["load"] === "on" ? "the background writes never stop" : null,
+  ),
+  clientsServed({
+    within: ({ parameters }) => clientTimeout(numberOf(parameters["leaders"])) + ATTEMPT,
+    blockedBy: (world, client) =>
+      quorumFault(world, client, {
+        members: leaders.names(world),
+        size: 1,
+        maxDelay: 0.45 * ATTEMPT,
+      }),
+  }),
+];

@@ -4,16 +4,19 @@ import {
   defineChecks,
   formatValue,
   hasSeen,
-  maxLatency,
   measuredSeries,
   metricValue,
   figureMetric,
   publishedSeries,
   SECOND,
   causalContext,
+  anyFault,
+  formulaNote,
+  isDisturbance,
   type Micros,
   type TableRow,
   type World,
+  type Network,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { leaderIndex, rowsIn } from "./leader.ts";
@@ -21,7 +24,7 @@ import { leaders } from "./invariants.ts";
 import { byTimestamp, EMPTY, rowAt, withRow, type Table, type Write } from "./rows.ts";
 
 /** So many writes of a row are remembered; a conflict with an older one is not counted. */
-const RECENT = 64;
+const RECENT = 1_000;
 
 export interface Conflicts {
   readonly recent: Table;
@@ -31,20 +34,48 @@ export interface Conflicts {
   readonly from: Micros;
   readonly to: Micros;
   readonly pairsBefore: number;
+  /** Whether a fault was in effect at `from`. */
+  readonly faulty: boolean;
 }
 
-/** How long n1's writes take to the other leaders, at most. */
-const delays = (world: World) =>
-  leaders
-    .all(world)
-    .slice(1)
-    .map((_, i) => maxLatency(world.network.link(0, i + 1)!.conditions.latency));
+/** The delays between leaders, in simulated µs. `varies` says whether any link has a random delay. */
+interface Delays {
+  readonly mean: Micros;
+  readonly longest: Micros;
+  readonly varies: boolean;
+}
 
-const resetWindow = (world: World, pairs: number) => ({
-  from: world.time + Math.max(...delays(world)),
-  to: 0,
-  pairsBefore: pairs,
-});
+const knownDelays = new WeakMap<Network, Delays>();
+
+function delaysIn({ network, nodes }: World): Delays {
+  let delays = knownDelays.get(network);
+  if (delays === undefined) {
+    const links = [...network.directions()]
+      .filter(([from, to]) => leaders.is(nodes[from]!) && leaders.is(nodes[to]!))
+      .map(([from, to]) => network.link(from, to)!.conditions.latency);
+    const fixed = links.flatMap((latency) => (latency.type === "fixed" ? [latency.value] : []));
+    delays = {
+      mean: fixed.reduce((sum, delay) => sum + delay, 0) / links.length,
+      longest: Math.max(0, ...fixed),
+      varies: fixed.length < links.length,
+    };
+    knownDelays.set(network, delays);
+  }
+  return delays;
+}
+
+/** Starts measuring again. After a fault, leaders first need a write to reveal a gap, and a round trip to fill it. */
+function resetWindow(world: World, pairs: number, wasFaulty = false) {
+  const { longest } = delaysIn(world);
+  const from = world.time + (wasFaulty ? SECOND + 3 * longest : longest);
+  return { from, to: 0, pairsBefore: pairs, faulty: anyFault(world) !== null };
+}
+
+/** Names the assumption of the formula that fails. Every disturbance restarts the measurement, so the present decides. */
+function formulaFault(world: World): string | null {
+  if (world.settings.parameters["workload"] !== "off") return "the clients write too";
+  return anyFault(world) ?? (delaysIn(world).varies ? "the delay between leaders varies" : null);
+}
 
 /** Pairs a second; null without load, or while too little has been measured. */
 export function rateOf({ pairs, pairsBefore, from, to }: Conflicts, { settings }: World) {
@@ -54,18 +85,20 @@ export function rateOf({ pairs, pairsBefore, from, to }: Conflicts, { settings }
 
 /** N (N − 1) w² d / rows, with w = 1 and the mean delay d. Told in turn, d grows with N. */
 function computed(world: World, n: number): number {
-  const all = delays(world);
-  const mean = all.reduce((sum, delay) => sum + delay, 0) / all.length / SECOND;
+  const mean = delaysIn(world).mean / SECOND;
   const { parameters } = world.settings;
-  const delay = parameters["told"] === "in-turn" ? (mean * n) / (all.length + 1) : mean;
+  const delay = parameters["told"] === "in-turn" ? (mean * n) / leaders.all(world).length : mean;
   return (n * (n - 1) * delay) / Number(parameters["rows"]);
 }
+
+const noteOn = (fault: string | null) => (fault === null ? {} : { note: formulaNote(fault) });
 
 export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts>({
   id: "conflicts",
   start: (world) => ({ recent: EMPTY, pairs: 0, ...resetWindow(world, 0) }),
   on: {
-    intervention: (state, _, world) => ({ ...state, ...resetWindow(world, state.pairs) }),
+    intervention: (state, event, world) =>
+      isDisturbance(event) ? { ...state, ...resetWindow(world, state.pairs, state.faulty) } : state,
     log: {
       written(state, { key, write }, { node, time }, world) {
         const { received } = leaders.getContext(world.node(node))!;
@@ -78,9 +111,9 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
         );
         const pairs = state.pairs + missed.length;
         return {
+          ...state,
           recent: withRow(state.recent, key, [...earlier, write].slice(-RECENT)),
           pairs,
-          from: state.from,
           to: time,
           pairsBefore: time < state.from ? pairs : state.pairsBefore,
         };
@@ -91,22 +124,27 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
   figure(state, world) {
     const [rate, n] = [rateOf(state, world), leaders.all(world).length];
     if (rate === null) return null;
-    const cells = [rate, computed(world, n)].map((value) => ({
+    const fault = formulaFault(world);
+    const cells = (fault === null ? [rate, computed(world, n)] : [rate]).map((value) => ({
       text: value.toFixed(value < 1 ? 2 : 1),
     }));
     const rows = [{ label: `${n} leaders`, cells }];
-    return { type: "table", title: "Conflicts a second", columns: ["measured", "computed"], rows };
+    const columns = ["measured", "computed"].slice(0, cells.length);
+    return { type: "table", title: "Conflicts a second", columns, rows, ...noteOn(fault) };
   },
   plots(state, world) {
     const [rate, n] = [rateOf(state, world), leaders.all(world).length];
     if (world.settings.parameters["load"] !== "on") return [];
     const curve = Array.from({ length: 100 }, (_, i) => [i + 1, computed(world, i + 1)] as const);
+    const fault = formulaFault(world);
     const series = [
-      publishedSeries("formula", "computed", "line", curve),
+      ...(fault === null ? [publishedSeries("formula", "computed", "line", curve)] : []),
       measuredSeries("rate", "measured", "points", rate === null ? [] : [[n, rate]]),
     ];
     const [x, y] = [axis("leaders", { from: 0, to: 100 }), axis("conflicts a second", { from: 0 })];
-    return [{ id: "growth", title: "Conflicts as leaders are added", x, y, series }];
+    return [
+      { id: "growth", title: "Conflicts as leaders are added", x, y, series, ...noteOn(fault) },
+    ];
   },
 });
 

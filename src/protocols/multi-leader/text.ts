@@ -2,6 +2,7 @@
 import {
   formatValue,
   workloadParameter,
+  integerRange,
   type LogEvents,
   type NodeId,
   type Parameter,
@@ -136,6 +137,7 @@ export const parameters: readonly Parameter[] = [
       ...plain("3", "2"),
       ...plain("10", "100").map((option) => ({ ...option, costly: true as const })),
     ],
+    range: integerRange(2, 100),
     atStart: true,
   },
   {
@@ -153,6 +155,7 @@ export const parameters: readonly Parameter[] = [
     label: "Rows",
     help: "How many rows the load chooses from.",
     values: plain("100", "1000", "10000"),
+    range: integerRange(1, 1_000_000),
   },
   {
     id: "told",

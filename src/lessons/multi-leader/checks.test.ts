@@ -1,0 +1,35 @@
+/** Tests that the checks and metrics claim no more than they know, and that clients are served. */
+import { expect, test } from "vitest";
+import { figureOf, play, resultOf } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const CROSSING =
+  "set workload off; set leaders 2; rule version-vectors off; at 1s client c1 write x Oslo; at 1s client c2 write x Rome; at 59s client c1 read x; at 59s client c2 read x";
+
+test("replicas that differ on a lossy network aren't called eventually consistent", () => {
+  const result = resultOf(play(scenario, `loss all 1%; ${CROSSING}`, 60), "eventual");
+  expect(result.verdict).toBe("not-checked");
+  expect(result.expert).toContain("The replicas still differ");
+  expect(result.reason).toContain("loses 1%");
+  expect(resultOf(play(scenario, CROSSING, 60), "eventual").verdict).toBe("violated");
+});
+
+test("convergence isn't claimed while background writes continue", () => {
+  const run = play(scenario, "set workload off; set load on", 16);
+  expect(resultOf(run, "eventual").verdict).toBe("not-checked");
+});
+
+test.each([
+  ["set workload off; at 1s crash n3", "n3 is down"],
+  ["set workload on", "the clients write too"],
+])("the conflict formula is withheld after “%s”", (script, reason) => {
+  expect(figureOf(play(scenario, `set load on; ${script}`, 5), "conflicts")).toMatchObject({
+    columns: ["measured"],
+    note: expect.stringContaining(reason) as string,
+  });
+});
+
+test("a client reaches the last of three leaders before it gives up", () => {
+  const run = play(scenario, "crash n1; crash n2", 25);
+  expect(resultOf(run, "clients-served").verdict).toBe("holds");
+});
