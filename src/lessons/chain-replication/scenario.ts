@@ -1,4 +1,4 @@
-/** A chain of 3, 5 or 10 servers with its master, two clients and, on request, a web server that makes load. */
+/** A chain of servers with its master, two clients and, on request, a web server that makes load. */
 import {
   afterMs,
   clientTimers,
@@ -17,6 +17,7 @@ import {
   clientConfig,
   clientNode,
   keys,
+  offeredLoad,
   webNode,
 } from "../../protocols/chain-replication/clients.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -33,11 +34,12 @@ import { legend, renderers } from "../../protocols/chain-replication/view.ts";
 /** Servers stand on an arc from left to right, the master above them and the clients below. */
 function cluster({ replicas = "3", load }: Choices) {
   const ids = Array.from({ length: Number(replicas) }, (_, i) => `n${i + 1}`);
+  const hasLoad = offeredLoad(load) > 0;
   const nodes: NodeSpec[] = [
     ...nodeGroup(ids, { kind: SERVER, behavior: serverNode, disk: { complete: true } }),
     { id: MASTER, kind: MASTER, behavior: masterNode },
     ...nodeGroup(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
-    ...(load === "on" ? [{ id: "web", kind: "web", behavior: webNode }] : []),
+    ...(hasLoad ? [{ id: "web", kind: "web", behavior: webNode }] : []),
   ];
   const position = (i: number) => {
     const aside = (2 * i) / (ids.length - 1) - 1;
@@ -48,13 +50,13 @@ function cluster({ replicas = "3", load }: Choices) {
     [MASTER]: { x: 0.5, y: 0.08 },
     c1: { x: 0.2, y: 0.92 },
     c2: { x: 0.8, y: 0.92 },
-    ...(load === "on" && { web: { x: 0.5, y: 0.94 } }),
+    ...(hasLoad && { web: { x: 0.5, y: 0.94 } }),
   };
   return {
     nodes,
     layout,
     timers: ["heartbeat", "check", ...clientTimers, "lease"].concat(
-      load === "on" ? "nextBatch" : [],
+      hasLoad ? ["nextBatch", "read"] : [],
     ),
   };
 }
@@ -66,6 +68,7 @@ function linked(from: NodeSpec, to: NodeSpec): boolean {
 
 export const scenario = lesson({
   id: "chain-replication",
+  version: 2,
   ...cluster({}),
   variant: (choices) => cluster(choices),
   links: (from, to) => (linked(from, to) ? { latency: uniformMs(80, 120), order: "fifo" } : null),

@@ -1,4 +1,4 @@
-/** Who asks the chain: clients with one operation at a time, and a web server that sends more reads than it can serve. */
+/** Who asks the chain: clients with one operation at a time, and a web server that sends reads at a fixed rate. */
 import {
   defineClient,
   drawAgain,
@@ -6,6 +6,7 @@ import {
   nextDataOperation,
   pick,
   SECOND,
+  numberOf,
   type ClientConfig,
   type Settings,
 } from "#sdk";
@@ -37,10 +38,14 @@ export const clientNode = defineClient<
     return readsAnywhere(client) ? pick(drawAgain(random, 3), client.chain) : client.chain.at(-1)!;
   },
   onReply: (_, __, { chain }: ReceivedMessage<"ClientReply">) => ({ chain }),
+  // The chain that it knew didn't help, so the next operation continues the search where this one stopped.
+  onTimeout: ({ target }) => ({ chain: [target] }),
 });
 
-/** Reads a second. They are for a key that nobody writes. */
-const OFFERED = 12_000;
+/** Returns how many reads of x the web server sends per second, or 0 if there is no web server. */
+export function offeredLoad(load = "off"): number {
+  return load === "off" ? 0 : load === "on" ? 12_000 : numberOf(load);
+}
 
 export type Web = Chain & Settings;
 
@@ -56,7 +61,8 @@ const { machine, assign, send, broadcast, restart } = listProtocol<
 const requestChain = send(() => ({ to: MASTER, message: { type: "GetChain" } }));
 const sendBatch = broadcast((web) => {
   const to = readsAnywhere(web) ? web.chain : web.chain.slice(-1);
-  return { to, message: { type: "Reads", count: Math.floor(OFFERED / 2 / to.length) } };
+  const count = Math.round(offeredLoad(web.parameters["load"]) / 2 / to.length);
+  return { to, message: { type: "Reads", key: "x", count } };
 });
 
 export const webNode = machine({

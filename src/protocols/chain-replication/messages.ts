@@ -32,14 +32,16 @@ export type ChainMessage = Readonly<
   | { type: "Copy"; epoch: number; replica: Replica }
   | { type: "VersionQuery"; epoch: number; read: Read }
   | { type: "Version"; epoch: number; seq: number; read: Read }
-  | { type: "Reads"; count: number }
-  | { type: "Values"; count: number }
+  | { type: "Reads"; key: string; count: number }
+  | { type: "Values"; key: string; value: unknown; count: number }
 >;
 
 export interface Read {
   readonly client: NodeId;
   readonly op: number;
   readonly key: string;
+  /** For a batch from the web server, how many reads of the key it holds. */
+  readonly count?: number;
 }
 
 /** A message of this type, as its receiver sees it. */

@@ -8,87 +8,200 @@ import {
   figureMetric,
   SECOND,
   durationValue,
+  anyFault,
+  formulaNote,
+  isDisturbance,
+  slidingWindow,
+  totalsAt,
+  withSample,
   type Micros,
   type NodeId,
+  type SlidingWindow,
+  type Table,
+  type World,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import type { ChainMessage } from "./messages.ts";
-import { chainIn, servers } from "./invariants.ts";
-import { READ_TIME, readsAnywhere } from "./server.ts";
+import { chainIn, LIMITS, servers } from "./invariants.ts";
+import { offeredLoad } from "./clients.ts";
+import { READ_TIME } from "./read-queue.ts";
+import { readsAnywhere } from "./server.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ChainMessage>();
 
+interface Timing {
+  readonly took: Micros;
+  readonly at: Micros;
+  readonly timedOut: boolean;
+  /** The length of the chain when the operation ended. */
+  readonly length: number;
+  /** Why the operation may have taken more network delays than the formula says, or null. */
+  readonly fault: string | null;
+}
+
 interface Waits {
-  readonly called: Readonly<Record<NodeId, Micros>>;
-  /** How long the last successful operation of each kind took. */
-  readonly took: Readonly<Record<string, Micros>>;
+  /** How many times each client has sent its current operation. */
+  readonly attempts: Readonly<Record<NodeId, number>>;
+  /** The last operation of each kind. Servers never reject one for good, so a failure is always a timeout. */
+  readonly last: Readonly<Record<string, Timing>>;
+}
+
+/** Builds a table of measured and computed values. If an assumption fails, a note replaces the computed column. */
+function comparison(
+  title: string,
+  rows: readonly (readonly [label: string, measured: string, computed: string])[],
+  fault: string | null,
+): Table {
+  const width = fault === null ? 2 : 1;
+  return {
+    type: "table",
+    title,
+    columns: ["measured", "computed"].slice(0, width),
+    rows: rows.map(([label, ...texts]) => ({
+      label,
+      cells: texts.slice(0, width).map((text) => ({ text })),
+    })),
+    ...(fault !== null && { note: formulaNote(fault) }),
+  };
 }
 
 const latency = defineMetric<Waits>({
   id: "latency",
-  start: () => ({ called: {}, took: {} }),
+  start: () => ({ attempts: {}, last: {} }),
   on: {
-    call: (waits, { node, time }) => ({ ...waits, called: { ...waits.called, [node]: time } }),
-    return: ({ called, took }, { node, time, data: { outcome, operation } }) => ({
-      called,
-      took: outcome === "ok" ? { ...took, [operation.f]: time - called[node]! } : took,
-    }),
+    call: (waits, { node }) => ({ ...waits, attempts: { ...waits.attempts, [node]: 0 } }),
+    send: {
+      ClientRequest: ({ attempts, last }, _, { node }) => ({
+        attempts: { ...attempts, [node]: attempts[node]! + 1 },
+        last,
+      }),
+    },
+    return(
+      { attempts, last },
+      {
+        node,
+        time,
+        data: {
+          operation: { f },
+          began,
+          outcome,
+        },
+      },
+      world,
+    ) {
+      const fault = attempts[node]! > 1 ? `the last ${f} had to be sent again` : anyFault(world);
+      const timing = {
+        took: time - began,
+        at: time,
+        timedOut: outcome !== "ok",
+        length: chainIn(world).length,
+        fault,
+      };
+      return { attempts, last: { ...last, [f]: timing } };
+    },
   },
-  read: ({ took }) => ["write", "read"].map((f) => durationValue(f, `last ${f}`, took[f] ?? null)),
-  figure({ took }, world) {
+  measuredAt: ({ last }) =>
+    Math.max(0, ...Object.values(last).map(({ at, timedOut }) => (timedOut ? 0 : at))),
+  read: ({ last }) =>
+    ["write", "read"].map((f) =>
+      durationValue(f, `last ${f}`, last[f]?.took ?? null, {
+        kind: "latency",
+        measuredAt: last[f]?.at ?? null,
+      }),
+    ),
+  figure({ last }, world) {
     const n = chainIn(world).length;
-    const rows = Object.entries(took).map(([f, time]) => ({
-      label: f,
-      cells: [
-        { text: `${Math.round(time / MILLISECOND)} ms` },
-        { text: `${f === "write" ? n + 1 : 2} delays` },
-      ],
-    }));
-    if (rows.length === 0) return null;
-    return { type: "table", title: `A chain of ${n}`, columns: ["measured", "computed"], rows };
+    const timings = Object.entries(last);
+    if (timings.length === 0) return null;
+    const faults = timings.map(([f, { length, fault }]) =>
+      length === n ? fault : `the chain has changed since the last ${f}`,
+    );
+    const readDelays = world.settings.parameters["reads"] === "apportioned" ? "2 or 4" : "2";
+    return comparison(
+      `A chain of ${n}`,
+      timings.map(([f, { took, timedOut }]) => [
+        f,
+        timedOut ? "timed out" : `${Math.round(took / MILLISECOND)} ms`,
+        `${f === "write" ? n + 1 : readDelays} delays`,
+      ]),
+      anyFault(world) ?? faults.find((fault) => fault !== null) ?? null,
+    );
   },
 });
 
-/** Each server's last batch, and its reads a second between the last two. */
-type Rates = Readonly<Record<NodeId, { readonly at: Micros; readonly rate: number }>>;
+const WINDOW: Micros = 5 * SECOND;
 
-const total = (rates: Rates) =>
-  Math.round(Object.values(rates).reduce((sum, { rate }) => sum + rate, 0));
+interface Served {
+  /** The reads whose answers reached the web server, by the server that answered. Measuring starts at the first answer. */
+  readonly answers: Readonly<Record<NodeId, SlidingWindow>>;
+  /** When the last fault, repair, or change of the chain or the settings happened, or null if there has been none. */
+  readonly disturbedAt: Micros | null;
+  readonly writtenAt: Micros | null;
+}
 
-export const throughput = defineMetric<Rates>({
+function rateAt({ answers }: Served, id: NodeId, { time }: World): number {
+  const window = answers[id];
+  return window ? (totalsAt(window, time).perSecond ?? 0) : 0;
+}
+
+function totalRate(served: Served, world: World): number {
+  return Math.round(servers.names(world).reduce((sum, id) => sum + rateAt(served, id, world), 0));
+}
+
+function capacityFault({ disturbedAt, writtenAt }: Served, world: World): string | null {
+  const isRecent = (at: Micros | null) => at !== null && world.time - at < WINDOW + 2 * SECOND;
+  const fault = anyFault(world, LIMITS);
+  if (fault !== null) return fault;
+  if (isRecent(disturbedAt)) return "the system changed during the measurement";
+  return readsAnywhere(world.settings) && isRecent(writtenAt) ? "x is being written" : null;
+}
+
+const loadIn = ({ settings }: World) => offeredLoad(settings.parameters["load"]);
+
+export const throughput = defineMetric<Served>({
   id: "throughput",
-  start: () => ({}),
+  start: () => ({ answers: {}, disturbedAt: null, writtenAt: null }),
   on: {
-    send: {
-      Reads(rates, _, { time }) {
-        const recent = Object.entries(rates).filter(([, { at }]) => time - at < 0.75 * SECOND);
-        return recent.length === Object.keys(rates).length ? rates : Object.fromEntries(recent);
-      },
-      Values(rates, { count }, { node, time }) {
-        const since = time - (rates[node]?.at ?? -Infinity);
-        return since === 0
-          ? rates
-          : { ...rates, [node]: { at: time, rate: (count * SECOND) / since } };
+    intervention: (served, event) =>
+      event.time > 0 && isDisturbance(event) ? { ...served, disturbedAt: event.time } : served,
+    log: {
+      added: (served, _, { time }) => ({ ...served, disturbedAt: time }),
+      stored: (served, { key }, { time }) =>
+        key === "x" ? { ...served, writtenAt: time } : served,
+    },
+    deliver: {
+      Values(served, { count }, { peer, time }) {
+        const known = served.answers[peer];
+        // Servers that start answering later share the earliest start, so that their rates add up.
+        const start = Object.values(served.answers)[0]?.start ?? time;
+        const window = known ?? slidingWindow(WINDOW, start);
+        const counted = withSample(window, time, time === start ? 0 : count);
+        return { ...served, answers: { ...served.answers, [peer]: counted } };
       },
     },
   },
-  read: (rates, { settings }) =>
-    settings.parameters["load"] === "on"
-      ? [metricValue("reads", "reads a second", total(rates))]
+  measuredAt: ({ answers }) =>
+    Math.max(0, ...Object.values(answers).map(({ latest }) => latest ?? 0)),
+  read: (served, world) =>
+    loadIn(world) > 0
+      ? [
+          metricValue("reads", "reads a second", totalRate(served, world), {
+            kind: "throughput",
+            measuredAt: world.time,
+          }),
+        ]
       : [],
-  figure(rates, world) {
-    if (total(rates) === 0) return null;
+  figure(served, world) {
+    if (Object.keys(served.answers).length === 0) return null;
     const readers = readsAnywhere(world.settings) ? chainIn(world).length : 1;
-    const cells = [total(rates), (readers * SECOND) / READ_TIME].map((count) => ({
-      text: String(count),
-    }));
-    const rows = [{ label: "whole chain", cells }];
-    return { type: "table", title: "Reads a second", columns: ["measured", "computed"], rows };
+    const computed = Math.min(loadIn(world), (readers * SECOND) / READ_TIME);
+    const row = ["whole chain", String(totalRate(served, world)), String(computed)] as const;
+    return comparison("Reads a second", [row], capacityFault(served, world));
   },
-  plots(rates, world) {
-    if (world.settings.parameters["load"] !== "on") return [];
+  plots(served, world) {
+    if (loadIn(world) === 0) return [];
     const names = servers.names(world);
-    const bars = names.map((id, i) => [i, Math.round(rates[id]?.rate ?? 0)] as const);
+    const bars = names.map((id, i) => [i, Math.round(rateAt(served, id, world))] as const);
     const [x, y] = [axis("server", { names }), axis("reads a second", { from: 0, to: 1200 })];
     const series = [measuredSeries("served", "served", "bars", bars)];
     return [{ id: "served", title: "Reads that each server answers", x, y, series }];

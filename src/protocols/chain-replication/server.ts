@@ -5,7 +5,6 @@
  */
 import {
   listProtocol,
-  MILLISECOND,
   ruleOn,
   SECOND,
   type ClientReply,
@@ -27,6 +26,7 @@ import {
   type Read,
   type ReceivedMessage,
 } from "./messages.ts";
+import { enqueued, READ_TIME, type Batch } from "./read-queue.ts";
 import { commit, EMPTY, isDirty, lastSeq, type Replica, type Update } from "./replica.ts";
 
 /** What a server has on disk. */
@@ -42,12 +42,9 @@ export interface Server extends Stored, Settings {
   readonly lease: Micros;
   /** Heartbeats for which Sent has waited without an ack. */
   readonly waited: number;
-  /** Up to when its time has been spent on the web server's reads. */
-  readonly busy: Micros;
+  /** The web server's reads that are waiting or in service. */
+  readonly queue: readonly Batch[];
 }
-
-/** What one of the web server's reads costs. */
-export const READ_TIME = MILLISECOND;
 
 /** Whether reads go to any server, and not only to the tail. */
 export const readsAnywhere = (settings: Settings) =>
@@ -100,6 +97,8 @@ const { machine, assign, persist, send, sendEach, reply, log, setTimer, restart 
       operation.f === "write" && replica.sent.some((u) => u.client === from && u.op >= op),
     write: (_, { operation }: Request) => operation.f === "write",
     "may not answer": (server, step: StepInput) => !mayRead(server, step),
+    "same epoch, a batch": (server, query: ReceivedMessage<"VersionQuery">) =>
+      sameEpoch(server, query) && query.read.count !== undefined,
     "dirty key": (server, { operation }: Request) =>
       isDirty(server.replica, operation.key!) && ruleOn(server, READ_AT_TAIL),
   },
@@ -116,12 +115,22 @@ const sendTo = (to: NodeId | undefined, message: ChainMessage) => (to ? { to, me
 function answer({ chain }: Server, op: number, more: Partial<ClientReply> = {}): ChainMessage {
   return { type: "ClientReply", op, ok: true, value: null, leader: null, chain, ...more };
 }
-const answerRead = (server: Server, { client, op, key }: Read, { values }: Replica) =>
-  sendTo(client, answer(server, op, { reads: key, value: values[key] ?? null }));
+function answerRead(server: Server, { client, op, key, count }: Read, { values }: Replica) {
+  const value = values[key] ?? null;
+  return sendTo(
+    client,
+    count === undefined
+      ? answer(server, op, { reads: key, value })
+      : { type: "Values", key, value, count },
+  );
+}
 
-const refuse = reply((server, { op, operation }: Request) => {
+/** Refuses a request, and names the right server. Without a lease, its chain may be outdated, so it names none. */
+const refuse = reply((server, request: Request) => {
+  const { op, operation } = request;
   const right = server.chain.at(operation.f === "write" ? 0 : -1)!;
-  const known = right !== server.id && server.chain.includes(server.id);
+  const known =
+    right !== server.id && server.chain.includes(server.id) && hasLease(server, request);
   return answer(server, op, { ok: false, leader: known ? right : null });
 });
 
@@ -204,20 +213,36 @@ const adopt = [
   assign(() => ({ waited: 0 })),
 ];
 
-/** As many reads as it has had time for since the last batch, within the last second. */
-function readCapacity({ busy }: Server, { count, monotonic }: ReceivedMessage<"Reads">) {
-  const from = Math.max(busy, monotonic - SECOND);
-  const served = Math.min(count, Math.floor((monotonic - from) / READ_TIME));
-  return { served, busy: from + served * READ_TIME };
+const serviceTimer = (batch: Batch | undefined) =>
+  batch
+    ? { id: "read", label: "read", delay: batch.read.count * READ_TIME, event: { type: "read" } }
+    : null;
+
+/** Queues reads or version queries, and starts on them if the server was idle. */
+const enqueue = <E>(batchOf: (event: E) => Batch) => [
+  setTimer(({ queue }, event: E) =>
+    queue.length === 0 ? serviceTimer(enqueued(queue, batchOf(event))[0]) : null,
+  ),
+  assign(({ queue }, event: E) => ({ queue: enqueued(queue, batchOf(event)) })),
+];
+
+/** Answers the batch in service under the same rules as a single read. Drops it if the server may no longer answer. */
+function answerBatch(server: Server, step: StepInput) {
+  const { queue, epoch, chain, replica, complete } = server;
+  const { read, query } = queue[0]!;
+  if (!complete || !mayRead(server, step)) return null;
+  if (query)
+    return sameEpoch(server, query)
+      ? sendTo(query.from, { type: "Version", epoch, seq: replica.committed, read })
+      : null;
+  return isDirty(replica, read.key) && ruleOn(server, READ_AT_TAIL)
+    ? sendTo(chain.at(-1), { type: "VersionQuery", epoch, read })
+    : answerRead(server, read, commit(replica));
 }
-const serveBatch = [
-  reply((server, message: ReceivedMessage<"Reads">) => ({
-    type: "Values",
-    count: readCapacity(server, message).served,
-  })),
-  assign((server, message: ReceivedMessage<"Reads">) => ({
-    busy: readCapacity(server, message).busy,
-  })),
+const finishBatch = [
+  send(answerBatch),
+  assign(({ queue }) => ({ queue: queue.slice(1) })),
+  setTimer(({ queue }) => serviceTimer(queue[0])),
 ];
 
 /** What every server with a copy does, wherever it stands. */
@@ -243,7 +268,14 @@ const serving = {
       ),
     },
   ],
-  Reads: [{ guard: "may not answer" }, { actions: serveBatch }],
+  Reads: [
+    { guard: "may not answer" },
+    {
+      actions: enqueue(({ from, key, count }: ReceivedMessage<"Reads">) => ({
+        read: { client: from, op: 0, key, count },
+      })),
+    },
+  ],
   // Updates that it has already: their ack may have been lost.
   Updates: [
     { guard: "next updates", actions: take(lacking) },
@@ -268,7 +300,7 @@ const serving = {
 
 export const serverNode = machine({
   id: "server",
-  context: ({ input: { id, disk, settings, members, monotonic } }) => ({
+  context: ({ input: { id, disk, settings, members } }) => ({
     epoch: 1,
     chain: members[SERVER]!,
     replica: EMPTY,
@@ -278,7 +310,7 @@ export const serverNode = machine({
     id,
     lease: 0,
     waited: 0,
-    busy: monotonic,
+    queue: [],
   }),
   entry: heartbeat,
   after: { heartbeat: { actions: tick } },
@@ -288,6 +320,7 @@ export const serverNode = machine({
       { guard: "same epoch", actions: renew },
     ],
     lease: { actions: [assign(() => ({ lease: 0 })), log("lease-over", () => ({}))] },
+    read: { actions: finishBatch },
     ClientRequest: { actions: refuse },
   },
   initial: "placing",
@@ -310,15 +343,24 @@ export const serverNode = machine({
         tail: {
           always: { guard: "has updates", actions: commitAll },
           on: {
-            VersionQuery: {
-              guard: "same epoch, has a lease",
-              actions: reply(({ epoch, replica }, { read }: ReceivedMessage<"VersionQuery">) => ({
-                type: "Version",
-                epoch,
-                seq: replica.committed,
-                read,
-              })),
-            },
+            VersionQuery: [
+              {
+                guard: "same epoch, a batch",
+                actions: enqueue(({ from, epoch, read }: ReceivedMessage<"VersionQuery">) => ({
+                  read: { ...read, count: read.count! },
+                  query: { from, epoch },
+                })),
+              },
+              {
+                guard: "same epoch, has a lease",
+                actions: reply(({ epoch, replica }, { read }: ReceivedMessage<"VersionQuery">) => ({
+                  type: "Version",
+                  epoch,
+                  seq: replica.committed,
+                  read,
+                })),
+              },
+            ],
           },
         },
       },
