@@ -11,6 +11,7 @@ import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { backwards, missing, own } from "../../protocols/session-guarantees/metrics.ts";
+import { play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 function played(text: string, until: Micros) {
@@ -77,7 +78,11 @@ test("one mean spreading time later a quarter misses it", () => {
 test("of pairs of reads, two in nine go back while one server has the new value", () => {
   const lines = Array.from({ length: 4_000 }, (_, i) => `at ${i + 100}0ms client c2 read day`);
   const apart = ["at 0s cut n1-n2", "at 0s cut n1-n3", "at 10ms client c1 write day new via n1"];
-  const { backwards: back } = counted([...SLOWLY, ...apart, ...lines], 50 * SECOND);
+  const run = play(scenario, [...SLOWLY, ...apart, ...lines].join("; "), 50);
+  const values = run
+    .history()
+    .flatMap(({ type, node, data }) => (type === "return" && node === "c2" ? [data.value] : []));
+  const back = values.filter((value, i) => value !== "new" && values[i - 1] === "new").length;
   expect(backwards(3)).toBeCloseTo(0.222222, 6);
   // Each read but the first makes a pair with the one before.
   expectShare(back, lines.length - 1, backwards(3));

@@ -7,6 +7,10 @@ import {
   serviceLinks,
   DEFAULT_FAULTS,
   workloadParameter,
+  clientsServed,
+  integerRange,
+  numberOf,
+  scaleByWorkload,
   type Choices,
   type NodeId,
   type Position,
@@ -22,7 +26,11 @@ import {
 } from "../../protocols/session-guarantees/guarantees.ts";
 import { lab } from "./lab.ts";
 import { own, vectors } from "../../protocols/session-guarantees/metrics.ts";
-import { invariantOf, SERVER } from "../../protocols/session-guarantees/invariants.ts";
+import {
+  invariantOf,
+  SERVER,
+  sessionFault,
+} from "../../protocols/session-guarantees/invariants.ts";
 import { server, SPREADING } from "../../protocols/session-guarantees/server.ts";
 import {
   sessionClient,
@@ -33,6 +41,9 @@ import { legend, renderers } from "../../protocols/session-guarantees/view.ts";
 /** Which key each client writes. */
 const OWN: Readonly<Record<NodeId, string>> = { c1: "day", c2: "cake", c3: "music" };
 const KEYS = Object.values(OWN);
+
+const TIMEOUT = 2_500 * MILLISECOND;
+const LONGEST_PAUSE = 500 * MILLISECOND;
 
 function variantOf({ servers }: Choices) {
   const count = Number(servers);
@@ -54,9 +65,9 @@ function variantOf({ servers }: Choices) {
           keys: KEYS,
           own: key,
           thinkLow: 100 * MILLISECOND,
-          thinkHigh: 500 * MILLISECOND,
+          thinkHigh: LONGEST_PAUSE,
           attempt: 900 * MILLISECOND,
-          timeout: 2_500 * MILLISECOND,
+          timeout: TIMEOUT,
           retry: 300 * MILLISECOND,
         };
         return { id, kind: "client", behavior: sessionClient, config };
@@ -73,6 +84,7 @@ function variantOf({ servers }: Choices) {
 
 export const scenario = lesson({
   id: "session-guarantees",
+  version: 2,
   ...variantOf({ servers: "3" }),
   variant: variantOf,
   links: serviceLinks([40 * MILLISECOND, 60 * MILLISECOND], [20 * MILLISECOND, 40 * MILLISECOND]),
@@ -82,6 +94,7 @@ export const scenario = lesson({
       label: "Servers",
       help: "How many servers there are. Each has a copy of everything.",
       values: ["3", "5"].map((value) => ({ value, label: value })),
+      range: integerRange(2, 9),
       atStart: true,
     },
     {
@@ -93,13 +106,20 @@ export const scenario = lesson({
         { value: "10", label: "10 s" },
         { value: "60", label: "1 min" },
       ],
+      range: { min: "0.1", max: "300", unit: "s" },
     },
     workloadParameter,
   ],
   rules,
-  monitors: [READ_YOUR_WRITES, MONOTONIC_READS, WRITES_FOLLOW_READS, MONOTONIC_WRITES].map(
-    invariantOf,
-  ),
+  monitors: [
+    ...[READ_YOUR_WRITES, MONOTONIC_READS, WRITES_FOLLOW_READS, MONOTONIC_WRITES].map(invariantOf),
+    clientsServed({
+      // A write may time out at every server, and the client reads a few times in between.
+      within: ({ parameters: { servers, workload } }) =>
+        (numberOf(servers) + 1) * (TIMEOUT + 4 * scaleByWorkload(LONGEST_PAUSE, workload)),
+      blockedBy: sessionFault,
+    }),
+  ],
   metrics: [own, vectors],
   operations: dataOperations,
   keys: KEYS,

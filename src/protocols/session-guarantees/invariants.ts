@@ -9,6 +9,11 @@ import {
   nodeSelectors,
   withBoundedEntry,
   violated,
+  covers,
+  groupFault,
+  join,
+  MILLISECOND,
+  quorumFault,
   type EventId,
   type ObservedEvent,
   type Monitor,
@@ -18,7 +23,7 @@ import {
   type World,
 } from "#sdk";
 import { guaranteeTexts, type logEvents } from "./text.ts";
-import type { Guarantee } from "./guarantees.ts";
+import { needs, type Guarantee, type Session } from "./guarantees.ts";
 import type { Server, ReplyDetails } from "./state.ts";
 
 export const SERVER = "server";
@@ -121,4 +126,30 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
       }),
     },
   });
+}
+
+const sessions = nodeSelectors<Session>("client");
+/** A server that has to catch up answers after four one-way delays, which have to fit in a read's second attempt. */
+const LIMITS = { maxDelay: 350 * MILLISECOND };
+
+/** A session needs one server that has everything the session depends on, or can fetch it from its peers. */
+export function sessionFault(world: World, client: NodeId): string | null {
+  const members = servers.names(world);
+  const unreachable = quorumFault(world, client, { ...LIMITS, members, size: 1 });
+  if (unreachable !== null) return unreachable;
+  const session = sessions.getContext(world.node(client));
+  const needed = session ? join(needs(session, "read"), needs(session, "write")) : {};
+  const works = (...group: NodeId[]) => groupFault(world, group, LIMITS) === null;
+  const seenAt = (id: NodeId) => servers.contextOrDisk(world.node(id)).seen ?? {};
+  const canCatchUp = (id: NodeId) =>
+    covers(
+      members
+        .filter((peer) => peer === id || works(id, peer))
+        .map(seenAt)
+        .reduce(join),
+      needed,
+    );
+  return members.some((id) => works(client, id) && canCatchUp(id))
+    ? null
+    : `no server that ${client} can reach can get all the writes that its session has seen`;
 }

@@ -3,9 +3,14 @@ import {
   compareTags,
   defineChecks,
   errorCount,
-  metricValue,
   nodeSelectors,
   percentValue,
+  anyFault,
+  computedValue,
+  figureMetric,
+  formulaNote,
+  MILLISECOND,
+  numberOf,
   type ClientContext,
   type Figure,
   type NodeId,
@@ -13,9 +18,12 @@ import {
   type VersionVector,
   type VisualMetric,
   type World,
+  type Micros,
+  type Tag,
 } from "#sdk";
 import type { Session } from "./guarantees.ts";
 import { SERVER } from "./invariants.ts";
+import { SPREADING } from "./server.ts";
 import type { Server, ReplyDetails } from "./state.ts";
 
 /** The share of reads at a random server that miss a write which one of `servers` has, so many mean spreading times later. */
@@ -35,8 +43,26 @@ interface Count {
   /** Reads that came right after an own write of the same key. */
   readonly reads: number;
   readonly missed: number;
-  /** Reads of which the one before had returned something newer. */
+  /** Reads that came right after an own write and timed out. */
+  readonly failed: number;
+  /** The newest write of each key that each session has read. */
+  readonly newest: Readonly<Record<NodeId, Readonly<Record<string, Tag>>>>;
+  /** Reads that returned something older than an earlier read of the same session did. */
   readonly backwards: number;
+  /** The first assumption of (n − 1) / n that failed while operations were counted, or null. */
+  readonly fault: string | null;
+  /** When an operation last succeeded. */
+  readonly measuredAt: Micros | null;
+}
+
+/** With this mean lag, in seconds, about 1% of writes reach a given server before the read that follows them. */
+const MIN_LAG = 30;
+
+/** The formula assumes that the read goes to a random server before the write has spread. */
+function formulaFault(world: World): string | null {
+  if (numberOf(world.settings.parameters[SPREADING]) < MIN_LAG)
+    return `with a lag below ${MIN_LAG} s, some writes spread before the read`;
+  return anyFault(world, { maxDelay: 250 * MILLISECOND });
 }
 
 const percent = (part: number): string => `${Math.round(100 * part)} %`;
@@ -46,81 +72,122 @@ const serversIn = (world: World): number => servers.all(world).length;
 const misses = ({ seen }: Last, { stamp }: Last): boolean =>
   stamp !== null && (seen[stamp.by] ?? 0) < stamp.counter;
 
-/** Whether a read returned something older than the one before. */
-const goesBack = (now: Last, before: Last): boolean =>
-  before.stamp !== null && (now.stamp === null || compareTags(now.stamp, before.stamp) < 0);
+/** Counts a read that returned something older than the session has read before, or else remembers what it returned. */
+function afterRead(count: Count, client: NodeId, { key = "", stamp }: Last): Count {
+  const known = count.newest[client]?.[key];
+  if (known && (stamp === null || compareTags(stamp, known) < 0))
+    return { ...count, backwards: count.backwards + 1 };
+  if (stamp === null) return count;
+  return {
+    ...count,
+    newest: { ...count.newest, [client]: { ...count.newest[client], [key]: stamp } },
+  };
+}
 
 export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
   id: "own",
-  start: () => ({ last: {}, reads: 0, missed: 0, backwards: 0 }),
+  start: () => ({
+    last: {},
+    reads: 0,
+    missed: 0,
+    failed: 0,
+    newest: {},
+    backwards: 0,
+    fault: null,
+    measuredAt: null,
+  }),
+  measuredAt: (count) => count.measuredAt,
   on: {
     // A session ends with its client.
-    crash: (count, { node }) => ({ ...count, last: { ...count.last, [node]: undefined } }),
-    return(count, { node, data: { operation, outcome, data } }) {
-      if (outcome !== "ok") return count;
+    crash: (count, { node }) => ({
+      ...count,
+      last: { ...count.last, [node]: undefined },
+      newest: { ...count.newest, [node]: {} },
+    }),
+    return(count, { node, time, data: { operation, outcome, data } }, world) {
       const { f, key } = operation;
+      const before = count.last[node];
+      const followsWrite = f === "read" && before?.f === "write" && before.key === key;
+      const fault = count.fault ?? formulaFault(world);
+      if (outcome !== "ok")
+        return {
+          ...count,
+          fault,
+          failed: count.failed + Number(followsWrite),
+          last: { ...count.last, [node]: undefined },
+        };
       const { stamp, seen } = data as unknown as ReplyDetails;
       const now: Last = { f, key, stamp, seen };
-      const before = count.last[node];
-      const next = { ...count, last: { ...count.last, [node]: now } };
-      if (f !== "read" || before === undefined || before.key !== key) return next;
-      return before.f === "write"
+      const next = { ...count, fault, measuredAt: time, last: { ...count.last, [node]: now } };
+      if (f !== "read") return next;
+      const counted = followsWrite
         ? { ...next, reads: count.reads + 1, missed: count.missed + Number(misses(now, before)) }
-        : { ...next, backwards: count.backwards + Number(goesBack(now, before)) };
+        : next;
+      return afterRead(counted, node, now);
     },
   },
-  read: ({ reads, missed, backwards: back }, world) => [
+  read: ({ reads, missed, failed, backwards: back, fault }, world) => [
     percentValue("missed", "reads miss one’s own write", missed, reads),
-    metricValue("expected", "without sessions", Math.round(100 * missing(serversIn(world))), {
-      unit: "%",
-    }),
+    computedValue(
+      "expected",
+      "without sessions",
+      Math.round(100 * missing(serversIn(world))),
+      fault ?? formulaFault(world),
+      { unit: "%" },
+    ),
     errorCount("backwards", "reads went back", back),
+    ...(failed > 0
+      ? [
+          percentValue("failed", "reads of one’s own write time out", failed, reads + failed, {
+            tone: "bad",
+          }),
+        ]
+      : []),
   ],
-  figure: ({ reads, missed }, world) =>
-    reads === 0
-      ? null
-      : {
-          type: "table",
-          title: "Reads that miss one’s own write",
-          rows: [
-            { label: "measured", cells: [{ text: percent(missed / reads), tone: "client" }] },
-            { label: "(n − 1) / n", cells: [{ text: percent(missing(serversIn(world))) }] },
-          ],
-          below: `${missed} of ${reads} reads, n = ${serversIn(world)} servers`,
-        },
+  figure(count, world) {
+    const { reads, missed, failed } = count;
+    if (reads === 0) return null;
+    const fault = count.fault ?? formulaFault(world);
+    const formula = { label: "(n − 1) / n", cells: [{ text: percent(missing(serversIn(world))) }] };
+    const timeouts = failed > 0 ? `; ${failed} more timed out` : "";
+    return {
+      type: "table",
+      title: "Reads that miss one’s own write",
+      rows: [
+        { label: "measured", cells: [{ text: percent(missed / reads), tone: "client" }] },
+        ...(fault === null ? [formula] : []),
+      ],
+      below: `${missed} of ${reads} reads, n = ${serversIn(world)} servers${timeouts}`,
+      ...(fault !== null && { note: formulaNote(fault) }),
+    };
+  },
 });
 
 const servers = nodeSelectors<Server>(SERVER);
 const clients = nodeSelectors<ClientContext & Session>("client");
 
 /** The version vectors of all servers, and of the sessions that have read or written. */
-export const vectors: VisualMetric<null> = {
-  id: "vectors",
-  start: () => null,
-  observe: () => null,
-  read: () => [],
-  figure(_, world): Figure {
-    const columns = servers.names(world);
-    const row = (label: string, vector: VersionVector, tone?: "client"): TableRow => ({
-      label,
-      cells: columns.map((id) => ({ text: String(vector[id] ?? 0), ...(tone && { tone }) })),
-    });
-    const sessions = clients.all(world).flatMap((node) => {
-      const { read = {}, write = {} } = clients.getContext(node) ?? {};
-      const { id } = node.spec;
-      return [
-        ...(Object.keys(write).length > 0 ? [row(`${id} wrote`, write, "client")] : []),
-        ...(Object.keys(read).length > 0 ? [row(`${id} read`, read, "client")] : []),
-      ];
-    });
-    const seen = servers
-      .all(world)
-      .map((node) => row(`${node.spec.id} has`, servers.contextOrDisk(node).seen ?? {}));
-    return {
-      type: "table",
-      title: "Number of the latest write from …",
-      columns,
-      rows: [...seen, ...sessions],
-    };
-  },
-};
+export const vectors = figureMetric("vectors", (world): Figure => {
+  const columns = servers.names(world);
+  const row = (label: string, vector: VersionVector, tone?: "client"): TableRow => ({
+    label,
+    cells: columns.map((id) => ({ text: String(vector[id] ?? 0), ...(tone && { tone }) })),
+  });
+  const sessions = clients.all(world).flatMap((node) => {
+    const { read = {}, write = {} } = clients.getContext(node) ?? {};
+    const { id } = node.spec;
+    return [
+      ...(Object.keys(write).length > 0 ? [row(`${id} wrote`, write, "client")] : []),
+      ...(Object.keys(read).length > 0 ? [row(`${id} read`, read, "client")] : []),
+    ];
+  });
+  const seen = servers
+    .all(world)
+    .map((node) => row(`${node.spec.id} has`, servers.contextOrDisk(node).seen ?? {}));
+  return {
+    type: "table",
+    title: "Number of the latest write from …",
+    columns,
+    rows: [...seen, ...sessions],
+  };
+});
