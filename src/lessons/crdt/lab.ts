@@ -2,9 +2,9 @@ import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Three friends plan a party, each in their own notebook. Nobody has to ask before writing, because the pages can always be put together later.",
+    five: "Some friends plan a party, each in their own notebook. Nobody has to ask before writing, because the pages can always be put together later.",
     student:
-      "Three replicas accept updates without coordinating. The data is a [CRDT](term:crdt), so replicas that have applied the same updates have the same value, whatever the order.",
+      "The replicas accept updates without coordinating. The data is a [CRDT](term:crdt), so replicas that have applied the same updates have the same value, whatever the order.",
   },
   mainSetting: { parameter: "spread" },
   traffic: workloadTraffic,

@@ -1,10 +1,17 @@
 /** What goes wrong between replicas, or at once on several, from now on, as lines of script. */
 import { definePresets, soon, type World } from "#sdk";
-import { valuesHeld } from "../../protocols/crdt/selectors.ts";
+import { replicasOf, valuesHeld } from "../../protocols/crdt/selectors.ts";
 import { presetTexts } from "./text.ts";
 
 /** Everybody alone with their own replica. */
 export const ISOLATE_REPLICAS = "partition n1 c1 | n2 c2 | n3 c3";
+
+/** Like {@link ISOLATE_REPLICAS}, for any number of replicas. */
+function isolateAll(world: World): string {
+  return `partition ${replicasOf(world)
+    .map((_, i) => `n${i + 1} c${i + 1}`)
+    .join(" | ")}`;
+}
 
 /** Clients rest, all can talk, and everybody looks at this object. */
 function quiet(object: string): readonly string[] {
@@ -16,7 +23,7 @@ function addAgainstRemove(world: World): readonly string[] {
   return [
     ...quiet("cart"),
     "client c1 add cart milk",
-    soon(world, 1_500, ISOLATE_REPLICAS),
+    soon(world, 1_500, isolateAll(world)),
     soon(world, 1_700, "client c1 remove cart milk"),
     soon(world, 1_700, "client c2 add cart milk"),
     soon(world, 4_000, "heal"),
@@ -27,7 +34,7 @@ function addAgainstRemove(world: World): readonly string[] {
 function twoAddsOneRemove(world: World): readonly string[] {
   return [
     ...quiet("cart"),
-    ISOLATE_REPLICAS,
+    isolateAll(world),
     "client c1 add cart tea",
     "client c2 add cart tea",
     soon(world, 500, "client c1 remove cart tea"),
@@ -41,7 +48,7 @@ function typeAtOnce(world: World): readonly string[] {
   return [
     ...quiet("story"),
     ...["c", "a", "t"].map((letter) => `client c1 insert story ${letter}`),
-    soon(world, 2_000, ISOLATE_REPLICAS),
+    soon(world, 2_000, isolateAll(world)),
     soon(world, 2_300, "client c1 insert story s"),
     soon(world, 2_300, `client c2 insert story h@${before + 1}`),
     soon(world, 4_500, "heal"),
@@ -72,7 +79,7 @@ function effectBeforeCause(world: World): readonly string[] {
 }
 
 export const faultPresets = definePresets(presetTexts, {
-  apart: () => [ISOLATE_REPLICAS],
+  apart: (world) => [isolateAll(world)],
   "add-against-remove": addAgainstRemove,
   "two-adds-one-remove": twoAddsOneRemove,
   "type-at-once": typeAtOnce,

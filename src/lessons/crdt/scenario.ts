@@ -1,4 +1,4 @@
-/** Conflict-free replicated data types: three replicas with a client beside each, and a set, a text, two counters and a register that they share. */
+/** Conflict-free replicated data types: replicas with a client beside each, and a set, a text, two counters and a register that they share. */
 import {
   assuming,
   convergence,
@@ -10,9 +10,15 @@ import {
   uniformMs,
   DEFAULT_FAULTS,
   workloadParameter,
+  circleLayout,
+  clientsServed,
+  groupFault,
+  integerRange,
+  numberOf,
   type NodeId,
   type NodeSpec,
   type Position,
+  type Choices,
 } from "#sdk";
 import { clientConfig, crdtClient, type CrdtClientConfig } from "../../protocols/crdt/client.ts";
 import { copies } from "../../protocols/crdt/figure.ts";
@@ -44,11 +50,11 @@ const config: ReplicaConfig = {
   resend: 900 * MILLISECOND,
 };
 
-const REPLICAS = ["n1", "n2", "n3"];
+const TIMEOUT = SECOND;
 
-const nodes: NodeSpec[] = [
-  ...nodeGroup(REPLICAS, { kind: REPLICA, behavior: replicaNode, config }),
-  ...REPLICAS.map((home, i) => ({
+const nodesOf = (replicas: readonly NodeId[]): NodeSpec[] => [
+  ...nodeGroup(replicas, { kind: REPLICA, behavior: replicaNode, config }),
+  ...replicas.map((home, i) => ({
     id: `c${i + 1}`,
     kind: "client",
     behavior: crdtClient,
@@ -59,7 +65,7 @@ const nodes: NodeSpec[] = [
       reads: 0.1,
       thinkLow: 800 * MILLISECOND,
       thinkHigh: 1_800 * MILLISECOND,
-      timeout: SECOND,
+      timeout: TIMEOUT,
     }),
   })),
 ];
@@ -71,7 +77,7 @@ function isHome(client: NodeSpec, replica: NodeSpec): boolean {
   return (client.config as Partial<CrdtClientConfig>).home === replica.id;
 }
 
-const layout: Readonly<Record<NodeId, Position>> = {
+const LAYOUT_OF_THREE: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.27, y: 0.24 },
   n2: { x: 0.73, y: 0.24 },
   n3: { x: 0.5, y: 0.72 },
@@ -79,6 +85,24 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c2: { x: 0.88, y: 0.56 },
   c3: { x: 0.74, y: 0.82 },
 };
+
+function layoutOf(replicas: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
+  if (replicas.length === 3) return LAYOUT_OF_THREE;
+  const clients = replicas.map((id) => id.replace("n", "c"));
+  return {
+    ...circleLayout(replicas, { y: 0.48, rx: 0.24, ry: 0.25 }),
+    ...circleLayout(clients, { y: 0.48, rx: 0.43, ry: 0.42 }),
+  };
+}
+
+function variantOf({ servers = "3" }: Choices) {
+  const replicas = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
+  return {
+    nodes: nodesOf(replicas),
+    layout: layoutOf(replicas),
+    renderers: crdtRenderers({ schema, replicas }),
+  };
+}
 
 const eventualConvergence = convergence({
   kind: REPLICA,
@@ -89,7 +113,8 @@ const eventualConvergence = convergence({
 
 export const scenario = lesson({
   id: "crdt",
-  nodes,
+  ...variantOf({}),
+  variant: variantOf,
   links(from, to) {
     if (from.kind === to.kind) return from.kind === "client" ? null : { latency: between };
     return isHome(from, to) || isHome(to, from) ? { latency: local } : null;
@@ -99,6 +124,14 @@ export const scenario = lesson({
     objectParameter(schema),
     { ...spreadParameter, values: spreadParameter.values.toReversed() },
     workloadParameter,
+    {
+      id: "servers",
+      label: "Replicas",
+      help: "How many replicas there are. Each has its own client.",
+      values: ["3", "5", "9"].map((value) => ({ value, label: value })),
+      range: integerRange(3, 9),
+      atStart: true,
+    },
   ],
   rules,
   // A replica that has lost its disk numbers its updates from 1 again, as others that are known.
@@ -111,13 +144,19 @@ export const scenario = lesson({
       eventualConvergence,
     ].map((monitor) => assuming(monitor, disksSurvive)),
     invariants.neverBelowZero,
+    clientsServed({
+      within: 2 * TIMEOUT,
+      // A replica rejects the removal of something that isn't there, which is a valid answer.
+      served: ({ outcome, data }) => outcome === "ok" || data?.["answered"] === true,
+      // A client uses only its own replica, which never waits for the others.
+      blockedBy: (world, id) =>
+        groupFault(world, [id, id.replace("c", "n")], { maxDelay: 0.45 * TIMEOUT }),
+    }),
   ],
   metrics: [agreement, lostWrites, load, copies],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: crdtOperations,
   keys: Object.keys(schema),
-  renderers: crdtRenderers({ schema, replicas: REPLICAS }),
-  layout,
   legend: crdtLegend,
   presets: faultPresets,
   recovery: 10 * SECOND,

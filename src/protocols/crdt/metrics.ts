@@ -32,6 +32,8 @@ interface Agreement {
   readonly under: readonly (Pick<Update, "origin" | "number"> & { readonly at: Micros })[];
   /** How long the last ones took until everybody had seen them. */
   readonly took: readonly Micros[];
+  /** When an update last reached everybody. */
+  readonly arrivedAt: Micros | null;
 }
 
 /** So many updates count. */
@@ -49,7 +51,7 @@ function largestAgreeingGroup(world: World): number {
 /** How many replicas show the same, and how long an update takes until everybody has it (the median of the last ones). */
 export const agreement = defineMetric<Agreement>({
   id: "agreement",
-  start: (world) => ({ alike: largestAgreeingGroup(world), under: [], took: [] }),
+  start: (world) => ({ alike: largestAgreeingGroup(world), under: [], took: [], arrivedAt: null }),
   on: {
     log: {
       updated: (state, { origin, number }, { time: at }) => ({
@@ -69,16 +71,23 @@ export const agreement = defineMetric<Agreement>({
       return alike === state.alike ? state : { ...state, alike };
     const arrived = state.under.filter((update) => !under.includes(update));
     const took = [...state.took, ...arrived.map(({ at }) => world.time - at)].slice(-LATEST);
-    return { alike, under, took };
+    return { alike, under, took, arrivedAt: world.time };
   },
-  read({ alike, took }, world) {
+  read({ alike, under, took, arrivedAt }, world) {
     const { length } = replicasOf(world);
     const median = took.toSorted((a, b) => a - b)[took.length >> 1];
+    // An update that is stuck isn't in the median, so its age takes over. Otherwise, a partition would go unnoticed.
+    const waited = world.time - (under[0]?.at ?? world.time);
+    const isStuck = median !== undefined && waited > 2 * median;
     return [
       metricValue("alike", `of ${length} replicas alike`, alike, {
+        kind: "current",
         tone: alike === length ? "good" : "plain",
       }),
-      durationValue("everywhere", "until all have it", median ?? null),
+      durationValue("everywhere", "until all have it", isStuck ? waited : (median ?? null), {
+        kind: "latency",
+        measuredAt: isStuck ? world.time : arrivedAt,
+      }),
     ];
   },
 });
@@ -89,9 +98,6 @@ interface Assigned {
   readonly update: Update;
   readonly lost: boolean;
 }
-
-/** So many assignments are remembered: those before are known to all who write now. */
-const REMEMBERED = 60;
 
 function saw(later: Update, earlier: Update): boolean {
   return (later.saw[earlier.origin] ?? 0) >= earlier.number;
@@ -117,14 +123,20 @@ export const lostWrites = defineMetric<Losses>({
     log: {
       updated(state, update, { node }, world) {
         if (schemaOf(world.node(node))[update.key] !== "lww-register") return state;
-        const all = [...state.assigned, { update, lost: false }];
-        const isLost = (assignment: Assigned) =>
-          !assignment.lost &&
-          all.some((other) => loserOf(assignment.update, other.update) === assignment.update);
+        // An assignment that every replica has seen can't be concurrent with this one or any later one.
+        const seen = replicasOf(world).map((replica) => contextOrDisk(replica).seen ?? {});
+        const open = state.assigned.filter(
+          ({ update: other }) =>
+            !saw(update, other) ||
+            seen.some((vector) => (vector[other.origin] ?? 0) < other.number),
+        );
+        const losers = new Set(open.map((other) => loserOf(other.update, update)));
+        const all = [...open, { update, lost: false }];
+        const isLost = (assignment: Assigned) => !assignment.lost && losers.has(assignment.update);
         return {
-          assigned: all
-            .map((assigned) => (isLost(assigned) ? { ...assigned, lost: true } : assigned))
-            .slice(-REMEMBERED),
+          assigned: all.map((assigned) =>
+            isLost(assigned) ? { ...assigned, lost: true } : assigned,
+          ),
           count: state.count + all.filter(isLost).length,
         };
       },
