@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Three villages each have a bulletin board that says when the party is. Bike riders carry the news between them, and that takes time.",
+    five: "Some villages each have a bulletin board that says when the party is. Bike riders carry the news between them, and that takes time.",
     student:
-      "Three replicas each serve one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
+      "The replicas each serve one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
   },
   mainSetting: { parameter: "store" },
   traffic: workloadTraffic,

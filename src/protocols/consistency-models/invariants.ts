@@ -1,34 +1,62 @@
 /** What the stores promise beside linearizability and convergence, which the judge has for all stores. */
-import { defineChecks, disksSurvive, formatValue, violated, type Monitor } from "#sdk";
+import {
+  defineChecks,
+  disksSurvive,
+  formatValue,
+  violated,
+  assuming,
+  HOLDS,
+  notChecked,
+  type Monitor,
+  type CheckResult,
+} from "#sdk";
 import { invariantInfo, verdicts } from "./text.ts";
-import { contradicts, observed, proofOf, type Access, type Question } from "./observed.ts";
+import {
+  contradicts,
+  observed,
+  proofOf,
+  untraceable,
+  type Access,
+  type Question,
+} from "./observed.ts";
 
-const { defineInvariant } = defineChecks();
+const { defineMonitor } = defineChecks();
+
+interface Checked {
+  readonly accesses: readonly Access[];
+  readonly result: CheckResult;
+}
 
 /**
  * Sequential consistency, accused with proof and never wrongly, or causal consistency (CC), decided exactly: see `observed.ts`. It is
- * asked after every answered read, since a write can contradict nothing before somebody reads.
+ * asked after every answered read, since a write can contradict nothing before somebody reads. After a read that can't be traced to
+ * its write, the monitor keeps looking for violations but no longer claims that there are none.
  */
 export function consistency(question: Question, guaranteed: () => boolean): Monitor {
-  return defineInvariant<readonly Access[]>({
+  const monitor = defineMonitor<Checked>({
     id: question,
     ...invariantInfo[question],
     guaranteed,
-    assumes: [disksSurvive],
-    start: () => [],
-    step(before, { events }) {
-      let accesses = before;
-      for (const event of events) accesses = observed(accesses, event);
-      if (accesses === before) return before;
-      const answered = events.some(
-        ({ type, data }) =>
-          type === "return" && data.outcome === "ok" && data.operation.f === "read",
+    start: () => ({ accesses: [], result: HOLDS }),
+    step(state, { events }) {
+      if (state.result.verdict === "violated") return state;
+      const accesses = events.reduce(observed, state.accesses);
+      if (accesses === state.accesses) return state;
+      const read = accesses.find(
+        ({ writes, outcome, ended }) => !writes && outcome === "ok" && ended! >= events[0]!.id,
       );
-      return answered && contradicts(question, accesses)
-        ? violated(describeViolation(question, proofOf(question, accesses)))
-        : accesses;
+      if (!read) return { ...state, accesses };
+      if (contradicts(question, accesses))
+        return {
+          accesses,
+          result: violated(describeViolation(question, proofOf(question, accesses))).result,
+        };
+      const reason = state.result === HOLDS ? untraceable(read, accesses) : null;
+      return { accesses, result: reason === null ? state.result : notChecked(reason) };
     },
+    check: ({ result }) => result,
   });
+  return assuming(monitor, disksSurvive);
 }
 
 /** In a few words: `c1 read y nothing`. */

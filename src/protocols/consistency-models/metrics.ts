@@ -7,11 +7,13 @@
 import {
   axis,
   defineChecks,
-  healthyWhen,
   measuredSeries,
   MILLISECOND,
   publishedSeries,
   durationValue,
+  anyFault,
+  computedValue,
+  formulaNote,
   type ClientReply,
   type ClientRequest,
   type Latency,
@@ -65,6 +67,8 @@ interface Cost {
   /** The longest of each kind so far; null before the first. */
   readonly read: Micros | null;
   readonly write: Micros | null;
+  /** When an operation of each kind was last timed. */
+  readonly timedAt: Readonly<Partial<Record<"read" | "write", Micros>>>;
 }
 
 const delaysCache = new WeakMap<Network, Delays>();
@@ -97,7 +101,23 @@ function rangeOf(latency: Latency): readonly [Micros, Micros] {
   }
 }
 
-const faultless = healthyWhen(() => true);
+/** Names the assumption of the bounds that fails: nothing is broken, every rule is on, and delays have a maximum. */
+function boundsFault(world: World): string | null {
+  const off = Object.entries(world.settings.rules).find(([, on]) => !on);
+  if (off) return `the rule “${off[0]}” is off`;
+  const { network } = world;
+  const isUnbounded = [...network.directions()].some(
+    (direction) => network.link(...direction)!.conditions.latency.type === "exponential",
+  );
+  return anyFault(world) ?? (isUnbounded ? "message delays have no maximum" : null);
+}
+
+/** Replaces a plot's published series with a note if an assumption fails. */
+function unless(fault: string | null, plot: Plot): Plot {
+  if (fault === null) return plot;
+  const series = plot.series.filter(({ kind }) => kind === "measured");
+  return { ...plot, series, note: formulaNote(fault) };
+}
 
 const inMs = (micros: Micros): number => micros / MILLISECOND;
 
@@ -111,14 +131,18 @@ export function costOf(store: Store): VisualMetric<Cost> {
       arrived: {},
       read: null,
       write: null,
+      timedAt: {},
     }),
+    measuredAt: ({ timedAt: { read = 0, write = 0 } }) => Math.max(read, write),
     on: {
-      intervention: (cost, { data }) =>
-        data.what.type === "client" ? cost : { ...cost, arrived: {} },
+      intervention(cost, { data: { what } }) {
+        if (what.type === "client") return cost;
+        return { ...cost, arrived: {}, ...(what.type === "rule" && { read: null, write: null }) };
+      },
       deliver: {
         ClientRequest(cost, { op }, { peer, time }, world) {
           const name = `${peer} ${op}`;
-          return faultless(world) && cost.arrived[name] === undefined
+          return anyFault(world) === null && cost.arrived[name] === undefined
             ? { ...cost, arrived: { ...cost.arrived, [name]: time } }
             : cost;
         },
@@ -133,7 +157,8 @@ export function costOf(store: Store): VisualMetric<Cost> {
           const call = world.node(peer).calls.find((pending) => pending.op === op);
           if (began === undefined || !call) return cost;
           const f = call.operation.f === "read" ? "read" : "write";
-          return time - began > (cost[f] ?? -1) ? { ...cost, [f]: time - began } : cost;
+          const timedAt = { ...cost.timedAt, [f]: time };
+          return { ...cost, timedAt, [f]: Math.max(time - began, cost[f] ?? 0) };
         },
       },
     },
@@ -144,12 +169,27 @@ export function costOf(store: Store): VisualMetric<Cost> {
       const same = delays.d === cost.delays.d && delays.u === cost.delays.u;
       return { ...cost, network, delays, ...(same ? {} : { read: null, write: null }) };
     },
-    read: ({ read, write, delays }) => [
-      durationValue("slowest-read", "slowest read", read),
-      durationValue("slowest-write", "slowest write", write),
-      durationValue("bound", "together, at least", boundsOf(store, delays).together ?? 0),
+    read: ({ read, write, delays, timedAt }, world) => [
+      durationValue("slowest-read", "slowest read", read, {
+        kind: "latency",
+        measuredAt: timedAt.read ?? null,
+      }),
+      durationValue("slowest-write", "slowest write", write, {
+        kind: "latency",
+        measuredAt: timedAt.write ?? null,
+      }),
+      computedValue(
+        "bound",
+        "together, at least",
+        Math.round(inMs(boundsOf(store, delays).together ?? 0)),
+        boundsFault(world),
+        { unit: "ms" },
+      ),
     ],
-    plots: (cost) => [operations(store, cost), stores(store, cost)],
+    plots: (cost, world) =>
+      [operations(store, cost), stores(store, cost)].map((plot) =>
+        unless(boundsFault(world), plot),
+      ),
   });
 }
 

@@ -64,6 +64,18 @@ function slotOf({ key, value }: Access): string {
   return `${key} ${JSON.stringify(value)}`;
 }
 
+/** Explains why a read can't be traced to one remembered write, as a clause. Returns null if it can. */
+export function untraceable(read: Access, accesses: readonly Access[]): string | null {
+  const slot = slotOf(read);
+  const sources = accesses.filter(
+    (access) => access.writes && access.outcome !== "fail" && slotOf(access) === slot,
+  );
+  if (read.value === null || sources.length === 1) return null;
+  const why =
+    sources.length === 0 ? `more than ${REMEMBERED} operations earlier` : "more than once";
+  return `${read.client} read a value of ${read.key} that was written ${why}`;
+}
+
 /** Whether what was observed contradicts the consistency. */
 export function contradicts(question: Question, accesses: readonly Access[]): boolean {
   const list = accesses.filter(
