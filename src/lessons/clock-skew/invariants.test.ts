@@ -56,6 +56,7 @@ function mistaken(change: (clock: HLC) => HLC): LessonScenario {
   });
   return {
     ...scenario,
+    variant: () => ({}),
     nodes: scenario.nodes.map((node) =>
       node.kind === REPLICA ? { ...node, behavior: wrong(node.behavior) } : node,
     ),

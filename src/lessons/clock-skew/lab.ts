@@ -2,9 +2,9 @@ import { MILLISECOND, SECOND, workloadTraffic, writeThenRead, type LabGuide } fr
 
 export const lab: LabGuide = {
   about: {
-    five: "Three caretakers each have a board that says where the class meets. They write the time on every note, and the latest note wins. But clocks can be wrong!",
+    five: "Some caretakers each have a board that says where the class meets. They write the time on every note, and the latest note wins. But clocks can be wrong!",
     student:
-      "Three replicas store one value, and the write with the highest timestamp wins. [Clock skew](term:clock-skew) can make an older write look newer.",
+      "The replicas store one value, and the write with the highest timestamp wins. [Clock skew](term:clock-skew) can make an older write look newer.",
   },
   mainSetting: { rule: "hybrid-clock" },
   traffic: workloadTraffic,

@@ -51,7 +51,9 @@ function twoKiosks(world: World): readonly string[] {
   const client = world.node("c1");
   if (client.status !== "up") return [];
   const first = nextRoamingTarget(client);
-  const others = Object.values(HOMES).filter((id) => id !== first);
+  const others = replicasOf(world)
+    .map(({ spec }) => spec.id)
+    .filter((id) => id !== first);
   return [
     "set clients roam",
     ...others.map((id) => setClock(id, 0)),

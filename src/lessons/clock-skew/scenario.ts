@@ -11,11 +11,22 @@ import {
   serviceLinks,
   timersFire,
   DEFAULT_FAULTS,
+  circleLayout,
+  clientsServed,
+  contextOf,
+  groupFault,
+  numberOf,
   type NodeId,
   type NodeSpec,
   type Position,
+  type Choices,
+  type World,
 } from "#sdk";
-import { clientNode, type ClientConfig } from "../../protocols/hybrid-logical-clocks/client.ts";
+import {
+  clientNode,
+  type ClientConfig,
+  type ClientContext,
+} from "../../protocols/hybrid-logical-clocks/client.ts";
 import { timestamps } from "../../protocols/hybrid-logical-clocks/figure.ts";
 import * as invariants from "../../protocols/hybrid-logical-clocks/invariants.ts";
 import { replicaNode } from "../../protocols/hybrid-logical-clocks/machine.ts";
@@ -32,32 +43,32 @@ import { parameters, rules } from "./text.ts";
 /** So long after the last fault and the last write copies are the same. */
 const CONVERGED_WITHIN = 8 * SECOND;
 
-const REPLICAS = ["n1", "n2", "n3"];
+const TIMEOUT = 2 * SECOND;
 const KEYS = ["x"];
 
 const replicaConfig: ReplicaConfig = { resend: 1_200 * MILLISECOND };
 
-function clientAt(home: NodeId): ClientConfig {
+function clientAt(home: NodeId, servers: readonly NodeId[]): ClientConfig {
   return {
     home,
-    servers: REPLICAS,
+    servers,
     keys: KEYS,
     reads: 0.5,
     thinkLow: 500 * MILLISECOND,
     thinkHigh: 1_500 * MILLISECOND,
     resend: 700 * MILLISECOND,
-    timeout: 2 * SECOND,
+    timeout: TIMEOUT,
   };
 }
 
-const nodes: readonly NodeSpec[] = [
-  ...nodeGroup(REPLICAS, { kind: REPLICA, behavior: replicaNode, config: replicaConfig }),
+const nodesOf = (replicas: readonly NodeId[]): readonly NodeSpec[] => [
+  ...nodeGroup(replicas, { kind: REPLICA, behavior: replicaNode, config: replicaConfig }),
   ...Object.entries(HOMES).map(([id, home]) => ({
-    ...{ id, kind: "client", behavior: clientNode, config: clientAt(home) },
+    ...{ id, kind: "client", behavior: clientNode, config: clientAt(home, replicas) },
   })),
 ];
 
-const layout: Readonly<Record<NodeId, Position>> = {
+const LAYOUT_OF_THREE: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.3, y: 0.36 },
   n2: { x: 0.7, y: 0.36 },
   n3: { x: 0.5, y: 0.74 },
@@ -66,9 +77,32 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c3: { x: 0.78, y: 0.84 },
 };
 
+function variantOf({ servers = "3" }: Choices) {
+  const replicas = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
+  const ring = {
+    ...circleLayout(replicas, { y: 0.5, rx: 0.27, ry: 0.34, offset: -0.5 }),
+    c3: { x: 0.91, y: 0.84 },
+  };
+  return {
+    nodes: nodesOf(replicas),
+    layout: { ...LAYOUT_OF_THREE, ...(replicas.length > 3 && ring) },
+  };
+}
+
+/** Clients don't fail over, so a client needs every replica that its routing, or the user, sends it to. */
+function blockedBy(world: World, id: NodeId): string | null {
+  const { config, target } = contextOf<ClientContext>(world.node(id))!;
+  const roams = world.settings.parameters["clients"] === "roam";
+  const faults = (roams ? config.servers : [config.home, target]).map((replica) =>
+    groupFault(world, [id, replica], { maxDelay: 0.45 * TIMEOUT }),
+  );
+  return faults.find((fault) => fault !== null) ?? null;
+}
+
 export const scenario = lesson({
   id: "clock-skew",
-  nodes,
+  ...variantOf({}),
+  variant: variantOf,
   links: serviceLinks(
     [300 * MILLISECOND, 450 * MILLISECOND],
     [80 * MILLISECOND, 140 * MILLISECOND],
@@ -96,13 +130,13 @@ export const scenario = lesson({
       disksSurvive,
       timersFire(CONVERGED_WITHIN),
     ),
+    clientsServed({ within: 2 * TIMEOUT, blockedBy }),
   ],
   metrics: [metrics.clocksOff, metrics.clockSpread, metrics.lostWrites, timestamps],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, drift: 0.1 },
   operations: dataOperations,
   keys: KEYS,
   renderers: { [REPLICA]: view.replicaRenderer, client: view.clientRenderer },
-  layout,
   legend: view.storeLegend,
   presets: faultPresets,
   pace: 0.4,

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { CLIENT_STAMP, HYBRID_CLOCK } from "../../protocols/hybrid-logical-clocks/state.ts";
 
 // What each rule is for, and what history knows it by.
@@ -39,6 +39,14 @@ export const parameters: readonly Parameter[] = [
       { value: "home", label: "Same replica", help: "c1 asks n1, c2 asks n2, c3 asks n3." },
       { value: "roam", label: "Round robin", help: "Each operation goes to the next replica." },
     ],
+  },
+  {
+    id: "servers",
+    label: "Replicas",
+    help: "How many replicas there are, each with its own clock.",
+    values: ["3", "5", "9"].map((value) => ({ value, label: value })),
+    range: integerRange(3, 9),
+    atStart: true,
   },
 ];
 

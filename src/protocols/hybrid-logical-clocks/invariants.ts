@@ -3,6 +3,7 @@ import {
   defineChecks,
   readClock,
   violated,
+  checkedUnless,
   type EventId,
   type InvariantInfo,
   type NodeId,
@@ -109,7 +110,7 @@ type Check = (
 
 /** A promise about the timestamp of every event. It is one of hybrid time alone. */
 function ofTimestamps(info: InvariantInfo, check: Check) {
-  return defineInvariant<Clocks>({
+  const monitor = defineInvariant<Clocks>({
     ...info,
     start: () => ({ last: new Map(), wrong: 0 }),
     step(state, step, world) {
@@ -132,6 +133,9 @@ function ofTimestamps(info: InvariantInfo, check: Check) {
       return { last, wrong };
     },
   });
+  return checkedUnless(monitor, ({ settings }) =>
+    settings.rules[HYBRID_CLOCK] === false ? "the hybrid clock is off" : null,
+  );
 }
 
 function isChecked({ fresh }: StampedEvent, { settings }: World): boolean {

@@ -131,15 +131,18 @@ function compared(
   all: Knowledge,
   { dropped, kept }: Compared,
   winner: Pick<Compared, "stamp" | "by">,
-  { node, id }: LogTraceEvent,
+  { node, id, time }: LogTraceEvent,
 ): Knowledge {
   if (!dropped) return all;
   const knew = all.past.get(dropped)?.has(kept) ?? false;
-  const writtenAt = all.written.get(kept) ?? Infinity;
-  if (!knew && writtenAt >= (all.called.get(dropped) ?? 0)) return all;
+  const writtenAt = all.written.get(kept);
+  const calledAt = all.called.get(dropped);
+  // A write that has been forgotten is older than one that is still remembered.
+  const isEarlier = calledAt !== undefined && (writtenAt === undefined || writtenAt < calledAt);
+  if (!knew && !isEarlier) return all;
   const stamped = {
     at: winner.by,
-    ahead: winner.stamp.l - writtenAt / MILLISECOND,
+    ahead: winner.stamp.l - (writtenAt ?? time) / MILLISECOND,
     from: all.fast.get(`${winner.stamp.l}`) ?? null,
   };
   const loss: Loss = { later: dropped, earlier: kept, knew, stamped, node, event: id };

@@ -1,5 +1,6 @@
 /** How far clocks are apart, how far hybrid time runs ahead of them, and what that costs. */
-import { defineChecks, errorCount, metricValue, MILLISECOND, offsetOf } from "#sdk";
+import { defineChecks, errorCount, metricValue, MILLISECOND, offsetOf, type Micros } from "#sdk";
+import type { HLC } from "./clock.ts";
 import { annotations, type logEvents } from "./text.ts";
 import { afterStep, NOTHING_KNOWN, type Knowledge, type Loss } from "./lost-updates.ts";
 import type { StoreMessage } from "./messages.ts";
@@ -19,7 +20,11 @@ export const clocksOff = defineMetric<readonly number[]>({
   },
   read: (state, world) =>
     replicasOf(world).map(({ spec: { id } }, i) =>
-      metricValue(`off-${id}`, `${id} off by`, state[i] ?? 0, { unit: "ms", nodes: [id] }),
+      metricValue(`off-${id}`, `${id} off by`, state[i] ?? 0, {
+        unit: "ms",
+        kind: "current",
+        nodes: [id],
+      }),
     ),
 });
 
@@ -37,12 +42,7 @@ export const clockSpread = defineMetric<Spread>({
   id: "clocks",
   start: () => ({ clocks: 0, stamps: 0, counted: 0 }),
   on: {
-    log: {
-      received(spread, { l, c }, { time }) {
-        const off = Math.abs(Math.trunc(l - time / MILLISECOND));
-        return withMaximums(spread, { stamps: off, counted: c });
-      },
-    },
+    log: { received: afterStamping, "read-the-clock": afterStamping },
     send: (spread, { node, data }, world) =>
       world.node(node).spec.kind === REPLICA
         ? withMaximums(spread, { counted: (data.message as StoreMessage).at!.c })
@@ -58,6 +58,10 @@ export const clockSpread = defineMetric<Spread>({
     metricValue("counted", "most c", counted),
   ],
 });
+
+function afterStamping(spread: Spread, { l, c }: HLC, { time }: { readonly time: Micros }): Spread {
+  return withMaximums(spread, { stamps: Math.abs(Math.trunc(l - time / MILLISECOND)), counted: c });
+}
 
 /** The most of each so far. */
 function withMaximums(before: Spread, now: Partial<Spread>): Spread {
