@@ -138,7 +138,8 @@ function compared(
   const writtenAt = all.written.get(kept);
   const calledAt = all.called.get(dropped);
   // A write that has been forgotten is older than one that is still remembered.
-  const isEarlier = calledAt !== undefined && (writtenAt === undefined || writtenAt < calledAt);
+  const isForgotten = writtenAt === undefined && all.written.size === REMEMBERED;
+  const isEarlier = calledAt !== undefined && (isForgotten || (writtenAt ?? Infinity) < calledAt);
   if (!knew && !isEarlier) return all;
   const stamped = {
     at: winner.by,
