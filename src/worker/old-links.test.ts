@@ -39,7 +39,8 @@ hash f5ce255ea1d39103
 `,
 };
 
-const scenarios = [quorum, raftElection, twoPhaseCommit];
+// A newer lesson version gets its own warning. These tests are about hashes, so they keep the version of the script.
+const scenarios = [{ ...quorum, version: 1 }, raftElection, twoPhaseCommit];
 const library = {
   ids: scenarios.map(({ id }) => id),
   load: (id: string) => Promise.resolve(scenarios.find((scenario) => scenario.id === id) ?? null),
