@@ -26,5 +26,5 @@ test("told in turn, they have about 1,000 times the conflicts", () => {
 
 test("without version vectors, crossing writes leave the copies different", () => {
   const { world } = play(whole, "2-swap.txt", 20);
-  expect(world.results.map(({ verdict }) => verdict)).toEqual(["violated", "violated"]);
+  expect(world.results.map(({ verdict }) => verdict)).toEqual(["violated", "violated", "holds"]);
 });
