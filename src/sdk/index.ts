@@ -142,6 +142,7 @@ export {
   type Reset,
   type Response,
 } from "./request-queue.ts";
+export { queueWait } from "./queue-wait.ts";
 export { describeOperation, formatValue } from "../sim/operation.ts";
 
 // Invariants and metrics
@@ -197,6 +198,7 @@ export {
 export { slidingWindow, totalsAt, withSample, type SlidingWindow } from "./sliding-window.ts";
 export { clientsServed } from "../checker/online/progress.ts";
 export { commonLatency, nodeSelectors, valuesByKey } from "./selectors.ts";
+export { faultSince, trackFault, type LastFault } from "./last-fault.ts";
 export {
   assuming,
   clocksAgree,
