@@ -20,9 +20,9 @@ export const lab: LabGuide = {
       settings: { bulkhead: "on" },
       down: "service",
       text: {
-        five: "Only three waiters may wait for balloons, so the rest can bring meals. But every meal needs both the kitchen and the register.",
+        five: "Only a few waiters may wait for balloons, so the rest can bring meals. But every meal needs both the kitchen and the register.",
         student:
-          "A call to a failed service holds its thread until it times out. The [bulkhead](term:bulkhead) limits recs to three threads, but orders can’t do without stock or pay.",
+          "A call to a failed service holds its thread until it times out. The [bulkhead](term:bulkhead) limits how many threads recs can hold, but orders can’t do without stock or pay.",
       },
     },
     {

@@ -20,6 +20,7 @@ import {
   freshBeforeExpired,
   keepsGoodput,
 } from "../../protocols/microservices/invariants.ts";
+import { customersServed } from "../../protocols/microservices/progress.ts";
 import { service, SERVICE_TIME } from "../../protocols/microservices/services.ts";
 import { shop } from "../../protocols/microservices/shop.ts";
 import { legend, renderers } from "../../protocols/microservices/view.ts";
@@ -64,7 +65,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput],
+  monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput, customersServed],
   metrics: [outcomes, goodput, threads, availability],
   // Connections carry nothing twice.
   faults: { ...DEFAULT_FAULTS, stall: true, duplication: 0 },

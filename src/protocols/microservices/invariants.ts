@@ -7,61 +7,115 @@ import {
   nodeSelectors,
   outOfModel,
   violated,
+  checkedUnless,
+  notChecked,
+  notGuaranteed,
+  plural,
+  ruleOn,
+  World,
   type QueueContext,
+  type CheckResult,
+  type StepView,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { limitOf, PAGE_THREADS, timeoutOf } from "./settings.ts";
+import { BULKHEAD, bulkheadOf, limitOf, threadsOf, timeoutOf } from "./settings.ts";
+import { checkoutFault } from "./progress.ts";
 import { pagesIn, type Shop } from "./shop.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
 const shops = nodeSelectors<Shop>("client");
 const services = nodeSelectors<QueueContext>("service");
 
-export const checkoutSurvives = defineInvariant<null>({
+function pagesNow(world: World): number {
+  const shop = shops.getContext(shops.one(world));
+  return shop ? pagesIn(shop) : 0;
+}
+
+/** Returns how many waiting pages got their threads before the bulkhead was last turned on or resized. */
+function inheritedAfter(inherited: number, { events }: StepView, world: World): number {
+  const isResized = events.some((event) => {
+    const what = event.type === "intervention" ? event.data.what : null;
+    if (what?.type === "set") return what.parameter === "bulkhead-size";
+    return what?.type === "rule" && what.rule === BULKHEAD;
+  });
+  if (isResized) return ruleOn(world.settings, BULKHEAD) ? pagesNow(world) : 0;
+  return inherited === 0 ? 0 : Math.min(inherited, pagesNow(world));
+}
+
+/** Returns whether pages hold more threads than a bulkhead of this size would have let them take. */
+const overflowsBulkhead = (inherited: number, world: World): boolean =>
+  pagesNow(world) > Math.max(inherited, bulkheadOf(world.settings));
+
+export const checkoutSurvives = defineMonitor<{
+  readonly inherited: number;
+  readonly result: CheckResult;
+}>({
   id: "checkout-survives",
   title: "Recommendations never crowd out checkout",
   eli5: "However slow the balloons are, most waiters are there for meals.",
   source: "Nygard 2007, Bulkheads",
-  start: () => null,
+  start: () => ({ inherited: 0, result: HOLDS }),
   on: {
     log: {
-      "no-thread"(_, { service }, { id, node }, world) {
-        const pages = pagesIn(shops.getContext(shops.one(world))!);
-        if (service === "recs" || pages <= PAGE_THREADS) return null;
-        return violated({
-          eli5: `A hungry guest is sent away, because ${pages} waiters wait for balloons.`,
-          expert: `An order is refused because ${pages} threads wait for recs, which no order needs.`,
+      "no-thread"(state, { service }, { id, node }, world) {
+        const { inherited, result } = state;
+        if (service === "recs" || (result !== HOLDS && result.guaranteed !== false)) return state;
+        const pages = pagesNow(world);
+        const [size, threads] = [bulkheadOf(world.settings), threadsOf(world.settings)];
+        const evidence = {
+          eli5: `A hungry guest is sent away, because ${plural(pages, "{n} waiter waits", "{n} waiters wait")} for balloons.`,
+          expert: `An order is refused because ${plural(pages, "{n} thread waits", "{n} threads wait")} for recs, which no order needs.`,
           nodes: [node, "recs"],
           events: [id],
-        });
+        };
+        if (overflowsBulkhead(inherited, world))
+          return { inherited, result: violated(evidence).result };
+        if (result !== HOLDS || (pages <= size && pages < threads)) return state;
+        const fault =
+          size >= threads
+            ? `a bulkhead of ${size} leaves none of the shop’s threads for orders`
+            : "those pages got their threads before the bulkhead changed";
+        return { inherited, result: notGuaranteed(evidence, fault) };
       },
     },
   },
+  step(state, step, world) {
+    const inherited = inheritedAfter(state.inherited, step, world);
+    return inherited === state.inherited ? state : { ...state, inherited };
+  },
+  check: ({ result }) => result,
 });
 
-/** Goodput is judged over so many orders. */
+/** Goodput is checked over this many orders. */
 const WINDOW = 20;
 
 /** How the latest orders ended. `crowded`: refused while pages held more threads than a bulkhead allows. */
 type Ends = readonly Readonly<{ id: number; how: "ok" | "crowded" | "failed" }>[];
 
-/** Goodput is lost while most orders fail. That breaks the promise only if pages have crowded out most of those. */
-export const keepsGoodput = defineMonitor<Ends>({
+/** Goodput is lost while most orders fail. That violates the guarantee only if pages crowded out most of those. */
+const goodputMonitor = defineMonitor<{ readonly inherited: number; readonly ends: Ends }>({
   id: "checkout-goodput",
   title: "Checkout keeps its goodput when recs is slow",
   eli5: `However slow recs is, at least half of the last ${WINDOW} orders succeed.`,
   source: "Nygard 2007, Bulkheads",
-  start: () => [],
+  start: () => ({ inherited: 0, ends: [] }),
   on: {
-    return(ends, { id, data: { operation, outcome, data } }, world) {
-      if (operation.f !== "order") return ends;
-      const shop = data?.["reason"] === "no thread" && shops.getContext(shops.one(world));
-      const failure = shop && pagesIn(shop) > PAGE_THREADS ? "crowded" : "failed";
-      return [...ends.slice(1 - WINDOW), { id, how: outcome === "ok" ? "ok" : failure }];
+    return(state, { id, data: { operation, outcome, data } }, world) {
+      if (operation.f !== "order") return state;
+      const { inherited, ends } = state;
+      const isCrowded = data?.["reason"] === "no thread" && overflowsBulkhead(inherited, world);
+      const how = outcome === "ok" ? "ok" : isCrowded ? "crowded" : "failed";
+      return { inherited, ends: [...ends.slice(1 - WINDOW), { id, how }] };
     },
   },
-  check(ends) {
+  step(state, step, world) {
+    const inherited = inheritedAfter(state.inherited, step, world);
+    return inherited === state.inherited ? state : { ...state, inherited };
+  },
+  check({ ends }) {
     const lost = ends.filter(({ how }) => how !== "ok");
+    if (lost.length === ends.length && lost.length <= WINDOW / 2)
+      return notChecked("no order has succeeded yet");
     if (lost.length <= WINDOW / 2) return HOLDS;
     const { result } = violated({
       eli5: `${lost.length} of the last ${ends.length} hungry guests got no meal.`,
@@ -72,10 +126,12 @@ export const keepsGoodput = defineMonitor<Ends>({
     if (lost.filter(({ how }) => how === "crowded").length > lost.length / 2) return result;
     return outOfModel(
       result,
-      "But checkout itself is overloaded or broken. Nothing was guaranteed.",
+      "But checkout itself is broken or overloaded, or the bulkhead leaves it too few threads. Nothing was guaranteed.",
     );
   },
 });
+
+export const keepsGoodput = checkedUnless(goodputMonitor, checkoutFault);
 
 export const boundedBacklog = defineInvariant<null>({
   id: "bounded-backlog",

@@ -6,12 +6,23 @@ import {
   publishedSeries,
   SECOND,
   percentValue,
+  faultSince,
+  formatSeconds,
+  formulaNote,
+  isDisturbance,
+  slidingWindow,
+  totalsAt,
+  trackFault,
+  withSample,
   type Micros,
   type TableRow,
   type World,
+  type LastFault,
+  type SlidingWindow,
 } from "#sdk";
+import { checkoutFault, roundTrip } from "./progress.ts";
 import { disciplineOf, SERVICE_TIME } from "./services.ts";
-import { threadsOf, timeoutOf } from "./settings.ts";
+import { rateOf, threadsOf, timeoutOf } from "./settings.ts";
 import { inTime } from "./theory.ts";
 
 const { defineMetric } = defineChecks();
@@ -23,26 +34,50 @@ const row = (label: string, ...cells: readonly (string | number)[]): TableRow =>
 
 const NONE = { paid: 0, order: 0, recommendations: 0, bestsellers: 0, page: 0 };
 
-/** Counts successes by their value, and failures by their operation. */
-export const outcomes = defineMetric<typeof NONE>({
+/** The percentages cover this much time. */
+const RECENT = 10 * SECOND;
+
+interface Outcomes {
+  /** Successes by their value, and failures by their operation. */
+  readonly counts: typeof NONE;
+  /** One sample per order: 1 if it was paid. */
+  readonly orders: SlidingWindow;
+  /** One sample per page: 1 if it showed the fallback. */
+  readonly pages: SlidingWindow;
+}
+
+export const outcomes = defineMetric<Outcomes>({
   id: "outcomes",
-  start: () => NONE,
+  start: () => ({ counts: NONE, orders: slidingWindow(RECENT), pages: slidingWindow(RECENT) }),
   on: {
-    return(counts, { data: { value, operation } }) {
+    return({ counts, orders, pages }, { time, data: { value, operation } }) {
       const key = (value ?? operation.f) as keyof typeof NONE;
-      return { ...counts, [key]: counts[key] + 1 };
+      const isOrder = operation.f === "order";
+      return {
+        counts: { ...counts, [key]: counts[key] + 1 },
+        orders: isOrder ? withSample(orders, time, Number(key === "paid")) : orders,
+        pages: isOrder ? pages : withSample(pages, time, Number(key === "bestsellers")),
+      };
     },
   },
-  read: ({ paid, order, recommendations, bestsellers, page }) => [
-    percentValue("paid", "orders completed", paid, paid + order),
-    percentValue(
-      "fallback",
-      "pages with fallback",
-      bestsellers,
-      recommendations + bestsellers + page,
-    ),
-  ],
-  figure: ({ paid, order, recommendations, bestsellers, page }) => ({
+  measuredAt: ({ orders, pages }) => Math.max(orders.latest ?? 0, pages.latest ?? 0) || null,
+  staleAfter: RECENT,
+  read({ orders, pages }, world) {
+    const [paid, fallback] = [totalsAt(orders, world.time), totalsAt(pages, world.time)];
+    // An order that has waited for a whole window counts as failed, or a long timeout would hide an outage.
+    const stuck = world
+      .node("shop")
+      .calls.filter(
+        ({ operation, began }) => operation.f === "order" && world.time - began > RECENT,
+      );
+    return [
+      percentValue("paid", "orders completed", paid.sum, paid.count + stuck.length, {
+        kind: "availability",
+      }),
+      percentValue("fallback", "pages with fallback", fallback.sum, fallback.count),
+    ];
+  },
+  figure: ({ counts: { paid, order, recommendations, bestsellers, page } }) => ({
     type: "table",
     title: "What customers got",
     columns: ["done", "fallback", "failed"],
@@ -50,58 +85,122 @@ export const outcomes = defineMetric<typeof NONE>({
   }),
 });
 
-/** The orders that end within so many seconds are one point of the curve. */
+/** The orders that end within this many seconds are one point of the curve. */
 const SPAN = 20;
-/** The table sums up so many spans. */
+/** The table sums up this many spans. */
 const LAST = 5;
 
-/** By the second at which the span ends. */
-type Spans = Readonly<Record<number, { readonly paid: number; readonly all: number }>>;
-
-const finished = (spans: Spans, { time }: World) =>
-  Object.entries(spans).filter(([end]) => Number(end) * SECOND <= time);
-
-/** The percentage of orders that theory expects in time, if every order reaches pay. */
-function expected({ settings }: World): number | null {
-  if (threadsOf(settings) < Infinity) return null;
-  const load = (Number(settings.parameters["orders"]) * SERVICE_TIME.pay) / SECOND;
-  const part = inTime(load, timeoutOf(settings) / SERVICE_TIME.pay, disciplineOf(settings));
-  return part === null ? null : Math.round(100 * part);
+interface Goodput {
+  /** Keyed by the second at which the span ends. */
+  readonly spans: Readonly<Record<number, { readonly paid: number; readonly all: number }>>;
+  readonly latest: Micros | null;
+  readonly fault: LastFault | null;
+  /** The inputs of the formula, and when they last changed. */
+  readonly inputs: string;
+  readonly since: Micros;
 }
 
-export const goodput = defineMetric<Spans>({
+/** Returns the spans with their times in seconds. The present one is included once it's half over, to limit its noise. */
+function spansUntil({ spans }: Goodput, { time }: World) {
+  const now = Math.round(time / SECOND);
+  return Object.entries(spans)
+    .map(([end, counts]) => ({
+      ...counts,
+      from: Number(end) - SPAN,
+      to: Math.min(now, Number(end)),
+    }))
+    .filter(({ from, to }) => to - from >= SPAN / 2);
+}
+
+const inputsOf = (world: World): string =>
+  JSON.stringify([
+    rateOf(world.settings, "orders"),
+    threadsOf(world.settings),
+    timeoutOf(world.settings),
+    disciplineOf(world.settings),
+    roundTrip(world, "stock"),
+    roundTrip(world, "pay"),
+  ]);
+
+function inTimeAt(service: "stock" | "pay", world: World): number | null {
+  const { settings } = world;
+  const mean = SERVICE_TIME[service];
+  const timeout = Math.max(0, timeoutOf(settings) - roundTrip(world, service));
+  return inTime(
+    (rateOf(settings, "orders") * mean) / SECOND,
+    timeout / mean,
+    disciplineOf(settings),
+  );
+}
+
+/** The formula is about pay alone, so at least this fraction of the orders has to get past stock. */
+const PAST_STOCK = 0.995;
+
+/** Returns the percentage of orders that theory expects in time from `from` on, or the assumption that fails. */
+function expected({ fault, since }: Goodput, from: Micros, world: World): number | string {
+  const clause = faultSince(fault, from);
+  if (clause !== null) return clause;
+  if (threadsOf(world.settings) < Infinity)
+    return "the thread limit keeps some orders from reaching pay";
+  if (since > from) return `the settings or the network changed at ${formatSeconds(since)}`;
+  const part = inTimeAt("pay", world);
+  if (part === null)
+    return "it doesn’t cover dropping expired requests, or a limit on a newest-first queue";
+  return inTimeAt("stock", world)! < PAST_STOCK
+    ? "some orders already fail at stock"
+    : Math.round(100 * part);
+}
+
+export const goodput = defineMetric<Goodput>({
   id: "goodput",
-  start: () => ({}),
+  start: (world) => ({ spans: {}, latest: null, fault: null, inputs: inputsOf(world), since: 0 }),
   on: {
-    return(spans, { time, data: { operation, outcome } }) {
-      if (operation.f !== "order") return spans;
+    return(state, { time, data: { operation, outcome } }) {
+      if (operation.f !== "order") return state;
       const end = SPAN * Math.ceil(time / SECOND / SPAN);
-      const { paid, all } = spans[end] ?? { paid: 0, all: 0 };
-      return { ...spans, [end]: { paid: paid + (outcome === "ok" ? 1 : 0), all: all + 1 } };
+      const { paid, all } = state.spans[end] ?? { paid: 0, all: 0 };
+      const span = { paid: paid + (outcome === "ok" ? 1 : 0), all: all + 1 };
+      return { ...state, spans: { ...state.spans, [end]: span }, latest: time };
     },
   },
-  read: () => [],
-  figure(spans, world) {
-    const last = finished(spans, world).slice(-LAST);
-    if (last.length === 0) return null;
-    const sum = (what: "paid" | "all") => last.reduce((total, [, span]) => total + span[what], 0);
-    const computed = expected(world);
-    const percent = Math.round((100 * sum("paid")) / sum("all"));
-    const rows = [row(`measured, last ${last.length * SPAN} s`, `${percent} %`)];
-    if (computed !== null) rows.push(row("computed, long run", `${computed} %`));
-    return { type: "table", title: "Share answered in time", rows };
+  step(state, step, world) {
+    const fault = trackFault(state.fault, step, world, checkoutFault);
+    const inputs = step.events.some(isDisturbance) ? inputsOf(world) : state.inputs;
+    if (inputs !== state.inputs) return { ...state, fault, inputs, since: world.time };
+    return fault === state.fault ? state : { ...state, fault };
   },
-  plots(spans, world) {
-    const points = finished(spans, world).map(
-      ([end, { paid, all }]) => [Number(end), Math.round((100 * paid) / all)] as const,
-    );
-    const computed = expected(world);
+  measuredAt: ({ latest }) => latest,
+  staleAfter: SPAN * SECOND,
+  read: () => [],
+  figure(state, world) {
+    const spans = spansUntil(state, world);
+    if (spans.length === 0) return null;
+    const { to, from: lastBegan } = spans.at(-1)!;
+    const from = Math.max(0, lastBegan - (LAST - 1) * SPAN);
+    const last = spans.filter((span) => span.from >= from);
+    const sum = (what: "paid" | "all") => last.reduce((total, span) => total + span[what], 0);
+    const computed = expected(state, from * SECOND, world);
+    const percent = Math.round((100 * sum("paid")) / sum("all"));
+    const rows = [row(`measured, last ${to - from} s`, `${percent} %`)];
+    const table = { type: "table", title: "Share answered in time", rows } as const;
+    if (typeof computed === "string") return { ...table, note: formulaNote(computed) };
+    return { ...table, rows: [...rows, row("computed, long run", `${computed} %`)] };
+  },
+  plots(state, world) {
+    const spans = spansUntil(state, world);
+    const points = spans.map(({ to, paid, all }) => [to, Math.round((100 * paid) / all)] as const);
+    // The computed line covers only the spans that began after the last fault or change.
+    const from = Math.max(state.since, state.fault?.ended ?? 0);
+    const computed = expected(state, from, world);
     const series = [measuredSeries("run", "this run", "line", points)];
-    const level = points.flatMap(([end]) => (computed === null ? [] : [[end, computed] as const]));
-    if (computed !== null) series.push(publishedSeries("theory", "computed", "line", level));
     const x = axis("seconds", { from: 0 });
     const y = axis("of the orders", { unit: "%", from: 0, to: 100 });
-    return [{ id: "in-time", title: "Orders completed in time", x, y, series }];
+    const plot = { id: "in-time", title: "Orders completed in time", x, y, series };
+    if (typeof computed === "string") return [{ ...plot, note: formulaNote(computed) }];
+    const level = spans
+      .filter((span) => span.from * SECOND >= from)
+      .map(({ to }) => [to, computed] as const);
+    return [{ ...plot, series: [...series, publishedSeries("theory", "computed", "line", level)] }];
   },
 });
 
@@ -115,6 +214,8 @@ interface Held {
 
 /** How far the threads’ time lines reach back. */
 const SHOWN = 6 * SECOND;
+/** The figure has room for this many threads. A task takes the first free one. */
+const MAX_LINES = 24;
 
 /** The tasks of each thread. Drawn only for a pool with a limit. */
 export const threads = defineMetric<readonly (readonly Held[])[]>({
@@ -141,7 +242,7 @@ export const threads = defineMetric<readonly (readonly Held[])[]>({
   figure(pool, { time, settings }) {
     if (threadsOf(settings) === Infinity) return null;
     const start = Math.max(0, time - SHOWN);
-    const lines = Array.from({ length: threadsOf(settings) }, (_, i) => ({
+    const lines = Array.from({ length: Math.min(MAX_LINES, threadsOf(settings)) }, (_, i) => ({
       label: String(i + 1),
       spans: (pool[i] ?? [])
         .filter(({ from, to }) => (to ?? Infinity) > Math.max(from, start))
@@ -152,11 +253,14 @@ export const threads = defineMetric<readonly (readonly Held[])[]>({
         })),
     }));
     const title = "Threads: orders are green, pages purple";
-    return { type: "times", title, from: start, to: start + SHOWN, lines };
+    const more = threadsOf(settings) > MAX_LINES && {
+      below: `The first ${MAX_LINES} of ${threadsOf(settings)} threads`,
+    };
+    return { type: "times", title, from: start, to: start + SHOWN, lines, ...more };
   },
 });
 
-/** Which nodes are down since when, and the downtime before that, in simulated µs. */
+/** Which nodes are out of reach since when, and the downtime before that, in simulated µs. */
 interface Downtime extends Readonly<Record<"since" | "pay" | "bus" | "either", Micros>> {
   readonly down: readonly string[];
 }
@@ -182,29 +286,50 @@ function availabilityRow(label: string, up: number): TableRow {
   );
 }
 
+/** Returns whether a node is crashed or paused, or can't exchange messages with its caller. */
+function isOutOfReach(world: World, id: string, caller: string): boolean {
+  const [node, from] = [world.node(id), world.node(caller)];
+  const links = [
+    world.network.link(from.index, node.index)!,
+    world.network.link(node.index, from.index)!,
+  ];
+  return (
+    node.status !== "up" ||
+    links.some(({ cut, held, conditions }) => cut || held || conditions.loss === 1)
+  );
+}
+
+const hasBus = ({ settings }: World): boolean => settings.parameters["wiring"] === "bus";
+
+/** Outages count as correlated if the product rule is off by more than this fraction of the measured downtime. */
+const CORRELATED = 0.1;
+
 export const availability = defineMetric<Downtime>({
   id: "availability",
+  current: true,
   start: () => ({ down: [], since: 0, pay: 0, bus: 0, either: 0 }),
-  on: {
-    crash: (before, { node, time }) => ({ ...upTo(before, time), down: [...before.down, node] }),
-    restart: (before, { node, time }) => ({
-      ...upTo(before, time),
-      down: before.down.filter((id) => id !== node),
-    }),
+  step(before, { events }, world) {
+    if (!events.some(isDisturbance)) return before;
+    const callers = hasBus(world) ? { pay: "bus", bus: "shop" } : { pay: "shop" };
+    const down = Object.entries(callers).filter(([id, caller]) => isOutOfReach(world, id, caller));
+    return { ...upTo(before, world.time), down: down.map(([id]) => id) };
   },
   read: () => [],
-  figure(before, { time }) {
+  figure(before, world) {
+    const { time } = world;
     const up = (what: "pay" | "bus" | "either") => 1 - upTo(before, time)[what] / Math.max(1, time);
-    return {
+    const rows = [availabilityRow("pay", up("pay"))];
+    const table = {
       type: "table",
       title: "Availability in this run",
       columns: ["up", "down a year"],
-      rows: [
-        availabilityRow("pay", up("pay")),
-        availabilityRow("bus", up("bus")),
-        availabilityRow("both, measured", up("either")),
-        availabilityRow("both, computed", up("pay") * up("bus")),
-      ],
-    };
+      rows,
+    } as const;
+    if (!hasBus(world)) return table;
+    rows.push(availabilityRow("bus", up("bus")), availabilityRow("both, measured", up("either")));
+    const product = up("pay") * up("bus");
+    if (Math.abs(product - up("either")) > CORRELATED * (1 - up("either")))
+      return { ...table, note: formulaNote("the outages of pay and the bus aren’t independent") };
+    return { ...table, rows: [...rows, availabilityRow("both, computed", product)] };
   },
 });

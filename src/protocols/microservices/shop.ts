@@ -19,7 +19,7 @@ import {
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import type { Call, Service } from "./services.ts";
-import { BULKHEAD, PAGE_THREADS, threadsOf, timeoutOf } from "./settings.ts";
+import { BULKHEAD, bulkheadOf, rateOf, threadsOf, timeoutOf } from "./settings.ts";
 
 /** An order or a page that holds a thread, and the call that it waits for. */
 interface Task extends Pick<Call, "id" | "service"> {
@@ -72,7 +72,7 @@ function failTask(node: ShopNode, { op, service }: Task, failure: Failure): void
 
 function rejection(shop: Shop, { service }: Task): Failure | null {
   if (shop.tasks.length >= threadsOf(shop)) return "no-thread";
-  const full = service === "recs" && ruleOn(shop, BULKHEAD) && pagesIn(shop) >= PAGE_THREADS;
+  const full = service === "recs" && ruleOn(shop, BULKHEAD) && pagesIn(shop) >= bulkheadOf(shop);
   return full ? "bulkhead-full" : null;
 }
 
@@ -119,8 +119,8 @@ const { machine, action, restartTimer, applySettings } = protocol<Call, typeof l
     "a thread is free": (shop) => shop.tasks.length < threadsOf(shop),
   },
   delays: {
-    nextOrder: ({ parameters }, random) => gap(random, Number(parameters["orders"])),
-    nextPage: ({ parameters }, random) => gap(drawAgain(random, 1), Number(parameters["pages"])),
+    nextOrder: (shop, random) => gap(random, rateOf(shop, "orders")),
+    nextPage: (shop, random) => gap(drawAgain(random, 1), rateOf(shop, "pages")),
   },
 });
 

@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import type { LogEvents, Parameter, Rule } from "#sdk";
+import { integerRange, type LogEvents, type Parameter, type Rule } from "#sdk";
 import type { Call } from "./services.ts";
 import { BULKHEAD, NEWEST_FIRST, SHED_LOAD } from "./settings.ts";
 
@@ -46,9 +46,9 @@ export const rules: readonly Rule[] = [
   {
     id: BULKHEAD,
     label: "bulkhead",
-    eli5: "Only three waiters may wait for balloons. Without this rule, nobody may be left to bring meals.",
+    eli5: "Only a few waiters may wait for balloons. Without this rule, nobody may be left to bring meals.",
     expert:
-      "At most three of the shop’s threads wait for recs. Off: slow recommendations can take all threads, and orders are refused.",
+      "Only a limited number of the shop’s threads (three by default) can wait for recs. Off: slow recommendations can take all threads, and orders are refused.",
     source: "Nygard 2007, Bulkheads",
     realWorld:
       "By default, Resilience4j’s bulkhead allows 25 concurrent calls and refuses further ones without waiting.",
@@ -85,12 +85,14 @@ export const parameters: readonly Parameter[] = [
     label: "Orders per second",
     help: "Each order calls stock and then pay, which can serve 10 a second.",
     values: plain("3", "0", "9", "11", "20"),
+    range: { min: "0", max: "50", unit: "per second" },
   },
   {
     id: "pages",
     label: "Page views per second",
     help: "Each product page calls recs.",
     values: plain("3", "0"),
+    range: { min: "0", max: "50", unit: "per second" },
   },
   {
     id: "recs",
@@ -110,12 +112,21 @@ export const parameters: readonly Parameter[] = [
       { value: "16", label: "16" },
       { value: "unlimited", label: "Unlimited" },
     ],
+    range: integerRange(1, 200),
+  },
+  {
+    id: "bulkhead-size",
+    label: "Bulkhead size",
+    help: "How many of the shop’s threads can wait for recs while the bulkhead is on.",
+    values: plain("3", "1", "6"),
+    range: integerRange(1, 200),
   },
   {
     id: "timeout",
     label: "Timeout",
     help: "How long the shop waits for the answer to one call.",
     values: ["10", "5", "1"].map((seconds) => ({ value: `${seconds}s`, label: `${seconds} s` })),
+    range: { min: "100ms", max: "30s" },
   },
   {
     id: "fallback",
@@ -131,6 +142,7 @@ export const parameters: readonly Parameter[] = [
     label: "Queue limit",
     help: "How many requests may wait at a service that sheds load.",
     values: plain("50", "5", "20", "200"),
+    range: integerRange(0, 1000),
   },
   {
     id: "expired",

@@ -1,4 +1,4 @@
-/** What queueing theory expects of one overloaded worker (M/M/1) in the long run. */
+/** What queueing theory expects of one worker (M/M/1) in the long run. */
 import type { QueueDiscipline } from "#sdk";
 
 /**
@@ -8,40 +8,55 @@ import type { QueueDiscipline } from "#sdk";
 function newestFirstInTime(load: number, timeout: number): number {
   const down = 1 / (1 + load);
   const mean = (1 + load) * timeout;
-  /** The probability that so many are ahead of it; at 0 it is in service. */
-  let ahead = [0, 1];
+  /** The probability that it's in service, and that the walk first reaches 0 at the next odd step (Catalan numbers). */
+  let [inService, firstPassage] = [0, down];
   let [done, weight, weights, sum] = [0, 1, 1, 0];
   for (let steps = 1; steps < 1.3 * mean + 20; steps++) {
-    const before = ahead;
-    done += down * before[0]!;
-    ahead = [...before, 0].map(
-      (_, n) =>
-        down * (before[n + 1] ?? 0) + (n === 1 ? 0 : (1 - down) * before[Math.max(0, n - 1)]!),
-    );
+    done += down * inService;
+    inService *= 1 - down;
+    if (steps % 2 === 1) {
+      inService += firstPassage;
+      firstPassage *= (4 * steps * down * (1 - down)) / (steps + 3);
+    }
     weight *= mean / steps;
     weights += weight;
     sum += weight * done;
+    // The weights grow to e^mean, which would overflow.
+    if (weights > 1e100) [weight, sum, weights] = [weight / weights, sum / weights, 1];
   }
   return sum / weights;
 }
 
+/** Oldest first with a limit (M/M/1/K): a request that finds n others is in time if n + 1 services end within the timeout. */
+function oldestFirstInTime(load: number, timeout: number, limit: number): number {
+  let [weight, weights, sum] = [1, 0, 0];
+  /** The probabilities that exactly n services, and more than n, end within the timeout. */
+  let [exactly, more] = [Math.exp(-timeout), 1];
+  for (let n = 0; n <= limit; n++) {
+    more -= exactly;
+    exactly *= timeout / (n + 1);
+    sum += weight * Math.max(0, more);
+    weights += weight;
+    [weight, sum, weights] = [(load * weight) / weights, sum / weights, 1];
+  }
+  // The last weight is that of a full queue, which rejects the request.
+  return sum / (weights + weight);
+}
+
 /**
- * The share of requests that is answered in time, 0 to 1; null where no formula here applies.
+ * Returns the fraction of requests that are answered in time, from 0 to 1, or null if no formula here applies.
  *
- * @param load arrivals for each mean service time.
- * @param patience the timeout, in mean service times.
+ * @param load - Arrivals per mean service time.
+ * @param timeout - The timeout, in mean service times.
  */
 export function inTime(
   load: number,
   timeout: number,
   { newestFirst, limit, maxWait }: QueueDiscipline,
 ): number | null {
-  if (load <= 1 || maxWait < Infinity) return null;
-  if (newestFirst) return limit === Infinity ? newestFirstInTime(load, timeout) : null;
-  if (limit >= 2 * timeout) return 0;
-  if (limit > timeout / 2) return null;
-  // M/M/1/K: nearly all that is accepted is in time.
-  let full = 1;
-  for (let slots = 0; slots <= limit; slots++) full = (load * full) / (1 + load * full);
-  return 1 - full;
+  if (maxWait < Infinity || (newestFirst && limit < Infinity)) return null;
+  if (limit < Infinity) return oldestFirstInTime(load, timeout, limit);
+  if (!newestFirst) return load >= 1 ? 0 : 1 - Math.exp((load - 1) * timeout);
+  const busy = Math.min(1, load);
+  return (1 - busy) * (1 - Math.exp(-timeout)) + busy * newestFirstInTime(load, timeout);
 }
