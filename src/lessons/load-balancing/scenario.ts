@@ -8,6 +8,7 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  numberOf,
   type LessonVariant,
   type NodeId,
   type NodeSpec,
@@ -20,6 +21,7 @@ import {
   balancedTimers,
 } from "../../protocols/load-balancing/lesson.ts";
 import { latencyPercentiles, queueLengths } from "../../protocols/load-balancing/metrics.ts";
+import { requestsServed } from "../../protocols/load-balancing/progress.ts";
 import { queueHistory } from "../../protocols/load-balancing/queue-history.ts";
 import { balancingLegend, balancingRenderers } from "../../protocols/load-balancing/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -27,24 +29,18 @@ import { faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
 import { lab } from "./lab.ts";
 
-/** How many stand side by side. */
-const ROW: Readonly<Record<string, number>> = { "5": 5, "10": 5, "20": 10, "50": 10 };
+const TIMES = { service: 500 * MILLISECOND, interval: 500 * MILLISECOND, timeout: 15 * SECOND };
 
 function nodesFor(servers: number): NodeSpec[] {
-  return balancedNodes({
-    servers,
-    service: 500 * MILLISECOND,
-    interval: 500 * MILLISECOND,
-    timeout: 15 * SECOND,
-  });
+  return balancedNodes({ servers, ...TIMES });
 }
 
 /** Clients and balancer above, the servers in rows under them. */
 function layoutFor(servers: number): Readonly<Record<NodeId, Position>> {
-  const row = ROW[servers] ?? 10;
+  const row = servers > 10 ? 10 : Math.min(5, servers);
   const rows = Math.ceil(servers / row);
   const position = (i: number): Position => ({
-    x: 0.1 + (0.8 * (i % row)) / (row - 1),
+    x: row === 1 ? 0.5 : 0.1 + (0.8 * (i % row)) / (row - 1),
     // A few stand in a zigzag: long queues hang under them.
     y:
       rows === 1
@@ -66,7 +62,7 @@ export const scenario = lesson({
   id: "load-balancing",
   nodes: nodesFor(5),
   layout: layoutFor(5),
-  variant: ({ servers }) => variantFor(Number(servers)),
+  variant: ({ servers }) => variantFor(numberOf(servers)),
   // In order, as TCP has it: a node that answers a probe has had all that was sent before.
   links: (from, to) =>
     [from, to].some(({ kind }) => kind === "balancer")
@@ -75,7 +71,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: balancingInvariants,
+  monitors: [...balancingInvariants, requestsServed(TIMES)],
   metrics: [latencyPercentiles, queueLengths, queueHistory],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0, down: 2 },
   operations: balancedOperations,

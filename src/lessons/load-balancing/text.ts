@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { HEALTH_CHECK, REDISPATCH, REQUEST_TIMEOUT } from "../../protocols/load-balancing/state.ts";
 
 // What each rule is for, and what history knows it by.
@@ -67,7 +67,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "load",
     label: "Load (ρ)",
-    help: "How much the clients ask, as a share of what all servers can do at full speed: 30% to 95%.",
+    help: "How much the clients ask, as a share of what all servers can do at full speed.",
     values: [
       { value: "70%", label: "70%" },
       { value: "30%", label: "30%" },
@@ -76,33 +76,37 @@ export const parameters: readonly Parameter[] = [
       { value: "90%", label: "90%" },
       { value: "95%", label: "95%" },
     ],
+    range: { min: "1%", max: "150%" },
   },
   {
     id: "speed",
     label: "Speed of s1",
-    help: "How fast server s1 works, from a quarter of full speed to full; the others work at full speed.",
+    help: "How fast server s1 works. The others work at full speed.",
     values: [
       { value: "100%", label: "100%" },
       { value: "50%", label: "50%" },
       { value: "25%", label: "25%" },
     ],
+    range: { min: "1%", max: "200%" },
   },
   {
     id: "weight",
     label: "Weight of s1",
-    help: "How much of a full share s1 gets under “Weighted,” from a quarter to a whole one. Nothing else looks at it.",
+    help: "How much of a full share s1 gets under “Weighted.” Nothing else looks at it.",
     values: [
       { value: "100%", label: "100%" },
       { value: "50%", label: "50%" },
       { value: "25%", label: "25%" },
     ],
+    range: { min: "1%", max: "400%" },
   },
   {
     id: "servers",
     label: "Servers",
-    help: "How many servers stand behind the balancer, 5 to 50; the load grows with them. Chosen before a run starts.",
+    help: "How many servers stand behind the balancer. The load grows with them. Chosen before a run starts.",
     values: ["5", "10", "20", "50"].map((value) => ({ value, label: value })),
     atStart: true,
+    range: integerRange(1, 50),
   },
   // The load setting controls the request rate, so this one is only a switch.
   {

@@ -6,6 +6,7 @@
 import {
   exponentialTime,
   protocol,
+  numberOf,
   type Micros,
   type NodeEvent,
   type NodeId,
@@ -47,7 +48,7 @@ export interface ClientPoolContext {
 
 /** The offered load that a knob's value means: `70%` is 0.7 of what all servers can do at full speed. */
 export function loadIn(parameters: Readonly<Record<string, string>>): number {
-  return Number.parseFloat(parameters["load"] ?? "0") / 100;
+  return numberOf(parameters["load"] ?? "0");
 }
 
 type Reply = Response | Refused;

@@ -7,6 +7,8 @@ import {
   disksSurvive,
   TRUE_RATE,
   violated,
+  checkedUnless,
+  nodeFault,
   type EventId,
   type ObservedEvent,
   type Micros,
@@ -120,7 +122,7 @@ const noTrafficToTheDead = defineInvariant<Targets>({
   },
 });
 
-// ── Every request is answered ─────────────────────────────────────────────────────────────────────────────────
+// ── Lost requests are resent ──────────────────────────────────────────────────────────────────────────────────
 
 interface Lost {
   readonly since: Micros;
@@ -187,7 +189,7 @@ function afterSending(
   return { ...answers, lost };
 }
 
-/** Every request that a balancer has taken is answered in the end, unless a cut took it or the balancer itself has crashed. */
+/** A request that a crashed server lost is resent or refused in time, unless the balancer itself has crashed. */
 const everyRequestAnswered = defineInvariant<Answers>({
   ...invariantInfo.everyRequestAnswered,
   assumes: [disksSurvive],
@@ -254,4 +256,14 @@ const noPhantoms = defineInvariant<null>({
   },
 });
 
-export const balancingInvariants = [noTrafficToTheDead, everyRequestAnswered, noPhantoms];
+/** Both time bounds depend on the balancer's probes, so they aren't checked while it can't send them on time. */
+function cannotProbe(world: World): string | null {
+  const { spec, status, slow } = balancerIn(world);
+  return status === "up" && slow === 0 && !world.holdTimers ? null : nodeFault(world, spec.id);
+}
+
+export const balancingInvariants = [
+  checkedUnless(noTrafficToTheDead, cannotProbe),
+  checkedUnless(everyRequestAnswered, cannotProbe),
+  checkedUnless(noPhantoms, cannotProbe),
+];

@@ -1,6 +1,6 @@
 /**
  * What comes of the choices: latencies by algorithm, lengths of queues, and both beside what is published. Measuring begins anew when
- * the load, a speed or a weight is changed; what is published holds while all servers are equal, at full speed, and up.
+ * the load, a speed or a weight is changed; what is published is shown only if nothing has failed since then.
  */
 import {
   axis,
@@ -11,11 +11,19 @@ import {
   MILLISECOND,
   percentile,
   publishedSeries,
+  anyFault,
+  computedValue,
+  faultSince,
+  formulaNote,
+  numberOf,
+  trackFault,
   type Micros,
   type NodeId,
   type QueueConfig,
   type Series,
   type World,
+  type LastFault,
+  type MetricValue,
 } from "#sdk";
 import { ALGORITHMS, type Algorithm } from "./algorithms.ts";
 import { loadIn } from "./client.ts";
@@ -50,10 +58,11 @@ interface Latencies {
   readonly setting: string;
   /** Under which algorithm requests began, from when on; the last ones. */
   readonly turns: readonly { readonly from: Micros; readonly algorithm: Algorithm }[];
-  /** How long answers took, by the algorithm under which their requests began; in ms, the latest last. */
+  /** How long answers took, by the algorithm under which their requests began; in ms, the latest last. A request that failed took forever. */
   readonly taken: Partial<Readonly<Record<Algorithm, readonly number[]>>>;
   /** Requests that died at a server that was down. */
   readonly dead: number;
+  readonly answeredAt: Micros | null;
 }
 
 function settingOf({ settings: { parameters } }: World): string {
@@ -64,7 +73,17 @@ function ordered(taken: readonly number[] | undefined): readonly number[] {
   return (taken ?? []).toSorted((a, b) => a - b);
 }
 
-/** p50 and p99 of the last answers, and how many requests have died at a server that was down. */
+/** Creates a percentile's value. It has no number if the request at that rank failed. */
+function latencyValue(id: string, label: string, ms: number | null, bad = false): MetricValue {
+  const style = { unit: "ms", kind: "latency", tone: bad ? "bad" : "plain" } as const;
+  if (ms !== Infinity) return metricValue(id, label, ms, style);
+  return metricValue(id, label, null, {
+    ...style,
+    note: "Too many recent requests failed or timed out.",
+  });
+}
+
+/** p50 and p99 of the last requests, and how many requests have died at a server that was down. */
 export const latencyPercentiles = defineMetric<Latencies>({
   id: "latency",
   start: (world) => ({
@@ -72,14 +91,18 @@ export const latencyPercentiles = defineMetric<Latencies>({
     turns: [{ from: 0, algorithm: algorithmIn(world) }],
     taken: {},
     dead: 0,
+    answeredAt: null,
   }),
   on: {
     return(state, { time, data: { outcome, began } }) {
-      if (outcome !== "ok") return state;
       const { turns, taken } = state;
       const { algorithm } = turns.findLast(({ from }) => from <= began) ?? turns[0]!;
-      const latencies = [...(taken[algorithm] ?? []), (time - began) / MILLISECOND].slice(-SAMPLE);
-      return { ...state, taken: { ...taken, [algorithm]: latencies } };
+      const latencies = [
+        ...(taken[algorithm] ?? []),
+        outcome === "ok" ? (time - began) / MILLISECOND : Infinity,
+      ].slice(-SAMPLE);
+      const answeredAt = outcome === "ok" ? time : state.answeredAt;
+      return { ...state, answeredAt, taken: { ...taken, [algorithm]: latencies } };
     },
     drop: {
       Request: (state, _, { peer, data: { reason } }, world) =>
@@ -97,14 +120,15 @@ export const latencyPercentiles = defineMetric<Latencies>({
       next = { ...next, turns: [...next.turns, { from: world.time, algorithm }].slice(-20) };
     return next;
   },
+  measuredAt: ({ answeredAt }) => answeredAt,
   read({ taken, turns, dead }) {
     const sorted = ordered(taken[turns.at(-1)!.algorithm]);
     const half = percentile(sorted, 0.5);
     const tail = sorted.length < MIN_SAMPLES ? null : percentile(sorted, 0.99);
     const bad = half !== null && tail !== null && tail > 10 * half;
     return [
-      metricValue("p50", "median (p50)", half, { unit: "ms" }),
-      metricValue("p99", "p99", tail, { unit: "ms", tone: bad ? "bad" : "plain" }),
+      latencyValue("p50", "median (p50)", half),
+      latencyValue("p99", "p99", tail, bad),
       errorCount("dead", "lost at dead servers", dead),
     ];
   },
@@ -117,7 +141,7 @@ export const latencyPercentiles = defineMetric<Latencies>({
         "bars",
         ALGORITHMS.flatMap((algorithm, i) => {
           const sorted = ordered(taken[algorithm]);
-          return sorted.length < MIN_SAMPLES
+          return sorted.length < MIN_SAMPLES || percentile(sorted, portion) === Infinity
             ? []
             : [[i, Math.round(percentile(sorted, portion)!)] as const];
         }),
@@ -129,6 +153,9 @@ export const latencyPercentiles = defineMetric<Latencies>({
         x: axis("algorithm", { from: 0, to: names.length - 1, names }),
         y: axis("latency", { unit: "ms", from: 0 }),
         series: [bars("p50", 0.5), bars("p99", 0.99)],
+        ...(Object.values(taken).some((all) => all.includes(Infinity)) && {
+          note: "A bar is left out if too many requests failed to give it a value.",
+        }),
       },
     ];
   },
@@ -155,8 +182,13 @@ interface Queues {
   /** Under what it is measured, and since when. */
   readonly setting: string;
   readonly since: Micros;
-  /** Whether no server has been away since then. */
-  readonly whole: boolean;
+  readonly fault: LastFault | null;
+  /** When the balancer's counts were last too old for the formula for two choices. */
+  readonly delay: LastFault | null;
+  /** An assumption of the formulas that failed for this whole measurement, as a clause. */
+  readonly flaw: string | null;
+  /** When a server last sent a response. */
+  readonly servedAt: Micros | null;
   /** Requests at each server. */
   readonly lengths: readonly Level[];
   /** How many servers have at least i + 1 requests. */
@@ -166,20 +198,35 @@ interface Queues {
 }
 
 function queueSetting(world: World): string {
-  return `${algorithmIn(world)} ${settingOf(world)}`;
+  return `${algorithmIn(world)} ${settingOf(world)} ${world.settings.parameters["workload"]}`;
 }
 
-function isWhole(world: World): boolean {
-  return serversIn(world).every(({ status, slow }) => status === "up" && slow === 0);
-}
+/** A queue of this length counts as long. */
+const LONG = 12;
+/** Longer delays make the balancer's counts stale, and can make healthy servers fail their health checks. */
+const MAX_DELAY = 120 * MILLISECOND;
+/** The formula for two choices is the limit for many servers, so it isn't shown for fewer than this. */
+const MANY_SERVERS = 20;
 
-function startQueues(world: World): Queues {
+const networkFault = (world: World) => anyFault(world, { maxDelay: MAX_DELAY, maxDuplication: 0 });
+
+/** That formula also assumes that the balancer knows the present queue lengths. */
+const delayFault = (world: World) => anyFault(world, { maxDelay: 10 * MILLISECOND });
+
+function startQueues(world: World, before?: Queues): Queues {
   const level = (value: number): Level => ({ value, at: world.time, area: 0 });
   const lengths = serversIn(world).map(queueAt);
+  const clause = delayFault(world);
   return {
     setting: queueSetting(world),
     since: world.time,
-    whole: isWhole(world),
+    fault: before?.fault ?? null,
+    delay: before ? before.delay : clause === null ? null : { clause, ended: null },
+    flaw:
+      Math.max(...lengths) < LONG
+        ? null
+        : "the measurement began with a backlog from earlier settings",
+    servedAt: before?.servedAt ?? null,
     lengths: lengths.map(level),
     least: Array.from({ length: Math.max(...lengths) }, (_, i) =>
       level(lengths.filter((length) => length > i).length),
@@ -208,18 +255,36 @@ export function timeAtServer(queues: Queues, world: World): number | null {
   return queues.came === 0 ? null : sum / queues.came / service;
 }
 
-/** How many draws the algorithm chooses among, where the literature has a formula for it; null where it has none here. */
-function choicesOf({ settings: { parameters } }: World): number | null {
-  if (parameters["speed"] !== "100%") return null;
-  if (parameters["algorithm"] === "random") return 1;
-  return parameters["algorithm"] === "two-choices" ? 2 : null;
+/** Names the assumption of the present algorithm's formula that fails, or returns null. */
+function modelFault({ fault, delay, flaw, since, lengths }: Queues, world: World): string | null {
+  const { parameters } = world.settings;
+  if (choicesOf(world) === null) return "the algorithm is neither random choice nor two choices";
+  if (parameters["workload"] === "off") return "automatic requests are off";
+  if (numberOf(parameters["speed"]) !== 1) return "the servers don’t all have the same speed";
+  if (loadIn(parameters) >= 1) return "queues grow without limit at a load of 100% or more";
+  const shared = faultSince(fault, since) ?? flaw;
+  if (shared !== null || choicesOf(world) === 1) return shared;
+  return lengths.length < MANY_SERVERS
+    ? `it needs at least ${MANY_SERVERS} servers`
+    : faultSince(delay, since);
 }
 
-function publishedTime(queues: Queues, world: World): number | null {
+/** Returns how many servers the algorithm samples, or null if it has no formula here. */
+function choicesOf(world: World): 1 | 2 | null {
+  const algorithm = algorithmIn(world);
+  return algorithm === "random" ? 1 : algorithm === "two-choices" ? 2 : null;
+}
+
+const timeByFormula = (load: number, choices: 1 | 2): number =>
+  choices === 1 ? mm1Time(load) : supermarketTime(load, choices);
+
+function publishedTime(queues: Queues, world: World): readonly MetricValue[] {
   const choices = choicesOf(world);
-  const load = loadIn(world.settings.parameters);
-  if (choices === null || !queues.whole || load >= 1) return null;
-  return choices === 1 ? mm1Time(load) : supermarketTime(load, choices);
+  if (choices === null) return [];
+  const fault = modelFault(queues, world);
+  const time = fault === null ? timeByFormula(loadIn(world.settings.parameters), choices) : null;
+  const label = `× service, published (${choices === 1 ? "M/M/1" : "two choices"})`;
+  return [computedValue("published", label, time, fault)];
 }
 
 /** The share of servers with at least 0, 1, 2, … requests, in percent, over all of the time. */
@@ -233,8 +298,12 @@ export function measuredTail(queues: Queues, world: World): readonly number[] {
 /** Lengths to show, where nobody needs more. */
 const TAIL = 8;
 
-/** What the M/M/1 queue says, in mean times of service. */
-const TIME_BY_LOAD = Array.from({ length: 20 }, (_, i) => [5 * i, mm1Time(i / 20)] as const);
+/** Returns the published mean time at a server, in mean service times, for loads from 0% to 95%. */
+const timeByLoad = (choices: 1 | 2): Series["points"] =>
+  Array.from(
+    { length: 20 },
+    (_, i) => [5 * i, i === 0 ? 1 : timeByFormula(i / 20, choices)] as const,
+  );
 
 function points(values: readonly number[]): Series["points"] {
   return values.map((value, i) => [i, Math.round(10 * value) / 10] as const);
@@ -243,12 +312,21 @@ function points(values: readonly number[]): Series["points"] {
 /** Maximum load, the mean time at a server, and the tail of queue lengths, beside what is published. */
 export const queueLengths = defineMetric<Queues>({
   id: "queues",
-  start: startQueues,
-  step(state, { node, events }, world) {
-    let next = state;
-    if (queueSetting(world) !== state.setting) next = startQueues(world);
-    if (next.whole && events.some(({ type }) => type === "intervention") && !isWhole(world))
-      next = { ...next, whole: false };
+  start: (world) => startQueues(world),
+  on: {
+    send: {
+      Response: (state, _, { node, time }, world) =>
+        isServer(world.node(node)) ? { ...state, servedAt: time } : state,
+    },
+    intervention: (state, { data: { what } }) =>
+      what.type === "client" ? { ...state, flaw: "manual requests have added to the load" } : state,
+  },
+  step(state, step, world) {
+    const { node } = step;
+    const fault = trackFault(state.fault, step, world, networkFault);
+    const delay = trackFault(state.delay, step, world, delayFault);
+    let next = fault === state.fault && delay === state.delay ? state : { ...state, fault, delay };
+    if (queueSetting(world) !== state.setting) next = startQueues(world, next);
     // A server that has crashed is no node of a step: what it had is gone with a hand's action.
     const concerned = node === null ? serversIn(world) : isServer(node) ? [node] : [];
     for (const server of concerned) {
@@ -258,25 +336,32 @@ export const queueLengths = defineMetric<Queues>({
     }
     return next;
   },
+  measuredAt: ({ servedAt }) => servedAt,
   read(state, world) {
     const longest = Math.max(...state.lengths.map(({ value }) => value));
-    const expected = publishedTime(state, world);
-    const model = choicesOf(world) === 1 ? "M/M/1" : "two choices";
     return [
-      metricValue("longest", "longest queue", longest, { tone: longest >= 12 ? "bad" : "plain" }),
-      metricValue("time", "× service, measured", timeAtServer(state, world)),
-      ...(expected === null
-        ? []
-        : [metricValue("published", `× service, published (${model})`, expected)]),
+      metricValue("longest", "longest queue", longest, {
+        kind: "current",
+        tone: longest >= LONG ? "bad" : "plain",
+      }),
+      metricValue("time", "× service, measured", timeAtServer(state, world), { kind: "latency" }),
+      ...publishedTime(state, world),
     ];
   },
   plots(state, world) {
     const load = loadIn(world.settings.parameters);
-    const expected = (choices: number, label: string): Series => {
-      const tail = Array.from({ length: TAIL + 1 }, (_, i) => 100 * tailOf(load, choices, i));
-      return publishedSeries(`published-${choices}`, label, "line", points(tail));
+    const fault = modelFault(state, world);
+    const choices = fault === null ? choicesOf(world) : null;
+    const expected = (count: 1 | 2): Series => {
+      const tail = Array.from({ length: TAIL + 1 }, (_, i) => 100 * tailOf(load, count, i));
+      const label =
+        count === 1
+          ? "one choice (M/M/1): load to the power of i"
+          : "two choices, very many servers: load to the power of 2^i − 1";
+      return publishedSeries(`published-${count}`, label, "line", points(tail));
     };
-    const whole = load < 1 && state.whole && world.settings.parameters["speed"] === "100%";
+    const formula = choices === 1 ? "1 / (1 − load)" : "two choices, very many servers";
+    const note = fault === null ? {} : { note: formulaNote(fault) };
     const passed = world.time - state.since;
     const time = timeAtServer(state, world);
     const now = state.lengths.map(({ value }) => value);
@@ -285,6 +370,7 @@ export const queueLengths = defineMetric<Queues>({
     return [
       {
         id: "tail",
+        ...note,
         title: "How many servers have so many requests or more",
         x: axis("requests at a server, at least", { from: 0, to: TAIL }),
         y: axis("share of servers, over time", { unit: "%", from: 0, to: 100 }),
@@ -295,21 +381,19 @@ export const queueLengths = defineMetric<Queues>({
             "points",
             points(measuredTail(state, world).slice(0, TAIL + 1)),
           ),
-          ...(whole
-            ? [
-                expected(1, "one choice (M/M/1): load to the power of i"),
-                expected(2, "two choices, very many servers: load to the power of 2^i − 1"),
-              ]
-            : []),
+          ...(choices === null ? [] : [expected(choices)]),
         ],
       },
       {
         id: "time-by-load",
+        ...note,
         title: "Time at a server, by load",
-        x: axis("load", { unit: "%", from: 0, to: 100 }),
+        x: axis("load", { unit: "%", from: 0, to: Math.max(100, 100 * load) }),
         y: axis("× service", { from: 0, to: 20 }),
         series: [
-          publishedSeries("published", "1 / (1 − load)", "line", TIME_BY_LOAD),
+          ...(choices === null
+            ? []
+            : [publishedSeries("published", formula, "line", timeByLoad(choices))]),
           measuredSeries(
             "measured",
             "this run",

@@ -29,6 +29,7 @@ function sampleOf(world: World): Sample {
 
 export const queueHistory: VisualMetric<readonly Sample[]> = {
   id: "queue-history",
+  current: true,
   start: (world) => [sampleOf(world)],
   observe: (samples, _, world) =>
     world.time - samples.at(-1)!.at < EVERY ? samples : [...samples, sampleOf(world)].slice(-KEPT),

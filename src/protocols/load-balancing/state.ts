@@ -1,5 +1,5 @@
 /** The balancer's configuration and context, and the pure functions that read them. */
-import type { Boot, Micros, NodeId, Settings } from "#sdk";
+import { numberOf, type Boot, type Micros, type NodeId, type Settings } from "#sdk";
 import { INITIAL_ROTATION, type RotationState } from "./algorithms.ts";
 
 /** Servers that do not answer are taken out. */
@@ -99,7 +99,7 @@ export function isUp({ rules }: Pick<BalancerContext, "rules">, { up }: BackendH
 }
 
 export function weightOf({ parameters, config }: BalancerContext, id: NodeId): number {
-  return id === config.weighed ? Number.parseFloat(parameters["weight"] ?? "100%") / 100 : 1;
+  return id === config.weighed ? numberOf(parameters["weight"] ?? "100%") : 1;
 }
 
 /** The places of the servers that may be chosen. */

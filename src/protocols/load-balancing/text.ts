@@ -70,7 +70,7 @@ export const invariantInfo = {
   },
   everyRequestAnswered: {
     id: "answered",
-    title: "Every request is answered",
+    title: "Requests lost in a server crash are resent",
     eli5: "People at a till whose cashier has gone are sent to another till.",
     source: "Lamport 1977, liveness; here with a bound",
   },
