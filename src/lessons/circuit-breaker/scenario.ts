@@ -5,7 +5,12 @@
 import { lesson, SECOND, uniformMs, DEFAULT_FAULTS, type NodeId, type Position } from "#sdk";
 import * as invariants from "../../protocols/circuit-breaker/invariants.ts";
 import { loadAndGoodput } from "../../protocols/circuit-breaker/metrics.ts";
-import { callingNodes, callingTimers } from "../../protocols/circuit-breaker/nodes.ts";
+import {
+  callerConfig,
+  callingNodes,
+  callingTimers,
+} from "../../protocols/circuit-breaker/nodes.ts";
+import { usersServed } from "../../protocols/circuit-breaker/progress.ts";
 import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
@@ -29,7 +34,12 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [invariants.goodputReturns, invariants.retriesBounded, invariants.retriesSpread],
+  monitors: [
+    invariants.goodputReturns,
+    invariants.retriesBounded,
+    invariants.retriesSpread,
+    usersServed(callerConfig),
+  ],
   metrics: [loadAndGoodput],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,

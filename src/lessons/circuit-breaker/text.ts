@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { BREAKER, JITTER, RETRY_BUDGET } from "../../protocols/circuit-breaker/state.ts";
 
 // What each rule is for, and what history knows it by.
@@ -43,7 +43,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "load",
     label: "Load",
-    help: "How much the users ask, as a share of what the server can do at full speed: 30% to 150%. It is made for 70%.",
+    help: "How much the users ask, as a share of what the server can do at full speed. It is made for 70%.",
     values: [
       { value: "60%", label: "60%" },
       { value: "30%", label: "30%" },
@@ -51,27 +51,30 @@ export const parameters: readonly Parameter[] = [
       { value: "70%", label: "70%" },
       { value: "150%", label: "150% (overload)" },
     ],
+    range: { min: "1%", max: "200%" },
   },
   {
     id: "speed",
     label: "Server speed",
-    help: "How fast its workers serve, from a tenth of full speed to full.",
+    help: "How fast its workers serve.",
     values: [
       { value: "100%", label: "100%" },
       { value: "50%", label: "50%" },
       { value: "25%", label: "25%" },
       { value: "10%", label: "10%" },
     ],
+    range: { min: "1%", max: "200%" },
   },
   {
     id: "retries",
     label: "Maximum retries",
-    help: "How often a request is tried again at most, none to three times, as far as the budget allows.",
+    help: "How often a request is tried again at most, as far as the budget allows.",
     values: [
       { value: "3", label: "3" },
       { value: "1", label: "1" },
       { value: "0", label: "0" },
     ],
+    range: integerRange(0, 10),
   },
   // The load setting controls the request rate, so this one is only a switch.
   {

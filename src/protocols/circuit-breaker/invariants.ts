@@ -4,6 +4,9 @@ import {
   HOLDS,
   SECOND,
   violated,
+  formatSeconds,
+  notChecked,
+  World,
   type CheckResult,
   type EventId,
   type LogEvents,
@@ -15,7 +18,7 @@ import {
 } from "#sdk";
 import { invariantInfo, verdicts } from "./text.ts";
 import { BREAKER, CALLER, JITTER, RETRY_BUDGET, type CallerConfig } from "./state.ts";
-import { isCalm } from "./selectors.ts";
+import { triggerIn } from "./selectors.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<LogEvents, Request>();
 
@@ -38,6 +41,8 @@ interface Goodput {
   readonly rules: Rules;
   /** Since when nothing is wrong; null while something is. */
   readonly calm: Micros | null;
+  /** What is wrong, as a clause. */
+  readonly obstacle: string | null;
   /** Requests that were made when the service had to be well: whether they were answered, the latest last. */
   readonly ended: readonly boolean[];
   readonly result: CheckResult;
@@ -48,12 +53,17 @@ function disturbs(event: TraceEvent): boolean {
   return event.type === "intervention" && !["set", "rule", "heal"].includes(event.data.what.type);
 }
 
+const obstacleIn = (world: World): string | null =>
+  triggerIn(world) ??
+  (world.settings.parameters["workload"] === "off" ? "automatic requests are off" : null);
+
 /** Overload does not outlive its cause. */
 export const goodputReturns = defineMonitor<Goodput>({
   ...invariantInfo.goodputReturns,
   start: (world) => ({
     rules: world.settings.rules,
-    calm: isCalm(world) ? 0 : null,
+    calm: obstacleIn(world) === null ? 0 : null,
+    obstacle: obstacleIn(world),
     ended: [],
     result: HOLDS,
   }),
@@ -65,7 +75,9 @@ export const goodputReturns = defineMonitor<Goodput>({
       if (restored(state.rules, rules, BREAKER, JITTER, RETRY_BUDGET))
         next = { ...next, calm: null, ended: [], result: HOLDS };
     }
-    const calm = isCalm(world);
+    const obstacle = obstacleIn(world);
+    const calm = obstacle === null;
+    if (obstacle !== next.obstacle) next = { ...next, obstacle };
     if (calm !== (next.calm !== null) || (calm && events.some(disturbs)))
       next = { ...next, calm: calm ? world.time : null, ended: [] };
     const since = next.calm;
@@ -86,7 +98,14 @@ export const goodputReturns = defineMonitor<Goodput>({
     }
     return next;
   },
-  check: ({ result }) => result,
+  check({ result, obstacle, calm, ended }) {
+    if (result !== HOLDS) return result;
+    if (obstacle !== null) return notChecked(obstacle);
+    if (ended.length >= SAMPLE) return HOLDS;
+    return notChecked(
+      `it needs ${SAMPLE} requests that began after ${formatSeconds(calm! + RECOVERY)}`,
+    );
+  },
 });
 
 // ── Retries are few ───────────────────────────────────────────────────────────────────────────────────────────

@@ -11,14 +11,18 @@ import {
   publishedSeries,
   SECOND,
   percentValue,
+  formulaNote,
+  ruleOn,
   type LogEvents,
   type Plot,
   type QueueConfig,
   type Request,
   type World,
+  type Micros,
+  type Response,
 } from "#sdk";
 import { speedOf } from "./server.ts";
-import { CALLER, mostAttempts, REJECTED } from "./state.ts";
+import { BREAKER, CALLER, mostAttempts, REJECTED, RETRY_BUDGET } from "./state.ts";
 import { isServerFree, queueIn, serverIn } from "./selectors.ts";
 
 /** Requests, attempts, and what became of them. */
@@ -48,23 +52,34 @@ export interface Tally extends Counts {
   /** What the server can serve in a second, and how many were there, both at the end of it. */
   readonly capacity: number;
   readonly queue: number;
+  /** The most attempts per request, and which of the rules that limit them were on. */
+  readonly policy: string;
 }
 
 /** The last minute and a half. */
 const KEPT = 90;
-/** Readings are over so many of the last seconds. */
+/** Values cover this many whole seconds, and the present one. */
 const RECENT = 5;
 
 function capacityOf(world: World): number {
   const { workers, service } = serverIn(world).spec.config as QueueConfig;
-  const { status } = serverIn(world);
-  return status === "up" ? ((workers * SECOND) / service) * speedOf(world.settings) : 0;
+  const { status, slow } = serverIn(world);
+  if (status !== "up" || world.holdTimers) return 0;
+  // A slow node handles one event at a time, and a request takes two: its arrival and its completion.
+  return Math.min(((workers * SECOND) / service) * speedOf(world.settings), SECOND / (2 * slow));
 }
+
+const policyOf = ({ settings }: World): string =>
+  `${mostAttempts(settings.parameters)} ${ruleOn(settings, BREAKER)} ${ruleOn(settings, RETRY_BUDGET)}`;
+
+/** Returns when the last second that fits ended, in simulated µs. */
+const lastSecond = (tallies: readonly Tally[], fits: (tally: Tally) => boolean): Micros =>
+  ((tallies.findLast(fits)?.second ?? -1) + 1) * SECOND;
 
 function atSecond(tallies: readonly Tally[], world: World): readonly Tally[] {
   const second = Math.floor(world.time / SECOND);
   const last = tallies.at(-1);
-  const state = { capacity: capacityOf(world), queue: queueIn(world) };
+  const state = { capacity: capacityOf(world), queue: queueIn(world), policy: policyOf(world) };
   if (last?.second === second) return [...tallies.slice(0, -1), { ...last, ...state }];
   const fresh: Tally[] = [];
   for (let current = (last?.second ?? -1) + 1; current <= second; current++)
@@ -86,7 +101,9 @@ function sumOf(tallies: readonly Counts[]): Counts {
 }
 
 /** Requests, attempts, answers, failures and wasted work, second by second. */
-export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<readonly Tally[]>({
+export const loadAndGoodput = defineChecks<LogEvents, Request | Response>().defineMetric<
+  readonly Tally[]
+>({
   id: "load",
   start: (world) => atSecond([], world),
   on: {
@@ -97,7 +114,10 @@ export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<re
       return needless ? counted(next, "needless", world) : next;
     },
     send: { Request: (tallies, _, __, world) => counted(tallies, "attempts", world) },
+    drop: { Response: (tallies, _, __, world) => counted(tallies, "wasted", world) },
   },
+  measuredAt: (tallies) => lastSecond(tallies, () => true),
+  staleAfter: RECENT * SECOND,
   step(tallies, { node, events }, world) {
     const wasted =
       node?.spec.kind === CALLER &&
@@ -107,11 +127,12 @@ export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<re
   },
   read(state, world) {
     const from = Math.floor(world.time / SECOND) - RECENT;
-    const recent = state.filter(({ second }) => second > from);
+    const recent = state.filter(({ second }) => second >= from);
     const { asked, attempts, answered, failed, wasted, needless } = sumOf(recent);
     const ended = answered + failed;
     return [
       percentValue("goodput", "answered in time", answered, ended, {
+        kind: "availability",
         tone: (percent) => (percent >= 90 ? "good" : percent < 50 ? "bad" : "plain"),
       }),
       metricValue(
@@ -128,15 +149,17 @@ export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<re
         badAbove(49),
       ),
       percentValue("needless", "refused beside a free server", needless, ended, {
+        measuredAt: lastSecond(state, ({ capacity }) => capacity > 0),
         tone: needless > 0.1 * ended ? "bad" : "plain",
       }),
-      metricValue("queue", "at the server", queueIn(world), badAbove(40)),
+      metricValue("queue", "at the server", queueIn(world), { ...badAbove(40), kind: "current" }),
     ];
   },
   plots(state, world) {
     // The present second is not over yet.
     const over = state.slice(0, -1);
-    const of = (what: keyof Tally) => over.map((tally) => [tally.second, tally[what]] as const);
+    const of = (what: Exclude<keyof Tally, "policy">) =>
+      over.map((tally) => [tally.second, tally[what]] as const);
     const time = axis("time", { unit: "s" });
     return [
       {
@@ -172,9 +195,17 @@ export function expectedAttempts(p: number, most: number): number {
 
 /** Measured over so many seconds each. */
 const BLOCK = 10;
+const BUDGET_LINE = [
+  [0, 1.1],
+  [100, 1.1],
+] as const;
 
 /** How retries multiply the load as more attempts fail, beside the geometric sum. */
-function amplification(over: readonly Tally[], world: World): Plot {
+function amplification(all: readonly Tally[], world: World): Plot {
+  // The curves depend on the retry policy, so only the seconds under the present one are comparable.
+  const over = all.slice(all.findLastIndex(({ policy }) => policy !== policyOf(world)) + 1);
+  const hasBudget = ruleOn(world.settings, RETRY_BUDGET);
+  const isLimited = hasBudget || ruleOn(world.settings, BREAKER);
   const most = mostAttempts(world.settings.parameters);
   const ratios: (readonly [number, number])[] = [];
   for (let i = 0; i + BLOCK <= over.length; i += BLOCK) {
@@ -195,11 +226,11 @@ function amplification(over: readonly Tally[], world: World): Plot {
     y: axis("attempts a request", { from: 0, to: Math.max(2, most) }),
     series: [
       measuredSeries("measured", "this run, ten seconds each", "points", ratios),
-      publishedSeries("geometric", "without breaker and budget: 1 + p + p² + …", "line", expected),
-      publishedSeries("budget", "a budget of a tenth", "line", [
-        [0, 1.1],
-        [100, 1.1],
-      ]),
+      ...(isLimited ? [] : [publishedSeries("geometric", "1 + p + p² + …", "line", expected)]),
+      ...(hasBudget ? [publishedSeries("budget", "a budget of a tenth", "line", BUDGET_LINE)] : []),
     ],
+    ...(isLimited && {
+      note: formulaNote(`the ${hasBudget ? "retry budget" : "breaker"} stops some retries`),
+    }),
   };
 }

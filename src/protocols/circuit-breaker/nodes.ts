@@ -9,7 +9,7 @@ const WORKERS = 4;
 
 const serverConfig: QueueConfig = { workers: WORKERS, service: SERVICE, resets: CALLER };
 
-const callerConfig: CallerConfig = {
+export const callerConfig: CallerConfig = {
   server: "s1",
   service: SERVICE,
   workers: WORKERS,

@@ -1,13 +1,16 @@
 /** What onlookers (judges, meters, set-ups) may see of the callers and their server. */
 import {
   contextOf,
-  healthyWhen,
   outstandingRequests,
   MILLISECOND,
   nodeSelectors,
+  anyFault,
+  SECOND,
   type QueueContext,
   type World,
+  type LinkLimits,
 } from "#sdk";
+import { speedOf } from "./server.ts";
 import { CALLER, loadIn, SERVER } from "./state.ts";
 
 /** The callers, in order. */
@@ -33,10 +36,19 @@ const DESIGN_LOAD = 0.7;
 /** A way that takes no longer is no trouble. */
 const MAX_HEALTHY_LATENCY = 300 * MILLISECOND;
 
-/** A doubled request is work for the server, as a retry is. */
-const isFaultless = healthyWhen(
-  (slowest, _, { duplication }) => slowest <= MAX_HEALTHY_LATENCY && duplication === 0,
-);
+/** At full speed, a request practically never takes this long to serve. */
+const SLOW_JOB = 4 * SECOND;
+
+/** A duplicated request is work for the server, as a retry is. */
+export const HEALTHY_LINKS: LinkLimits = { maxDelay: MAX_HEALTHY_LATENCY, maxDuplication: 0 };
+
+/** Describes a request that still occupies a worker because it began while the server was slow. */
+export function slowJobFault(world: World): string | null {
+  const { spec, timers } = serverIn(world);
+  return timers.some(({ set, time }) => time - set > SLOW_JOB)
+    ? `${spec.id} is still working on a slow request`
+    : null;
+}
 
 /** Whether a message has been on its way for longer than it should be: a link stalls, or a hand has delayed it. */
 function isStalled({ packets }: World): boolean {
@@ -45,14 +57,15 @@ function isStalled({ packets }: World): boolean {
   return false;
 }
 
-/** Whether nothing is wrong and the load is no more than the service is made for: no trigger is there. */
-export function isCalm(world: World): boolean {
+/** Describes what could be causing an overload right now, as a clause. Returns null if there is no such trigger. */
+export function triggerIn(world: World): string | null {
   const { parameters } = world.settings;
+  if (speedOf(world.settings) < 1) return `the server runs at ${parameters["speed"]} of its speed`;
+  if (loadIn(parameters) > DESIGN_LOAD)
+    return `the load is ${parameters["load"]}, and the service is designed for ${100 * DESIGN_LOAD}%`;
   return (
-    parameters["speed"] === "100%" &&
-    parameters["workload"] !== "off" &&
-    loadIn(parameters) <= DESIGN_LOAD &&
-    isFaultless(world) &&
-    !isStalled(world)
+    anyFault(world, HEALTHY_LINKS) ??
+    slowJobFault(world) ??
+    (isStalled(world) ? "a message is delayed" : null)
   );
 }

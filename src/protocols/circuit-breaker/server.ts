@@ -1,9 +1,9 @@
 /** The server that everybody calls: its workers slow down when the lesson's knob says so. */
-import { defineQueueServer, type QueueContext } from "#sdk";
+import { defineQueueServer, numberOf, type QueueContext } from "#sdk";
 
 /** The share of its full speed at which it works now. */
 export function speedOf({ parameters }: Pick<QueueContext, "parameters">): number {
-  return Number.parseFloat(parameters["speed"] ?? "100%") / 100;
+  return numberOf(parameters["speed"] ?? "100%");
 }
 
 /** The server. `config` of its node is `QueueConfig`. */

@@ -2,6 +2,7 @@
 import {
   between,
   drawAgain,
+  numberOf,
   type Boot,
   type Micros,
   type NodeId,
@@ -95,7 +96,7 @@ export function initialContext({ id, config, settings, members, monotonic }: Boo
 
 /** The offered load that a knob's value means: `60%` is 0.6 of what the server can do at full speed. */
 export function loadIn(parameters: Readonly<Record<string, string>>): number {
-  return Number.parseFloat(parameters["load"] ?? "0") / 100;
+  return numberOf(parameters["load"] ?? "0");
 }
 
 /** Mean time between two requests of this caller. */
@@ -105,7 +106,7 @@ export function meanGap({ parameters, callers, config }: CallerContext): Micros 
 
 /** How often a request is attempted at most. */
 export function mostAttempts(parameters: Readonly<Record<string, string>>): number {
-  return 1 + Number.parseInt(parameters["retries"] ?? "0", 10);
+  return 1 + numberOf(parameters["retries"] ?? "0");
 }
 
 /** Whether so many of the last attempts have failed that the breaker opens. */
