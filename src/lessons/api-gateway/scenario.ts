@@ -1,4 +1,4 @@
-/** Two apps and a bot call a cinema’s services through one gateway, or two. */
+/** Two apps and a bot call a cinema’s services through one or more gateways. */
 import {
   clientTimers,
   lesson,
@@ -6,6 +6,7 @@ import {
   defineQueueServer,
   SECOND,
   DEFAULT_FAULTS,
+  numberOf,
   type NodeSpec,
   type QueueConfig,
 } from "#sdk";
@@ -18,6 +19,7 @@ import { gatewayNode } from "../../protocols/api-gateway/gateway.ts";
 import { lab } from "./lab.ts";
 import { allowance, issued, routes, versions, worst } from "../../protocols/api-gateway/metrics.ts";
 import { onlyKnownClients, withinLimit } from "../../protocols/api-gateway/invariants.ts";
+import { appsServed } from "../../protocols/api-gateway/progress.ts";
 import { legend, renderers } from "../../protocols/api-gateway/view.ts";
 
 const service = {
@@ -29,8 +31,12 @@ const service = {
 };
 const SERVICES = ["tickets", STABLE, CANARY];
 
-const column = (x: number, ids: readonly string[]) =>
-  Object.fromEntries(ids.map((id, i) => [id, { x, y: 0.46 + 0.32 * (i - (ids.length - 1) / 2) }]));
+function column(x: number, ids: readonly string[]) {
+  const gap = Math.min(0.32, 0.78 / (ids.length - 1));
+  return Object.fromEntries(
+    ids.map((id, i) => [id, { x, y: 0.46 + gap * (i - (ids.length - 1) / 2) }]),
+  );
+}
 
 const withGateways = (ids: readonly string[]) => ({
   nodes: [
@@ -50,7 +56,8 @@ const withGateways = (ids: readonly string[]) => ({
 export const scenario = lesson({
   id: "api-gateway",
   ...withGateways(["g1"]),
-  variant: ({ gateways }) => withGateways(gateways === "2" ? ["g1", "g2"] : ["g1"]),
+  variant: ({ gateways }) =>
+    withGateways(Array.from({ length: numberOf(gateways) }, (_, i) => `g${i + 1}`)),
   links: (from, to) =>
     (from.kind === "gateway") === (to.kind === "gateway")
       ? null
@@ -59,7 +66,7 @@ export const scenario = lesson({
   lab,
   rules,
   presets,
-  monitors: [onlyKnownClients, withinLimit],
+  monitors: [onlyKnownClients, withinLimit, appsServed],
   metrics: [worst, routes, issued, allowance, versions],
   dashboard: ["allowance", "worst", "versions"],
   operations: [{ f: "request", label: "request", arguments: ["key"] }],

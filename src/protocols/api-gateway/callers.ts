@@ -4,6 +4,7 @@ import {
   listProtocol,
   pick,
   SECOND,
+  numberOf,
   type ClientConfig,
   type NodeId,
   type Settings,
@@ -36,10 +37,12 @@ export interface Bot extends Pick<Settings, "parameters"> {
 
 const builder = listProtocol<Bot, Record<never, never>, ApiRequest>()({
   guards: {
-    on: ({ parameters }) => parameters["bot"] !== "0",
-    off: ({ parameters }) => parameters["bot"] === "0",
+    on: ({ parameters }) => numberOf(parameters["bot"]) > 0,
+    off: ({ parameters }) => numberOf(parameters["bot"]) === 0,
   },
-  delays: { nextRequest: ({ parameters }) => SECOND / Math.max(1, Number(parameters["bot"])) },
+  delays: {
+    nextRequest: ({ parameters }) => Math.round(SECOND / (numberOf(parameters["bot"]) || 1)),
+  },
 });
 
 const send = [

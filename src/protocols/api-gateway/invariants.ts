@@ -5,6 +5,7 @@ import {
   readClock,
   readMonotonic,
   violated,
+  numberOf,
   type NodeId,
   type NodeState,
   type Settings,
@@ -44,15 +45,17 @@ export const clocksOf = ({ clock }: NodeState, { time }: World): Clocks => ({
   monotonic: readMonotonic(clock, time),
 });
 
-/** So many requests of a client are remembered: more than any limiter allows in a minute. */
-const REMEMBERED = 300;
+/** Returns how many requests of a client are remembered: more than any limiter allows in a minute. */
+const remembered = ({ parameters }: Settings): number =>
+  Math.max(300, 3 * numberOf(parameters["limit"]));
 
 /** Whether the newest of these requests, which comes first, is one too many. */
 function exceeds(passed: readonly Clocks[], { parameters }: Settings): boolean {
   const newest = passed[0]!;
   if (parameters["limiter"] === "window")
     return (
-      passed.filter((at) => minuteOf(at) === minuteOf(newest)).length > Number(parameters["limit"])
+      passed.filter((at) => minuteOf(at) === minuteOf(newest)).length >
+      numberOf(parameters["limit"])
     );
   const limiter = limiterOf({ parameters });
   return passed.some((at, i) => i + 1 > limiter.bound(newest.monotonic - at.monotonic));
@@ -75,7 +78,10 @@ export const withinLimit = defineInvariant<
         const gateway = world.node(node);
         const passed = [clocksOf(gateway, world), ...(all[node]?.[client] ?? [])];
         if (!exceeds(passed, gateways.getContext(gateway)!))
-          return { ...all, [node]: { ...all[node], [client]: passed.slice(0, REMEMBERED) } };
+          return {
+            ...all,
+            [node]: { ...all[node], [client]: passed.slice(0, remembered(world.settings)) },
+          };
         return violated({
           eli5: `${client} has come too often, but ${node} has opened the door again.`,
           expert: `${node} has forwarded more requests of ${client} than the rate limit allows.`,

@@ -1,5 +1,5 @@
 /** Three ways to enforce “so many requests a minute”, as pure functions of one API key’s counter. */
-import { MINUTE, type Micros, type NodeEvent, type Settings } from "#sdk";
+import { MINUTE, numberOf, type Micros, type NodeEvent, type Settings } from "#sdk";
 
 export type Clocks = Pick<NodeEvent, "now" | "monotonic">;
 
@@ -53,4 +53,4 @@ const LIMITERS = { bucket: tokenBucket, window: fixedWindow, log: slidingLog };
 
 /** The limiter that the knobs `limiter` and `limit` choose. */
 export const limiterOf = ({ parameters }: Pick<Settings, "parameters">): Limiter =>
-  LIMITERS[parameters["limiter"] as keyof typeof LIMITERS](Number(parameters["limit"]));
+  LIMITERS[parameters["limiter"] as keyof typeof LIMITERS](numberOf(parameters["limit"]));

@@ -8,14 +8,19 @@ import {
   figureMetric,
   publishedSeries,
   SECOND,
+  formulaNote,
+  numberOf,
+  ruleOn,
+  TRUE_RATE,
   type Micros,
   type Table,
   type TableRow,
   type World,
+  type Intervention,
 } from "#sdk";
 import { API_KEYS, CANARY, ROUTES, STABLE } from "./api.ts";
 import type { logEvents } from "./text.ts";
-import { gateways, resultsOf, type Gateway } from "./gateway.ts";
+import { gateways, RATE_LIMIT, resultsOf, type Gateway } from "./gateway.ts";
 import { limiterOf } from "./limiters.ts";
 import { clocksOf } from "./invariants.ts";
 
@@ -34,7 +39,16 @@ interface Passed {
   readonly second: number;
   readonly minute: number;
   readonly curve: readonly (readonly [seconds: number, inLastMinute: number])[];
+  /** What has let a gateway exceed its bound since the measurement began, as a clause. */
+  readonly fault: string | null;
+  /** The limiter and limit that are being measured. */
+  readonly limit: string;
 }
+
+const NOTHING_PASSED = { times: [], second: 0, minute: 0, curve: [], fault: null };
+
+const limitOf = ({ settings: { parameters } }: World): string =>
+  `${parameters["limiter"]} ${parameters["limit"]}`;
 
 const MAX_POINTS = 500;
 /** Refused requests extend the curve at most this often, in seconds, which keeps a flood cheap. */
@@ -47,6 +61,7 @@ function count(before: Passed, now: Micros, added: readonly Micros[]): Passed {
   // A flat stretch needs only its two ends.
   const flat = [-1, -2].every((i) => before.curve.at(i)?.[1] === times.length);
   return {
+    ...before,
     times,
     second: Math.max(before.second, times.filter((time) => now - time <= SECOND).length),
     minute: Math.max(before.minute, times.length),
@@ -60,27 +75,65 @@ function count(before: Passed, now: Micros, added: readonly Micros[]): Passed {
 const boundOf = (span: Micros, world: World): number =>
   gateways.all(world).length * limiterOf(world.settings).bound(span);
 
+/** The bounds are in true time, so they assume that the clock that a limiter reads is right. */
+function clockFault(world: World): string | null {
+  const wrong = gateways.all(world).find(({ clock }) => clock.rate !== TRUE_RATE);
+  return wrong ? `${wrong.spec.id}’s clock has run at the wrong rate` : null;
+}
+
+/** A new limit starts a new measurement, because the old peaks say nothing about it. */
+function afterIntervention(all: Passed, what: Intervention, world: World): Passed {
+  const isNewLimit =
+    (what.type === "set" &&
+      ["limit", "limiter"].includes(what.parameter) &&
+      limitOf(world) !== all.limit) ||
+    (what.type === "rule" && what.rule === RATE_LIMIT);
+  if (isNewLimit) return { ...NOTHING_PASSED, limit: limitOf(world), fault: clockFault(world) };
+  const movesWindow =
+    what.type === "clock" &&
+    gateways.is(world.node(what.node)) &&
+    world.settings.parameters["limiter"] === "window" &&
+    all.minute > 0;
+  const fault = movesWindow
+    ? `${what.node}’s clock was set, which can open a new window`
+    : clockFault(world);
+  return all.fault === null && fault !== null ? { ...all, fault } : all;
+}
+
 export const worst = defineMetric<Passed>({
   id: "worst",
-  start: () => ({ times: [], second: 0, minute: 0, curve: [] }),
+  start: (world) => ({ ...NOTHING_PASSED, limit: limitOf(world) }),
+  measuredAt: ({ curve }) => (curve.length === 0 ? null : curve.at(-1)![0] * SECOND),
   on: {
+    intervention: (all, { data: { what } }, world) => afterIntervention(all, what, world),
+    restart: (all, { node }, world) =>
+      gateways.is(world.node(node)) && all.minute > 0
+        ? { ...all, fault: `${node} restarted and lost its counters` }
+        : all,
     log: {
       forwarded: (all, { client }, { time }) => (client === "bot" ? count(all, time, [time]) : all),
       throttled: (all, { client }, { time }) => (client === "bot" ? count(all, time, []) : all),
     },
   },
   read: ({ minute }) => [metricValue("minute", "bot’s peak in 60 s", minute)],
-  figure: ({ second, minute }, world) => ({
-    type: "table",
-    title: "The most that the bot got through",
-    columns: ["measured", "computed"],
-    rows: [
-      row("in 1 s", second, boundOf(SECOND, world)),
-      row("in 60 s", minute, boundOf(MINUTE, world)),
-    ],
-  }),
+  figure({ second, minute, fault }, world) {
+    const table = { type: "table", title: "The most that the bot got through" } as const;
+    const obstacle = ruleOn(world.settings, RATE_LIMIT) ? fault : "the rate limit is off";
+    if (obstacle !== null) {
+      const rows = [row("in 1 s", second), row("in 60 s", minute)];
+      return { ...table, columns: ["measured"], rows, note: formulaNote(obstacle) };
+    }
+    return {
+      ...table,
+      columns: ["measured", "computed"],
+      rows: [
+        row("in 1 s", second, boundOf(SECOND, world)),
+        row("in 60 s", minute, boundOf(MINUTE, world)),
+      ],
+    };
+  },
   plots({ curve, minute }, { settings }) {
-    const limit = curve.map(([x]) => [x, Number(settings.parameters["limit"])] as const);
+    const limit = curve.map(([x]) => [x, numberOf(settings.parameters["limit"])] as const);
     return [
       {
         id: "passed",
@@ -88,11 +141,13 @@ export const worst = defineMetric<Passed>({
         x: axis("time", { unit: "s" }),
         y: axis("requests", {
           from: 0,
-          to: 1.2 * Math.max(minute, Number(settings.parameters["limit"])),
+          to: 1.2 * Math.max(minute, numberOf(settings.parameters["limit"])),
         }),
         series: [
           measuredSeries("bot", "bot", "steps", curve),
-          publishedSeries("limit", "limit", "line", limit),
+          ...(ruleOn(settings, RATE_LIMIT)
+            ? [publishedSeries("limit", "limit", "line", limit)]
+            : []),
         ],
       },
     ];
@@ -123,7 +178,7 @@ export const allowance = table("allowance", (gateway, world) => ({
   rows: Object.entries(API_KEYS).map(([owner, apiKey]) => {
     const clocks = clocksOf(gateways.one(world), world);
     const left = Math.floor(limiterOf(gateway).left(gateway.counters[apiKey] ?? [], clocks));
-    const length = Number(gateway.parameters["limit"]);
+    const length = numberOf(gateway.parameters["limit"]);
     if (length > DRAWN) return row(owner, left);
     const cells: TableRow["cells"] = Array.from({ length }, (_, i) =>
       i < left ? { text: "●", tone: "leader" } : { text: "○", state: "open" },

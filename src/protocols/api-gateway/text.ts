@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { workloadParameter, type LogEvents, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type LogEvents, type Parameter, type Rule } from "#sdk";
 import { AUTHENTICATE, RATE_LIMIT, type Forwarded } from "./gateway.ts";
 
 // What gateways and services tell. For a child, a doorkeeper lets guests into a cinema club.
@@ -96,6 +96,7 @@ export const parameters: readonly Parameter[] = [
     label: "Rate limit",
     help: "Requests a minute for each API key, at each gateway. A change resets the counters.",
     values: ["20", "3", "100"].map((value) => ({ value, label: `${value} per minute` })),
+    range: integerRange(1, 600, "per minute"),
   },
   {
     id: "bot",
@@ -106,12 +107,14 @@ export const parameters: readonly Parameter[] = [
       { value: "0", label: "Off" },
       { value: "250", label: "250 per second", costly: true },
     ],
+    range: { min: "0", max: "250", unit: "per second" },
   },
   {
     id: "canary",
     label: "Canary traffic",
     help: "The share of requests for /films that goes to the new version, films2.",
     values: [0, 10, 50, 100].map((share) => ({ value: `${share}%`, label: `${share}%` })),
+    range: { min: "0%", max: "100%" },
   },
   {
     id: "release",
@@ -128,6 +131,7 @@ export const parameters: readonly Parameter[] = [
     help: "How many gateways there are. Each has its own counters.",
     atStart: true,
     values: ["1", "2"].map((value) => ({ value, label: value })),
+    range: integerRange(1, 6),
   },
   { ...workloadParameter, help: "How often Alice and Eve send requests on their own." },
 ];
