@@ -1,4 +1,4 @@
-/** A client, the root of a search, and four or a hundred leaves. */
+/** A client, the root of a search, and up to a hundred leaves. */
 import {
   afterMs,
   clientTimers,
@@ -11,6 +11,7 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  numberOf,
   type ClientConfig,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -24,6 +25,8 @@ import {
   everySearchEnds,
   honestResult,
 } from "../../protocols/scatter-gather/invariants.ts";
+import { searchesServed } from "../../protocols/scatter-gather/progress.ts";
+import { validateSettings } from "../../protocols/scatter-gather/settings.ts";
 import { ROOT, root, USER } from "../../protocols/scatter-gather/root.ts";
 import { firstReplica, shardsUpTo } from "../../protocols/scatter-gather/shards.ts";
 import { legend, renderers } from "../../protocols/scatter-gather/view.ts";
@@ -48,7 +51,7 @@ const config: ClientConfig = {
 /** Leaves stand in rows below the root. */
 function withServers(count: number) {
   const ids = shardsUpTo(count).map(firstReplica);
-  const [columns, first] = count > 4 ? [20, 0.34] : [4, 0.72];
+  const [columns, first] = count > 10 ? [count > 40 ? 20 : 10, 0.34] : [count, 0.72];
   const positionAt = (i: number) => ({
     x: 0.02 + (0.96 * ((i % columns) + 0.5)) / columns,
     y: first + 0.15 * Math.floor(i / columns),
@@ -67,13 +70,14 @@ function withServers(count: number) {
 export const scenario = lesson({
   id: "scatter-gather",
   ...withServers(4),
-  variant: ({ servers }) => withServers(Number(servers)),
+  variant: ({ servers }) => withServers(numberOf(servers)),
   links: (from, to) =>
     from.id === ROOT || to.id === ROOT ? { latency: uniformMs(...HOP_MS) } : null,
   parameters,
+  validateSettings,
   lab,
   rules,
-  monitors: [honestResult, bothReplicasQueried, everySearchEnds],
+  monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],
   metrics: [latency],
   dashboard: ["latency"],
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },

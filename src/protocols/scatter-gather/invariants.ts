@@ -1,5 +1,12 @@
 /** What the root promises. None of it depends on how long messages take, on clocks or on disks. */
-import { firstEventId, defineChecks, nodeSelectors, violated } from "#sdk";
+import {
+  firstEventId,
+  defineChecks,
+  nodeSelectors,
+  violated,
+  checkedUnless,
+  nodeFault,
+} from "#sdk";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import type { SearchMessage } from "./messages.ts";
 import { ROOT, type Root } from "./root.ts";
@@ -52,7 +59,7 @@ export const bothReplicasQueried = defineInvariant<readonly number[]>({
 });
 
 /** Broken when the root waits, and no timer, no message and no slow leaf can end that. */
-export const everySearchEnds = defineInvariant<null>({
+const searchEnds = defineInvariant<null>({
   ...invariantInfo.everySearchEnds,
   start: () => null,
   step(_, step, world) {
@@ -72,3 +79,7 @@ export const everySearchEnds = defineInvariant<null>({
     });
   },
 });
+
+export const everySearchEnds = checkedUnless(searchEnds, (world) =>
+  world.node(ROOT).status === "up" && !world.holdTimers ? null : nodeFault(world, ROOT),
+);

@@ -9,9 +9,17 @@ import {
   plural,
   publishedSeries,
   durationValue,
+  anyFault,
+  faultSince,
+  formatSpan,
+  formulaNote,
+  SECOND,
+  trackFault,
+  World,
   type Micros,
   type Plot,
   type Settings,
+  type LastFault,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { STALL } from "./leaf.ts";
@@ -29,6 +37,10 @@ interface Search {
   readonly fanOut: number;
   readonly hedges: number;
   readonly time: Micros;
+  /** Whether the client got a result that covers every shard. */
+  readonly complete: boolean;
+  /** When the search began, in simulated µs. */
+  readonly began: Micros;
 }
 type Searches = readonly Search[];
 
@@ -40,12 +52,14 @@ const conditionsOf = ({ rules, parameters }: Settings): string =>
     parameters["deadline-after"],
   ]);
 
-function begin(settings: Settings): Search {
+function begin({ settings, time }: World): Search {
   return {
     conditions: conditionsOf(settings),
     fanOut: tuning(settings).fanOut,
     hedges: 0,
     time: 0,
+    complete: false,
+    began: time,
   };
 }
 
@@ -65,26 +79,70 @@ const timeAt = (all: Searches, share: number) =>
     share,
   );
 
-/** 1 − (1 − p)ⁿ in per cent; with hedging, p² in place of p. */
-function computedSlow(settings: Settings, fanOut = tuning(settings).fanOut): number {
-  if (settings.rules[DEADLINE] && timeTo("deadline", settings) < STALL) return 0;
-  return percent(1 - (1 - tuning(settings).slow ** (settings.rules[HEDGE] ? 2 : 1)) ** fanOut);
+const [FASTEST, SLOWEST] = [HOP_MS[0] * MILLISECOND, HOP_MS[1] * MILLISECOND];
+
+/** The formulas assume that nothing fails and that every message takes its usual time. */
+function networkFault(world: World): string | null {
+  const fault = anyFault(world, { maxDelay: SLOWEST, maxDuplication: 0 });
+  if (fault !== null) return fault;
+  for (const [from, to] of world.network.directions()) {
+    const { latency: delay } = world.network.link(from, to)!.conditions;
+    const shortest =
+      delay.type === "fixed" ? delay.value : delay.type === "uniform" ? delay.low : delay.floor;
+    if (shortest < FASTEST) return `messages can take less than ${formatSpan(FASTEST)}`;
+  }
+  return null;
 }
 
-function computedExtra(settings: Settings): number {
-  if (!settings.rules[HEDGE]) return 0;
-  return timeTo("hedge", settings) < 2 * HOP_MS[0] * MILLISECOND
-    ? 100
-    : percent(tuning(settings).slow);
+/** Returns whether this many messages in a row arrive within `time`, or null if that depends on their delays. */
+const fits = (hops: number, time: Micros): boolean | null =>
+  hops * SLOWEST <= time ? true : hops * FASTEST > time ? false : null;
+
+/** A percentage, or the assumption that fails, as a clause. */
+type Computed = number | string;
+
+/** 1 − (1 − p)ⁿ as a percentage. If a hedged query is answered in time, p² takes the place of p. */
+function computedSlow(settings: Settings, fanOut = tuning(settings).fanOut): Computed {
+  const isCutShort = settings.rules[DEADLINE]
+    ? fits(2, STALL - timeTo("deadline", settings))
+    : false;
+  if (isCutShort) return 0;
+  const isRescued = settings.rules[HEDGE] ? fits(4, STALL - timeTo("hedge", settings)) : false;
+  if (isCutShort === null)
+    return "a result sent at the deadline can arrive just before or just after 1 s";
+  if (isRescued === null) return "a hedged search can end just before or just after 1 s";
+  return percent(1 - (1 - tuning(settings).slow ** (isRescued ? 2 : 1)) ** fanOut);
 }
 
-function plotsOf(ended: Searches, settings: Settings): Plot[] {
+function computedExtra(settings: Settings): Computed {
+  const delay = timeTo("hedge", settings);
+  const [normal, stalled] = [fits(2, delay), fits(2, delay - STALL)];
+  if (normal === null || stalled === null)
+    return "responses can arrive just before or just after the hedge delay";
+  return stalled ? 0 : normal ? percent(tuning(settings).slow) : 100;
+}
+
+interface Latency {
+  readonly open: Search;
+  readonly ended: Searches;
+  readonly fault: LastFault | null;
+  /** When the client last got a result. */
+  readonly answeredAt: Micros | null;
+}
+
+/** Describes a fault that is in effect now or that overlapped these searches. */
+const faultDuring = (all: Searches, { fault }: Latency): string | null =>
+  faultSince(fault, Math.min(...all.map(({ began }) => began)));
+
+function plotsOf(state: Latency, settings: Settings): Plot[] {
+  const { ended } = state;
   const fanOuts = shardsUpTo(tuning(settings).servers);
   const groups = fanOuts.map((n) => under(settings, ended, n)).filter((all) => all.length > 0);
   const points = (of: (all: Searches) => number | null) =>
     groups.map((all) => [all[0]!.fanOut, of(all)!] as const);
   const ms = (p: number) => points((all) => Math.round(timeAt(all, p / 100)! / MILLISECOND));
-  const formula = fanOuts.map((n) => [n, computedSlow(settings, n)] as const);
+  const computed = faultDuring(groups.flat(), state) ?? computedSlow(settings);
+  const formula = fanOuts.map((n) => [n, Number(computedSlow(settings, n))] as const);
   const x = axis("fan-out", { from: 0, to: fanOuts.length });
   return [
     {
@@ -94,8 +152,11 @@ function plotsOf(ended: Searches, settings: Settings): Plot[] {
       y: axis("searches", { unit: "%", from: 0, to: 100 }),
       series: [
         measuredSeries("slow", "measured", "points", points(slow)),
-        publishedSeries("formula", "computed", "line", formula),
+        ...(typeof computed === "string"
+          ? []
+          : [publishedSeries("formula", "computed", "line", formula)]),
       ],
+      ...(typeof computed === "string" && { note: formulaNote(computed) }),
     },
     {
       id: "percentiles",
@@ -107,49 +168,72 @@ function plotsOf(ended: Searches, settings: Settings): Plot[] {
   ];
 }
 
-const row = (label: string, ...values: readonly (number | null)[]) => ({
+const row = (label: string, ...values: readonly (Computed | null)[]) => ({
   label,
-  cells: values.map((value) => (value === null ? null : { text: `${value} %` })),
+  cells: values.map((value) => (typeof value === "number" ? { text: `${value} %` } : null)),
 });
 
-export const latency = defineChecks<typeof logEvents>().defineMetric<{
-  open: Search;
-  ended: Searches;
-}>({
+/** The percentage of complete results covers the searches that ended within this much time. */
+const RECENT = 10 * SECOND;
+
+export const latency = defineChecks<typeof logEvents>().defineMetric<Latency>({
   id: "latency",
-  start: ({ settings }) => ({ open: begin(settings), ended: [] }),
+  start: (world) => ({ open: begin(world), ended: [], fault: null, answeredAt: null }),
   on: {
-    call: ({ ended }, _, { settings }) => ({ open: begin(settings), ended }),
+    call: (state, _, world) => ({ ...state, open: begin(world) }),
     log: {
-      hedged: ({ open, ended }, { queries }) => ({ open: { ...open, hedges: queries }, ended }),
+      hedged: (state, { queries }) => ({ ...state, open: { ...state.open, hedges: queries } }),
     },
-    return: ({ open, ended }, { time, data }) => ({
-      open,
-      ended: [...ended.slice(1 - KEPT), { ...open, time: time - data.began }],
-    }),
+    return(state, { time, data: { began, outcome, data } }) {
+      const complete = outcome === "ok" && data?.["searched"] === data?.["shards"];
+      return {
+        ...state,
+        ended: [...state.ended.slice(1 - KEPT), { ...state.open, time: time - began, complete }],
+        answeredAt: outcome === "ok" ? time : state.answeredAt,
+      };
+    },
   },
-  read({ ended }, { settings }) {
+  step(state, step, world) {
+    const fault = trackFault(state.fault, step, world, networkFault);
+    return fault === state.fault ? state : { ...state, fault };
+  },
+  measuredAt: ({ answeredAt }) => answeredAt,
+  staleAfter: RECENT,
+  read({ ended }, { settings, time: now }) {
     const all = under(settings, ended);
+    const recent = ended.filter(({ began, time }) => now - began - time <= RECENT);
     return [
-      durationValue("p50", "p50", timeAt(all, 0.5)),
-      durationValue("p99", "p99", timeAt(all, 0.99)),
+      durationValue("p50", "p50", timeAt(all, 0.5), { kind: "latency" }),
+      durationValue("p99", "p99", timeAt(all, 0.99), { kind: "latency" }),
       metricValue("slow", "over 1 s", slow(all), { unit: "%" }),
       metricValue("extra", "extra queries", extra(all), { unit: "%" }),
+      metricValue(
+        "complete",
+        "complete results",
+        mean(recent, ({ complete }) => Number(complete)),
+        {
+          unit: "%",
+          kind: "availability",
+          measuredAt: now,
+        },
+      ),
     ];
   },
-  figure({ ended }, { settings }) {
-    const all = under(settings, ended);
+  figure(state, { settings }) {
+    const all = under(settings, state.ended);
+    const fault = faultDuring(all, state);
+    const computed = [fault ?? computedSlow(settings)];
+    if (settings.rules[HEDGE]) computed.push(fault ?? computedExtra(settings));
+    const obstacle = computed.find((value) => typeof value === "string");
     return {
       type: "table",
       title: `${plural(all.length, "{n} search", "{n} searches")}, fan-out ${tuning(settings).fanOut}`,
       columns: ["measured", "computed"],
-      rows: [
-        row("over 1 s", slow(all), computedSlow(settings)),
-        ...(settings.rules[HEDGE]
-          ? [row("extra queries", extra(all), computedExtra(settings))]
-          : []),
-      ],
+      rows: computed.map((value, i) =>
+        i === 0 ? row("over 1 s", slow(all), value) : row("extra queries", extra(all), value),
+      ),
+      ...(obstacle !== undefined && { note: formulaNote(obstacle) }),
     };
   },
-  plots: ({ ended }, { settings }) => plotsOf(ended, settings),
+  plots: (state, { settings }) => plotsOf(state, settings),
 });

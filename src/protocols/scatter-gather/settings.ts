@@ -1,5 +1,5 @@
 /** The rules’ ids, and the knobs as numbers. */
-import { parseDuration, type Micros, type Settings } from "#sdk";
+import { numberOf, type Micros, type Settings } from "#sdk";
 
 /** Off: each shard is asked once. */
 export const HEDGE = "hedge";
@@ -10,11 +10,17 @@ export const COUNT_ONCE = "count-once";
 
 /** `fanOut`: how many shards a search needs. `slow`: the probability of a slow answer. */
 export const tuning = ({ parameters }: Settings) => ({
-  servers: Number(parameters["servers"]),
-  fanOut: Math.min(Number(parameters["servers"]), Number(parameters["fan-out"]) || Infinity),
-  slow: Number.parseFloat(parameters["slow"]!) / 100,
+  servers: numberOf(parameters["servers"]),
+  fanOut: Math.min(numberOf(parameters["servers"]), numberOf(parameters["fan-out"]) || Infinity),
+  slow: numberOf(parameters["slow"]),
 });
 
 /** In local µs from the start of a search. */
 export const timeTo = (what: "hedge" | "deadline", { parameters }: Settings): Micros =>
-  parseDuration(parameters[`${what}-after`]!)!;
+  numberOf(parameters[`${what}-after`]);
+
+/** The root starts its deadline timer when the hedge delay ends, so the hedge delay has to end first. */
+export const validateSettings = (settings: Settings): string | null =>
+  timeTo("hedge", settings) < timeTo("deadline", settings)
+    ? null
+    : `hedge-after (${settings.parameters["hedge-after"]}) must be shorter than deadline-after (${settings.parameters["deadline-after"]})`;

@@ -1,5 +1,12 @@
 /** The text that this protocol shows to learners. */
-import { plural, workloadParameter, type LogEvents, type Parameter, type Rule } from "#sdk";
+import {
+  plural,
+  workloadParameter,
+  integerRange,
+  type LogEvents,
+  type Parameter,
+  type Rule,
+} from "#sdk";
 import type { Coverage } from "./messages.ts";
 import { COUNT_ONCE, DEADLINE, HEDGE } from "./settings.ts";
 
@@ -140,30 +147,35 @@ export const parameters: readonly Parameter[] = [
     help: "Each leaf has one shard, and a copy of the shard before it.",
     values: [...values("4"), { value: "100", label: "100", costly: true }],
     atStart: true,
+    range: integerRange(2, 100),
   },
   {
     id: "fan-out",
     label: "Fan-out",
     help: "How many shards a search needs, at most as many as there are leaves.",
     values: [{ value: "all", label: "All" }, ...values("1", "10", "30", "50")],
+    range: integerRange(1, 100),
   },
   {
     id: "slow",
     label: "Slow responses",
     help: "How many of a leaf’s answers take a second longer.",
     values: values("1%", "0%", "10%"),
+    range: { min: "0%", max: "100%" },
   },
   {
     id: "hedge-after",
     label: "Hedge delay",
     help: "When the root asks the second replica. A normal answer takes 160 to 240 ms.",
     values: values("250 ms", "50 ms", "500 ms"),
+    range: { min: "1ms", max: "3s" },
   },
   {
     id: "deadline-after",
     label: "Deadline",
     help: "When the root stops waiting and replies with what it has.",
     values: values("2 s", "600 ms"),
+    range: { min: "100ms", max: "4s" },
   },
   workloadParameter,
 ];

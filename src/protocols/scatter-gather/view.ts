@@ -19,8 +19,8 @@ import { ROOT, type Root } from "./root.ts";
 import { tuning } from "./settings.ts";
 import type { Hit } from "./shards.ts";
 
-/** Among a hundred servers there is no room for single hits. */
-const showsDetails = (settings: Settings): boolean => tuning(settings).servers < 100;
+/** Among more than eight servers there is no room for single hits. */
+const showsDetails = (settings: Settings): boolean => tuning(settings).servers <= 8;
 
 const hedge = { glyph: "star", tone: "leader", label: "hedge", legend: "hedged query" } as const;
 const messages: MessageStyles<SearchMessage> = {

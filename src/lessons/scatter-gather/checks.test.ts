@@ -1,0 +1,40 @@
+/** Tests that the checks and metrics claim no more than they know, under faults and with unlisted parameter values. */
+import { expect, test } from "vitest";
+import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("the formula takes any probability and any number of leaves", () => {
+  const run = play(scenario, "set slow 2%; set servers 7; rule hedge off", 0.1);
+  expect(figureOf(run, "latency")).toHaveProperty("rows.0.cells.1.text", "13.2 %");
+});
+
+test("a hedge that is too late to help leaves the probability at p", () => {
+  const run = play(scenario, "set slow 10%; set fan-out 1; set hedge-after 900ms", 0.1);
+  expect(figureOf(run, "latency")).toHaveProperty("rows.0.cells.1.text", "10 %");
+});
+
+test.each([
+  ["loss all 10%", "loses 10%"],
+  ["at 2s crash s2; at 3s restart s2", "s2 is down"],
+  ["latency all 5ms", "less than"],
+  ["set hedge-after 200ms", "hedge delay"],
+])("a computed value is left out after: %s", (script, note) => {
+  const figure = figureOf(play(scenario, script, 6), "latency");
+  expect(figure).toHaveProperty("rows.1.cells.1", null);
+  expect(figure).toHaveProperty("note", expect.stringContaining(note));
+});
+
+test("partial results aren't counted as complete, but they do count as progress", () => {
+  const run = play(scenario, "crash s2; crash s3", 8);
+  expect(metricValueOf(run, "complete").value).toBe(0);
+  expect(resultOf(run, "clients-served").verdict).toBe("holds");
+});
+
+test("empty results don't count as progress", () => {
+  const run = play(scenario, "set servers 2; crash s1; crash s2", 15);
+  expect(resultOf(run, "clients-served").expert).toContain("hasn’t been served");
+});
+
+test("a deadline before the hedge delay is rejected", () => {
+  expect(() => play(scenario, "set deadline-after 200ms", 1)).toThrow("must be shorter");
+});
