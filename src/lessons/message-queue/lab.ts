@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Waiters give pizza orders to Rosa, who pins them on her board. Whenever a cook is free, Rosa hands over the next order.",
     student:
-      "Two producers send jobs to a [message broker](term:message-broker), which queues them for three workers. A request succeeds as soon as the broker stores the job, before any worker has done it.",
+      "Two producers send jobs to a [message broker](term:message-broker), which queues them for the workers. A request succeeds as soon as the broker stores the job, before any worker has done it.",
   },
   mainSetting: { rule: "ack-after-work" },
   traffic: { parameter: "workload", values: ["off", "on", "rush"] },

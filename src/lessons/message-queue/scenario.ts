@@ -1,4 +1,4 @@
-/** A work queue: two producers who hand jobs over, a broker who keeps them, three workers who do them. */
+/** A work queue: two producers who hand jobs over, a broker who keeps them, and workers who do them. */
 import {
   nodeGroup,
   lesson,
@@ -6,6 +6,7 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  numberOf,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -20,6 +21,7 @@ import {
   producerNode,
   type ProducerConfig,
 } from "../../protocols/message-queue/producer.ts";
+import { jobsAccepted } from "../../protocols/message-queue/progress.ts";
 import type { BrokerConfig } from "../../protocols/message-queue/state.ts";
 import { queueLegend, queueRenderers } from "../../protocols/message-queue/view.ts";
 import { workerNode, type WorkerConfig } from "../../protocols/message-queue/worker.ts";
@@ -55,41 +57,57 @@ const producer: ProducerConfig = {
   backoff: 800 * MILLISECOND,
 };
 
-const nodes: NodeSpec[] = [
-  { id: "broker", kind: BROKER, behavior: brokerNode, config: broker },
-  ...nodeGroup(["p1", "p2"], { kind: PRODUCER, behavior: producerNode, config: producer }),
-  ...nodeGroup(["w1", "w2", "w3"], {
-    kind: WORKER,
-    behavior: workerNode,
-    config: worker,
-    closes: { to: "broker", message: { type: "ConnectionClosed" } },
-  }),
+const THREE_WORKERS: readonly Position[] = [
+  { x: 0.79, y: 0.1 },
+  { x: 0.91, y: 0.4 },
+  { x: 0.79, y: 0.69 },
 ];
 
-const layout: Readonly<Record<NodeId, Position>> = {
-  p1: { x: 0.12, y: 0.22 },
-  p2: { x: 0.12, y: 0.6 },
-  broker: { x: 0.45, y: 0.4 },
-  w1: { x: 0.79, y: 0.1 },
-  w2: { x: 0.91, y: 0.4 },
-  w3: { x: 0.79, y: 0.69 },
-};
+/** Workers stand in a zigzag to the right of the broker. */
+function workerPosition(i: number, count: number): Position {
+  if (count === THREE_WORKERS.length) return THREE_WORKERS[i]!;
+  return {
+    x: i % 2 === 0 ? 0.74 : 0.91,
+    y: 0.4 + Math.min(0.3, 0.64 / (count - 1)) * (i - (count - 1) / 2),
+  };
+}
+
+function withWorkers(count: number) {
+  const ids = Array.from({ length: count }, (_, i) => `w${i + 1}`);
+  const nodes: NodeSpec[] = [
+    { id: "broker", kind: BROKER, behavior: brokerNode, config: broker },
+    ...nodeGroup(["p1", "p2"], { kind: PRODUCER, behavior: producerNode, config: producer }),
+    ...nodeGroup(ids, {
+      kind: WORKER,
+      behavior: workerNode,
+      config: worker,
+      closes: { to: "broker", message: { type: "ConnectionClosed" } },
+    }),
+  ];
+  const layout: Readonly<Record<NodeId, Position>> = {
+    p1: { x: 0.12, y: 0.22 },
+    p2: { x: 0.12, y: 0.6 },
+    broker: { x: 0.45, y: 0.4 },
+    ...Object.fromEntries(ids.map((id, i) => [id, workerPosition(i, count)])),
+  };
+  return { nodes, layout };
+}
 
 export const scenario = lesson({
   id: "message-queue",
-  nodes,
+  ...withWorkers(3),
+  variant: ({ workers }) => withWorkers(numberOf(workers)),
   links: (from, to) =>
     from.kind === BROKER || to.kind === BROKER ? { latency: uniformMs(150, 200) } : null,
   parameters,
   lab,
   rules,
-  monitors: queueInvariants,
+  monitors: [...queueInvariants, jobsAccepted(producer, broker)],
   metrics: [queueTally, jobs],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: [JOB, POISON],
   renderers: queueRenderers,
-  layout,
   legend: queueLegend,
   presets: faultPresets,
   recovery: 25 * SECOND,

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import type { Parameter, Rule } from "#sdk";
+import { integerRange, type Parameter, type Rule } from "#sdk";
 import { ACK_AFTER_WORK, BACKPRESSURE, DEAD_LETTER } from "../../protocols/message-queue/state.ts";
 
 // What each rule is for, and what history knows it by.
@@ -43,7 +43,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "visibility",
     label: "Visibility timeout",
-    help: "How long a job that was handed out is kept from others, 1 to 6 s; it counts from the next receive on.",
+    help: "How long a job that was handed out is kept from others. It counts from the next receive on.",
     values: [
       {
         value: "3s",
@@ -61,36 +61,40 @@ export const parameters: readonly Parameter[] = [
         help: "Room for a batch of four. What a dead worker held waits twice as long.",
       },
     ],
+    range: { min: "100ms", max: "60s" },
   },
   {
     id: "batch",
     label: "Batch size",
-    help: "How many jobs a worker takes at once, 1 to 4. It does them one after the other; their timeout began when it got them.",
+    help: "How many jobs a worker takes at once. It does them one after the other; their timeout began when it got them.",
     values: [
       { value: "1", label: "1 job" },
       { value: "2", label: "Up to 2 jobs" },
       { value: "4", label: "Up to 4 jobs" },
     ],
+    range: integerRange(1, 10),
   },
   {
     id: "capacity",
     label: "Queue capacity",
-    help: "How many jobs the queue may hold, ready and in flight, 4 to 12. The broker’s memory holds 14.",
+    help: "How many jobs the queue may hold, ready and in flight. The broker’s memory holds 14.",
     values: [
       { value: "8", label: "8 jobs" },
       { value: "4", label: "4 jobs" },
       { value: "12", label: "12 jobs" },
     ],
+    range: integerRange(1, 14),
   },
   {
     id: "poison",
     label: "Poison messages",
-    help: "How many of the jobs that producers think of cannot be done by anybody, none to one in three.",
+    help: "The fraction of new jobs that no worker can do.",
     values: [
       { value: "0", label: "None" },
       { value: "0.1", label: "10%" },
       { value: "0.33", label: "33%" },
     ],
+    range: { min: "0", max: "1" },
   },
   {
     id: "workload",
@@ -101,6 +105,14 @@ export const parameters: readonly Parameter[] = [
       { value: "rush", label: "Heavy", help: "More than three workers can do." },
       { value: "off", label: "Off" },
     ],
+  },
+  {
+    id: "workers",
+    label: "Workers",
+    help: "How many workers take jobs from the queue.",
+    values: ["3", "1", "6"].map((value) => ({ value, label: value })),
+    atStart: true,
+    range: integerRange(1, 9),
   },
 ];
 

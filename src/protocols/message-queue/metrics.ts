@@ -9,7 +9,7 @@ import {
   type World,
 } from "#sdk";
 import { annotations, type logEvents } from "./text.ts";
-import { after, type Outcomes } from "./outcomes.ts";
+import { after, producerOf, type Outcomes } from "./outcomes.ts";
 import { capacityOf, type StoredMessage } from "./state.ts";
 import { deadOf, queueOf } from "./selectors.ts";
 
@@ -30,7 +30,7 @@ interface Tally {
 /** On the node that the job came from: its name is in the job's. */
 function annotateDuplicate(job: string, times: number, worker: NodeId, cause: EventId): Annotation {
   return {
-    node: job.slice(0, job.lastIndexOf(".")),
+    node: producerOf(job),
     ...annotations.doneTwice(job, worker, times),
     cause,
   };
@@ -62,8 +62,9 @@ export const queueTally = defineChecks<typeof logEvents>().defineMetric<Tally>({
         again > 0 ? { ...tally, redeliveries: tally.redeliveries + again } : tally,
       done(tally, data, { id, node }) {
         const outcomes = after.done(tally.outcomes, data);
-        const times = outcomes.get(data.job)?.done ?? 0;
-        if (times === 0) return tally;
+        // A forgotten job was closed long ago, so it was done before unless it was dead-lettered.
+        const wasDead = tally.dead.some(({ body }) => body.id === data.job);
+        const times = outcomes.get(data.job)?.done ?? (wasDead ? 1 : 2);
         if (times === 1) return { ...tally, outcomes, done: tally.done + 1 };
         const annotation = annotateDuplicate(data.job, times, node, id);
         return { ...tally, outcomes, duplicates: tally.duplicates + 1, remark: annotation };
@@ -81,17 +82,19 @@ export const queueTally = defineChecks<typeof logEvents>().defineMetric<Tally>({
   },
   read: ({ queue, dead, capacity, done, redeliveries, duplicates }) => [
     metricValue("depth", "in the queue", queue.length, {
+      kind: "current",
       tone: queue.length > capacity ? "bad" : "plain",
     }),
     metricValue(
       "in-flight",
       "in flight",
       queue.filter(({ visibleAt }) => visibleAt !== null).length,
+      { kind: "current" },
     ),
     metricValue("done", "done", done),
     metricValue("redeliveries", "redeliveries", redeliveries),
     errorCount("duplicates", "done again", duplicates),
-    metricValue("dead", "dead-lettered", dead.length),
+    metricValue("dead", "dead-lettered", dead.length, { kind: "current" }),
   ],
   annotate: ({ remark }, before) => (remark === before.remark ? null : remark),
 });

@@ -14,13 +14,16 @@ export interface JobOutcome {
 /** Jobs that the broker has accepted, by name: all that are open, and the latest of those that are not. */
 export type Outcomes = ReadonlyMap<string, JobOutcome>;
 
-/** Nobody has a copy of what was closed so many jobs ago. */
+/** Closed jobs are forgotten once there are more jobs than this. */
 const REMEMBERED = 40;
 
 /** Neither done nor put aside. */
 export function isOpen({ done, dead }: JobOutcome): boolean {
   return done === 0 && !dead;
 }
+
+/** Returns the producer that a job came from: `p1.3` is the third job of p1. */
+export const producerOf = (job: string): string => job.slice(0, job.lastIndexOf("."));
 
 type JobData = Readonly<Record<"job", string>>;
 
@@ -44,9 +47,11 @@ export const after = {
 
 function pruned(outcomes: Map<string, JobOutcome>): Outcomes {
   let surplus = outcomes.size - REMEMBERED;
+  // A producer can resend its latest job for any length of time, so that one is never forgotten.
+  const latest = new Map([...outcomes.keys()].map((job) => [producerOf(job), job]));
   for (const [job, outcome] of outcomes) {
     if (surplus <= 0) break;
-    if (isOpen(outcome)) continue;
+    if (isOpen(outcome) || latest.get(producerOf(job)) === job) continue;
     outcomes.delete(job);
     surplus--;
   }

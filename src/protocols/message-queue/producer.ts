@@ -10,6 +10,7 @@ import {
   lastOpNumber,
   listProtocol,
   MAX_QUEUED_OPERATIONS,
+  numberOf,
   type ManualRequest,
   type Micros,
   type NodeEvent,
@@ -153,7 +154,7 @@ export const producerNode = builder.machine({
             guard: "at work",
             target: "handing over",
             actions: begin(({ settings }, { random }) =>
-              happens(drawAgain(random, 1), Number(settings.parameters["poison"])),
+              happens(drawAgain(random, 1), numberOf(settings.parameters["poison"])),
             ),
           },
           { target: "thinking", reenter: true },

@@ -1,6 +1,6 @@
 /** What the broker knows, and the pure functions that move it. */
 import {
-  parseDuration,
+  numberOf,
   type Boot,
   type Micros,
   type NodeId,
@@ -84,7 +84,7 @@ export function initialContext({
 
 /** How many messages the queue may hold under these settings. */
 export function capacityOf({ parameters }: Settings): number {
-  return Number(parameters["capacity"]);
+  return numberOf(parameters["capacity"]);
 }
 
 /** Ready or in flight: what the bound counts. The dead-letter queue is another queue. */
@@ -158,7 +158,7 @@ export function nextOffer(
 
 /** For how long a message is handed to nobody else, in µs. */
 export function visibilityOf({ parameters }: Settings): Micros {
-  return parseDuration(parameters["visibility"] ?? "") ?? 0;
+  return numberOf(parameters["visibility"] ?? "0");
 }
 
 export function deliver(broker: BrokerContext, input: ClockInput) {

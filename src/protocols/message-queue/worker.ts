@@ -3,7 +3,7 @@
  * memory only; if it crashes nobody hears of it, and the broker's visibility timeout gives the jobs to somebody else. A job that cannot
  * be done keeps it busy until its time limit and is then left unacknowledged.
  */
-import { between, listProtocol, type Micros, type NodeId, type Settings } from "#sdk";
+import { between, listProtocol, numberOf, type Micros, type NodeId, type Settings } from "#sdk";
 import type { Delivery, QueueMessage, ReceiveMessageResult } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
@@ -82,7 +82,7 @@ export const workerNode = machine({
         to: config.broker,
         message: {
           type: "ReceiveMessage",
-          maxNumberOfMessages: Number(settings.parameters["batch"]),
+          maxNumberOfMessages: numberOf(settings.parameters["batch"]),
         },
       })),
       always: { guard: "has a job", target: "choosing" },
