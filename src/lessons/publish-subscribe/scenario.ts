@@ -9,6 +9,9 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  clientsServed,
+  groupFault,
+  numberOf,
   type Choices,
   type ClientConfig,
   type NodeSpec,
@@ -46,10 +49,10 @@ function variant({ consumers = "3", partitions = "3", others = "screen" }: Choic
   const around: NodeSpec[] = [
     { id: "shop", kind: "client", behavior: producer, config: atProducer },
     ...(others === "none" ? [] : [{ id: "screen", kind: "subscriber", behavior: subscriberNode }]),
-    ...Array.from({ length: Number(consumers) }, (_, i) => ({ ...member, id: `c${i + 1}` })),
+    ...Array.from({ length: numberOf(consumers) }, (_, i) => ({ ...member, id: `c${i + 1}` })),
     ...(others === "both" ? [{ ...member, id: "s1", config: "stock" }] : []),
   ];
-  const config = emptyTopic(Number(partitions), others === "both" ? [MAIL, "stock"] : [MAIL]);
+  const config = emptyTopic(numberOf(partitions), others === "both" ? [MAIL, "stock"] : [MAIL]);
   const ids = around.map(({ id }) => id);
   const circle = circleLayout(ids, { rx: 0.4, ry: 0.36, offset: -ids.length / 4 });
   return {
@@ -70,7 +73,14 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors,
+  monitors: [
+    ...monitors,
+    // Publishing needs only the broker. The limit allows for one resend and its round trip.
+    clientsServed({
+      within: atProducer.attempt + 2.5 * SECOND,
+      blockedBy: (world, client) => groupFault(world, [BROKER, client], { maxDelay: SECOND }),
+    }),
+  ],
   metrics: [log, processed, rebalanceDowntime],
   operations: [{ f: "publish", label: "publish", arguments: ["key"] }],
   keys,

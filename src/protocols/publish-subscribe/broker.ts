@@ -4,9 +4,9 @@
  */
 import {
   MINUTE,
-  parseDuration,
   protocol,
   ruleOn,
+  numberOf,
   type ClientRequest,
   type NodeId,
   type ProtocolNode,
@@ -47,12 +47,12 @@ type MemberRef = Readonly<{ group: string; from: NodeId }>;
 
 const memberOf = ({ groups }: Broker, { group, from }: MemberRef) =>
   groups[group]!.members.find(({ id }) => id === from);
-const numberOf = (request: Numbered) => ("op" in request ? request.op : request.seq);
+const sequenceOf = (request: Numbered) => ("op" in request ? request.op : request.seq);
 const channelOf = ({ from, type }: Numbered) => `${from} ${type}`;
 const rebalances = ({ groups }: Broker) => Object.values(groups).some((one) => one.rebalancing);
 
 function renewSession(node: BrokerNode, { group, from }: MemberRef): void {
-  const timeout = parseDuration(node.context.parameters["session"]!)!;
+  const timeout = numberOf(node.context.parameters["session"]);
   node.setTimer("sessionTimeout", timeout, { id: from, data: { group, member: from } });
 }
 
@@ -84,8 +84,8 @@ const { machine, action } = protocol<TopicMessage, typeof logEvents, Broker>()({
   }),
   durable: ["logs", "groups", "seen"],
   guards: {
-    "is new": ({ seen }, it: Numbered) => numberOf(it) > (seen[channelOf(it)] ?? 0),
-    "is the latest": ({ seen }, it: Numbered) => numberOf(it) >= (seen[channelOf(it)] ?? 0),
+    "is new": ({ seen }, it: Numbered) => sequenceOf(it) > (seen[channelOf(it)] ?? 0),
+    "is the latest": ({ seen }, it: Numbered) => sequenceOf(it) >= (seen[channelOf(it)] ?? 0),
     "a group rebalances": rebalances,
     "no group rebalances": (broker) => !rebalances(broker),
   },
@@ -100,7 +100,7 @@ const startGroupTimers = action((node) => {
 });
 
 const markSeen = action((node, request: Numbered) =>
-  node.assign({ seen: { ...node.context.seen, [channelOf(request)]: numberOf(request) } }),
+  node.assign({ seen: { ...node.context.seen, [channelOf(request)]: sequenceOf(request) } }),
 );
 
 const append = action((node, { op, operation }: ClientRequest) => {

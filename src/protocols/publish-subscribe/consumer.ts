@@ -3,7 +3,7 @@
  * batches. To join a rebalance, an eager consumer gives up all of its partitions, while a cooperative one keeps reading (KIP-429).
  * It stores nothing on disk.
  */
-import { MILLISECOND, parseDuration, protocol, ruleOn, SECOND, type Settings } from "#sdk";
+import { MILLISECOND, protocol, ruleOn, SECOND, numberOf, type Settings } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { BROKER, type Claim, type Entry, type Msg, type TopicMessage } from "./messages.ts";
 
@@ -62,7 +62,7 @@ const { machine, action, restartTimer, applySettings } = protocol<
   delays: {
     // A fifth of the session timeout, but 1 to 3 s.
     heartbeat: ({ parameters }) =>
-      Math.max(SECOND, Math.min(3 * SECOND, parseDuration(parameters["session"]!)! / 5)),
+      Math.max(SECOND, Math.min(3 * SECOND, Math.round(numberOf(parameters["session"]) / 5))),
     work: () => 300 * MILLISECOND,
     fetchWait: () => 2 * SECOND,
     commitRetry: () => SECOND,
@@ -94,7 +94,7 @@ const keepAssignment = action((node, assignment: Msg<"Assignment">) => node.assi
 /** Continues reading the partitions that the consumer kept. A new partition starts at its committed offset once setup is done. */
 const adoptAssignment = action((node) => {
   const { group, parameters, assignment, claims: previous } = node.context;
-  const setupTime = parseDuration(parameters["setup"]!)!;
+  const setupTime = numberOf(parameters["setup"]);
   const claims: Consumer["claims"][number][] = [];
   for (const claim of assignment!.claims) {
     const { partition, since } = claim;
@@ -118,7 +118,7 @@ const endSetup = action((node, { since }: Claim) => {
 const fetch = (batch: "full" | "any") =>
   action((node) => {
     const { claims, parameters } = node.context;
-    const most = Number(parameters["batch"]);
+    const most = numberOf(parameters["batch"]);
     const positions = claims.filter(({ ready }) => ready);
     node.send(BROKER, { type: "Fetch", positions, least: batch === "full" ? most : 1, most });
   });

@@ -8,6 +8,7 @@ import {
   nodeSelectors,
   SECOND,
   durationValue,
+  numberOf,
   type Micros,
   type World,
 } from "#sdk";
@@ -40,9 +41,10 @@ const sample = (lags: Lags, _: unknown, { time }: { time: Micros }, world: World
 
 export const log = defineMetric<Lags>({
   id: "log",
+  current: true,
   start: () => [],
   on: { log: { appended: sample, committed: sample } },
-  read: (_, world) => [metricValue("lag", "lag, in events", lagIn(world))],
+  read: (_, world) => [metricValue("lag", "lag, in events", lagIn(world), { kind: "current" })],
   plots(lags) {
     const [x, y] = [axis("time", { unit: "s" }), axis("events", { from: 0 })];
     const series = [measuredSeries("lag", "this run", "steps", lags)];
@@ -68,31 +70,50 @@ interface Deliveries {
   readonly events: readonly (Entry & Readonly<{ at: Micros; by: readonly string[] }>)[];
   /** From the append of the event that was processed last; null if that is no longer among them. */
   readonly delay: Micros | null;
+  /** When the group last processed an event. */
+  readonly processedAt: Micros | null;
+  /** When an event was last appended, or processed by anyone. */
+  readonly changedAt: Micros | null;
 }
 
-const credit = (all: Deliveries, { op }: Entry, { node }: { node: string }): Deliveries => ({
+const credit = (
+  all: Deliveries,
+  { op }: Entry,
+  { node, time }: { node: string; time: Micros },
+): Deliveries => ({
   ...all,
+  changedAt: time,
   events: all.events.map((it) => (it.op === op ? { ...it, by: [...it.by, node] } : it)),
 });
 
 export const processed = defineMetric<Deliveries>({
   id: "processed",
-  start: () => ({ events: [], delay: null }),
+  start: () => ({ events: [], delay: null, processedAt: null, changedAt: null }),
+  measuredAt: ({ changedAt }) => changedAt,
   on: {
     log: {
       appended: (all, entry, { time }) => ({
         ...all,
+        changedAt: time,
         events: [...all.events.slice(-200), { ...entry, at: time, by: [] }],
       }),
       notified: credit,
       processed(all, entry, event) {
         const known = all.events.find(({ op }) => op === entry.op);
         const delay = known ? event.time - known.at : null;
-        return { ...credit(all, entry, event), ...(entry.group === MAIL && { delay }) };
+        return {
+          ...credit(all, entry, event),
+          ...(entry.group === MAIL && { delay, processedAt: event.time }),
+        };
       },
     },
   },
-  read: ({ delay }) => [durationValue("delay", "delay of the last event", delay)],
+  read: ({ delay, processedAt }) => [
+    durationValue("delay", "delay of the last event", delay, {
+      kind: "latency",
+      measuredAt: processedAt,
+    }),
+  ],
   figure({ events, delay }, { nodes, settings }) {
     const readers = nodes.filter(({ spec }) => ["consumer", "subscriber"].includes(spec.kind));
     const rows = readers.map(({ spec: { id } }) => ({
@@ -104,7 +125,7 @@ export const processed = defineMetric<Deliveries>({
           by.includes(id) ? { text: `${offset} ${key}`, epoch: partition + 1 } : null,
         ),
     }));
-    const waited = settings.parameters["batch"] !== "1" && delay !== null;
+    const waited = numberOf(settings.parameters["batch"]) > 1 && delay !== null;
     const below = waited && { below: `Delay of the last event: ${formatSpan(delay)}` };
     return { type: "table", title: "Who has processed what", rows, ...below };
   },

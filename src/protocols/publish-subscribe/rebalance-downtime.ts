@@ -2,13 +2,19 @@
 import {
   defineChecks,
   nodeSelectors,
-  parseDuration,
   SECOND,
   percentValue,
   durationValue,
+  formulaNote,
+  groupFault,
+  isDisturbance,
+  MILLISECOND,
+  numberOf,
   type Micros,
   type NodeState,
   type World,
+  type StepView,
+  type TraceEvent,
 } from "#sdk";
 import type { Consumer } from "./consumer.ts";
 import { BROKER } from "./messages.ts";
@@ -35,48 +41,97 @@ const stalledPartitions = (world: World): boolean[] =>
 const mean = (all: Stops, now: Micros): Micros =>
   all.flat().reduce((sum, { from, to }) => sum + (to ?? now) - from, 0) / all.length;
 
-function computed({ settings: { parameters } }: World) {
-  const [detection, pause] = [
-    parseDuration(parameters["session"]!)!,
-    parseDuration(parameters["setup"]!)!,
-  ];
-  const n = Number(parameters["consumers"]);
-  const average =
-    parameters["rebalancing"] === "eager" ? detection / n + pause : (detection + pause) / n;
-  return { average, longest: detection + pause };
+/** The formula ignores message delays, so it needs a network at least this fast. */
+const MAX_DELAY = 20 * MILLISECOND;
+const NOT_ONE_CRASH = "this wasn’t a single crash in a stable group";
+
+/**
+ * Computes the average standstill of an outage that begins in this step, in simulated µs. If an assumption of the
+ * formula fails, returns it as a clause.
+ */
+function computed({ events }: StepView, world: World): Micros | string {
+  const { parameters } = world.settings;
+  const { members, owners, rebalancing } = topicIn(world).groups[MAIL]!;
+  const crashed = events.find(({ type }) => type === "crash")?.node;
+  const others = members.map(({ id }) => id).filter((id) => id !== crashed);
+  const session = world.node(BROKER).timers.find(({ id }) => id === crashed);
+  if (!session || rebalancing || others.length === members.length || others.length === 0)
+    return NOT_ONE_CRASH;
+  const fault = groupFault(world, [BROKER, ...others], { maxDelay: MAX_DELAY });
+  if (fault !== null) return fault;
+  if (numberOf(parameters["batch"]) > 1) return "consumers have to finish their batches first";
+  const [detection, pause] = [session.time - world.time, numberOf(parameters["setup"])];
+  // With equally loaded consumers, this fraction is 1/n.
+  const lost = owners.filter((owner) => owner?.id === crashed).length / owners.length;
+  return parameters["rebalancing"] === "eager"
+    ? lost * detection + pause
+    : lost * (detection + pause);
 }
+
+/** The workload doesn't affect who owns a partition, so changing it doesn't disturb an outage. */
+const disturbs = (event: TraceEvent): boolean =>
+  isDisturbance(event) &&
+  !(
+    event.type === "intervention" &&
+    event.data.what.type === "set" &&
+    event.data.what.parameter === "workload"
+  );
 
 const seconds = (time: Micros) => `${(time / SECOND).toFixed(1)} s`;
 
-export const rebalanceDowntime = defineChecks().defineMetric<Stops>({
+interface Outage {
+  readonly stops: Stops;
+  readonly expected: Micros | string;
+}
+
+export const rebalanceDowntime = defineChecks().defineMetric<Outage>({
   id: "standstill",
-  start: (world) => topicIn(world).logs.map(() => []),
-  step(before, _, world) {
+  start: (world) => ({ stops: topicIn(world).logs.map(() => []), expected: NOT_ONE_CRASH }),
+  step(before, step, world) {
     const stalled = stalledPartitions(world);
-    if (before.every((stops, p) => isStalled(stops) === stalled[p])) return before;
-    return (before.some(isStalled) ? before : before.map(() => [])).map(
+    const isUnderWay = before.stops.some(isStalled);
+    const expected = isUnderWay && step.events.some(disturbs) ? NOT_ONE_CRASH : before.expected;
+    if (before.stops.every((stops, p) => isStalled(stops) === stalled[p]))
+      return expected === before.expected ? before : { ...before, expected };
+    const all = (isUnderWay ? before.stops : before.stops.map(() => [])).map(
       (stops: Stops[number], p) => {
         if (isStalled(stops) === stalled[p]) return stops;
         if (stalled[p]) return [...stops, { from: world.time, to: null }];
         return stops.with(-1, { ...stops.at(-1)!, to: world.time });
       },
     );
+    return { stops: all, expected: isUnderWay ? expected : computed(step, world) };
   },
-  read: (all, world) => [
-    percentValue("standing", "partitions standing still", all.filter(isStalled).length, all.length),
-    durationValue("standstill", "last standstill, average", mean(all, world.time)),
+  read: ({ stops: all }, { time }) => [
+    percentValue(
+      "standing",
+      "partitions standing still",
+      all.filter(isStalled).length,
+      all.length,
+      { kind: "current" },
+    ),
+    durationValue(
+      "standstill",
+      "last standstill, average",
+      mean(all, time),
+      all.some(isStalled) ? { measuredAt: time } : {},
+    ),
   ],
-  figure(all, world) {
-    const from = Math.min(world.time, ...all.flat().map((stop) => stop.from));
-    const { average, longest } = computed(world);
+  figure({ stops: all, expected }, { time, settings: { parameters } }) {
+    const from = Math.min(time, ...all.flat().map((stop) => stop.from));
     const lines = all.map((stops, p) => ({
       label: `P${p}`,
       spans: stops.map((stop) => ({ ...stop, tone: "traitor" as const })),
     }));
+    const formula =
+      typeof expected === "string"
+        ? `. ${formulaNote(expected)}`
+        : `, ${seconds(expected)} computed`;
     const below = all.some(isStalled)
       ? `Standing still now: ${all.filter(isStalled).length} of ${all.length}`
-      : `Average: ${seconds(mean(all, world.time))} measured, ${seconds(average)} computed`;
-    const to = Math.max(world.time, from + longest + 4 * SECOND);
+      : `Average: ${seconds(mean(all, time))} measured${formula}`;
+    const longest = numberOf(parameters["session"]) + numberOf(parameters["setup"]);
+    const to = Math.max(time, from + longest + 4 * SECOND);
     return { type: "times", title: "When each partition stands still", from, to, lines, below };
   },
 });

@@ -2,6 +2,7 @@
 import {
   disksSurvive,
   workloadParameter,
+  integerRange,
   type InvariantInfo,
   type LogEvents,
   type Parameter,
@@ -164,18 +165,21 @@ export const parameters: readonly Parameter[] = [
     label: "Session timeout",
     help: "How long the broker waits for a heartbeat before it removes a consumer from its group.",
     values: seconds(3, 10, 45),
+    range: { min: "2s", max: "120s" },
   },
   {
     id: "setup",
     label: "Setup time",
     help: "How long a consumer needs to load its data for a partition that it has been given.",
     values: seconds(0, 5),
+    range: { min: "0s", max: "60s" },
   },
   {
     id: "batch",
     label: "Batch size",
     help: "How many events a consumer fetches at once. After 2 s of waiting it accepts fewer.",
     values: plain("1", "2", "5"),
+    range: integerRange(1, 20),
   },
   {
     ...workloadParameter,
@@ -187,13 +191,15 @@ export const parameters: readonly Parameter[] = [
     help: "How many consumers the group “mail” has.",
     values: plain("3", "1", "2", "10"),
     atStart: true,
+    range: integerRange(1, 16),
   },
   {
     id: "partitions",
     label: "Partitions",
-    help: "Into how many logs the topic is split.",
+    help: "How many logs the topic is split into. The shop has ten keys, so it fills at most ten.",
     values: plain("3", "1", "2", "10"),
     atStart: true,
+    range: integerRange(1, 16),
   },
   {
     id: "others",
