@@ -6,7 +6,10 @@ import {
   MILLISECOND,
   SECOND,
   DEFAULT_FAULTS,
+  clientsServed,
+  groupFault,
   type ClientConfig,
+  type Settings,
 } from "#sdk";
 import { collector } from "../../protocols/observability/collector.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -61,6 +64,20 @@ function shopWith(fault: Fault | null) {
 const sendsTo = (from: string, to: string): boolean =>
   from in CALLS ? to === OPS || CALLS[from]!.includes(to) : to === FRONT;
 
+const hasBug = ({ parameters }: Settings): boolean => parameters["fault"] !== "none";
+
+/**
+ * Every order needs all five services, but not the collector. A bug makes orders slower, which leaves less time for
+ * messages, and it can make several in a row fail.
+ */
+const ordersServed = clientsServed({
+  within: (settings) => (hasBug(settings) ? 5 * config.timeout : config.timeout + SECOND),
+  blockedBy: (world, client) =>
+    groupFault(world, [...SERVICES, client], {
+      maxDelay: (hasBug(world.settings) ? 100 : 300) * MILLISECOND,
+    }),
+});
+
 export const scenario = lesson({
   id: "observability",
   ...shopWith(faultOf(1)),
@@ -81,7 +98,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [oneTrace, wholeTraces],
+  monitors: [oneTrace, wholeTraces, ordersServed],
   operations: [{ f: "order", label: "order", arguments: [] }],
   timers: [...clientTimers, "work", "timeout", "report", "tick"],
   faults: { ...DEFAULT_FAULTS, stall: true },

@@ -14,11 +14,10 @@ import { isBad, formatId, type Span } from "./telemetry.ts";
 
 const collectors = nodeSelectors<Collector>("collector");
 
-/** `down`: what stands in its place while the collector is down. */
-const panel = (id: string, draw: (ops: Collector) => Figure, down: Figure | null = null) =>
+const panel = (id: string, draw: (ops: Collector) => Figure) =>
   figureMetric(id, (world) => {
     const ops = collectors.getContext(collectors.one(world));
-    return ops ? draw(ops) : down;
+    return ops ? draw(ops) : null;
   });
 
 /** Each span below its parent. One whose parent is missing stands at the top level. */
@@ -70,7 +69,17 @@ function metricsOf(ops: Collector): Figure {
   const columns = ["calls", "errors", "slow", "mean time"];
   return { type: "table", title: "Metrics of the last 10 s", columns, rows };
 }
-const metrics = panel("metrics", metricsOf, { type: "table", title: "ops is down.", rows: [] });
+
+/** A collector that isn't running can't move its window, so its numbers would no longer be those of the last 10 s. */
+const metrics = figureMetric("metrics", (world) => {
+  const node = collectors.one(world);
+  if (node.status === "up") return metricsOf(collectors.getContext(node)!);
+  return {
+    type: "table",
+    title: `ops is ${node.status === "paused" ? "paused" : "down"}.`,
+    rows: [],
+  };
+});
 
 const logs = panel("logs", ({ lines }) => ({
   type: "log",

@@ -7,6 +7,7 @@ import {
   type Annotation,
   type ObservedEvent,
   type NodeId,
+  type Micros,
 } from "#sdk";
 import { verdictOn, type logEvents, type Opened } from "./text.ts";
 import { SERVICES, type Fault } from "./shop.ts";
@@ -18,10 +19,12 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 interface Sampled extends Readonly<Record<"orders" | "some" | "whole", number>> {
   /** The first span of each service, for the last orders. */
   readonly open: ReadonlyMap<number, Readonly<Record<NodeId, Opened>>>;
+  /** When the last order was counted. */
+  readonly countedAt: Micros | null;
 }
-const NONE: Sampled = { open: new Map(), orders: 0, some: 0, whole: 0 };
+const NONE: Sampled = { open: new Map(), orders: 0, some: 0, whole: 0, countedAt: null };
 
-function opened(counts: Sampled, span: Opened, { node }: ObservedEvent<"log">): Sampled {
+function opened(counts: Sampled, span: Opened, { node, time }: ObservedEvent<"log">): Sampled {
   const before = counts.open.get(span.order) ?? {};
   if (node in before) return counts;
   const open = withBoundedEntry(counts.open, span.order, { ...before, [node]: span }, 6);
@@ -29,6 +32,7 @@ function opened(counts: Sampled, span: Opened, { node }: ObservedEvent<"log">): 
   if (spans.length < SERVICES.length) return { ...counts, open };
   return {
     open,
+    countedAt: time,
     orders: counts.orders + 1,
     some: counts.some + Number(spans.some(({ sampled }) => sampled)),
     whole:
@@ -52,6 +56,7 @@ export const sampling = defineMetric<Sampled>({
         ? { ...NONE }
         : counts,
   },
+  measuredAt: ({ countedAt }) => countedAt,
   read: () => [],
   figure({ orders, some, whole }, { settings }) {
     const [rate, joined] = [rateIn(settings), ruleOn(settings, PROPAGATE)];
@@ -65,7 +70,7 @@ export const sampling = defineMetric<Sampled>({
     });
     return {
       type: "table",
-      title: `What was kept of ${plural(orders, "{n} order", "{n} orders")}`,
+      title: `What was sampled of ${plural(orders, "{n} order", "{n} orders")}`,
       columns: ["measured", "computed"],
       rows: [
         row("any span", some, 1 - (1 - rate) ** coins),
@@ -79,6 +84,7 @@ export const sampling = defineMetric<Sampled>({
 export const verdict = (fault: Fault | null) =>
   defineMetric<Annotation | null>({
     id: "verdict",
+    current: true,
     start: () => null,
     on: {
       intervention(last, { id: cause, data: { what } }) {

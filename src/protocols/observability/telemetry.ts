@@ -4,6 +4,7 @@ import {
   happens,
   ruleOn,
   SECOND,
+  numberOf,
   type Micros,
   type NodeId,
   type RandomValue,
@@ -65,8 +66,7 @@ export const countersOf = (spans: readonly Span[]): Counters => ({
 });
 
 /** The sampling rate, 0 to 1. */
-export const rateIn = ({ parameters }: Settings): number =>
-  Number.parseFloat(parameters["sampling"]!) / 100;
+export const rateIn = ({ parameters }: Settings): number => numberOf(parameters["sampling"]);
 
 /** The context of a new span. Without a parent it begins a new trace. */
 export function childOf(

@@ -112,6 +112,7 @@ export const parameters: readonly Parameter[] = [
     label: "Sampling rate",
     help: "The share of spans that is kept. Metrics and logs are not sampled.",
     values: [100, 50, 1].map((share) => ({ value: `${share}%`, label: `${share}%` })),
+    range: { min: "0%", max: "100%" },
   },
   {
     id: "fault",
