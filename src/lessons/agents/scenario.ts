@@ -9,6 +9,7 @@ import { MANAGER, managerNode, SKILL } from "../../protocols/agents/manager.ts";
 import type { AgentCard } from "../../protocols/agents/messages.ts";
 import { bids, lifeCycle, organizations, steps, tally } from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
+import { jobsEnd } from "../../protocols/agents/progress.ts";
 import { legend, renderers } from "../../protocols/agents/view.ts";
 
 const CARDS: Record<string, AgentCard> = {
@@ -41,7 +42,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [doneOnce, oneFinalState],
+  monitors: [doneOnce, oneFinalState, jobsEnd],
   metrics: [tally, organizations, bids, lifeCycle, steps],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],

@@ -8,14 +8,18 @@ import {
   figureMetric,
   plural,
   publishedSeries,
+  computedValue,
+  formulaNote,
+  SECOND,
   type TableCell,
   type TableRow,
+  type Micros,
 } from "#sdk";
 import { AGENT, type Agent } from "./agent.ts";
 import type { logEvents } from "./text.ts";
 import { MANAGER, type Manager } from "./manager.ts";
 import { isTerminal, type AgentCard } from "./messages.ts";
-import { qualityProbabilities, type Quality, type StepResult, type Work } from "./steps.ts";
+import { qualityProbabilities, workOf, type Quality, type StepResult, type Work } from "./steps.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 const agents = nodeSelectors<Agent>(AGENT);
@@ -50,15 +54,16 @@ const MARKS: Record<StepResult, TableCell> = {
   wrong: { text: "✗", tone: "traitor" },
   failed: { text: "!", tone: "traitor" },
 };
-const ROW = 5;
 
 export const steps = figureMetric("steps", (world) => {
   const tasks = agents.all(world).flatMap((node) => agents.contextOrDisk(node).tasks ?? []);
   const task = tasks.toSorted((a, b) => a.job - b.job).at(-1);
   if (!task) return null;
-  const rows = Array.from({ length: task.work.steps / ROW }, (_, i) => ({
-    label: `${ROW * i + 1}–${ROW * (i + 1)}`,
-    cells: task.results.slice(ROW * i, ROW * (i + 1)).map((result) => MARKS[result]),
+  const count = task.work.steps;
+  const width = count > 50 ? 10 : 5;
+  const rows = Array.from({ length: Math.ceil(count / width) }, (_, i) => ({
+    label: `${width * i + 1}–${Math.min(count, width * (i + 1))}`,
+    cells: task.results.slice(width * i, width * (i + 1)).map((result) => MARKS[result]),
   }));
   return { type: "table", title: `The steps of job ${task.job}`, rows };
 });
@@ -82,60 +87,106 @@ export const lifeCycle = defineMetric<readonly TableRow[]>({
   figure: (rows) => ({ type: "table", title: "The stored states, in order", rows }),
 });
 
-/** The jobs that were worked to their end since the kind of work last changed. */
-export type Tally = Work & Readonly<Record<Quality | "jobs", number>>;
+/** The jobs that have ended since the kind of work last changed. One that an agent lost in a crash counts as failed. */
+export interface Tally extends Work, Readonly<Record<Quality | "jobs" | "lost", number>> {
+  /** The job that was counted last, and when. */
+  readonly last: { readonly job: number; readonly quality: Quality; readonly at: Micros };
+}
 
 const QUALITIES = ["right", "wrong", "failed"] as const;
 const percent = (share: number): number => Math.round(1_000 * share) / 10;
 const isSame = (a: Work, b: Work): boolean =>
   a.steps === b.steps && a.accuracy === b.accuracy && a.detection === b.detection;
 
+function counted(before: Tally | null, work: Work, last: Tally["last"]): Tally {
+  const count =
+    before && isSame(before, work)
+      ? before
+      : { ...work, jobs: 0, right: 0, wrong: 0, failed: 0, lost: 0 };
+  return { ...count, last, jobs: count.jobs + 1, [last.quality]: count[last.quality] + 1 };
+}
+
+const faultOf = (count: Tally | null): string | null =>
+  count?.lost ? `${plural(count.lost, "{n} job was", "{n} jobs were")} lost in a crash` : null;
+
 export const tally = defineMetric<Tally | null>({
   id: "tally",
   start: () => null,
   on: {
     log: {
-      worked(before, { job: _, quality, ...work }) {
-        const count =
-          before && isSame(before, work)
-            ? before
-            : { ...work, jobs: 0, right: 0, wrong: 0, failed: 0 };
-        return { ...count, jobs: count.jobs + 1, [quality]: count[quality] + 1 };
-      },
+      worked: (before, { job, quality, ...work }, { time }) =>
+        counted(before, work, { job, quality, at: time }),
+    },
+    return(before, { time, data: { op: job, data } }, { settings }) {
+      if (data?.["reason"] !== "failed" && data?.["reason"] !== "task not found") return before;
+      const last = { job, quality: "failed", at: time } as const;
+      if (before?.last.job !== job) {
+        const count = counted(before, workOf(settings.parameters), last);
+        return { ...count, lost: count.lost + 1 };
+      }
+      const { quality } = before.last;
+      if (quality === "failed") return before;
+      // The agent finished the steps, but crashed before it saved the result.
+      return {
+        ...before,
+        last,
+        [quality]: before[quality] - 1,
+        failed: before.failed + 1,
+        lost: before.lost + 1,
+      };
     },
   },
+  measuredAt: (count) => count?.last.at ?? null,
+  // The longest job, with the pause before it, takes a little less than this.
+  staleAfter: 10 * SECOND,
   read: (count) => [
     metricValue("jobs", "jobs", count?.jobs ?? 0),
     metricValue("right", "right", count && percent(count.right / count.jobs), { unit: "%" }),
-    metricValue("formula", "computed", count && percent(qualityProbabilities(count).right), {
-      unit: "%",
-    }),
+    computedValue(
+      "formula",
+      "computed",
+      count && percent(qualityProbabilities(count).right),
+      faultOf(count),
+      { unit: "%" },
+    ),
   ],
   plots(count) {
     if (!count) return [];
+    const fault = faultOf(count);
     const curve = Array.from(
-      { length: 51 },
+      { length: Math.max(50, count.steps) + 1 },
       (_, n) => [n, percent(qualityProbabilities({ ...count, steps: n }).right)] as const,
     );
     const series = [
       measuredSeries("run", "counted", "points", [
         [count.steps, percent(count.right / count.jobs)],
       ]),
-      publishedSeries("formula", "computed", "line", curve),
+      ...(fault === null ? [publishedSeries("formula", "computed", "line", curve)] : []),
     ];
     const y = axis("right", { unit: "%", from: 0, to: 100 });
-    return [{ id: "right", title: "Jobs without a mistake", x: axis("steps"), y, series }];
+    return [
+      {
+        id: "right",
+        title: "Jobs without a mistake",
+        x: axis("steps"),
+        y,
+        series,
+        ...(fault !== null && { note: formulaNote(fault) }),
+      },
+    ];
   },
   figure(count) {
     if (!count) return null;
     const probabilities = qualityProbabilities(count);
     const cell = (share: number) => ({ text: `${percent(share)} %` });
-    const counted = QUALITIES.map((quality) => cell(count[quality] / count.jobs));
+    const cells = QUALITIES.map((quality) => cell(count[quality] / count.jobs));
     const rows: TableRow[] = [
-      { label: "counted", cells: counted.map((cell) => ({ ...cell, tone: "leader" })) },
+      { label: "counted", cells: cells.map((cell) => ({ ...cell, tone: "leader" })) },
       { label: "computed", cells: QUALITIES.map((quality) => cell(probabilities[quality])) },
     ];
     const title = plural(count.jobs, "{n} job", "{n} jobs");
-    return { type: "table", title, columns: QUALITIES, rows };
+    const table = { type: "table", title, columns: QUALITIES, rows } as const;
+    const fault = faultOf(count);
+    return fault === null ? table : { ...table, rows: rows.slice(0, 1), note: formulaNote(fault) };
   },
 });

@@ -1,5 +1,5 @@
 /** An agent's work: a chain of steps that go wrong independently. A check may find a mistake; the step is then tried once more. */
-import { drawAgain, happens, type RandomValue, type Settings } from "#sdk";
+import { drawAgain, happens, numberOf, type RandomValue, type Settings } from "#sdk";
 
 export interface Work {
   readonly steps: number;
@@ -16,9 +16,9 @@ export type Quality = Exclude<StepResult, "corrected">;
 
 /** The work of a task that is created under these knobs. */
 export const workOf = (parameters: Settings["parameters"]): Work => ({
-  steps: Number(parameters["steps"]),
-  accuracy: Number.parseFloat(parameters["accuracy"]!) / 100,
-  detection: Number.parseFloat(parameters["check"]!) / 100 || 0,
+  steps: numberOf(parameters["steps"]),
+  accuracy: numberOf(parameters["accuracy"]),
+  detection: numberOf(parameters["check"]) || 0,
 });
 
 /** One step, with its check and its second try. */

@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { workloadParameter, type LogEvents, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type LogEvents, type Parameter, type Rule } from "#sdk";
 import type { OfJob, OfTask, Status, TaskState } from "./messages.ts";
 import type { Quality, Work } from "./steps.ts";
 import { DEDUPLICATE, REPORT_STORED_STATE, TERMINAL_IS_FINAL } from "./agent.ts";
@@ -109,12 +109,14 @@ export const parameters: readonly Parameter[] = [
     label: "Steps per task (n)",
     help: "How many steps each new task has. One wrong step spoils the result.",
     values: values("20", "5", "50"),
+    range: integerRange(1, 100),
   },
   {
     id: "accuracy",
     label: "Step accuracy (p)",
     help: "How often one try of one step is right. It counts from the next task on.",
     values: values("95%", "99%", "100%"),
+    range: { min: "0%", max: "100%" },
   },
   {
     id: "check",
@@ -125,6 +127,7 @@ export const parameters: readonly Parameter[] = [
       { value: "50%", label: "50%" },
       { value: "100%", label: "100%" },
     ],
+    range: { min: "0%", max: "100%" },
   },
   {
     id: "question",
