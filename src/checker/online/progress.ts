@@ -8,7 +8,7 @@ import type { NodeId } from "../../sim/behavior.ts";
 import { notChecked, type CheckResult, type Monitor } from "../../sim/monitor.ts";
 import type { Settings } from "../../sim/settings.ts";
 import { formatSeconds, formatSpan, type Micros } from "../../sim/time.ts";
-import type { EventId, TraceData, TraceEventOf } from "../../sim/trace.ts";
+import type { EventId, TraceData, TraceEvent, TraceEventOf } from "../../sim/trace.ts";
 import type { NodeState, World } from "../../sim/world.ts";
 
 /** The ID of the monitor that {@link clientsServed} creates. */
@@ -30,11 +30,12 @@ export interface ProgressOptions {
   readonly kind?: string;
 }
 
-/** Consecutive failures of one kind of operation at one client. Both times are when an operation began. */
+/** Consecutive failures of one kind of operation at one client. `first` and `last` are when they began. */
 interface Streak {
   readonly client: NodeId;
   readonly first: Micros;
   readonly last: Micros;
+  readonly ended: Micros;
   readonly event: EventId;
 }
 
@@ -71,10 +72,10 @@ export function clientsServed(options: ProgressOptions): Monitor<Progress> {
       let due = world.time >= state.nextReview;
       for (const event of events) {
         if (event.type === "return") {
-          streaks = afterResult(streaks, event, options);
+          streaks = afterResult(streaks, event, options, world);
           due ||= state.result.verdict === "violated";
         } else if (event.type === "call") due ||= state.result === NO_REQUESTS;
-        else disturbed ||= isDisturbance(event);
+        else disturbed ||= isDisturbance(event) || choosesServer(event);
       }
       if (due || disturbed || isIdle(world))
         return review(options, streaks, disturbed ? new Map() : state.stableSince, world);
@@ -84,10 +85,22 @@ export function clientsServed(options: ProgressOptions): Monitor<Progress> {
   };
 }
 
+/** Returns whether the user picked a request's server. That server may be down, which isn't the protocol's fault. */
+function choosesServer({ type, data }: TraceEvent): boolean {
+  return (
+    type === "intervention" && data.what.type === "client" && data.what.operation.via !== undefined
+  );
+}
+
+function limitOf({ within }: ProgressOptions, { settings }: World): Micros {
+  return typeof within === "number" ? within : within(settings);
+}
+
 function afterResult(
   streaks: Progress["streaks"],
-  { id, node, data }: TraceEventOf<"return">,
+  { id, node, time, data }: TraceEventOf<"return">,
   options: ProgressOptions,
+  world: World,
 ): Progress["streaks"] {
   const served = options.served?.(data) ?? data.outcome === "ok";
   if (served && streaks.size === 0) return streaks;
@@ -95,9 +108,11 @@ function afterResult(
   const streak = streaks.get(key);
   if (served && !streak) return streaks;
   const next = new Map(streaks);
-  const first = streak?.first ?? data.began;
+  // A client that didn't try for a whole time limit wasn't being starved, so its next failure starts a new streak.
+  const continues = streak !== undefined && data.began - streak.ended <= limitOf(options, world);
+  const first = continues ? streak.first : data.began;
   if (served) next.delete(key);
-  else next.set(key, { client: node!, first, last: data.began, event: id });
+  else next.set(key, { client: node!, first, last: data.began, ended: time, event: id });
   return next;
 }
 
@@ -107,8 +122,8 @@ function review(
   known: Progress["stableSince"],
   world: World,
 ): Progress {
-  const { within, kind = "client" } = options;
-  const limit = typeof within === "number" ? within : within(world.settings);
+  const { kind = "client" } = options;
+  const limit = limitOf(options, world);
   const stableSince = new Map<NodeId, Micros>();
   let violation: CheckResult | undefined;
   let unserved: CheckResult | undefined;
