@@ -38,7 +38,7 @@ export const lab: LabGuide = {
       text: {
         five: "The shops can finish without the planner, but only if more than half of them can talk. A new party still needs everyone.",
         student:
-          "In E3PC, only a [majority](term:majority) of the participants can finish a transaction without the coordinator, and a minority waits. New bookings still need the coordinator and every vote.",
+          "In E3PC, only a [majority](term:majority) of the participants can finish a transaction without the coordinator, and a minority waits. New bookings still need the coordinator and every vote within 0.4 s.",
       },
     },
     {

@@ -6,6 +6,7 @@ import {
   SECOND,
   serviceLinks,
   DEFAULT_FAULTS,
+  numberOf,
   type Choices,
   type LessonVariant,
   type NodeSpec,
@@ -17,9 +18,15 @@ import {
 import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
 import { coordinator as twoPhaseCoordinator } from "../../protocols/two-phase-commit/coordinator.ts";
 import { locks } from "../../protocols/two-phase-commit/figure.ts";
-import { bookingOperations, commitRenderers } from "../../protocols/two-phase-commit/lesson.ts";
+import {
+  bookingOperations,
+  commitRenderers,
+  GOODS,
+  participantArc,
+} from "../../protocols/two-phase-commit/lesson.ts";
 import { messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
 import { participant as twoPhaseParticipant } from "../../protocols/two-phase-commit/participant.ts";
+import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { coordinator } from "../../protocols/three-phase-commit/coordinator.ts";
 import { parameters, rules } from "../../protocols/three-phase-commit/text.ts";
@@ -29,13 +36,16 @@ import {
   participant,
   type ParticipantConfig,
 } from "../../protocols/three-phase-commit/participant.ts";
-import { invariants, SLOWEST } from "../../protocols/three-phase-commit/invariants.ts";
+import {
+  invariants,
+  SLOWEST,
+  terminationFault,
+} from "../../protocols/three-phase-commit/invariants.ts";
 import { PROTOCOLS } from "../../protocols/three-phase-commit/termination.ts";
 import { legend, renderers } from "../../protocols/three-phase-commit/view.ts";
 import { lab } from "./lab.ts";
 
 const DAY = "mon";
-const GOODS = ["rooms", "cakes", "bands", "tents", "clowns"];
 
 /** More than a question and its answer take. */
 const TIMEOUT = 400 * MILLISECOND;
@@ -68,14 +78,14 @@ const client: BookingClientConfig = {
 
 function variant({ protocol = PROTOCOLS.three, participants = "3" }: Choices) {
   const two = protocol === PROTOCOLS.two;
-  const shops = GOODS.slice(0, Number(participants)).map((good, i): NodeSpec => ({
+  const shops = GOODS.slice(0, numberOf(participants)).map((good, i): NodeSpec => ({
     id: `p${i + 1}`,
     kind: "participant",
     behavior: two ? twoPhaseParticipant : participant,
     config: participantConfig(good),
   }));
   const tm = two ? twoPhaseCoordinator : coordinator;
-  const positions = shops.length === 3 ? THREE : FIVE;
+  const positions = [THREE, FIVE].find(({ length }) => length === shops.length);
   return {
     nodes: [
       { id: "tm", kind: "coordinator", behavior: tm, config: coordinatorConfig },
@@ -85,7 +95,9 @@ function variant({ protocol = PROTOCOLS.three, participants = "3" }: Choices) {
     layout: {
       tm: { x: 0.42, y: 0.2 },
       c1: { x: 0.12, y: 0.2 },
-      ...Object.fromEntries(positions.map(([x, y], i) => [`p${i + 1}`, { x, y }])),
+      ...(positions
+        ? Object.fromEntries(positions.map(([x, y], i) => [`p${i + 1}`, { x, y }]))
+        : participantArc(shops.length)),
     },
     renderers: two ? commitRenderers : renderers,
   } satisfies LessonVariant;
@@ -110,12 +122,13 @@ const BOOKING = ["set workload off", "latency all 100ms", `at 1s client c1 book 
 
 export const scenario = lesson({
   id: "three-phase-commit",
+  version: 2,
   ...variant({}),
   variant,
   links: serviceLinks([80 * MILLISECOND, SLOWEST], [80 * MILLISECOND, SLOWEST]),
   parameters,
   rules,
-  monitors: invariants,
+  monitors: [...invariants, bookingsServed(client.timeout + SECOND, terminationFault)],
   metrics: [outcome, messagesPerCommit, cost, locks],
   // All may be down at once.
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },

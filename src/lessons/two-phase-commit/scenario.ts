@@ -11,10 +11,13 @@ import {
   SECOND,
   serviceLinks,
   DEFAULT_FAULTS,
+  numberOf,
   type NodeId,
   type NodeSpec,
   type Position,
   type World,
+  type Choices,
+  type LessonVariant,
 } from "#sdk";
 import {
   bookingClient,
@@ -24,10 +27,17 @@ import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordin
 import { coordinator } from "../../protocols/two-phase-commit/coordinator.ts";
 import { locks } from "../../protocols/two-phase-commit/figure.ts";
 import { atomicCommitment } from "../../protocols/two-phase-commit/invariants.ts";
-import { bookingOperations, commitRenderers } from "../../protocols/two-phase-commit/lesson.ts";
+import {
+  bookingOperations,
+  commitRenderers,
+  GOODS,
+  participantArc,
+} from "../../protocols/two-phase-commit/lesson.ts";
 import { blocking, messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
 import type { ParticipantConfig } from "../../protocols/two-phase-commit/participant-state.ts";
 import { participant } from "../../protocols/two-phase-commit/participant.ts";
+import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
+import { participantsOf } from "../../protocols/two-phase-commit/selectors.ts";
 import { commitLegend } from "../../protocols/two-phase-commit/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
@@ -63,41 +73,53 @@ const client: BookingClientConfig = {
   retry: 200 * MILLISECOND,
 };
 
-const nodes: NodeSpec[] = [
-  { id: "tm", kind: "coordinator", behavior: coordinator, config: coordinatorConfig },
-  { id: "p1", kind: "participant", behavior: participant, config: participantConfig("rooms") },
-  { id: "p2", kind: "participant", behavior: participant, config: participantConfig("cakes") },
-  { id: "p3", kind: "participant", behavior: participant, config: participantConfig("bands") },
-  ...nodeGroup(["c1", "c2"], { kind: "client", behavior: bookingClient, config: client }),
-];
-
-const layout: Readonly<Record<NodeId, Position>> = {
-  tm: { x: 0.5, y: 0.17 },
+const THREE: Readonly<Record<NodeId, Position>> = {
   p1: { x: 0.2, y: 0.48 },
   p2: { x: 0.5, y: 0.65 },
   p3: { x: 0.8, y: 0.48 },
-  c1: { x: 0.14, y: 0.14 },
-  c2: { x: 0.86, y: 0.14 },
 };
+
+function variant({ participants = "3" }: Choices) {
+  const count = numberOf(participants);
+  const layout = {
+    tm: { x: 0.5, y: 0.17 },
+    ...(count === 3 ? THREE : participantArc(count)),
+    c1: { x: 0.14, y: 0.14 },
+    c2: { x: 0.86, y: 0.14 },
+  };
+  return {
+    nodes: [
+      { id: "tm", kind: "coordinator", behavior: coordinator, config: coordinatorConfig },
+      ...GOODS.slice(0, count).map((good, i): NodeSpec => ({
+        id: `p${i + 1}`,
+        kind: "participant",
+        behavior: participant,
+        config: participantConfig(good),
+      })),
+      ...nodeGroup(["c1", "c2"], { kind: "client", behavior: bookingClient, config: client }),
+    ],
+    layout,
+    metrics: [blocking, availability("client", layout), messagesPerCommit, locks],
+  } satisfies LessonVariant;
+}
 
 /** Strikes at moments of a booking of its own. */
 function duringBooking(
-  faults: (at: Booking["at"]) => readonly string[],
+  faults: (at: Booking["at"], world: World) => readonly string[],
 ): (world: World) => readonly string[] {
   return (world) => {
     const booking = bookingFrom(world);
-    return booking ? [...booking.lines, ...faults(booking.at)] : [];
+    return booking ? [...booking.lines, ...faults(booking.at, world)] : [];
   };
 }
 
 /** The coordinator's decision reaches p1 alone, then the coordinator crashes. */
-function notifyOnlyOne(at: Booking["at"]): readonly string[] {
+function notifyOnlyOne(at: Booking["at"], world: World): readonly string[] {
+  const others = participantsOf(world).slice(1);
   return [
-    `${at(PREPARED)} cut tm>p2`,
-    `${at(PREPARED)} cut tm>p3`,
+    ...others.map((id) => `${at(PREPARED)} cut tm>${id}`),
     `${at(710)} crash tm`,
-    `${at(720)} heal tm>p2`,
-    `${at(720)} heal tm>p3`,
+    ...others.map((id) => `${at(720)} heal tm>${id}`),
   ];
 }
 
@@ -108,23 +130,29 @@ const presets = definePresets(presetTexts, {
     `${at(PREPARED)} crash p2`,
     `${at(PREPARED + 40)} restart p2`,
   ]),
-  "nap-after-deciding": duringBooking((at) => [...notifyOnlyOne(at), `${at(1_200)} restart tm`]),
+  "nap-after-deciding": duringBooking((at, world) => [
+    ...notifyOnlyOne(at, world),
+    `${at(1_200)} restart tm`,
+  ]),
   "same-day": () => ["client c1 book mon", "client c2 book mon"],
 });
 
 export const scenario = lesson({
   id: "two-phase-commit",
-  nodes,
+  ...variant({}),
+  variant,
   links: serviceLinks([120_000, 200_000], [60_000, 90_000]),
   parameters,
   rules,
-  monitors: atomicCommitment,
-  metrics: [blocking, availability("client", layout), messagesPerCommit, locks],
+  validateSettings: ({ parameters: { participants, unwilling } }) =>
+    participants === "2" && unwilling === "p3"
+      ? "There is no p3 among two participants; choose p1 or p2"
+      : null,
+  monitors: [...atomicCommitment, bookingsServed(client.timeout + SECOND)],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: bookingOperations,
   keys: DAYS,
   renderers: commitRenderers,
-  layout,
   legend: commitLegend,
   presets,
   recovery: 8 * SECOND,

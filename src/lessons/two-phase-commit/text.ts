@@ -1,5 +1,6 @@
 /** The text that this lesson shows to learners. */
 import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { participantsParameter } from "../../protocols/two-phase-commit/lesson.ts";
 
 // What each rule is for, and what history knows it by.
 
@@ -77,6 +78,7 @@ export const parameters: readonly Parameter[] = [
       { value: "p3", label: "p3" },
     ],
   },
+  participantsParameter,
   workloadParameter,
 ];
 

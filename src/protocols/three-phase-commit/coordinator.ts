@@ -19,7 +19,7 @@ import * as twoPhase from "../two-phase-commit/coordinator.ts";
 import type { Abort, Commit, Decision, Tx } from "../two-phase-commit/messages.ts";
 import type { logEvents } from "./text.ts";
 import type { Message, PreAck } from "./messages.ts";
-import { isEnough } from "./termination.ts";
+import { isEnough, needsQuorum } from "./termination.ts";
 
 export interface Coordinator extends state.CoordinatorContext, Pick<Settings, "parameters"> {
   /** On disk: the last transaction for which it has sent a pre-commit; 0 before the first. */
@@ -60,6 +60,8 @@ const { machine, broadcast, assign, log, restart, sendEach, persist } = listProt
       tx === preCommitted && !acks.includes(from),
     "all are committable": ({ acks, participants }) => acks.length === participants.length,
     "enough are committable": (here) => isEnough(here, here.acks.length, here.participants.length),
+    "a majority is committable": (here) =>
+      needsQuorum(here) && isEnough(here, here.acks.length, here.participants.length),
   },
   delays: {
     ...twoPhase.parts.delays,
@@ -108,6 +110,11 @@ const adopt = (decision: Decision) =>
   }) as const;
 const adopts = { Commit: adopt("commit"), Abort: adopt("abort") };
 
+const countAck = {
+  guard: "a new acknowledgement",
+  actions: assign(({ acks }, { from }: Received<PreAck>) => ({ acks: [...acks, from] })),
+} as const;
+
 const requestDecision = broadcast(({ participants, preCommitted }) => ({
   to: participants,
   message: { type: "DecisionReq", tx: preCommitted },
@@ -147,13 +154,7 @@ export const coordinator = machine({
           after: {
             ackTimeout: [{ guard: "enough are committable", ...commit }, { target: "asking" }],
           },
-          on: {
-            ...adopts,
-            PreAck: {
-              guard: "a new acknowledgement",
-              actions: assign(({ acks }, { from }) => ({ acks: [...acks, from] })),
-            },
-          },
+          on: { ...adopts, PreAck: countAck },
         },
         asking: {
           entry: [
@@ -161,7 +162,9 @@ export const coordinator = machine({
             log("coordinator-asks", ({ preCommitted }) => ({ tx: preCommitted })),
           ],
           after: { askInterval: { actions: [requestDecision, restart("askInterval")] } },
-          on: adopts,
+          // Once a majority has the pre-commit, every later attempt commits too, so late acknowledgments still count.
+          always: { guard: "a majority is committable", ...commit },
+          on: { ...adopts, PreAck: countAck },
         },
         announcing: {
           ...announcing,

@@ -6,11 +6,17 @@ import {
   formatSeconds,
   maxLatency,
   MILLISECOND,
+  anyFault,
+  groupFault,
+  quorumFault,
   type Assumption,
   type Intervention,
   type Monitor,
+  type LinkLimits,
+  type World,
 } from "#sdk";
-import { atomicCommitment, sameDecision } from "../two-phase-commit/invariants.ts";
+import { decidesInTheEnd, decisionRules, sameDecision } from "../two-phase-commit/invariants.ts";
+import { participantsOf, timingFault } from "../two-phase-commit/selectors.ts";
 import { assumptionViolations, onlyCrashes, SYNCHRONY } from "./text.ts";
 import { PROTOCOLS } from "./termination.ts";
 
@@ -40,11 +46,25 @@ const silenceMeansCrash: Assumption = (known, event) => {
   ];
 };
 
-const [oneDecision, ...others] = atomicCommitment;
+const [oneDecision, ...others] = decisionRules;
 const underCrashes: Monitor = { ...sameDecision, ...onlyCrashes };
 
 export const invariants: readonly Monitor[] = [
   { ...oneDecision!, guaranteed: ({ parameters }) => parameters["protocol"] !== PROTOCOLS.three },
   assuming(underCrashes, disksSurvive, clocksAgree, silenceMeansCrash),
   ...others,
+  // After a total failure, 3PC needs every answer within one timeout. The other two protocols decide at any latency.
+  decidesInTheEnd((world) =>
+    world.settings.parameters["protocol"] === PROTOCOLS.three
+      ? timingFault(world)
+      : anyFault(world),
+  ),
 ];
+
+/** Describes why the participants can't finish a transaction among themselves. In 2PC, they never have to. */
+export function terminationFault(world: World, limits: LinkLimits): string | null {
+  const { protocol } = world.settings.parameters;
+  const members = participantsOf(world);
+  if (protocol === PROTOCOLS.quorums) return quorumFault(world, null, { ...limits, members });
+  return protocol === PROTOCOLS.three ? groupFault(world, members, limits) : null;
+}

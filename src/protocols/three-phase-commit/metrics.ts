@@ -1,8 +1,18 @@
 /** What has become of the latest transaction, and what it has cost in messages. */
-import { defineChecks, metricValue, nodeSelectors, type VisualMetric, type World } from "#sdk";
+import {
+  defineChecks,
+  metricValue,
+  nodeSelectors,
+  anyFault,
+  formulaNote,
+  type VisualMetric,
+  type World,
+  type Micros,
+  type StepView,
+} from "#sdk";
 import type { Tx } from "../two-phase-commit/messages.ts";
 import type { ParticipantRecord } from "../two-phase-commit/participant-state.ts";
-import { PARTICIPANT } from "../two-phase-commit/selectors.ts";
+import { PARTICIPANT, timingFault } from "../two-phase-commit/selectors.ts";
 import type { Message } from "./messages.ts";
 import { PROTOCOLS } from "./termination.ts";
 
@@ -26,11 +36,12 @@ export const outcome: VisualMetric<number> = defineMetric<number>({
   read(_, world) {
     const all = participantStatuses(world);
     const count = (wanted: string): number => all.filter((status) => status === wanted).length;
+    const kind = "current";
     const tone = count("commit") > 0 && count("abort") > 0 ? "bad" : "plain";
     return [
-      metricValue("committed", "committed", count("commit"), { tone }),
-      metricValue("aborted", "aborted", count("abort"), { tone }),
-      metricValue("waiting", "waiting", count("yes")),
+      metricValue("committed", "committed", count("commit"), { tone, kind }),
+      metricValue("aborted", "aborted", count("abort"), { tone, kind }),
+      metricValue("waiting", "waiting", count("yes"), { kind }),
     ];
   },
 });
@@ -38,6 +49,10 @@ export const outcome: VisualMetric<number> = defineMetric<number>({
 interface Sent {
   readonly tx: Tx;
   readonly counts: Readonly<Partial<Record<string, number>>>;
+  /** When the last of them was sent. */
+  readonly at: Micros | null;
+  /** The first reason why the formula doesn't cover this transaction, or null. */
+  readonly fault: string | null;
 }
 
 const PHASES = [
@@ -46,20 +61,42 @@ const PHASES = [
   ["commit", "Commit", "Ack"],
 ] as const satisfies readonly (readonly [string, Message["type"], Message["type"]])[];
 
+/** The formula counts a transaction that commits without any message being repeated. */
+function formulaFault({ tx, counts }: Sent, { events }: StepView, world: World): string | null {
+  const fault = timingFault(world) ?? anyFault(world, { maxDuplication: 0 });
+  if (fault !== null) return `T${tx} includes a period in which ${fault}`;
+  if (events.some(({ type }) => type === "drop")) return `a message was lost during T${tx}`;
+  if (counts["No"] || counts["Abort"]) return `T${tx} was aborted`;
+  const isRepeated = Object.values(counts).some(
+    (count = 0) => count > participants.all(world).length,
+  );
+  return isRepeated || counts["StateReq"] || counts["DecisionReq"]
+    ? `a message was repeated or a timeout fired during T${tx}`
+    : null;
+}
+
 /** The messages of the latest transaction by phase, beside 2 × phases × participants. */
 export const cost = defineMetric<Sent>({
   id: "cost",
-  start: () => ({ tx: 0, counts: {} }),
+  start: () => ({ tx: 0, counts: {}, at: null, fault: null }),
   on: {
-    send(sent, { data }) {
+    send(sent, { data, time }) {
       const { type, tx = -1 } = data.message as { readonly type: string; readonly tx?: Tx };
       if (tx < sent.tx) return sent;
       const counts = tx === sent.tx ? sent.counts : {};
-      return { tx, counts: { ...counts, [type]: (counts[type] ?? 0) + 1 } };
+      const fault = tx === sent.tx ? sent.fault : null;
+      return { tx, counts: { ...counts, [type]: (counts[type] ?? 0) + 1 }, at: time, fault };
     },
   },
+  step(sent, step, world) {
+    const isOver = sent.counts["Ack"] === participants.all(world).length && sent.at !== world.time;
+    const fault =
+      sent.tx === 0 || sent.fault !== null || isOver ? null : formulaFault(sent, step, world);
+    return fault === null ? sent : { ...sent, fault };
+  },
+  measuredAt: ({ at }) => at,
   read: () => [],
-  figure({ tx, counts }, world) {
+  figure({ tx, counts, fault }, world) {
     if (tx === 0) return null;
     const two = world.settings.parameters["protocol"] === PROTOCOLS.two;
     const phases = PHASES.filter(([name]) => !two || name !== "pre-commit");
@@ -76,7 +113,11 @@ export const cost = defineMetric<Sent>({
           { text: String(counts[back] ?? 0), tone: "follower" },
         ],
       })),
-      below: `Counted: ${total}. Computed: ${perParticipant} × ${n} = ${perParticipant * n}.`,
+      ...(fault === null
+        ? {
+            below: `Counted: ${total}. Computed: ${perParticipant} × ${n} = ${perParticipant * n}.`,
+          }
+        : { below: `Counted: ${total}.`, note: formulaNote(fault) }),
     };
   },
 });

@@ -6,6 +6,10 @@
  * finishes the transaction by the termination rule. Nobody is elected: p1 is the least patient, then p2, and so on. Attempts are
  * numbered, and a participant that has answered one ignores earlier ones.
  *
+ * With quorums, timeouts only affect speed. A backup coordinator that lacks a majority repeats its attempt and counts late answers,
+ * so one that can't hear the others doesn't keep interrupting them. Participants that do interrupt each other back off exponentially,
+ * until one attempt has time to finish.
+ *
  * There is one day to book, so a participant is prepared for one transaction at most.
  */
 import { listProtocol, ruleOn, type Boot, type Micros, type NodeId, type Received } from "#sdk";
@@ -21,7 +25,7 @@ import * as twoPhase from "../two-phase-commit/participant.ts";
 import { preparedOf } from "../two-phase-commit/selectors.ts";
 import type { logEvents } from "./text.ts";
 import type { Attempt, Message, PreAck, Report, Stance, State } from "./messages.ts";
-import { isEnough, nextStep } from "./termination.ts";
+import { isEnough, needsQuorum, nextStep } from "./termination.ts";
 
 /** Times are local µs. */
 export interface ParticipantConfig extends state.ParticipantConfig {
@@ -41,6 +45,8 @@ export interface Participant extends state.ParticipantContext {
   readonly progress: Progress;
   /** The transaction that it found prepared when it started; 0: none. */
   readonly recovered: Tx;
+  /** The last attempt that it started since it booted, or null. */
+  readonly started: Attempt | null;
   /** As backup coordinator: the states that it has collected, and who has acknowledged its pre-commit or pre-abort. */
   readonly reports: Readonly<Record<NodeId, Report>>;
   readonly acks: readonly NodeId[];
@@ -56,6 +62,7 @@ function start(boot: Boot): Participant {
     rank: boot.members["participant"]!.indexOf(boot.id),
     progress: (boot.disk["progress"] as Progress | undefined) ?? uncertain(0),
     recovered: preparedOf(started)[0] ?? 0,
+    started: null,
     reports: {},
     acks: [],
   };
@@ -71,6 +78,24 @@ function reportOf({ progress: { tx, stance, accepted }, recovered }: Participant
 const isCurrent = ({ progress }: Participant, { tx, attempt }: Attempt): boolean =>
   tx === progress.tx && attempt === progress.attempt;
 
+/** Returns whether it can continue its own attempt, which needs quorums and ends when it answers a later one. */
+const isLeading = (here: Participant): boolean =>
+  needsQuorum(here) && here.started !== null && isCurrent(here, here.started);
+const hasAccepted = ({ progress }: Participant): boolean => progress.accepted === progress.attempt;
+const isAsking = (here: Participant): boolean => isLeading(here) && !hasAccepted(here);
+const isProposing = (here: Participant): boolean => isLeading(here) && hasAccepted(here);
+const hasEnoughAcks = (here: Participant): boolean =>
+  isEnough(here, here.acks.length, sizeOf(here));
+
+const timeoutOf = ({ config, rank }: Participant): Micros =>
+  config.decisionTimeout + rank * config.stagger;
+
+/** With quorums, the timeout doubles with each round of attempts after the first. */
+function backoffOf(here: Participant): number {
+  const round = Math.floor(here.progress.attempt / sizeOf(here));
+  return needsQuorum(here) ? 1 << Math.min(Math.max(0, round - 1), 20) : 1;
+}
+
 const { machine, broadcast, assign, log, reply, persist } = listProtocol<
   Participant,
   typeof logEvents,
@@ -85,17 +110,26 @@ const { machine, broadcast, assign, log, reply, persist } = listProtocol<
     "no earlier attempt": ({ progress }, { tx, attempt }: Attempt) =>
       tx === progress.tx && attempt >= progress.attempt,
     "its own attempt": isCurrent,
+    "a repeated request": (here, request: Attempt) => needsQuorum(here) && isCurrent(here, request),
+    "a repeated proposal": (here, proposal: Attempt) =>
+      needsQuorum(here) && isCurrent(here, proposal) && hasAccepted(here),
+    "a late answer": (here, answer: Attempt) => isAsking(here) && isCurrent(here, answer),
+    "a late acknowledgment": (here, ack: Attempt) => isProposing(here) && isCurrent(here, ack),
+    "a majority has answered": (here) => isAsking(here) && stepOf(here) !== "wait",
+    "a majority has acknowledged": (here) => isProposing(here) && hasEnoughAcks(here),
+    "has an open proposal": isProposing,
     "all have answered": (here) => Object.keys(here.reports).length === sizeOf(here),
     "too few have answered": (here) => stepOf(here) === "wait",
     "all are uncertain": (here) => stepOf(here) === "abort",
     "all have acknowledged": ({ reports, acks }) =>
       Object.keys(reports).every((key) => acks.includes(key)),
-    "enough have acknowledged": (here) => isEnough(here, here.acks.length, sizeOf(here)),
+    "enough have acknowledged": hasEnoughAcks,
     "need not ask the others": (here) => !ruleOn(here, "ask-the-others"),
     "need not ask after a restart": (here) => !ruleOn(here, "ask-after-restart"),
   },
   delays: {
-    decisionTimeout: ({ config, rank }) => config.decisionTimeout + rank * config.stagger,
+    decisionTimeout: (here) => timeoutOf(here) * backoffOf(here),
+    retryInterval: timeoutOf,
     answerTimeout: ({ config }) => config.answerTimeout,
   },
 });
@@ -108,21 +142,31 @@ const advance = <E>(how: (here: Participant, cause: E) => Partial<Progress>) => 
 
 // ── Following a coordinator ───────────────────────────────────────────────────────────────────────────────────
 
-const accept = (stance: Stance) =>
-  ({
-    guard: "no earlier attempt",
-    target: ".waiting",
-    actions: [
-      ...advance((_, { attempt }: Attempt) => ({ attempt, accepted: attempt, stance })),
-      reply((_, { tx, attempt }: Attempt) => ({ type: "PreAck", tx, attempt })),
-      log("accepted", (_, { tx, from }: Received<Attempt>) => ({ tx, from, stance })),
-    ],
-  }) as const;
+const acknowledge = reply((_, { tx, attempt }: Attempt) => ({ type: "PreAck", tx, attempt }));
 
-const report = [
-  ...advance((_, { attempt }: Attempt) => ({ attempt })),
-  reply((here, { tx, attempt }: Attempt) => ({ type: "State", tx, attempt, ...reportOf(here) })),
-];
+/** A repeated message doesn't restart the timeout, because its sender may be unable to hear the answers. */
+const accept = (stance: Stance) =>
+  [
+    { guard: "a repeated proposal", actions: acknowledge },
+    {
+      guard: "no earlier attempt",
+      target: ".waiting",
+      actions: [
+        ...advance((_, { attempt }: Attempt) => ({ attempt, accepted: attempt, stance })),
+        acknowledge,
+        log("accepted", (_, { tx, from }: Received<Attempt>) => ({ tx, from, stance })),
+      ],
+    },
+  ] as const;
+
+const sendState = reply((here, { tx, attempt }: Attempt) => ({
+  type: "State",
+  tx,
+  attempt,
+  ...reportOf(here),
+}));
+
+const report = [...advance((_, { attempt }: Attempt) => ({ attempt })), sendState];
 
 // ── Deciding ──────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -180,10 +224,15 @@ const passOn = (decision: Decision, noted: "committed" | "aborted") =>
 
 const takeOver = [
   ...advance((here) => {
+    if (isLeading(here)) return {};
     const all = sizeOf(here);
     return { attempt: all * (Math.floor(here.progress.attempt / all) + 1) + here.rank };
   }),
-  assign((here) => ({ reports: { [here.id]: reportOf(here) } })),
+  assign((here) =>
+    isLeading(here)
+      ? {}
+      : { started: here.progress, reports: { [here.id]: reportOf(here) }, acks: [] },
+  ),
   broadcast(({ peers, progress: { tx, attempt } }) => ({
     to: peers,
     message: { type: "StateReq", tx, attempt },
@@ -196,11 +245,12 @@ const collect = assign(({ reports }, { from, stance, accepted, restarted }: Rece
 }));
 
 const propose = [
+  assign((here) => (isProposing(here) ? {} : { acks: [here.id] })),
+  // The reports don't change once it has proposed, so a repeated proposal is the same as the first.
   ...advance((here) => ({
     accepted: here.progress.attempt,
     stance: stepOf(here) === "pre-commit" ? "committable" : "abortable",
   })),
-  assign(({ id }) => ({ acks: [id] })),
   broadcast(({ peers, progress: { tx, attempt, stance } }) => ({
     to: peers,
     message: { type: stance === "committable" ? "PreCommit" : "PreAbort", tx, attempt },
@@ -250,7 +300,10 @@ export const participant = machine({
       on: {
         PreCommit: accept("committable"),
         PreAbort: accept("abortable"),
-        StateReq: { guard: "a later attempt", target: ".waiting", actions: report },
+        StateReq: [
+          { guard: "a later attempt", target: ".waiting", actions: report },
+          { guard: "a repeated request", actions: sendState },
+        ],
       },
       states: {
         waiting: {
@@ -278,7 +331,23 @@ export const participant = machine({
             { target: "blocked" },
           ],
         },
-        blocked: { entry: twoPhase.requestDecision, after: { decisionTimeout: "backup" } },
+        blocked: {
+          entry: twoPhase.requestDecision,
+          always: [
+            { guard: "a majority has answered", target: "backup.proposing" },
+            { guard: "a majority has acknowledged", ...terminate(decisionOf) },
+          ],
+          after: {
+            retryInterval: [
+              { guard: "has an open proposal", target: "backup.proposing" },
+              { target: "backup" },
+            ],
+          },
+          on: {
+            State: { guard: "a late answer", actions: collect },
+            PreAck: { guard: "a late acknowledgment", actions: countAck },
+          },
+        },
         backup: {
           initial: "asking",
           on: { Commit: passOn("commit", "committed"), Abort: passOn("abort", "aborted") },

@@ -7,6 +7,7 @@ import {
   type Parameter,
   type Rule,
 } from "#sdk";
+import { participantsParameter } from "../two-phase-commit/lesson.ts";
 import { logEvents as twoPhase } from "../two-phase-commit/text.ts";
 import type { Decision, Tx } from "../two-phase-commit/messages.ts";
 import type { Stance } from "./messages.ts";
@@ -176,12 +177,6 @@ export const parameters: readonly Parameter[] = [
       },
     ],
   },
-  {
-    id: "participants",
-    label: "Participants",
-    help: "How many databases take part in each transaction.",
-    atStart: true,
-    values: ["3", "5"].map((value) => ({ value, label: value })),
-  },
+  participantsParameter,
   workloadParameter,
 ];

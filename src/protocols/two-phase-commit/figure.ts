@@ -13,8 +13,8 @@ interface Lock {
   readonly to: Micros | null;
 }
 
-/** So many locks are drawn. */
-const SHOWN = 6;
+/** The figure shows this many locks per participant, plus any older ones that are still held. */
+const SHOWN = 2;
 /** So long are the lines at least. */
 const SHORTEST = 1.5 * SECOND;
 
@@ -22,7 +22,8 @@ const SHORTEST = 1.5 * SECOND;
 export const locks: VisualMetric<readonly Lock[]> = {
   id: "locks",
   start: () => [],
-  observe(state, { node }, { time }) {
+  observe(state, { node }, world) {
+    const { time } = world;
     const participant = participantIn(node);
     if (!participant) return state;
     const { id, entries } = participant;
@@ -32,12 +33,13 @@ export const locks: VisualMetric<readonly Lock[]> = {
     const ended = state.some((lock) => lock.node === id && lock.to === null && !isHeld(lock.tx));
     const begun = entries.filter((entry) => isPrepared(entry) && !isKnown(entry.tx));
     if (!ended && begun.length === 0) return state;
+    const shown = SHOWN * participantsOf(world).length;
     return [
       ...state.map((lock) =>
         lock.node === id && lock.to === null && !isHeld(lock.tx) ? { ...lock, to: time } : lock,
       ),
       ...begun.map(({ tx, day }) => ({ node: id, tx, day, from: time, to: null })),
-    ].slice(-SHOWN);
+    ].filter((lock, i, all) => lock.to === null || i >= all.length - shown);
   },
   read: () => [],
   figure(state, world) {

@@ -11,26 +11,35 @@ import {
   withBoundedEntry,
   SECOND,
   violated,
+  anyFault,
+  checkedUnless,
+  formatSeconds,
+  HOLDS,
+  maxLatency,
+  MILLISECOND,
+  notChecked,
   type EventId,
   type LogEvents,
   type Micros,
   type Monitor,
   type NodeId,
   type StepView,
+  type CheckResult,
+  type World,
 } from "#sdk";
 import { invariantInfo, verdicts } from "./text.ts";
 import type { CommitMessage, Decision, Tx, Yes } from "./messages.ts";
 import {
   coordinatorIn,
   isFault,
-  faultless,
   participantIn,
   participantsOf,
   positionsOf,
   preparedOf,
+  timingFault,
 } from "./selectors.ts";
 
-const { defineInvariant } = defineChecks<LogEvents, CommitMessage>();
+const { defineInvariant, defineMonitor } = defineChecks<LogEvents, CommitMessage>();
 
 /** So many transactions are remembered: far more than are ever open at once. */
 const REMEMBERED = 96;
@@ -153,12 +162,13 @@ const noNeedlessAbort = defineInvariant<Reasons>({
   step(state, step, world) {
     const { votes } = state;
     let { calm } = state;
-    if ([...calm.values()].some(Boolean) && (isFault(step) || !faultless(world)))
+    if ([...calm.values()].some(Boolean) && (isFault(step) || timingFault(world) !== null))
       calm = new Map([...calm.keys()].map((tx) => [tx, false]));
     for (const { tx, decision } of coordinatorIn(step.node) ? positionsOf(step) : []) {
       const wasCalm = calm.get(tx);
       if (decision === null) {
-        if (wasCalm === undefined) calm = new Map(calm).set(tx, faultless(world) && !isFault(step));
+        if (wasCalm === undefined)
+          calm = new Map(calm).set(tx, timingFault(world) === null && !isFault(step));
         continue;
       }
       if (wasCalm === undefined) continue;
@@ -177,52 +187,90 @@ const noNeedlessAbort = defineInvariant<Reasons>({
   },
 });
 
-/** With nothing wrong for so long, whatever began before is decided everywhere. */
+/** AC5's time limit is this long, plus `DELAYS` one-way message delays. */
 const WITHIN: Micros = 4 * SECOND;
+/** A decision takes only a few round trips, but competing backup coordinators need several attempts to back off. */
+const DELAYS = 20;
+/** `WITHIN` already allows for messages that take this long. */
+const USUAL_DELAY: Micros = 200 * MILLISECOND;
+
+function timeLimit({ network }: World): Micros {
+  const delays = [...network.directions()].map(([from, to]) => {
+    const { latency } = network.link(from, to)!.conditions;
+    return latency.type === "exponential" ? latency.floor + 3 * latency.mean : maxLatency(latency);
+  });
+  return WITHIN + DELAYS * Math.max(0, Math.max(...delays) - USUAL_DELAY);
+}
 
 interface Progress {
-  /** Since when nothing has failed. */
+  /** When the last fault ended. */
   readonly since: Micros;
-  /** When a transaction was first heard of. */
+  /** When each transaction first appeared. */
   readonly began: ReadonlyMap<Tx, Micros>;
+  readonly result: CheckResult;
 }
 
-/** Once failures are repaired and none are new for long enough, all processes eventually reach a decision. */
-const decidesInTheEnd = defineInvariant<Progress>({
-  ...invariantInfo.decidesInTheEnd,
-  start: () => ({ since: 0, began: new Map() }),
-  step(state, step, world) {
-    const { time } = world;
-    let { since, began } = state;
-    if (isFault(step) || !faultless(world)) since = time;
-    for (const { tx } of positionsOf(step))
-      if (!began.has(tx)) began = withBoundedEntry(began, tx, time, REMEMBERED);
-    const tx = time - since < WITHIN ? null : undecided(step);
-    if (tx !== null && time - Math.max(since, began.get(tx) ?? time) >= WITHIN) {
-      const process = step.node!.spec.id;
-      return violated({
-        ...verdicts.undecided(process, tx, since),
-        nodes: [process],
-        events: [firstEventId(step)],
-      });
-    }
-    return since === state.since && began === state.began ? state : { since, began };
-  },
-});
-
-/** The oldest transaction that the process of a step has not decided. */
-function undecided({ node }: StepView): Tx | null {
-  const participant = participantIn(node);
-  const [prepared] = participant ? preparedOf(participant) : [];
-  const open = coordinatorIn(node)?.transactions.find(({ decision }) => decision === null);
-  return prepared ?? open?.tx ?? null;
+/** Finds a running process that hasn't decided a transaction that began at or before `time`. */
+function undecidedSince(time: Micros, began: Progress["began"], { nodes }: World) {
+  for (const node of nodes) {
+    const participant = participantIn(node);
+    const tx = participant
+      ? preparedOf(participant)[0]
+      : coordinatorIn(node)?.transactions.find(({ decision }) => decision === null)?.tx;
+    // A transaction that is no longer in `began` is older than all those that are.
+    if (tx !== undefined && (began.get(tx) ?? 0) <= time) return { process: node.spec.id, tx };
+  }
+  return null;
 }
 
-/** All five, in the order of the book. They are promised only while logs survive crashes. */
-export const atomicCommitment: readonly Monitor[] = [
+/**
+ * Creates the check of AC5: once failures are repaired and there are no new ones, all processes reach a decision.
+ *
+ * @param faultOf - Describes a failure that isn't repaired yet, or returns null.
+ */
+export function decidesInTheEnd(faultOf: (world: World) => string | null): Monitor {
+  const monitor = defineMonitor<Progress>({
+    ...invariantInfo.decidesInTheEnd,
+    start: () => ({ since: 0, began: new Map(), result: HOLDS }),
+    step(state, step, world) {
+      if (state.result.verdict === "violated") return state;
+      const { time } = world;
+      const fault = faultOf(world);
+      const since = fault !== null || isFault(step) ? time : state.since;
+      let { began } = state;
+      for (const { tx } of positionsOf(step))
+        if (!began.has(tx)) began = withBoundedEntry(began, tx, time, REMEMBERED);
+
+      const waiting = undecidedSince(time - WITHIN, began, world);
+      let result = fault === null ? HOLDS : notChecked(fault);
+      if (waiting) {
+        const { process, tx } = waiting;
+        const deadline = Math.max(since, began.get(tx) ?? 0) + timeLimit(world);
+        const evidence = { nodes: [process], events: [firstEventId(step)] };
+        result =
+          time >= deadline
+            ? violated({ ...verdicts.undecided(process, tx, since), ...evidence }).result
+            : notChecked(
+                fault ?? `the processes have until ${formatSeconds(deadline)} to decide`,
+                `${process} hasn’t decided T${tx}.`,
+              );
+      }
+      if (result.expert === state.result.expert) result = state.result;
+      const isSame = since === state.since && began === state.began && result === state.result;
+      return isSame ? state : { since, began, result };
+    },
+    check: ({ result }) => result,
+  });
+  return assuming(monitor, disksSurvive);
+}
+
+/** AC1 to AC4, in the order of the book. They're guaranteed only while logs survive crashes. */
+export const decisionRules: readonly Monitor[] = [
   sameDecision,
   decisionStands,
   commitNeedsAll,
-  noNeedlessAbort,
-  decidesInTheEnd,
+  checkedUnless(noNeedlessAbort, timingFault),
 ].map((monitor: Monitor) => assuming(monitor, disksSurvive));
+
+/** All five conditions. Two-phase commit reaches a decision however long messages take. */
+export const atomicCommitment: readonly Monitor[] = [...decisionRules, decidesInTheEnd(anyFault)];

@@ -36,17 +36,18 @@ export const blocking = defineMetric<Locks>({
     const some = [...held.values()].some(({ size }) => size > 0);
     return held === state.held && !some ? state : { held, now: world.time };
   },
-  read({ held, now }) {
+  read({ held }, { time }) {
     const since = [...held.values()].flatMap((locks) => [...locks.values()]);
-    const age = since.length === 0 ? null : now - Math.min(...since);
+    const age = since.length === 0 ? null : time - Math.min(...since);
     const holders = [...held].filter(([, locks]) => locks.size > 0).map(([id]) => id);
     const tone = age !== null && age > LONG ? "bad" : "plain";
     return [
       metricValue("locks-held", "locks held", since.length, {
         tone,
+        kind: "current",
         ...(holders.length === 0 ? {} : { nodes: holders }),
       }),
-      durationValue("oldest-lock", "oldest lock", age, { tone }),
+      durationValue("oldest-lock", "oldest lock", age, { tone, kind: "current" }),
     ];
   },
 });
@@ -57,7 +58,7 @@ interface Cost {
   /** Messages between coordinator and participants so far, by transaction. */
   readonly sent: ReadonlyMap<Tx, number>;
   /** The last transaction that committed and has ended, and what it took. */
-  readonly last: { readonly tx: Tx; readonly messages: number } | null;
+  readonly last: { readonly tx: Tx; readonly messages: number; readonly at: Micros } | null;
 }
 
 /** Transactions that are older than the newest by more than this are no longer counted. */
@@ -79,13 +80,14 @@ export const messagesPerCommit = defineMetric<Cost>({
       return { ...cost, sent };
     },
   },
-  step(cost, { node }) {
+  step(cost, { node }, { time }) {
     const ended = coordinatorIn(node)?.transactions.findLast(
       (transaction) => transaction.ended && transaction.decision === "commit",
     );
     if (!ended || ended.tx === cost.last?.tx) return cost;
-    return { ...cost, last: { tx: ended.tx, messages: cost.sent.get(ended.tx) ?? 0 } };
+    return { ...cost, last: { tx: ended.tx, messages: cost.sent.get(ended.tx) ?? 0, at: time } };
   },
+  measuredAt: ({ last }) => last?.at ?? null,
   read: ({ last }) => [
     metricValue("messages-per-commit", "messages, last commit", last?.messages ?? null),
   ],

@@ -1,6 +1,6 @@
 /** Two-phase commit as an onlooker sees it: for what is checked and measured of it, and for set-ups that begin at a present state. */
-import { healthyWhen, nodeSelectors, type StepView } from "#sdk";
-import type { CoordinatorContext } from "./coordinator-state.ts";
+import { nodeSelectors, anyFault, type StepView, type Micros, type World } from "#sdk";
+import type { CoordinatorConfig, CoordinatorContext } from "./coordinator-state.ts";
 import type { Decision, Tx } from "./messages.ts";
 import { isPrepared, type ParticipantContext } from "./participant-state.ts";
 
@@ -69,10 +69,12 @@ export function isFault(step: StepView): boolean {
   );
 }
 
-/** Nothing is wrong, and a question and its answer take less than the coordinator's patience. */
-export const faultless = healthyWhen((slowest, { nodes }) => {
-  const timeout = nodes
-    .map((node) => coordinatorIn(node)?.config.voteTimeout ?? Number.POSITIVE_INFINITY)
-    .reduce((a, b) => Math.min(a, b));
-  return 3 * slowest <= timeout;
-});
+/** How long the coordinator waits for votes, in simulated µs. */
+export function voteTimeoutOf(world: World): Micros {
+  return (coordinators.one(world).spec.config as CoordinatorConfig).voteTimeout;
+}
+
+/** Describes any fault, including a link that is slow enough to make a timeout fire by mistake. */
+export function timingFault(world: World): string | null {
+  return anyFault(world, { maxDelay: Math.floor(voteTimeoutOf(world) / 3) });
+}
