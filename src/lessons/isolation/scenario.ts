@@ -54,6 +54,7 @@ const both = (task: string) => (world: World) =>
 
 export const scenario = lesson({
   id: "isolation",
+  version: 2,
   ...variantOf({ clients: "doctors" }),
   variant: variantOf,
   parameters: [...parameters, workloadParameter],

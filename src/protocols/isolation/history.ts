@@ -1,42 +1,154 @@
 /**
- * The history of transactions as their clients know it: what they have sent and what they were told. The judge of histories finds the
- * anomalies in it and knows nothing of the store. A row's version is known by the transaction that wrote it.
+ * Finds the anomalies in a run. It combines the rows that each client received with the store's commits, because a
+ * client can't tell whether an unanswered commit took effect. Dirty reads, non-repeatable reads, and lost updates are
+ * recognized by their definitions (P1, P2, and P4 in Berenson and others 1995). The serializability checker finds the
+ * rest. A row's version is identified by the transaction that wrote it.
  */
 import {
   defineChecks,
   isolation,
+  nodeSelectors,
   transactionsOf,
-  type ObservedEvent,
   type HistoryOperation,
   type Level,
   type MicroOperation,
-  type ViolationEvidence,
+  type NodeId,
+  type ObservedEvent,
   type StepView,
+  type ViolationEvidence,
   type World,
 } from "#sdk";
+import type { Database } from "./database.ts";
 import { describeAnomaly, type logEvents } from "./text.ts";
-import type { Answer, Statement, TransactionMessage } from "./messages.ts";
-import { nameOf } from "./store.ts";
+import type { Answer, TransactionMessage } from "./messages.ts";
+import { nameOf, running, type Key, type Txn, type Version } from "./store.ts";
 
-/** A transaction. It counts as failed until its commit is sent, and as unknown until that is answered. */
+/** A committed transaction, in the form that the checker takes. */
 interface Entry extends HistoryOperation {
   readonly input: readonly MicroOperation[];
   readonly name: string;
-  /** How many statements were sent and answers received, without repeats. */
-  readonly messages: number;
+}
+
+/** The rows that a client's latest transaction has read. */
+interface Reads extends Txn {
+  /** The last statement whose rows arrived. */
+  readonly step: number;
+  readonly rows: readonly Version[];
+  /** The ID of the event that delivered the first rows. */
+  readonly began: number;
+  readonly ended: boolean;
+}
+
+interface Anomaly extends ViolationEvidence {
+  readonly name: string;
+  /** The weakest isolation level that forbids it. */
+  readonly level: Level;
 }
 
 export interface History {
   readonly entries: readonly Entry[];
+  readonly reads: Readonly<Record<NodeId, Reads>>;
+  /** The latest committed version of each row that has been written. */
+  readonly latest: Readonly<
+    Record<Key, Pick<Version, "writer" | "commit"> & { readonly by: NodeId }>
+  >;
+  /** The IDs of the versions that the store recently sent before they were committed. */
+  readonly uncommitted: readonly string[];
   readonly anomalies: number;
-  /** The latest anomaly, with the weakest level that forbids it. */
-  readonly found: (ViolationEvidence & { readonly name: string; readonly level: Level }) | null;
+  /** The first anomaly of each level. */
+  readonly first: readonly Anomaly[];
+  /** Each client's first anomaly in its current operation. It becomes `shown` when the operation ends. */
+  readonly unshown: readonly Anomaly[];
+  readonly shown: Anomaly | null;
 }
 
-export const NO_HISTORY: History = { entries: [], anomalies: 0, found: null };
+export const NO_HISTORY: History = {
+  entries: [],
+  reads: {},
+  latest: {},
+  uncommitted: [],
+  anomalies: 0,
+  first: [],
+  unshown: [],
+  shown: null,
+};
 
-/** About so many of the latest transactions are judged. */
-const MAX_TRANSACTIONS = 24;
+/** The checker sees this many of the latest transactions, and up to `MAX_KEPT` while an older one is still open. */
+const KEPT = 24;
+const MAX_KEPT = 200;
+
+const stores = nodeSelectors<Database>("database");
+const storeOf = (world: World): Database => stores.getContext(stores.one(world))!;
+
+/** An uncommitted version carries an earlier commit number than the same version has after its commit. */
+const versionId = ({ writer, commit }: Version): string => `${writer} ${commit}`;
+const isDirty = ({ uncommitted }: History, row: Version) => uncommitted.includes(versionId(row));
+const clientOf = (writer: string): NodeId => writer.slice(0, writer.indexOf("."));
+
+/** Where an anomaly appeared: in a transaction of `by`, at this event. */
+interface Place {
+  readonly by: NodeId;
+  readonly event: number;
+  readonly world: World;
+}
+
+function report(
+  history: History,
+  anomaly: string,
+  level: Level,
+  others: readonly NodeId[],
+  { by, event, world }: Place,
+): History {
+  const who = [...new Set([...others, by])];
+  const isTested = world.settings.parameters["clients"] !== "doctors";
+  const nodes = isTested ? ["tester"] : [...new Set([by, ...who])];
+  const found = { ...describeAnomaly(anomaly, who), level, nodes, events: [event] };
+  const { first, unshown } = history;
+  return {
+    ...history,
+    anomalies: history.anomalies + 1,
+    first: first.some((other) => other.level === level) ? first : [...first, found],
+    unshown: unshown.some((other) => other.nodes[0] === nodes[0]) ? unshown : [...unshown, found],
+  };
+}
+
+type Rows = Extract<Answer, { type: "Rows" }>;
+
+function afterRowsSent(history: History, { rows, txn }: Rows, _: unknown, world: World): History {
+  const open = running(storeOf(world)).map(nameOf);
+  const dirty = rows.filter(({ writer }) => writer !== nameOf(txn) && open.includes(writer!));
+  if (dirty.length === 0) return history;
+  return {
+    ...history,
+    uncommitted: [...history.uncommitted, ...dirty.map(versionId)].slice(-MAX_KEPT),
+  };
+}
+
+function afterRowsReceived(
+  before: History,
+  { rows, txn, step }: Rows,
+  { id }: ObservedEvent<"deliver">,
+  world: World,
+): History {
+  const { by, number } = txn;
+  const known = before.reads[by];
+  const own =
+    known && known.number >= number
+      ? known
+      : { ...txn, step: 0, rows: [], began: id, ended: false };
+  // Like the client, ignore duplicates and answers to earlier transactions.
+  if (own.number !== number || step !== own.step + 1) return before;
+  const reads = { ...before.reads, [by]: { ...own, step, rows: [...own.rows, ...rows] } };
+  let history: History = { ...before, reads };
+  const place = { by, event: id, world };
+  const dirty = rows.find((row) => isDirty(before, row));
+  if (dirty) history = report(history, "G1a", "read-committed", [clientOf(dirty.writer!)], place);
+  if (
+    rows.some((row) => own.rows.some(({ key, writer }) => key === row.key && writer !== row.writer))
+  )
+    history = report(history, "internal", "snapshot-isolation", [], place);
+  return history;
+}
 
 function entryOf(
   process: string,
@@ -45,79 +157,111 @@ function entryOf(
   input: readonly MicroOperation[],
 ): Entry {
   const operation = { id, process, f: "txn", key: null, called: id, returned: id, output: null };
-  return { ...operation, input, name, messages: 0, outcome: "fail" };
+  return { ...operation, input, name, outcome: "ok" };
 }
 
-/** Stand-ins for the writers that have left the history, but whose versions are still read. */
+/** Returns stand-ins for the writers that have left the history, but whose versions are still read. */
 function earlier(entries: readonly Entry[]): readonly Entry[] {
   const known = new Set<unknown>([null, ...entries.map(({ name }) => name)]);
   const writes = new Map<string, MicroOperation>();
   for (const [, key, writer] of entries.flatMap(({ input }) => input))
     if (!known.has(writer)) writes.set(`${key} ${writer as string}`, ["w", key, writer]);
-  return [...writes.values()].map((w, i) => ({ ...entryOf("", "", -1 - i, [w]), outcome: "ok" }));
+  return [...writes.values()].map((write, i) => entryOf("", "", -1 - i, [write]));
 }
 
-/** A client has learnt that this transaction succeeded. */
-function succeed(
-  history: History,
-  own: Entry,
-  event: ObservedEvent<"send" | "deliver" | "return">,
-): History {
-  const ended: Entry = { ...own, outcome: "ok", returned: event.id };
-  const entries = history.entries.map((entry) => (entry === own ? ended : entry));
+/** Adds a transaction that committed writes to `keys`, and reports any anomaly that it completes. */
+function afterCommit(before: History, txn: Txn, keys: readonly Key[], place: Place): History {
+  const { by } = txn;
+  const name = nameOf(txn);
+  const own = before.reads[by]?.number === txn.number ? before.reads[by] : undefined;
+  const rows = (own?.rows ?? []).filter(
+    (row, i, all) => all.findIndex(({ key }) => key === row.key) === i,
+  );
+  let history = own
+    ? { ...before, reads: { ...before.reads, [by]: { ...own, ended: true } } }
+    : before;
+
+  const lost = rows.flatMap(({ key, writer, commit }) => {
+    const last = keys.includes(key) ? before.latest[key] : undefined;
+    return last && last.writer !== writer && last.commit > commit ? [last.by] : [];
+  });
+  if (lost.length > 0) history = report(history, "lost update", "snapshot-isolation", lost, place);
+
+  // Each write is preceded by a read of the version that it replaces, which tells the checker the order of versions.
+  const writes = keys.flatMap((key): MicroOperation[] => [
+    ["r", key, before.latest[key]?.writer ?? null],
+    ["w", key, name],
+  ]);
+  const reads = rows
+    .filter((row) => !keys.includes(row.key) && !isDirty(before, row))
+    .map(({ key, writer }): MicroOperation => ["r", key, writer]);
+  const open = Object.values(before.reads).filter(({ ended }) => !ended);
+  const oldest = Math.min(...open.map(({ began }) => began));
+  const firstNeeded = before.entries.findIndex(({ id }) => id > oldest);
+  const start = firstNeeded < 0 ? before.entries.length : firstNeeded;
+  const kept = before.entries.slice(Math.max(0, start - KEPT)).slice(-MAX_KEPT);
+  const withEntry = (input: readonly MicroOperation[]) => [
+    ...kept,
+    entryOf(by, name, place.event, input),
+  ];
+
+  // A transaction without other reads can always come last in the serial order.
+  if (reads.length === 0) return { ...history, entries: withEntry(writes) };
+  const entries = withEntry([...reads, ...writes]);
   const transactions = transactionsOf({ operations: [...earlier(entries), ...entries] });
   const { result, answer } = isolation(transactions, "serializable", { states: 2_000 });
   if (answer !== "no") return { ...history, entries };
-  const parts = entries.filter(({ id }) => result?.ids.includes(id) ?? true);
-  const who = [...new Set(parts.map(({ process }) => process))];
-  const nodes = event.node === "tester" ? [event.node] : [...new Set([event.node, ...who])];
+  const who = entries.filter(({ id }) => result?.ids.includes(id)).map(({ process }) => process);
   const { anomaly = "", level = "serializable" } = result ?? {};
-  const found = { ...describeAnomaly(anomaly, who), level, nodes, events: [event.id] };
-  // Without the transactions that showed it, the same anomaly is not found again.
-  const rest = entries.filter(({ outcome }) => outcome !== "ok");
-  return { entries: rest, anomalies: history.anomalies + 1, found };
+  // Dropping the reads that closed the cycle keeps the checker from finding the same anomaly again.
+  return { ...report(history, anomaly, level, who, place), entries: withEntry(writes) };
 }
 
-function add(
-  history: History,
-  message: Statement | Answer,
-  event: ObservedEvent<"send" | "deliver">,
-): History {
-  const { txn, step, type } = message;
-  const name = nameOf(txn);
-  const { entries } = history;
-  const own = entries.find((entry) => entry.name === name) ?? entryOf(txn.by, name, event.id, []);
-  const messages = own.messages + 1;
-  if (own.outcome === "ok" || messages !== 2 * step - Number(event.type === "send")) return history;
-  if (type === "Committed") return succeed(history, own, event);
-  const input = [...own.input];
-  if ("rows" in message) for (const { key, writer } of message.rows) input.push(["r", key, writer]);
-  if ("values" in message) for (const key in message.values) input.push(["w", key, name]);
-  const outcome = type === "Commit" || type === "Replace" ? "unknown" : "fail";
-  // Only a client's own transactions push out its old ones, so that a slow one is still judged.
-  const kept = entries.filter(
-    (entry, i) => entry.process !== txn.by || i > entries.length - MAX_TRANSACTIONS,
-  );
-  const next: Entry = { ...own, input, messages, outcome, returned: event.id };
-  return { ...history, entries: [...kept.filter((entry) => entry !== own), next] };
+function show(history: History, node: NodeId): History {
+  const shown = history.unshown.find(({ nodes }) => nodes[0] === node);
+  if (!shown) return history;
+  return { ...history, shown, unshown: history.unshown.filter((other) => other !== shown) };
 }
 
 const follow = defineChecks<typeof logEvents, TransactionMessage>().defineReducer<History>({
-  send: { Read: add, Write: add, Replace: add, Commit: add },
-  deliver: { Rows: add, Written: add, Committed: add, Aborted: add },
-  // At a document store, an operation that only reads ends with its last answer, without a commit.
-  return(history, event) {
-    const own = history.entries.at(-1);
-    return own?.returned === event.cause && own.outcome === "fail"
-      ? succeed(history, own, event)
-      : history;
+  send: { Rows: afterRowsSent },
+  deliver: {
+    Rows: afterRowsReceived,
+    Committed: (history, _, { node }) => show(history, node),
   },
+  log: {
+    committed(history, { by, writes }, { id }, world) {
+      const { last, commits } = storeOf(world);
+      const txn = { by, number: last[by]!.number };
+      const keys = Object.keys(writes);
+      const version = { by, writer: nameOf(txn), commit: commits };
+      return {
+        ...afterCommit(history, txn, keys, { by, event: id, world }),
+        latest: { ...history.latest, ...Object.fromEntries(keys.map((key) => [key, version])) },
+      };
+    },
+  },
+  return(history, { node, id, data }, world) {
+    const own = history.reads[node];
+    // At a document store, an operation that only reads ends with its last answer, without a commit.
+    const onlyRead = data.outcome === "ok" && own?.ended === false && own.number >= data.op;
+    return show(
+      onlyRead ? afterCommit(history, own, [], { by: node, event: id, world }) : history,
+      node,
+    );
+  },
+  crash: (history, { node }) => show(history, node),
+  // A wiped store starts over from the initial rows.
+  restart: (history, { node, data }) =>
+    node === "db" && data.wiped
+      ? { ...history, entries: [], latest: {}, uncommitted: [] }
+      : history,
 });
 
-/** All promises remember the same history, so that each step is judged once. */
+/** The monitors and the metric track the same history, so each step is analyzed only once. */
 const checked = new WeakMap<StepView, readonly [before: History, after: History]>();
 
-/** The history after a step. */
+/** Returns the history after a step. */
 export function followHistory(before: History, step: StepView, world: World): History {
   if (checked.get(step)?.[0] !== before) checked.set(step, [before, follow(before, step, world)]);
   return checked.get(step)![1];

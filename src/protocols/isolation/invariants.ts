@@ -1,6 +1,20 @@
-/** What each isolation level promises, judged by what clients were told; and the hospital's rule, judged by what the store holds. */
-import { defineChecks, disksSurvive, nodeSelectors, violated, type Level } from "#sdk";
+/** What each isolation level promises, the hospital's rule, and progress. */
+import {
+  defineChecks,
+  disksSurvive,
+  nodeSelectors,
+  violated,
+  clientsServed,
+  groupFault,
+  LEVELS,
+  MILLISECOND,
+  SECOND,
+  type Level,
+  type NodeId,
+  type World,
+} from "#sdk";
 import type { Database } from "./database.ts";
+import type { Doctor } from "./doctor.ts";
 import { invariantInfo, nobodyOnCall, type logEvents } from "./text.ts";
 import { followHistory, NO_HISTORY } from "./history.ts";
 import { DOCTORS, isAtLeast } from "./settings.ts";
@@ -9,8 +23,8 @@ import { versionAt } from "./store.ts";
 const { defineInvariant } = defineChecks<typeof logEvents>();
 const { one, getContext } = nodeSelectors<Database>("database");
 
-/** No anomaly occurs that one of these levels is the first to forbid. */
-const keeps = (level: Level & keyof typeof invariantInfo, weaker?: Level) =>
+/** No anomaly occurs that this level or a weaker one forbids. */
+const keeps = (level: Level & keyof typeof invariantInfo) =>
   defineInvariant({
     id: level,
     ...invariantInfo[level],
@@ -19,8 +33,10 @@ const keeps = (level: Level & keyof typeof invariantInfo, weaker?: Level) =>
     start: () => NO_HISTORY,
     step(before, step, world) {
       const history = followHistory(before, step, world);
-      const { found } = history;
-      return found && [level, weaker].includes(found.level) ? violated(found) : history;
+      const found = history.first.find(
+        (anomaly) => LEVELS.indexOf(anomaly.level) <= LEVELS.indexOf(level),
+      );
+      return found ? violated(found) : history;
     },
   });
 
@@ -41,9 +57,33 @@ const somebodyOnCall = defineInvariant<null>({
   },
 });
 
+const doctors = nodeSelectors<Doctor>("client");
+
+/** A transaction takes up to six messages, and a doctor gives up on it after 1.5 s. */
+const LIMITS = { maxDelay: 225 * MILLISECOND };
+/** The time limit allows for this many aborted attempts. */
+const RETRIES = 3;
+
+/** Optimistic concurrency control guarantees only that one of two conflicting transactions commits, not which one. */
+function conflictFault(world: World, id: NodeId): string | null {
+  const node = world.node(id);
+  const { number, callId } = doctors.getContext(node)!;
+  if (node.calls.length === 0 || number - callId < RETRIES) return null;
+  const rival = DOCTORS.find((other) => other !== id)!;
+  const isActive =
+    world.settings.parameters["workload"] !== "off" || world.node(rival).calls.length > 0;
+  return isActive ? `${id}’s transaction keeps conflicting with ${rival}’s` : null;
+}
+
+const progress = clientsServed({
+  within: 6 * SECOND,
+  blockedBy: (world, id) => groupFault(world, ["db", id], LIMITS) ?? conflictFault(world, id),
+});
+
 export const monitors = [
-  keeps("read-committed", "read-uncommitted"),
+  keeps("read-committed"),
   keeps("snapshot-isolation"),
   keeps("serializable"),
   somebodyOnCall,
+  progress,
 ];

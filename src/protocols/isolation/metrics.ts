@@ -43,15 +43,15 @@ export const orders = defineMetric<Tester["results"] | null>({
   },
 });
 
-/** Names each anomaly when it happens. */
+/** Counts each anomaly when it happens, and names it at its client when the operation ends. */
 export const anomalies = defineMetric({
   id: "anomalies",
   start: () => NO_HISTORY,
   step: followHistory,
   read: (history) => [errorCount("anomalies", "anomalies", history.anomalies)],
-  annotate({ found }, before) {
-    if (!found || found === before.found) return null;
-    const { name, eli5, expert, nodes, events } = found;
+  annotate({ shown }, before) {
+    if (!shown || shown === before.shown) return null;
+    const { name, eli5, expert, nodes, events } = shown;
     return { node: nodes[0]!, word: name, eli5, expert, cause: events[0]! };
   },
 });

@@ -192,7 +192,7 @@ export const rules: readonly Rule[] = [
       "Snapshot isolation: a transaction aborts if another one has committed a write to the same row since its snapshot. Off: it overwrites what it has not seen.",
     source: "Berenson and others 1995",
     realWorld:
-      "Oracle Database keeps it at its level “serializable”: error ORA-08177 says that the data have changed since the transaction began.",
+      "Oracle Database and PostgreSQL use a variant called first updater wins. The second writer waits for the row’s lock and fails if the first one commits, in Oracle with error ORA-08177.",
   },
   {
     id: RULES.serializable,

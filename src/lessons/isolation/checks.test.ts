@@ -1,0 +1,65 @@
+/** Tests that every anomaly is counted, and that it violates every level that forbids it. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { metricValueOf, play, resultOf } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const quiet = (level: string, lines: string, seconds = 4) =>
+  play(scenario, `set isolation ${level}; set workload off; latency all 100ms; ${lines}`, seconds);
+
+const BOTH_ADMIT = "at 1s client ann admit; at 1.05s client bob admit";
+const BOTH_SIGN_OFF = "at 1s client ann sign-off; at 1.05s client bob sign-off";
+const DIRTY = "at 1s client ann admit; at 1.25s client bob admit";
+const LEVELS = ["read-committed", "snapshot-isolation", "serializable"];
+
+test.each([
+  [
+    "dirty read",
+    "the writer's commit is lost",
+    "read-uncommitted",
+    `${DIRTY}; at 1.45s cut ann-db; at 1.6s heal`,
+  ],
+  ["dirty read", "the writer commits later", "read-uncommitted", DIRTY],
+  ["dirty read", "the reader never commits", "read-uncommitted", `${DIRTY}; at 1.5s crash bob`],
+  [
+    "lost update",
+    "nobody learns of its commit",
+    "read-committed",
+    `${BOTH_ADMIT}; at 1.52s crash ann; at 1.52s crash bob`,
+  ],
+  [
+    "non-repeatable read",
+    "the reader never commits",
+    "read-committed",
+    "at 1s client ann admit; at 1.3s client bob count; at 1.75s cut bob-db",
+  ],
+  [
+    "write skew",
+    "a commit's answer is lost",
+    "snapshot-isolation",
+    `${BOTH_SIGN_OFF}; at 1.48s cut db>ann`,
+  ],
+])("a %s counts once when %s", (name, _, level, lines) => {
+  const run = quiet(level, lines);
+  expect(metricValueOf(run, "anomalies").value).toBe(1);
+  expect(LEVELS.map((id) => resultOf(run, id).verdict)).toEqual(
+    LEVELS.map((_id, i) => (i > LEVELS.indexOf(level) ? "violated" : "holds")),
+  );
+  expect(resultOf(run, "serializable").expert).toContain(name);
+});
+
+test("a lost update counts even if it overlaps an earlier one", () => {
+  const lines =
+    "latency bob-db 180ms; at 1s client ann admit; at 1s client bob admit; at 1.65s client ann admit";
+  expect(metricValueOf(quiet("read-committed", lines), "anomalies").value).toBe(2);
+});
+
+test("a doctor who keeps losing conflicts isn't said to be served", () => {
+  const slow = "set workload busy; latency ann-db 220ms; latency bob-db 5ms";
+  const run = play(scenario, slow, 0);
+  const reasons = Array.from({ length: 30 }, (_, i) => {
+    run.seek(i * SECOND);
+    return resultOf(run, "clients-served").reason;
+  });
+  expect(reasons).toContain("ann’s transaction keeps conflicting with bob’s");
+});
