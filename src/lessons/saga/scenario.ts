@@ -1,4 +1,4 @@
-/** Two travellers, each with an orchestrator, and three or five services that know nothing of each other. */
+/** Two travellers, each with an orchestrator, and several services that know nothing of each other. */
 import {
   defineClient,
   lesson,
@@ -7,6 +7,11 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  assuming,
+  clientsServed,
+  disksSurvive,
+  linkFault,
+  numberOf,
   type Choices,
   type ClientConfig,
   type LessonVariant,
@@ -19,11 +24,11 @@ import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
 import { sequence, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";
-import { invariants } from "../../protocols/saga/invariants.ts";
+import { invariants, sagaFault } from "../../protocols/saga/invariants.ts";
 import { service, type ServiceConfig } from "../../protocols/saga/service.ts";
 import { legend, renderers } from "../../protocols/saga/view.ts";
 
-const SERVICES = ["flight", "hotel", "car", "tour", "show"];
+const SERVICES = ["flight", "hotel", "car", "tour", "show", "train", "ferry", "dinner", "museum"];
 
 interface TravelerConfig extends ClientConfig {
   readonly own: string;
@@ -45,9 +50,12 @@ const travelerConfig: ClientConfig = {
 };
 
 function variant({ steps = "3", seats = "plenty" }: Choices) {
-  const ids = SERVICES.slice(0, Number(steps));
+  const ids = SERVICES.slice(0, numberOf(steps));
   const services = ids.map((id, i): NodeSpec => {
-    const config: ServiceConfig = { step: i + 1, places: i === 0 && seats === "1" ? 1 : null };
+    const config: ServiceConfig = {
+      step: i + 1,
+      places: i === 0 && seats !== "plenty" ? numberOf(seats) : null,
+    };
     return { id, kind: SERVICE, behavior: service, config };
   });
   const travelers = ["A", "B"].flatMap((letter, i): NodeSpec[] => {
@@ -64,7 +72,12 @@ function variant({ steps = "3", seats = "plenty" }: Choices) {
       o1: { x: 0.36, y: 0.2 },
       o2: { x: 0.64, y: 0.2 },
       c2: { x: 0.93, y: 0.38 },
-      ...Object.fromEntries(ids.map((id, i) => [id, { x: (i + 0.5) / ids.length, y: 0.68 }])),
+      ...Object.fromEntries(
+        ids.map((id, i) => [
+          id,
+          { x: (i + 0.5) / ids.length, y: ids.length > 5 ? 0.6 + 0.2 * (i % 2) : 0.68 },
+        ]),
+      ),
     },
   } satisfies LessonVariant;
 }
@@ -73,6 +86,19 @@ const serves = ({ id, kind }: NodeSpec, other: NodeSpec): boolean =>
   kind === ORCHESTRATOR &&
   (other.kind === SERVICE ||
     (other.kind === "client" && (other.config as TravelerConfig).own === id));
+
+const progress = clientsServed({
+  within: travelerConfig.timeout + SECOND,
+  // A trip that fails and is compensated is a valid result.
+  served: ({ outcome }) => outcome !== "unknown",
+  blockedBy(world, id) {
+    const { own } = world.node(id).spec.config as TravelerConfig;
+    // The longest saga books and cancels every step. It has to fit between the client's first retry and its timeout.
+    const messages = 4 * numberOf(world.settings.parameters["steps"]) + 2;
+    const limits = { maxDelay: Math.floor(4_800 / messages) * MILLISECOND };
+    return sagaFault(world, [own], limits) ?? linkFault(world, id, own, limits);
+  },
+});
 
 const QUIET = ["set workload off", "set failures 0", "latency all 100ms"];
 
@@ -85,14 +111,18 @@ export const scenario = lesson({
   lab,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
-  monitors: invariants,
+  validateSettings: ({ parameters }) =>
+    parameters["steps"] === "2" && parameters["sold-out"] === "car"
+      ? "A trip of two steps has no car; choose flight or hotel"
+      : null,
+  monitors: [...invariants, assuming(progress, disksSurvive)],
   metrics: [tally, sequence],
   dashboard: ["sequence", "tally"],
   operations: [{ f: "book", label: "book a trip", arguments: [] }],
   renderers,
   legend,
   presets: definePresets(presetTexts, {
-    "no-cars": () => ["set sold-out car"],
+    "no-cars": ({ settings }) => (settings.parameters["steps"] === "2" ? [] : ["set sold-out car"]),
     "last-seat": [
       ...QUIET,
       ...["set seats 1", "set sold-out car", "at 1s client c1 book", "at 1.3s client c2 book"],

@@ -3,14 +3,15 @@ import {
   firstEventId,
   defineChecks,
   disksSurvive,
-  withoutEntry,
   nodeSelectors,
-  withBoundedEntry,
   violated,
+  checkedUnless,
+  groupFault,
   type EventId,
   type ObservedEvent,
   type NodeId,
   type World,
+  type LinkLimits,
 } from "#sdk";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { nameOf, ORCHESTRATOR, SERVICE } from "./messages.ts";
@@ -96,29 +97,57 @@ const atMostOnce = defineInvariant<Bookings>({
   },
 });
 
-/** It remembers who was turned away, by the trip that held the last place. */
-const isolation = defineInvariant<ReadonlyMap<string, Booking>>({
+/** A booking of a trip that hasn't ended, and the first trip that the full service refused while that booking stood. */
+interface Held extends Booking {
+  readonly refused?: Booking;
+}
+
+const isolation = defineInvariant<readonly Held[]>({
   ...invariantInfo.isolation,
   guaranteed: () => false,
-  start: () => new Map(),
+  start: () => [],
   on: {
     log: {
-      refused: (away, { trip, holder }, { node, id }) =>
-        holder === null
-          ? away
-          : withBoundedEntry(away, holder, { trip, node, event: id }, REMEMBERED),
-      completed: (away, { trip }) => (away.has(trip) ? withoutEntry(away, trip) : away),
-      cancelled(away, { trip }, { node, id }) {
-        const other = away.get(trip);
-        if (other?.node !== node) return away;
+      booked: (held, data, event) => plus(held.slice(-REMEMBERED), data, event),
+      refused(held, { trip, holder }, { node, id }) {
+        if (holder === null) return held;
+        // With several seats, every open booking is a reason for the refusal, not only the latest.
+        const refused = { trip, node, event: id };
+        return held.map((one) =>
+          one.node === node && one.trip !== trip ? { refused, ...one } : one,
+        );
+      },
+      completed: (held, { trip }) => held.filter((one) => one.trip !== trip),
+      cancelled(held, { trip }, { node, id }) {
+        const own = held.find((one) => one.trip === trip && one.node === node);
+        if (!own?.refused) return held.filter((one) => one !== own);
         return violated({
-          ...verdicts.seen(other.trip, trip, node),
+          ...verdicts.seen(own.refused.trip, trip, node),
           nodes: [node],
-          events: [other.event, id],
+          events: [own.refused.event, id],
         });
       },
     },
   },
 });
 
-export const invariants = [allOrCompensated, atMostOnce, isolation];
+/** Describes why one of these orchestrators can't finish a saga. Any of the services may have to compensate. */
+export function sagaFault(
+  world: World,
+  owners: readonly NodeId[],
+  limits: LinkLimits,
+): string | null {
+  const faults = owners.flatMap((owner) =>
+    services.names(world).map((id) => groupFault(world, [owner, id], limits)),
+  );
+  return faults.find((fault) => fault !== null) ?? null;
+}
+
+export const invariants = [
+  // A saga is checked when it ends. Retries overcome any loss rate below 100%.
+  checkedUnless(allOrCompensated, (world) =>
+    sagaFault(world, orchestrators.names(world), { maxLoss: 0.99 }),
+  ),
+  atMostOnce,
+  isolation,
+];

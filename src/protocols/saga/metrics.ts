@@ -4,15 +4,24 @@ import {
   metricValue,
   nodeSelectors,
   plural,
+  anyFault,
+  formulaNote,
+  MILLISECOND,
+  numberOf,
   type ObservedEvent,
   type TableCell,
   type World,
+  type Micros,
+  type NodeId,
+  type StepView,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { SERVICE } from "./messages.ts";
+import { ORCHESTRATOR, SERVICE } from "./messages.ts";
+import type { Orchestrator } from "./orchestrator.ts";
 import type { ServiceConfig } from "./service.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
+const orchestrators = nodeSelectors<Orchestrator>(ORCHESTRATOR);
 const services = nodeSelectors(SERVICE);
 
 interface TripData {
@@ -72,19 +81,76 @@ export const sequence = defineMetric<Rows>({
 
 // ── All trips, counted ────────────────────────────────────────────────────────────────────────────────────────
 
-/** Trips that have ended since the knob `failures` was last turned. */
+/** The trips since the failure rate was last set. A trip counts when its saga ends or its client times out. */
 export interface Tally {
   readonly trips: number;
+  /** Trips whose saga failed, or whose client timed out first. */
   readonly failed: number;
-  /** Failed trips of which something was cancelled. */
+  /** Sagas that have ended, and those of them that canceled a booking. */
+  readonly ended: number;
   readonly compensated: number;
   /** Bookings that were cancelled. */
   readonly steps: number;
   /** The trips under way that have cancelled something. */
   readonly cancelling: readonly string[];
+  /** The number of each client's latest request that was counted. */
+  readonly counted: Readonly<Record<NodeId, number>>;
+  /** When a trip was last counted, and when a saga last ended. */
+  readonly countedAt: Micros | null;
+  readonly endedAt: Micros | null;
+  /** The first assumption of the formula that failed during the count, or null. */
+  readonly fault: string | null;
 }
 
-const NONE = { trips: 0, failed: 0, compensated: 0, steps: 0 };
+const NONE = {
+  trips: 0,
+  failed: 0,
+  ended: 0,
+  compensated: 0,
+  steps: 0,
+  countedAt: null,
+  endedAt: null,
+  fault: null,
+};
+
+function withTrip(count: Tally, client: NodeId, op: number, failed: boolean, time: Micros): Tally {
+  if (op <= (count.counted[client] ?? 0)) return count;
+  return {
+    ...count,
+    trips: count.trips + 1,
+    failed: count.failed + Number(failed),
+    counted: { ...count.counted, [client]: op },
+    countedAt: time,
+  };
+}
+
+function afterSaga(
+  count: Tally,
+  { trip }: TripData,
+  { node, time }: ObservedEvent<"log">,
+  world: World,
+): Tally {
+  const { client, op, phase } = orchestrators.getContext(world.node(node))!.saga!;
+  return {
+    ...withTrip(count, client, op, phase === "failed", time),
+    ended: count.ended + 1,
+    compensated: count.compensated + Number(count.cancelling.includes(trip)),
+    cancelling: count.cancelling.filter((id) => id !== trip),
+    endedAt: time,
+  };
+}
+
+/** The formula assumes that a step fails only by chance. With slower links, timeouts begin to fail trips too. */
+function formulaFault({ events }: StepView, world: World): string | null {
+  const { parameters, rules } = world.settings;
+  if (parameters["sold-out"] !== "nobody")
+    return `the ${parameters["sold-out"]} service is sold out`;
+  if (parameters["seats"] !== "plenty") return "the flight can fill up";
+  const off = Object.keys(rules).find((rule) => !rules[rule]);
+  if (off !== undefined) return `the rule “${off}” is off`;
+  const fault = anyFault(world, { maxDelay: 180 * MILLISECOND });
+  return fault ?? (events.some(({ type }) => type === "drop") ? "a message is lost" : null);
+}
 
 /** The shares of trips that fail, and that fail after their first step, if each of n steps succeeds with probability p. */
 export function outcomeProbabilities(p: number, n: number) {
@@ -96,46 +162,58 @@ const cell = (share: number): TableCell => ({ text: `${percent(share).toFixed(1)
 
 export const tally = defineMetric<Tally>({
   id: "tally",
-  start: () => ({ ...NONE, cancelling: [] }),
+  start: () => ({ ...NONE, cancelling: [], counted: {} }),
   on: {
     intervention: (count, { data: { what } }) =>
       what.type === "set" && what.parameter === "failures" ? { ...count, ...NONE } : count,
+    return: (count, { node, time, data }) =>
+      data.outcome === "unknown" ? withTrip(count, node, data.op, true, time) : count,
     log: {
       cancelled: (count, { trip }) => ({
         ...count,
         steps: count.steps + 1,
         cancelling: [...count.cancelling, trip],
       }),
-      completed: (count) => ({ ...count, trips: count.trips + 1 }),
-      failed: (count, { trip }) => ({
-        ...count,
-        trips: count.trips + 1,
-        failed: count.failed + 1,
-        compensated: count.compensated + Number(count.cancelling.includes(trip)),
-        cancelling: count.cancelling.filter((id) => id !== trip),
-      }),
+      completed: afterSaga,
+      failed: afterSaga,
     },
   },
-  read({ trips, failed, compensated }) {
-    const share = (part: number) => (trips === 0 ? null : percent(part / trips));
+  step(count, step, world) {
+    const fault = count.fault ?? formulaFault(step, world);
+    return fault === count.fault ? count : { ...count, fault };
+  },
+  measuredAt: ({ countedAt }) => countedAt,
+  read({ trips, failed, ended, compensated, endedAt }) {
+    const share = (part: number, all: number) => (all === 0 ? null : percent(part / all));
     return [
       metricValue("trips", "trips", trips),
-      metricValue("failed", "failed", share(failed), { unit: "%" }),
-      metricValue("compensated", "compensated", share(compensated), { unit: "%" }),
+      metricValue("failed", "failed", share(failed, trips), { unit: "%" }),
+      metricValue("compensated", "compensated", share(compensated, ended), {
+        unit: "%",
+        measuredAt: endedAt,
+      }),
     ];
   },
-  figure({ trips, failed, compensated }, world) {
+  figure({ trips, failed, ended, compensated, fault }, world) {
     if (trips === 0) return null;
-    const p = 1 - Number(world.settings.parameters["failures"]) / 100;
+    const p = 1 - numberOf(world.settings.parameters["failures"]) / 100;
     const n = services.all(world).length;
     const probabilities = outcomeProbabilities(p, n);
-    const counted = [failed, compensated].map((part) => cell(part / trips));
-    return {
+    const cells = [failed / trips, compensated / ended].map((share): TableCell | null =>
+      Number.isNaN(share) ? null : { ...cell(share), tone: "leader" },
+    );
+    const table = {
       type: "table",
       title: plural(trips, "{n} trip", "{n} trips"),
       columns: ["failed", "compensated"],
+      rows: [{ label: "counted", cells }],
+    } as const;
+    if (fault !== null)
+      return { ...table, note: formulaNote(`the count includes a period in which ${fault}`) };
+    return {
+      ...table,
       rows: [
-        { label: "counted", cells: counted.map((cell) => ({ ...cell, tone: "leader" })) },
+        ...table.rows,
         { label: "computed", cells: [cell(probabilities.failed), cell(probabilities.compensated)] },
       ],
       below: `Computed for ${n} steps at ${percent(p)} % each, and no other fault.`,

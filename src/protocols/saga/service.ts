@@ -7,6 +7,7 @@ import {
   happens,
   listProtocol,
   ruleOn,
+  numberOf,
   type Boot,
   type NodeId,
   type Received,
@@ -81,7 +82,7 @@ const { machine, assign, log, persist, reply } = listProtocol<
       ruleOn(here, "idempotent-steps") &&
       (doneFor(here, book)?.answer ?? "Cancelled") !== "Cancelled",
     "cannot do it": (here, { random }: Received<Book>) =>
-      isSoldOut(here) || happens(random, Number(here.parameters["failures"]) / 100),
+      isSoldOut(here) || happens(random, numberOf(here.parameters["failures"]) / 100),
     "holds a place": (here, cancel: Cancel) => (doneFor(here, cancel)?.held ?? 0) > 0,
     "is sold out": isSoldOut,
     "has places": (here) => !isSoldOut(here),

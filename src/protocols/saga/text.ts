@@ -1,5 +1,12 @@
 /** The text that this protocol shows to learners. */
-import { workloadParameter, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
+import {
+  workloadParameter,
+  integerRange,
+  type LogEvents,
+  type NodeId,
+  type Parameter,
+  type Rule,
+} from "#sdk";
 
 // What orchestrators and services tell. To a child, a travel agent phones around and keeps a notebook.
 
@@ -174,6 +181,7 @@ export const parameters: readonly Parameter[] = [
     label: "Step failure rate",
     help: "How often a service refuses a booking, each by its own chance.",
     values: ["10", "1", "0"].map((value) => ({ value, label: `${value}%` })),
+    range: { min: "0", max: "100", unit: "%" },
   },
   {
     id: "sold-out",
@@ -187,6 +195,7 @@ export const parameters: readonly Parameter[] = [
     help: "How many services a trip needs.",
     atStart: true,
     values: plain("3", "5"),
+    range: integerRange(2, 9),
   },
   {
     id: "seats",
@@ -197,6 +206,7 @@ export const parameters: readonly Parameter[] = [
       { value: "plenty", label: "Plenty" },
       { value: "1", label: "1" },
     ],
+    range: integerRange(1, 100),
   },
   workloadParameter,
 ];

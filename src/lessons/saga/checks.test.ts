@@ -1,0 +1,36 @@
+/** Tests that the checks and metrics claim no more than they know. */
+import { expect, test } from "vitest";
+import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  "at 5s crash hotel; at 6s restart hotel",
+  "set sold-out car",
+  "set seats 3",
+  "loss all 10%",
+  "rule compensate off",
+])("the formula doesn't apply after “%s”", (lines) => {
+  expect(figureOf(play(scenario, lines, 10), "tally")).toMatchObject({
+    rows: [{ label: "counted" }],
+    note: expect.stringContaining("doesn’t apply"),
+  });
+});
+
+test("the formula applies to any number of steps and any failure rate", () => {
+  expect(figureOf(play(scenario, "set steps 9; set failures 2.5", 10), "tally")).toMatchObject({
+    rows: [{}, { cells: [{ text: "20.4 %" }, { text: "17.9 %" }] }],
+  });
+});
+
+test.each(["hotel", "o1"])("trips that time out while %s is down count as failed", (node) => {
+  const run = play(scenario, `set failures 0; at 3s crash ${node}`, 25);
+  expect(metricValueOf(run, "failed").value).toBeGreaterThan(0);
+  expect(run.world.results[0]).toMatchObject({ verdict: "not-checked", reason: `${node} is down` });
+});
+
+test("isolation is violated when the compensated trip holds any of the seats, not only the last", () => {
+  const trips = "at 1s client c1 book; at 1.05s client c2 book; at 1.05s client c2 book";
+  const quiet = "set seats 2; set failures 0; set workload off; latency all 10ms";
+  const run = play(scenario, `${quiet}; cut o1-hotel; ${trips}; at 3s heal`, 5);
+  expect(resultOf(run, "isolation").verdict).toBe("violated");
+});
