@@ -15,6 +15,7 @@ import { bankNode } from "../../protocols/exactly-once/bank.ts";
 import { payerNode, type PayerConfig } from "../../protocols/exactly-once/client.ts";
 import * as invariants from "../../protocols/exactly-once/invariants.ts";
 import { transferTally } from "../../protocols/exactly-once/metrics.ts";
+import { progress } from "../../protocols/exactly-once/progress.ts";
 import type { BankConfig, BankDisk } from "../../protocols/exactly-once/state.ts";
 import { bankLegend, bankRenderer, payerRenderer } from "../../protocols/exactly-once/view.ts";
 import { BANK } from "../../protocols/exactly-once/selectors.ts";
@@ -76,7 +77,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [invariants.moneyConserved, invariants.atMostOnce, invariants.atLeastOnce],
+  monitors: [invariants.moneyConserved, invariants.atMostOnce, invariants.atLeastOnce, progress],
   metrics: [
     transferTally,
     latencies("latency", [

@@ -78,6 +78,7 @@ export const parameters: readonly Parameter[] = [
         help: "Shorter: they ask again though nothing is lost.",
       },
     ],
+    range: { min: "100ms", max: "10s" },
   },
   workloadParameter,
 ];

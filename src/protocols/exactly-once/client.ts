@@ -12,9 +12,9 @@ import {
   formatValue,
   lastOpNumber,
   listProtocol,
-  parseDuration,
   pick,
   thinkTime,
+  numberOf,
   type ManualRequest,
   type Micros,
   type NodeEvent,
@@ -81,7 +81,7 @@ const builder = listProtocol<PayerContext, typeof payerLogEvents, BankMessage>()
   delays: {
     firstThought: ({ config }) => config.firstThought,
     thinkTime,
-    resendInterval: ({ parameters }) => parseDuration(parameters["resend"] ?? "") ?? 0,
+    resendInterval: ({ parameters }) => numberOf(parameters["resend"]),
     patience: ({ config }) => config.timeout,
   },
 });

@@ -91,9 +91,14 @@ function ofTransfers(
       if (next.result.verdict === "violated" || step.events.length === 0) return next;
       for (const transfers of effects.values())
         for (const transfer of transfers) {
-          if (transfer.guarantee !== guarantee) continue;
           const result = wrong(transfer, world);
-          if (result) return { ...next, result, broken: guaranteed(world.settings) };
+          if (!result) continue;
+          const broken = guaranteed({
+            ...world.settings,
+            parameters: { mode: transfer.guarantee },
+          });
+          if (broken) return { ...next, result: { ...result, guaranteed: true }, broken };
+          if (transfer.guarantee === guarantee) return { ...next, result };
         }
       return next;
     },

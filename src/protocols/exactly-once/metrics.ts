@@ -94,7 +94,10 @@ export const transferTally = defineChecks().defineMetric<Tally>({
     metricValue("done", "told “done”", done),
     errorCount("twice", "done twice", twice.size),
     errorCount("never", "never done", never.size),
-    metricValue("total", "coins in all", total, { tone: total === opening ? "plain" : "bad" }),
+    metricValue("total", "coins in all", total, {
+      kind: "current",
+      tone: total === opening ? "plain" : "bad",
+    }),
   ],
   figure: ({ effects }) => ({
     type: "table",

@@ -46,7 +46,7 @@ export interface BankContext {
 }
 
 /** More requests than this do not wait; a node that asks again will be heard later. */
-const QUEUE = 16;
+export const QUEUE = 16;
 
 /** Off: a copy is taken for another request. */
 export const DEDUPE = "dedupe";
