@@ -21,7 +21,7 @@ test.each([
   { speed: 1.05, outages: 20, tolerance: 0.2 },
 ])("at $speed times the speed it takes $outages outages", ({ speed, outages, tolerance }) => {
   const world = away(speed, (outages + tolerance) * OUTAGE);
-  const { took, computed } = outageOf(world.metrics[0] as Lag, world)!;
+  const { took, computed } = outageOf(world.metrics[0] as Lag)!;
   console.log(`speed ${speed}: ${took! / OUTAGE} outages measured, ${outages} computed`);
   expect(computed! / OUTAGE).toBeCloseTo(outages);
   expect(Math.abs(took! / OUTAGE - outages)).toBeLessThan(tolerance);

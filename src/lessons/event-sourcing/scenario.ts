@@ -10,16 +10,21 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  clientsServed,
+  groupFault,
+  nodeSelectors,
   type Choices,
   type ClientConfig,
   type LessonVariant,
   type NodeSpec,
+  type NodeId,
+  type World,
 } from "#sdk";
 import { balanceOf, type AccountEvent } from "../../protocols/event-sourcing/account.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/event-sourcing/text.ts";
 import { presetTexts } from "./text.ts";
-import { handler } from "../../protocols/event-sourcing/handler.ts";
+import { handler, type Handler } from "../../protocols/event-sourcing/handler.ts";
 import { lab } from "./lab.ts";
 import { HANDLER, QUEUE, STORE, VIEW } from "../../protocols/event-sourcing/messages.ts";
 import { fold, lag } from "../../protocols/event-sourcing/metrics.ts";
@@ -111,6 +116,29 @@ function variant({ traffic = "mixed" }: Choices) {
   } satisfies LessonVariant;
 }
 
+/** A handler waits 0.6 s for each answer from the store, and then starts over. */
+const LIMITS = { maxDelay: 270 * MILLISECOND };
+/** The client's timeout leaves time for one conflict, but not for two. */
+const MAX_CONFLICTS = 1;
+
+/** The expected version guarantees only that one of two competing commands succeeds, not which one. */
+function conflictFault(world: World, id: NodeId): string | null {
+  const { conflicts } = nodeSelectors<Handler>(HANDLER).getContext(world.node(id))!;
+  const isLosing = world.node(id).stateName !== "idle" && conflicts > MAX_CONFLICTS;
+  return isLosing ? `${id}’s command keeps conflicting with the other handler’s` : null;
+}
+
+const progress = clientsServed({
+  within: 6 * SECOND,
+  // A withdrawal that is refused for lack of money counts as service.
+  served: ({ outcome, data }) => outcome === "ok" || data?.["answered"] === true,
+  blockedBy(world, id) {
+    const { own } = world.node(id).spec.config as CustomerConfig;
+    // Commands need the handler and the store, and reads need the projection. Neither needs the queue.
+    return groupFault(world, [id, own, STORE, VIEW], LIMITS) ?? conflictFault(world, own);
+  },
+});
+
 export const scenario = lesson({
   id: "event-sourcing",
   ...variant({}),
@@ -119,7 +147,7 @@ export const scenario = lesson({
   lab,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
-  monitors: invariants,
+  monitors: [...invariants, progress],
   metrics: [lag, fold],
   dashboard: ["fold", "lag"],
   operations: [

@@ -9,6 +9,7 @@ import {
   listProtocol,
   MILLISECOND,
   ruleOn,
+  numberOf,
   type Boot,
   type ClientReply,
   type ClientRequest,
@@ -34,6 +35,8 @@ export interface Handler extends Settings {
   readonly account: Account;
   /** It begins at the clock's value, so that no number is used again after a crash. */
   readonly attempt: number;
+  /** How often the store has rejected the current command’s event. */
+  readonly conflicts: number;
   /** Whether the present attempt leaves publishing to the outbox. */
   readonly outbox: boolean;
   /** On disk: each client's latest command that it has refused. A late copy must be refused, too. */
@@ -50,6 +53,7 @@ function start({ settings, disk, monotonic }: Boot): Handler {
     command: null,
     account: NEW_ACCOUNT,
     attempt: monotonic,
+    conflicts: 0,
     outbox: true,
     refused,
   };
@@ -92,7 +96,10 @@ const TOO_LITTLE = "not-enough-money";
 
 const take = assign((_, { from, op, operation }: Received<ClientRequest>) => ({
   command: { client: from, op, amount: amountOf(operation)! },
+  conflicts: 0,
 }));
+
+const countConflict = assign(({ conflicts }) => ({ conflicts: conflicts + 1 }));
 
 const fold = [
   assign((_, { snapshot, events }: Stream) => ({
@@ -135,7 +142,7 @@ const finish = [
   send((here, { version }: Appended) => publish(here, { ...eventOf(here), version }, false)),
   send((here, { version }: Appended) => {
     const account = apply(here.account, eventOf(here));
-    const every = Number(here.parameters["snapshots"]);
+    const every = numberOf(here.parameters["snapshots"]);
     const isDue = every > 0 && version % every === 0 && version === account.version;
     return isDue ? { to: STORE, message: { type: "Snapshot", account } } : null;
   }),
@@ -176,7 +183,7 @@ export const handler = machine({
       after: { patience: "loading" },
       on: {
         Appended: { guard: "is awaited", target: "idle", actions: finish },
-        Conflict: { guard: "is awaited", target: "loading" },
+        Conflict: { guard: "is awaited", target: "loading", actions: countConflict },
       },
     },
   },

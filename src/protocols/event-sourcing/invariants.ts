@@ -7,34 +7,38 @@ import {
   violated,
   type EventId,
   type World,
+  type Violation,
 } from "#sdk";
 import { balanceOf, isSameCommand, type AccountEvent } from "./account.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import type { Handler } from "./handler.ts";
 import { HANDLER, QUEUE, STORE, VIEW, type Message } from "./messages.ts";
+import type { Projected } from "./projection.ts";
 import type { Stored } from "./store.ts";
 import { logOf, queuedIn } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 const handlers = nodeSelectors<Handler>(HANDLER);
 
+/** Compares the projection on disk with the log. */
+function checkProjection(event: EventId, world: World): Violation | null {
+  const { version = 0, balance = 0 } = world.node(VIEW).disk as Partial<Projected>;
+  const log = logOf(world);
+  const fold = balanceOf(log.slice(0, version));
+  if (version <= log.length && fold === balance) return null;
+  const text =
+    version > log.length ? verdicts.unsaved(version) : verdicts.differs(version, balance, fold);
+  return violated({ ...text, nodes: [VIEW, STORE], events: [event] });
+}
+
 const projectionIsFold = defineInvariant<null>({
   ...invariantInfo.projectionIsFold,
   assumes: [disksSurvive],
   start: () => null,
   on: {
-    log: {
-      applied(_, { version, balance }, { id }, world) {
-        const log = logOf(world);
-        const fold = balanceOf(log.slice(0, version));
-        if (version <= log.length && fold === balance) return null;
-        const text =
-          version > log.length
-            ? verdicts.unsaved(version)
-            : verdicts.differs(version, balance, fold);
-        return violated({ ...text, nodes: [VIEW, STORE], events: [id] });
-      },
-    },
+    log: { applied: (_, __, { id }, world) => checkProjection(id, world) },
+    // A wiped disk changes the log without any event being applied.
+    restart: (_, { id }, world) => checkProjection(id, world),
   },
 });
 
@@ -81,6 +85,9 @@ const savedIsPublished = defineInvariant<readonly (AccountEvent & { readonly sav
     log: {
       appended: (open, _, { id }, world) => [...open, { ...logOf(world).at(-1)!, saved: id }],
     },
+    // A wiped queue loses events that have already been checked.
+    restart: (open, { id, node, data }, world) =>
+      node === QUEUE && data.wiped ? logOf(world).map((event) => ({ ...event, saved: id })) : open,
   },
   step(open, step, world) {
     if (open.length === 0) return open;

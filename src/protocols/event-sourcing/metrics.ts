@@ -7,12 +7,20 @@ import {
   figureMetric,
   publishedSeries,
   SECOND,
+  formulaNote,
+  groupFault,
+  linkFault,
+  maxLatency,
+  MILLISECOND,
+  nodeFault,
+  numberOf,
   type Micros,
   type World,
+  type StepView,
 } from "#sdk";
 import { balanceOf, formatAmount, formatMoney } from "./account.ts";
 import type { logEvents } from "./text.ts";
-import { VIEW } from "./messages.ts";
+import { QUEUE, VIEW } from "./messages.ts";
 import { lagOf, logOf } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -46,36 +54,78 @@ export interface Lag {
   /** Seconds and events behind, at least `gap` seconds apart. */
   readonly points: readonly (readonly [number, number])[];
   readonly gap: number;
-  readonly now: number;
   /** The projection's latest outage: when it crashed, when it restarted, and when it first had nothing left to do. */
   readonly crashed: Micros | null;
   readonly restarted: Micros | null;
   readonly caughtUp: Micros | null;
+  /** The projection's speed when it restarted, in events per second. */
+  readonly speed: number;
+  /** The first assumption of the formula that failed between the crash and catching up, or null. */
+  readonly fault: string | null;
 }
 
 const MAX_POINTS = 300;
 
 function sampled(lag: Lag, world: World): Lag {
   const [time, now] = [world.time / SECOND, lagOf(world)];
-  if (time < lag.points.at(-1)![0] + lag.gap) return { ...lag, now };
+  if (time < lag.points.at(-1)![0] + lag.gap) return lag;
   const points = [...lag.points, [time, now] as const];
-  if (points.length <= MAX_POINTS) return { ...lag, now, points };
-  return { ...lag, now, points: points.filter((_, i) => i % 2 === 0), gap: 2 * lag.gap };
+  if (points.length <= MAX_POINTS) return { ...lag, points };
+  return { ...lag, points: points.filter((_, i) => i % 2 === 0), gap: 2 * lag.gap };
 }
 
-/** In seconds: the outage, and the time to catch up as measured and as computed. Null: not known, or it never ends. */
-export function outageOf(
-  { crashed, restarted, caughtUp }: Lag,
-  { settings: { parameters } }: World,
-) {
+/** Steady traffic is exactly one event per second only at this latency. */
+const STEADY_LATENCY: Micros = 100 * MILLISECOND;
+/** Even a projection that keeps up can be this many events behind, because they're still in transit. */
+const IN_TRANSIT = 2;
+/** Interventions of these types change the traffic without leaving a fault in effect. */
+const MANUAL = new Set(["client", "drop", "delay", "fire"]);
+
+/** Describes why events don't arrive at one per second, or why the projection can't apply them at full speed. */
+function formulaFault(
+  { restarted, speed }: Lag,
+  { events }: StepView,
+  world: World,
+): string | null {
+  const { network, nodes, settings } = world;
+  const { traffic, workload } = settings.parameters;
+  if (traffic !== "steady" || workload !== "on") return "the traffic isn’t one event per second";
+  if (restarted !== null && speed !== numberOf(settings.parameters["speed"]))
+    return "the speed changed while the projection was catching up";
+  for (const { type, data } of events) {
+    if (type === "restart" && data.wiped) return "a disk was wiped";
+    if (type === "intervention" && MANUAL.has(data.what.type))
+      return "you changed the traffic by hand";
+  }
+  for (const [from, to] of network.directions()) {
+    const { latency } = network.link(from, to)!.conditions;
+    const isFixed =
+      latency.type === "fixed" || (latency.type === "uniform" && latency.low === latency.high);
+    if (!isFixed || maxLatency(latency) !== STEADY_LATENCY) return "the latency isn’t 100 ms";
+  }
+  const others = nodes.map(({ spec }) => spec.id).filter((id) => id !== VIEW);
+  const fault =
+    groupFault(world, others) ??
+    (restarted === null ? null : (nodeFault(world, VIEW) ?? linkFault(world, QUEUE, VIEW)));
+  return fault === null ? null : `the measurement includes a period in which ${fault}`;
+}
+
+/**
+ * Returns the length of the latest outage and the time to catch up, as measured and as computed, in seconds. If there
+ * is no computed time, `fault` says why.
+ */
+export function outageOf({ crashed, restarted, caughtUp, speed, fault: failed }: Lag) {
   if (crashed === null || restarted === null) return null;
   const outage = (restarted - crashed) / SECOND;
-  // Steady traffic is one event a second, so the knob is also the ratio of the two speeds.
-  const speed = Number(parameters["speed"]);
+  // Steady traffic is one event a second, so the speed is also the ratio of the two rates.
+  const fault =
+    failed ??
+    (speed > 1 ? null : "the projection is no faster than the traffic and never catches up");
   return {
     outage,
     took: caughtUp === null ? null : (caughtUp - restarted) / SECOND,
-    computed: parameters["traffic"] === "steady" && speed > 1 ? outage / (speed - 1) : null,
+    computed: fault === null ? outage / (speed - 1) : null,
+    fault,
   };
 }
 
@@ -84,30 +134,44 @@ export const lag = defineMetric<Lag>({
   start: () => ({
     points: [[0, 0]],
     gap: 0.25,
-    now: 0,
     crashed: null,
     restarted: null,
     caughtUp: null,
+    speed: 0,
+    fault: null,
   }),
   on: {
-    crash: (state, { node, time }) =>
-      node === VIEW ? { ...state, crashed: time, restarted: null, caughtUp: null } : state,
+    crash(state, { node, time }, world) {
+      if (node !== VIEW) return state;
+      const fault =
+        lagOf(world) > IN_TRANSIT ? "the projection was already behind when it crashed" : null;
+      return { ...state, crashed: time, restarted: null, caughtUp: null, fault };
+    },
     restart: (state, { node, time }, world) =>
       node === VIEW ? { ...sampled(state, world), restarted: time } : state,
     log: {
       appended: (state, _, __, world) => sampled(state, world),
       applied(state, _, { time }, world) {
-        const isOver = state.restarted !== null && world.node(VIEW).stateName === "idle";
+        // A projection that is cut off from the queue is idle too, but it hasn't caught up.
+        const isIdle = world.node(VIEW).stateName === "idle";
+        const isOver = state.restarted !== null && isIdle && lagOf(world) <= IN_TRANSIT;
         return { ...sampled(state, world), caughtUp: state.caughtUp ?? (isOver ? time : null) };
       },
     },
   },
-  read: ({ now }, world) => [
-    metricValue("events", "events", logOf(world).length),
-    metricValue("lag", "projection behind by", now),
+  step(before, step, world) {
+    if (before.crashed === null || before.caughtUp !== null) return before;
+    const speed = numberOf(world.settings.parameters["speed"]);
+    const state = before.restarted === world.time ? { ...before, speed } : before;
+    const fault = state.fault ?? formulaFault(state, step, world);
+    return fault === state.fault ? state : { ...state, fault };
+  },
+  read: (_, world) => [
+    metricValue("events", "events", logOf(world).length, { kind: "current" }),
+    metricValue("lag", "projection behind by", lagOf(world), { kind: "current" }),
   ],
-  plots(state, world) {
-    const { outage = 0, computed = null } = outageOf(state, world) ?? {};
+  plots(state) {
+    const { outage = 0, computed = null, fault = null } = outageOf(state) ?? {};
     const back = (state.restarted ?? 0) / SECOND;
     const formula = (took: number) =>
       publishedSeries("formula", "computed", "line", [
@@ -125,11 +189,12 @@ export const lag = defineMetric<Lag>({
           measuredSeries("run", "measured", "line", state.points),
           ...(computed === null ? [] : [formula(computed)]),
         ],
+        ...(fault !== null && { note: formulaNote(fault) }),
       },
     ];
   },
-  figure(state, world) {
-    const times = outageOf(state, world);
+  figure(state) {
+    const times = outageOf(state);
     if (!times) return null;
     const row = (label: string, seconds: number | null) => ({
       label,
@@ -143,6 +208,7 @@ export const lag = defineMetric<Lag>({
         row("caught up after", times.took),
         row("computed", times.computed),
       ],
+      ...(times.fault !== null && { note: formulaNote(times.fault) }),
     };
   },
 });

@@ -3,7 +3,7 @@
  * the speed of the knob. Balance, version and offset go to disk in one write.
  * It skips an event whose version it has had, which takes next to no time.
  */
-import { listProtocol, MILLISECOND, SECOND, type Settings } from "#sdk";
+import { listProtocol, MILLISECOND, SECOND, numberOf, type Settings } from "#sdk";
 import type { AccountEvent } from "./account.ts";
 import type { logEvents } from "./text.ts";
 import { QUEUE, type Batch, type Message } from "./messages.ts";
@@ -36,7 +36,7 @@ const { machine, assign, log, persist, reply, restart, send } = listProtocol<
   },
   delays: {
     work: (here) =>
-      isOld(here) ? MILLISECOND : Math.round(SECOND / Number(here.parameters["speed"])),
+      isOld(here) ? MILLISECOND : Math.round(SECOND / numberOf(here.parameters["speed"])),
     fetchAgain: () => 2 * SECOND,
   },
 });

@@ -1,5 +1,12 @@
 /** The text that this protocol shows to learners. */
-import { plural, workloadParameter, type LogEvents, type Parameter, type Rule } from "#sdk";
+import {
+  plural,
+  workloadParameter,
+  integerRange,
+  type LogEvents,
+  type Parameter,
+  type Rule,
+} from "#sdk";
 import { formatAmount, formatMoney } from "./account.ts";
 
 // What the nodes tell. To a child, a pocket-money book is kept, and a blackboard shows the total.
@@ -150,6 +157,7 @@ export const parameters: readonly Parameter[] = [
     label: "Events applied per second",
     help: "How fast the projection works. Steady traffic brings one event a second.",
     values: ["4", "2", "1.5", "1.1", "1.05", "1"].map((value) => ({ value, label: value })),
+    range: { min: "0.1", max: "20" },
   },
   {
     id: "snapshots",
@@ -159,6 +167,7 @@ export const parameters: readonly Parameter[] = [
       { value: "5", label: "Every 5 events" },
       { value: "0", label: "Never" },
     ],
+    range: integerRange(0, 100, "events apart"),
   },
   {
     id: "dual-write",

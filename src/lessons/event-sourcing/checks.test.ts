@@ -1,0 +1,45 @@
+/** Tests that the checks and metrics claim no more than they know. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const CRASH = "set traffic steady; set speed 3; at 2s crash view";
+const OUTAGE = `${CRASH}; at 12s restart view`;
+const rows = (...texts: readonly unknown[]) => texts.map((text) => ({ cells: [{ text }] }));
+
+test("the computed time keeps the speed at which the projection caught up", () => {
+  expect(figureOf(play(scenario, `${OUTAGE}; at 20s set speed 11`, 21), "lag")).toMatchObject({
+    rows: rows("10 s", expect.anything(), "5 s"),
+  });
+});
+
+test.each([
+  `${OUTAGE} wiped`,
+  `${OUTAGE}; at 13s set speed 2`,
+  `${CRASH}; at 5s set workload off; at 12s restart view`,
+  `${CRASH}; at 5s crash store; at 8s restart store; at 12s restart view`,
+  `${CRASH}; at 5s latency all 20ms; at 12s restart view`,
+])("the formula doesn't apply to “%s”", (lines) => {
+  expect(figureOf(play(scenario, lines, 15), "lag")).toMatchObject({
+    rows: rows("10 s", expect.anything(), "–"),
+    note: expect.stringContaining("doesn’t apply"),
+  });
+});
+
+test("a projection that is cut off from the queue hasn't caught up", () => {
+  expect(figureOf(play(scenario, `${OUTAGE}; at 12.5s cut queue-view`, 20), "lag")).toMatchObject({
+    rows: rows("10 s", "–", "–"),
+  });
+});
+
+test.each([
+  ["store", 0],
+  ["queue", 2],
+])("wiping the %s is noticed without any new event", (node, monitor) => {
+  const run = play(
+    scenario,
+    `set workload off; at 1s crash ${node}; at 2s restart ${node} wiped`,
+    3,
+  );
+  expect(run.world.results[monitor]!.verdict).toBe("unknown");
+});
