@@ -1,4 +1,4 @@
-/** Byzantine generals: a commander, two to six lieutenants, oral messages, and the traitors whom the learner chooses. */
+/** Byzantine generals: a commander, two to nine lieutenants, oral messages, and the traitors whom the learner chooses. */
 import { lesson, definePresets, SECOND, type FaultPreset } from "#sdk";
 import { relayedReports, reportedOrders } from "../../protocols/byzantine-generals/figure.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import type { Parameter, Rule } from "#sdk";
+import { integerRange, type Parameter, type Rule } from "#sdk";
 import { ENOUGH_LOYAL } from "../../protocols/byzantine-generals/lieutenant-state.ts";
 import { GENERALS } from "./topology.ts";
 
@@ -24,14 +24,15 @@ export const parameters: readonly Parameter[] = [
   {
     id: "generals",
     label: "Generals",
-    help: "How many there are, the commander among them: 3 to 7.",
+    help: "How many there are, the commander among them.",
     atStart: true,
     values: GENERALS.map((value) => ({ value, label: value })),
+    range: integerRange(3, 10),
   },
   {
     id: "m",
     label: "Relay rounds (m)",
-    help: "How often everything that was heard is passed on, 0 to 2. m rounds bear m traitors among more than 3m generals. With fewer generals the rule “enough loyal” lowers m: to 0 among three, to 1 among four to six. It counts from the next order on.",
+    help: "How often everything that was heard is passed on. m rounds bear m traitors among more than 3m generals. With fewer generals the rule “enough loyal” lowers m: to 0 among three, to 1 among four to six, and to 2 among seven to nine. It counts from the next order on.",
     values: [
       {
         value: "1",
@@ -41,6 +42,7 @@ export const parameters: readonly Parameter[] = [
       { value: "0", label: "0", help: "OM(0): everybody does what the commander says." },
       { value: "2", label: "2", help: "OM(2): what was passed on is passed on once more." },
     ],
+    range: integerRange(0, 3),
   },
   {
     id: "order",

@@ -3,6 +3,7 @@ import {
   circleLayout,
   MILLISECOND,
   SECOND,
+  numberOf,
   type Choices,
   type LessonVariant,
   type NodeSpec,
@@ -17,7 +18,7 @@ import { COMMANDER, LIEUTENANT } from "../../protocols/byzantine-generals/select
 /** The first value is where the lesson opens. */
 export const GENERALS = ["4", "3", "5", "6", "7"] as const;
 
-/** A round is longer than any message takes; OM(2) has three of them. */
+/** A round is longer than any message takes; OM(3) has four of them, which still fit into one period. */
 export const LATENCY = { low: 350 * MILLISECOND, high: 650 * MILLISECOND } as const;
 const schedule: Schedule = { first: SECOND, period: 4 * SECOND, round: 900 * MILLISECOND };
 
@@ -42,7 +43,7 @@ const SEVEN: Readonly<Record<string, Position>> = {
 
 /** So many generals, and random trouble that is traitors and nothing else: messages arrive (A1), and silence is found out by the clock (A3). */
 export function variant(choices: Choices) {
-  const generals = Number(choices["generals"]);
+  const generals = numberOf(choices["generals"]);
   const nodes = nodesOf(generals);
   return {
     nodes,

@@ -28,6 +28,8 @@ test("random trouble is traitors", () => {
 
 const BYZANTINE_BEHAVIORS = scenario.byzantineBehaviors!.map(({ id }) => id);
 const verdicts = (run: Run) => run.world.results.map(({ verdict }) => verdict);
+/** IC2 says nothing about a commander that isn’t loyal. */
+const ic2 = (blamesCommander: boolean) => (blamesCommander ? "not-checked" : "holds");
 
 test.each(BYZANTINE_BEHAVIORS)(
   "four generals bear one who %s, whichever it is and whatever is ordered",
@@ -35,7 +37,7 @@ test.each(BYZANTINE_BEHAVIORS)(
     for (const order of ["attack", "retreat"])
       for (const who of ["g0", "g1", "g2", "g3"]) {
         const run = played([`set order ${order}`, `at 0s traitor ${who} ${as}`], 4);
-        expect(verdicts(run), `${who}, ${order}`).toEqual(["holds", "holds"]);
+        expect(verdicts(run), `${who}, ${order}`).toEqual(["holds", ic2(who === "g0")]);
       }
   },
 );
@@ -46,7 +48,7 @@ test("seven generals bear two", () => {
     const lines = ["set generals 7", "set m 2", `at 0s traitor g${i} ${as}`];
     expect(verdicts(played([...lines, `at 0s traitor g6 ${nextBehavior}`], 4))).toEqual([
       "holds",
-      "holds",
+      ic2(i === 0),
     ]);
   }
 });
@@ -72,7 +74,10 @@ test.each([
   ["a timer rung by hand", "at 1.3s fire g3 roundEnd"],
   ["messages that take too long", "at 0s latency g1>g2 2s"],
 ])("%s is laid at one general’s door, and one is borne", (_, line) => {
-  expect(verdicts(played(["set order attack", line], 4.5))).toEqual(["holds", "holds"]);
+  expect(verdicts(played(["set order attack", line], 4.5))).toEqual([
+    "holds",
+    ic2(line.includes("g0>")),
+  ]);
 });
 
 test("a timer rung by hand before the first order is laid at its general’s door, too", () => {

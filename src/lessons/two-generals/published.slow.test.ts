@@ -12,7 +12,7 @@ import { dawnOf } from "../../protocols/two-generals/schedule.ts";
 /** So many nights of a run, counted. */
 function countedIn(text: string, nights: number): Tried {
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
-  run.seek(dawnOf(nights));
+  run.seek(dawnOf(nights, run.world.settings));
   const state = run.world.metrics[scenario.metrics.indexOf(tally as never)];
   return (state as { readonly tried: readonly Tried[] }).tried[0]!;
 }

@@ -1,5 +1,5 @@
 /** Two generals, a valley full of enemies between them, and messengers of whom some do not arrive. */
-import { lesson, MILLISECOND, DEFAULT_FAULTS } from "#sdk";
+import { lesson, MILLISECOND, DEFAULT_FAULTS, formatSpan, numberOf } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/two-generals/text.ts";
 import { lastNights, tally } from "../../protocols/two-generals/metrics.ts";
@@ -9,16 +9,28 @@ import {
   onlyTheLast,
 } from "../../protocols/two-generals/invariants.ts";
 import { general, GENERAL } from "../../protocols/two-generals/machine.ts";
+import { nightLength } from "../../protocols/two-generals/schedule.ts";
 import { legend, renderer } from "../../protocols/two-generals/view.ts";
 import { lab } from "./lab.ts";
+
+const SLOWEST = 120 * MILLISECOND;
 
 export const scenario = lesson({
   id: "two-generals",
   nodes: ["g1", "g2"].map((id) => ({ id, kind: GENERAL, behavior: general })),
   links: () => ({
-    latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND },
+    latency: { type: "uniform", low: 80 * MILLISECOND, high: SLOWEST },
   }),
   parameters,
+  // The length of the night is fixed for a run, but it changes neither the nodes nor the links.
+  variant: () => ({}),
+  validateSettings(settings) {
+    const confirmations = numberOf(settings.parameters["confirmations"]);
+    const needed = (confirmations + 1) * SLOWEST;
+    return needed < nightLength(settings)
+      ? null
+      : `${confirmations} confirmations can take ${formatSpan(needed)}; choose a longer night first`;
+  },
   rules,
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
   metrics: [lastNights, tally],

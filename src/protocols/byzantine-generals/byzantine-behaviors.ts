@@ -32,14 +32,14 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
   {
     id: "lies-to-odd",
     label: "lies to the odd",
-    help: "g1, g3 and g5 hear the opposite, everybody else the truth.",
+    help: "The odd-numbered generals hear the opposite, and everybody else hears the truth.",
     kinds: GENERALS,
     says: rewritePlan((wanted, to) => (isOdd(to) ? opposite(wanted) : wanted)),
   },
   {
     id: "splits",
     label: "says what splits",
-    help: "Attack to g1, g3 and g5, retreat to everybody else.",
+    help: "Attack to the odd-numbered generals, and retreat to everybody else.",
     kinds: GENERALS,
     says: rewritePlan((_, to) => (isOdd(to) ? "attack" : "retreat")),
   },

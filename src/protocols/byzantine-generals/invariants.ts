@@ -2,47 +2,74 @@
 import {
   defineChecks,
   HOLDS,
+  checkedUnless,
+  nodeFault,
+  notChecked,
   type CheckResult,
   type InvariantInfo,
   type Monitor,
   type ViolationEvidence,
   type World,
+  type NodeId,
 } from "#sdk";
 import { invariantInfo, verdicts } from "./text.ts";
 import {
   BEFORE_THE_FIRST,
-  isCommanderLoyal,
   loyalDecisions,
   advanceOutcome,
   resultOf,
   type OrderOutcome,
 } from "./order-outcome.ts";
-import { commanders } from "./selectors.ts";
+import { commanders, lieutenants } from "./selectors.ts";
 
 const { defineMonitor } = defineChecks();
 
-/** `accuse`: what an order that is over is accused of. */
+/**
+ * `accuse` returns the evidence against an order that is over, or null. `obstacle` says why the condition can't be
+ * checked if these generals aren't loyal, or returns null.
+ */
 function invariant({
   accuse,
+  obstacle,
   ...info
 }: InvariantInfo & {
   readonly accuse: (outcome: OrderOutcome, world: World) => ViolationEvidence | null;
+  readonly obstacle: (disloyal: readonly NodeId[], world: World) => string | null;
 }): Monitor {
-  return defineMonitor<{ readonly outcome: OrderOutcome; readonly result: CheckResult }>({
+  const monitor = defineMonitor<{ readonly outcome: OrderOutcome; readonly result: CheckResult }>({
     ...info,
     start: () => ({ outcome: BEFORE_THE_FIRST, result: HOLDS }),
     step(state, step, world) {
       if (state.result.verdict === "violated") return state;
       const { outcome, ended } = advanceOutcome(state.outcome, step, world);
-      if (ended) return { outcome, result: resultOf(ended, accuse(ended, world)) };
+      if (ended) {
+        const reason = obstacle(ended.disloyal, world);
+        const result =
+          reason === null ? resultOf(ended, accuse(ended, world), world) : notChecked(reason);
+        return { outcome, result };
+      }
       return outcome === state.outcome ? state : { ...state, outcome };
     },
     check: ({ result }) => result,
   });
+  return checkedUnless(monitor, (world) => {
+    const faulty = world.nodes
+      .map(({ spec }) => spec.id)
+      .filter((id) => nodeFault(world, id) !== null);
+    return obstacle(faulty, world);
+  });
+}
+
+function countLoyal(disloyal: readonly NodeId[], world: World): number {
+  return lieutenants.names(world).filter((id) => !disloyal.includes(id)).length;
 }
 
 const ic1 = invariant({
   ...invariantInfo.ic1,
+  obstacle: (disloyal, world) =>
+    countLoyal(disloyal, world) < 2
+      ? "fewer than two lieutenants are loyal and heard on time"
+      : null,
   accuse(outcome) {
     const [first, ...others] = loyalDecisions(outcome);
     const dissenter = others.find(({ plan }) => plan !== first?.plan);
@@ -57,9 +84,14 @@ const ic1 = invariant({
 
 const ic2 = invariant({
   ...invariantInfo.ic2,
+  obstacle(disloyal, world) {
+    if (disloyal.includes(commanders.one(world).spec.id))
+      return "the commander is a traitor or isn’t heard on time";
+    return countLoyal(disloyal, world) === 0 ? "no lieutenant is loyal and heard on time" : null;
+  },
   accuse(outcome, world) {
     const { ordered, number } = outcome;
-    if (ordered === null || !isCommanderLoyal(outcome, world)) return null;
+    if (ordered === null) return null;
     const dissenter = loyalDecisions(outcome).find(({ plan }) => plan !== ordered.plan);
     if (!dissenter) return null;
     const { id } = commanders.one(world).spec;

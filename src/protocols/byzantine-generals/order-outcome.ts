@@ -10,6 +10,7 @@ import {
   HOLDS,
   offsetOf,
   TRUE_RATE,
+  notChecked,
   type CheckResult,
   type EventId,
   type Micros,
@@ -138,11 +139,11 @@ function withEvent(outcome: OrderOutcome, event: TraceEvent, schedule: Schedule)
     case "held":
       return event.node === null
         ? outcome
-        : withMissedMessage(outcome, event.node, event.data.message);
+        : withMissedMessage(outcome, event.node, event.peer, event.data.message);
     case "deliver":
       return event.peer === null || isPunctual(schedule, event)
         ? outcome
-        : withMissedMessage(outcome, event.peer, event.data.message);
+        : withMissedMessage(outcome, event.peer, event.node, event.data.message);
     default:
       return outcome;
   }
@@ -153,10 +154,16 @@ function excludeFromNextOrder(outcome: OrderOutcome, id: NodeId): OrderOutcome {
   return outcome.next.includes(id) ? outcome : { ...outcome, next: [...outcome.next, id] };
 }
 
-/** A word of somebody’s has not come as it should. */
-function withMissedMessage(outcome: OrderOutcome, sender: NodeId, message: unknown): OrderOutcome {
+/** Blames the sender of a lost or late message, unless its receiver isn’t loyal anyway. */
+function withMissedMessage(
+  outcome: OrderOutcome,
+  sender: NodeId,
+  receiver: NodeId | null,
+  message: unknown,
+): OrderOutcome {
   const { number } = message as GeneralsMessage;
-  if (number === outcome.number) return withDisloyal(outcome, [sender]);
+  if (number === outcome.number)
+    return outcome.disloyal.includes(receiver!) ? outcome : withDisloyal(outcome, [sender]);
   return number > outcome.number ? excludeFromNextOrder(outcome, sender) : outcome;
 }
 
@@ -174,9 +181,13 @@ function isPunctual(schedule: Schedule, event: TraceEvent & { readonly type: "de
 }
 
 /** Whose words are still on their way when all is decided. */
-function sendersInFlight({ number }: OrderOutcome, { packets, nodes }: World): readonly NodeId[] {
+function sendersInFlight(
+  { number, disloyal }: OrderOutcome,
+  { packets, nodes }: World,
+): readonly NodeId[] {
   return [...packets.values()]
     .filter(({ message }) => (message as GeneralsMessage).number === number)
+    .filter(({ to }) => !disloyal.includes(nodes[to]!.spec.id))
     .map(({ from }) => nodes[from]!.spec.id);
 }
 
@@ -223,19 +234,21 @@ export function loyalDecisions({
   );
 }
 
-/** Whether the commander has been loyal, so that its order binds. */
-export function isCommanderLoyal({ disloyal }: OrderOutcome, world: World): boolean {
-  return !disloyal.includes(commanders.one(world).spec.id);
-}
-
 // ── Judging ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The charge as a finding: a broken promise when no more were disloyal than OM(m) bears, else nothing that was promised. */
 export function resultOf(
   { disloyal, depth, number }: OrderOutcome,
   evidence: ViolationEvidence | null,
+  world: World,
 ): CheckResult {
-  if (evidence === null) return HOLDS;
+  // Generals that only count as disloyal because of a fault are left out of the comparison, but they may disagree.
+  const isIncomplete =
+    disloyal.length > depth && disloyal.some((id) => world.node(id).traitor === null);
+  if (evidence === null)
+    return isIncomplete
+      ? notChecked(`OM(${depth}) doesn’t tolerate faults in ${disloyal.join(", ")}`)
+      : HOLDS;
   const { nodes, events, eli5, expert } = evidence;
   if (disloyal.length <= depth) return { verdict: "violated", nodes, events, eli5, expert };
   return {

@@ -27,4 +27,5 @@ export const topics: readonly Topic[] = [
   inRound(0, "order", "its order"),
   inRound(1, "report", "the order that it got"),
   inRound(2, "second-report", "the reports that it got (m = 2)"),
+  inRound(3, "third-report", "the reports of reports that it got (m = 3)"),
 ];

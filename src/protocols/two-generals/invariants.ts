@@ -6,12 +6,13 @@ import {
   defineChecks,
   disksSurvive,
   violated,
+  checkedUnless,
   type InvariantInfo,
   type Monitor,
   type Violation,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { atDawn, BEFORE_DAWN, type Dawn, type Outcome } from "./outcome.ts";
+import { atDawn, BEFORE_DAWN, dawnFault, type Dawn, type Outcome } from "./outcome.ts";
 
 const GRAY = "Gray 1978";
 
@@ -22,7 +23,7 @@ function invariant({
 }: InvariantInfo & {
   readonly accuse: (outcome: Outcome) => readonly [string, string] | null;
 }): Monitor {
-  return defineChecks<typeof logEvents>().defineInvariant<Dawn>({
+  const monitor = defineChecks<typeof logEvents>().defineInvariant<Dawn>({
     ...info,
     start: () => BEFORE_DAWN,
     on: {
@@ -34,6 +35,7 @@ function invariant({
       }),
     },
   });
+  return checkedUnless(monitor, dawnFault);
 }
 
 const alone = ({ attackers: [one], nodes }: Outcome): string =>
@@ -59,7 +61,7 @@ export const onlyTheLast = invariant({
   source: GRAY,
   assumes: [disksSurvive],
   accuse: (outcome) =>
-    outcome.attackers.length === 1 && outcome.received !== outcome.last - 1
+    outcome.bothDecided && outcome.attackers.length === 1 && outcome.received !== outcome.last - 1
       ? [
           alone(outcome),
           `After night ${outcome.night} ${outcome.attackers[0]} attacks alone, although the missing message was not the last one.`,
@@ -74,8 +76,8 @@ export const allArrive = invariant({
   eli5: "If every paper plane lands, both friends come.",
   source: GRAY,
   assumes: [disksSurvive],
-  accuse: ({ night, attackers, received, last }) =>
-    attackers.length < 2 && last >= 0 && received === last
+  accuse: ({ night, attackers, received, last, bothDecided }) =>
+    bothDecided && attackers.length < 2 && last >= 0 && received === last
       ? [
           "All the paper planes have landed, and still not both come.",
           `In night ${night} all messages have arrived in time, but not both generals attack.`,

@@ -3,7 +3,14 @@
  * the confirmation, and so on, as often as the plan asks for. At dawn a general attacks if it has received every message that it
  * expects. The general that sends the last message expects none after it, and never learns whether it has arrived.
  */
-import { listProtocol, type Boot, type NodeEvent, type NodeId, type Settings } from "#sdk";
+import {
+  listProtocol,
+  numberOf,
+  type Boot,
+  type NodeEvent,
+  type NodeId,
+  type Settings,
+} from "#sdk";
 import { logEvents, type Known } from "./text.ts";
 import { dawnOf, duskOf, nightAt } from "./schedule.ts";
 import { TONIGHT_ONLY, WAIT_FOR_CONFIRMATION } from "./rules.ts";
@@ -34,7 +41,7 @@ export const GENERAL = "general";
 
 function begin({ peers, members, id, settings, disk, monotonic }: Boot): General {
   const written = disk as Partial<Known>;
-  const night = Math.max(nightAt(monotonic), written.night ?? 0);
+  const night = Math.max(nightAt(monotonic, settings), written.night ?? 0);
   return {
     ...settings,
     other: peers[0]!,
@@ -65,8 +72,9 @@ const { machine, assign, persist, sendEach, log } = listProtocol<
 >()({
   guards: {
     // A plan on disk shows that the night has begun, whatever the clock says. A second plan could contradict the first.
-    "it is night": ({ night, last }, { monotonic }: NodeEvent) =>
-      last !== null || (monotonic >= duskOf(night) && monotonic < dawnOf(night)),
+    "it is night": ({ night, last, parameters }, { monotonic }: NodeEvent) =>
+      last !== null ||
+      (monotonic >= duskOf(night, { parameters }) && monotonic < dawnOf(night, { parameters })),
     "makes the plan": ({ plans }) => plans,
     "has all it waits for": isSure,
     "lacks a message": (general) => !isSure(general),
@@ -76,8 +84,8 @@ const { machine, assign, persist, sendEach, log } = listProtocol<
     "is the last": (_, { number, last }: Letter) => number >= last,
   },
   delays: {
-    dawn: ({ night }, _, { monotonic }) => Math.max(1, dawnOf(night) - monotonic),
-    dusk: ({ night }, _, { monotonic }) => Math.max(1, duskOf(night) - monotonic),
+    dawn: (general, _, { monotonic }) => Math.max(1, dawnOf(general.night, general) - monotonic),
+    dusk: (general, _, { monotonic }) => Math.max(1, duskOf(general.night, general) - monotonic),
   },
 });
 
@@ -88,7 +96,7 @@ const known = ({ night, last, received }: General): Known => ({ night, last, rec
 /** Sends the same message as often as the knob says: each copy takes its own way. */
 const inCopies = (letter: (general: General) => Letter) =>
   sendEach((general) =>
-    Array.from({ length: Number(general.parameters["copies"]) }, () => ({
+    Array.from({ length: numberOf(general.parameters["copies"]) }, () => ({
       to: general.other,
       message: letter(general),
     })),
@@ -120,8 +128,8 @@ const atNight = [
 
 /** At dawn the night is over, and nothing that was said in it counts any more. */
 const forget = [
-  assign(({ night }, { monotonic }: NodeEvent) => ({
-    night: Math.max(night + 1, nightAt(monotonic)),
+  assign((general, { monotonic }: NodeEvent) => ({
+    night: Math.max(general.night + 1, nightAt(monotonic, general)),
     last: null,
     received: -1,
   })),
@@ -136,7 +144,7 @@ const byDay = {
         guard: "makes the plan",
         target: "waiting",
         actions: [
-          assign(({ parameters }) => ({ last: Number(parameters["confirmations"]) })),
+          assign(({ parameters }) => ({ last: numberOf(parameters["confirmations"]) })),
           write,
           log("planned", ({ night, last }) => ({ night, last: last! })),
           inCopies(({ night, last }) => ({ type: "Plan", number: 0, night, last: last! })),

@@ -6,13 +6,20 @@ import {
   metricValue,
   plural,
   publishedSeries,
+  anyFault,
+  computedValue,
+  formulaNote,
+  numberOf,
   type TableRow,
   type World,
+  type Micros,
+  type StepView,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { outcomeProbabilities, type Probabilities } from "./probabilities.ts";
-import { atDawn, BEFORE_DAWN, type Dawn, type Outcome } from "./outcome.ts";
+import { atDawn, BEFORE_DAWN, dawnFault, type Dawn, type Outcome } from "./outcome.ts";
 import type { Letter } from "./machine.ts";
+import { DAY, LONGEST_NIGHT, nightLength } from "./schedule.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -94,26 +101,53 @@ export const lastNights = defineMetric<Nights>({
 
 // ── All nights, counted ─────────────────────────────────────────────────────────────────────────────────────────
 
-/** The nights under one setting. */
+/** The nights under one setting. Nights that the formula doesn't cover are counted separately. */
 export interface Tried extends Probabilities {
   readonly loss: number;
   readonly confirmations: number;
   readonly copies: number;
+  /** The assumption of the formula that failed on these nights, or null. */
+  readonly fault: string | null;
 }
 interface Tally extends Dawn {
   /** The latest setting last. */
   readonly tried: readonly Tried[];
+  /** The setting when the current night's plan was sent, with the first fault since then. Null without a plan. */
+  readonly tonight: Setting | null;
+  readonly countedAt: Micros | null;
 }
 
-function settingOf({ network, nodes, settings }: World, confirmations: number) {
+/** Interventions of these types change the fate of a single message or timer. */
+const MANUAL = new Set(["drop", "delay", "duplicate", "fire"]);
+
+/** The formula assumes that the only fault is random loss, at one rate, and that the whole chain fits into the night. */
+function formulaFault(tonight: Setting, { events }: StepView, world: World): string | null {
+  const { network, settings } = world;
+  const off = Object.keys(settings.rules).find((rule) => !settings.rules[rule]);
+  if (off !== undefined) return `the rule “${off}” is off`;
+  if (events.some(({ type, data }) => type === "intervention" && MANUAL.has(data.what.type)))
+    return "you interfered with a message or a timer";
+  if (events.some(({ type }) => type === "restart")) return "a general was down";
+  const { loss, copies } = settingOf(world, tonight.confirmations);
+  if (loss !== tonight.loss || copies !== tonight.copies)
+    return "a setting changed during the night";
+  if (loss !== network.link(1, 0)!.conditions.loss) return "the loss rate differs by direction";
+  const maxDelay = Math.floor((nightLength(settings) - 1) / (tonight.confirmations + 1));
+  return dawnFault(world) ?? anyFault(world, { maxDelay, maxLoss: 1, maxDuplication: 0 });
+}
+
+function settingOf({ network, nodes, settings }: World, confirmations: number): Setting {
   const [first, second] = nodes;
   const { loss } = network.link(first!.index, second!.index)!.conditions;
-  return { loss, confirmations, copies: Number(settings.parameters["copies"]) };
+  return { loss, confirmations, copies: numberOf(settings.parameters["copies"]), fault: null };
 }
-type Setting = ReturnType<typeof settingOf>;
+type Setting = Omit<Tried, keyof Probabilities>;
 
 const isSame = (a: Setting, b: Setting): boolean =>
-  a.loss === b.loss && a.confirmations === b.confirmations && a.copies === b.copies;
+  a.loss === b.loss &&
+  a.confirmations === b.confirmations &&
+  a.copies === b.copies &&
+  a.fault === b.fault;
 const nightsOf = ({ both, alone, nobody }: Probabilities): number => both + alone + nobody;
 /** In per cent, with one digit behind the point. */
 const percent = (share: number): number => Math.round(1_000 * share) / 10;
@@ -129,24 +163,36 @@ const expected = ({ loss, confirmations, copies }: Setting): Probabilities =>
 
 export const tally = defineMetric<Tally>({
   id: "tally",
-  start: () => ({ ...BEFORE_DAWN, tried: [] }),
+  start: () => ({ ...BEFORE_DAWN, tried: [], tonight: null, countedAt: null }),
   on: {
-    log: atDawn<Tally, never>((state, outcome, world) => {
-      if (outcome.last < 0) return state;
-      const setting = settingOf(world, outcome.last);
-      const before = state.tried.find((tried) => isSame(tried, setting));
-      const counted = { ...setting, both: 0, alone: 0, nobody: 0, ...before };
-      const now = { ...counted, [endOf(outcome)]: counted[endOf(outcome)] + 1 };
-      return { ...state, tried: [...state.tried.filter((tried) => tried !== before), now] };
-    }),
+    log: {
+      planned: (state, { last }, _, world) => ({ ...state, tonight: settingOf(world, last) }),
+      ...atDawn<Tally, never>((state, outcome, world) => {
+        const setting = state.tonight;
+        if (setting === null || outcome.last < 0) return { ...state, tonight: null };
+        const before = state.tried.find((tried) => isSame(tried, setting));
+        const counted = { ...setting, both: 0, alone: 0, nobody: 0, ...before };
+        const now = { ...counted, [endOf(outcome)]: counted[endOf(outcome)] + 1 };
+        const tried = [...state.tried.filter((other) => other !== before), now];
+        return { ...state, tried, tonight: null, countedAt: world.time };
+      }),
+    },
   },
+  step(state, step, world) {
+    const { tonight } = state;
+    if (tonight === null || tonight.fault !== null) return state;
+    const fault = formulaFault(tonight, step, world);
+    return fault === null ? state : { ...state, tonight: { ...tonight, fault } };
+  },
+  measuredAt: ({ countedAt }) => countedAt,
+  staleAfter: LONGEST_NIGHT + 2 * DAY,
   read({ tried }) {
     const now = tried.at(-1);
     if (!now) return [];
     return [
       metricValue("nights", "nights", nightsOf(now)),
       metricValue("alone", "one attacks alone", shareOf(now, "alone"), { unit: "%" }),
-      metricValue("formula", "computed", percent(expected(now).alone), { unit: "%" }),
+      computedValue("formula", "computed", percent(expected(now).alone), now.fault, { unit: "%" }),
     ];
   },
   plots({ tried }) {
@@ -155,12 +201,16 @@ export const tally = defineMetric<Tally>({
     const alike = tried
       .filter((entry) => isSame({ ...now, confirmations: entry.confirmations }, entry))
       .toSorted((a, b) => a.confirmations - b.confirmations);
-    const all = Array.from({ length: 11 }, (_, k) => k);
+    const most = Math.max(10, alike.at(-1)!.confirmations);
+    const formula = Array.from({ length: most + 1 }, (_, k): [number, number] => [
+      k,
+      percent(expected({ ...now, confirmations: k }).alone),
+    ]);
     return [
       {
         id: "alone",
         title: "Nights on which one attacks alone",
-        x: axis("confirmations", { from: 0, to: 10 }),
+        x: axis("confirmations", { from: 0, to: most }),
         y: axis("of all nights", { unit: "%", from: 0 }),
         series: [
           measuredSeries(
@@ -169,13 +219,9 @@ export const tally = defineMetric<Tally>({
             "points",
             alike.map((entry) => [entry.confirmations, shareOf(entry, "alone")]),
           ),
-          publishedSeries(
-            "formula",
-            "computed",
-            "line",
-            all.map((k) => [k, percent(expected({ ...now, confirmations: k }).alone)]),
-          ),
+          ...(now.fault === null ? [publishedSeries("formula", "computed", "line", formula)] : []),
         ],
+        ...(now.fault !== null && { note: formulaNote(now.fault) }),
       },
     ];
   },
@@ -184,6 +230,10 @@ export const tally = defineMetric<Tally>({
     if (!now) return null;
     const ends = ["both", "alone", "nobody"] as const;
     const probabilities = expected(now);
+    const computed = {
+      label: "computed",
+      cells: ends.map((end) => ({ text: formatProbability(probabilities[end]) })),
+    };
     return {
       type: "table",
       title: plural(nightsOf(now), "{n} night", "{n} nights"),
@@ -193,11 +243,9 @@ export const tally = defineMetric<Tally>({
           label: "counted",
           cells: ends.map((end) => ({ text: `${shareOf(now, end)} %`, tone: "leader" })),
         },
-        {
-          label: "computed",
-          cells: ends.map((end) => ({ text: formatProbability(probabilities[end]) })),
-        },
+        ...(now.fault === null ? [computed] : []),
       ],
+      ...(now.fault !== null && { note: formulaNote(now.fault) }),
     };
   },
 });

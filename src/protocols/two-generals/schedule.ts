@@ -1,15 +1,22 @@
 /** When a night begins and when it ends. Both generals see the same sun: their clocks are meant to agree. */
-import { MILLISECOND, SECOND, type Micros } from "#sdk";
+import { MILLISECOND, numberOf, SECOND, type Micros, type Settings } from "#sdk";
 
-/** Long enough for a plan and ten confirmations. */
-export const NIGHT = 1.5 * SECOND;
-const DAY = 0.5 * SECOND;
+/** The settings, whose `night` parameter is the length of a night. */
+type Schedule = Pick<Settings, "parameters">;
+
+export const DAY = 0.5 * SECOND;
+export const LONGEST_NIGHT = 6 * SECOND;
+
+export const nightLength = ({ parameters }: Schedule): Micros => numberOf(parameters["night"]);
 
 /** When a night begins, by everybody's clock. The first has the number 1. */
-export const duskOf = (night: number): Micros => SECOND + (night - 1) * (NIGHT + DAY);
-export const dawnOf = (night: number): Micros => duskOf(night) + NIGHT;
+export const duskOf = (night: number, schedule: Schedule): Micros =>
+  SECOND + (night - 1) * (nightLength(schedule) + DAY);
+export const dawnOf = (night: number, schedule: Schedule): Micros =>
+  duskOf(night, schedule) + nightLength(schedule);
 
 /** The night that it is; by day the next one. */
-export function nightAt(now: Micros): number {
-  return Math.max(1, Math.floor((now + MILLISECOND - dawnOf(0)) / (NIGHT + DAY)) + 1);
+export function nightAt(now: Micros, schedule: Schedule): number {
+  const period = nightLength(schedule) + DAY;
+  return Math.max(1, Math.floor((now + MILLISECOND - dawnOf(0, schedule)) / period) + 1);
 }

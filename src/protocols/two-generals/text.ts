@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
-import type { LogEvents, Parameter, Rule } from "#sdk";
+import { integerRange, SECOND, type LogEvents, type Parameter, type Rule } from "#sdk";
 import { TONIGHT_ONLY, WAIT_FOR_CONFIRMATION } from "./rules.ts";
+import { LONGEST_NIGHT } from "./schedule.ts";
 
 // What the two generals tell of themselves. For a child, they are friends on both sides of a street who want to meet at the seesaw.
 
@@ -97,11 +98,25 @@ export const parameters: readonly Parameter[] = [
     label: "Confirmations (k)",
     help: "How many follow the plan: the first confirms the plan, the second confirms the first, and so on. It counts from the next night on.",
     values: counts(1, 0, 2, 3, 5, 10),
+    range: integerRange(0, 40),
   },
   {
     id: "copies",
     label: "Copies per message",
     help: "How often each message is sent. One copy that arrives is enough.",
     values: counts(1, 2, 3, 10),
+    range: integerRange(1, 20),
+  },
+  {
+    id: "night",
+    label: "Length of the night",
+    help: "How much time the plan and all its confirmations have to arrive.",
+    atStart: true,
+    values: [
+      { value: "1.5s", label: "1.5 s", help: "Enough for 11 confirmations." },
+      { value: "5s", label: "5 s", help: "Enough for 40 confirmations." },
+    ],
+    range: { min: "1.5s", max: `${LONGEST_NIGHT / SECOND}s` },
+    excludeFromSearch: true,
   },
 ];

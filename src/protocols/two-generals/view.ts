@@ -9,7 +9,7 @@ import {
 } from "#sdk";
 import { logEvents } from "./text.ts";
 import { awaited, type General, type Letter } from "./machine.ts";
-import { NIGHT } from "./schedule.ts";
+import { nightLength } from "./schedule.ts";
 
 const camp: StateStyle = {
   role: "in camp",
@@ -64,7 +64,7 @@ export const renderer = createRenderer<General>({
     const { night, last, received } = general;
     const missing = last === null ? 0 : received + 2;
     return {
-      ringSpan: NIGHT,
+      ringSpan: nightLength(general),
       ...(stateName === "waiting" &&
         (last !== null || !general.plans) && {
           caption: `lacks ${nameOf(missing)}`,
