@@ -76,7 +76,10 @@ test("if nodes only crash, all decide the same, however many are down", () => {
     const steps = randomFaults(crashing, seed, 12 * SECOND);
     const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
     run.seek(16 * SECOND);
-    expect(run.world.results.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
+    // The last monitor checks progress, and its time limit may not have passed since the last restart.
+    const conditions = run.world.results.slice(0, -1);
+    expect(conditions.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
+    expect(run.world.results.at(-1)!.verdict).toMatch(/^(holds|not-checked)$/);
   }
 });
 
