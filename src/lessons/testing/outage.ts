@@ -12,9 +12,12 @@ const LASTS = 70;
 const PERFORMANCE =
   /\b(a second|per second|throughput|goodput|latency|median|p\d\d|capacity|availab|answered|succe|hit rat)|\/s\b/i;
 
+/** The kinds of nodes that send requests. A web server that only generates load is a client of the system, too. */
+const REQUESTERS = new Set(["client", "web"]);
+
 export function testOutages(scenario: LessonScenario): void {
   const ids = (isClient: boolean) =>
-    scenario.nodes.filter(({ kind }) => (kind === "client") === isClient).map(({ id }) => id);
+    scenario.nodes.filter(({ kind }) => REQUESTERS.has(kind) === isClient).map(({ id }) => id);
   const [clients, servers] = [ids(true), ids(false)];
   const outages = {
     "every server crashes": servers.map((id) => `crash ${id}`),
