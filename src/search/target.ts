@@ -7,7 +7,8 @@ import { scenarioAt } from "../sim/variant.ts";
 /**
  * Decides which violations count as counterexamples. Normally, the violated invariant must be one that the system
  * guarantees. It also counts if the request names it, or if the user's own settings removed the guarantee (as AP mode
- * does for linearizability). It doesn't count if the search removed the guarantee by changing a parameter.
+ * does for linearizability). It doesn't count if the search removed the guarantee by changing a parameter,
+ * or by injecting a fault that the protocol doesn't claim to tolerate.
  */
 export class SearchTarget {
   private readonly parameters: Settings["parameters"];
@@ -54,6 +55,7 @@ export class SearchTarget {
     };
     const { monitors } = scenarioAt(this.scenario, settings.parameters);
     const monitor = monitors.find(({ id }) => id === data.monitor);
-    return monitor?.guaranteed?.(untouched) ?? true;
+    // If the settings do guarantee the invariant, the monitor has blamed a fault outside the protocol's model.
+    return monitor?.guaranteed?.(settings) === false && monitor.guaranteed(untouched);
   }
 }
