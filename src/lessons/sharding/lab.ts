@@ -21,7 +21,7 @@ export const lab: LabGuide = {
       text: {
         five: "Each card is in just one box. If that clerk is asleep, you have to wait, but the other clerks keep working.",
         student:
-          "Shards aren’t replicated here, so a crashed shard’s keys are unavailable until it restarts. Requests for other keys don’t depend on it.",
+          "Shards aren’t replicated here, so a crashed shard’s keys are unavailable until it restarts. Requests for other keys don’t depend on it, but a move that involves it blocks the balancer.",
       },
     },
     {

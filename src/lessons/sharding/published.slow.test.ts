@@ -1,4 +1,4 @@
-/** The busiest shard's share of the reads that shards have served, against h + (1 − h) / n; and the numbers that the scenes quote. */
+/** The busiest shard's share of the reads that shards were asked for, against h + (1 − h) / n; and the numbers that the scenes quote. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";

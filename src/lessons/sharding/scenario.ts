@@ -1,4 +1,4 @@
-/** A shop's table on 4, 10 or 100 shards, with a directory, two clients and a web server that makes the load. */
+/** A shop's table on up to 100 shards, with a directory, two clients and a web server that makes the load. */
 import {
   dataOperations,
   circleLayout,
@@ -6,6 +6,8 @@ import {
   MILLISECOND,
   SECOND,
   DEFAULT_FAULTS,
+  clientTimers,
+  numberOf,
   type NodeSpec,
 } from "#sdk";
 import { clientConfig, clientNode, keys } from "../../protocols/sharding/client.ts";
@@ -19,7 +21,7 @@ import { metrics } from "../../protocols/sharding/metrics.ts";
 import { monitors } from "../../protocols/sharding/invariants.ts";
 import { evenMap } from "../../protocols/sharding/ranges.ts";
 import { shardNode } from "../../protocols/sharding/shard.ts";
-import { legend, renderers } from "../../protocols/sharding/view.ts";
+import { legend, MAX_LABELED_SHARDS, renderers } from "../../protocols/sharding/view.ts";
 import { webNode } from "../../protocols/sharding/web.ts";
 
 function cluster(size: number) {
@@ -45,7 +47,11 @@ function layoutOf(shards: readonly string[]) {
   if (shards.length <= 10)
     return circleLayout([...others, ...shards.toReversed()], { rx: 0.42, offset: -1.5, ry: 0.38 });
   const top = others.map((id, i) => [id, { x: (i + 1) / 5, y: 0.08 }] as const);
-  const positionAt = (i: number) => ({ x: (1 + (i % 20)) / 21, y: (2 + Math.floor(i / 20)) / 6.5 });
+  const columns = shards.length > MAX_LABELED_SHARDS ? 20 : 8;
+  const positionAt = (i: number) => ({
+    x: (1 + (i % columns)) / (columns + 1),
+    y: (2 + Math.floor(i / columns)) / 6.5,
+  });
   return Object.fromEntries([...top, ...shards.map((id, i) => [id, positionAt(i)] as const)]);
 }
 
@@ -54,8 +60,9 @@ const latency = { type: "uniform", low: 60 * MILLISECOND, high: 120 * MILLISECON
 
 export const scenario = lesson({
   id: "sharding",
+  version: 2,
   ...cluster(4),
-  variant: (choices) => cluster(Number(choices["shards"])),
+  variant: (choices) => cluster(numberOf(choices["shards"])),
   links: (from, to) => (serves(from) || serves(to) ? { latency } : null),
   parameters,
   rules,
@@ -64,6 +71,7 @@ export const scenario = lesson({
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],
   keys,
+  timers: ["serviceTime", "nextPoll", "pollTimeout", "resend", "nextBatch", ...clientTimers],
   faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,
   legend,

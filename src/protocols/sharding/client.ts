@@ -23,7 +23,7 @@ export const clientConfig: ClientConfig = {
   retry: SECOND / 20,
 };
 
-interface Cache {
+export interface Cache {
   readonly cache: RangeMap;
 }
 

@@ -26,6 +26,10 @@ export interface Directory extends Settings {
   readonly hot: HotSpot | null;
 }
 
+/** How long the directory waits for the shards’ loads, and before it repeats an order, in µs on its clock. */
+export const POLL_TIMEOUT = SECOND / 2;
+export const RESEND = 2 * SECOND;
+
 type Request = ReceivedMessage<"ClientRequest">;
 
 const lookUp = (dir: Directory, { operation }: Request) =>
@@ -49,7 +53,7 @@ const builder = listProtocol<Directory, typeof logEvents, ShardingMessage>()({
     "this move": ({ move }, moved: ReceivedMessage<"Moved">) =>
       moved.move.version === move?.version,
   },
-  delays: { nextPoll: () => 2.5 * SECOND, pollTimeout: () => SECOND / 2, resend: () => 2 * SECOND },
+  delays: { nextPoll: () => 2.5 * SECOND, pollTimeout: () => POLL_TIMEOUT, resend: () => RESEND },
 });
 const { assign: change, reply, log } = builder;
 

@@ -3,19 +3,18 @@ import {
   defineChecks,
   disksSurvive,
   formatValue,
-  nodeSelectors,
   violated,
   type EventId,
   type ObservedEvent,
 } from "#sdk";
-import { HOT } from "./balancer.ts";
+import { hotShardRelieved } from "./hot-shard.ts";
 import { invariantInfo, results, type logEvents } from "./text.ts";
-import { SHARD, type ShardingMessage } from "./messages.ts";
+import type { ShardingMessage } from "./messages.ts";
 import { contains, slotOf } from "./ranges.ts";
-import type { Shard, Stored } from "./shard.ts";
+import { progress } from "./progress.ts";
+import { shards } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, ShardingMessage>();
-const shards = nodeSelectors<Shard, Partial<Stored>>(SHARD);
 
 /** A shard gains keys only by taking over. A shard that is down counts too: it would serve them after its restart. */
 const oneOwner = defineInvariant<null>({
@@ -52,12 +51,28 @@ function lost(
   return violated({ ...text, nodes: [node], events: [last.event, id] });
 }
 
-/** Checked at each client's read, and for a whole range when its old owner deletes it. */
+/** Checked at each client's read, for a whole range when its old owner deletes it, and for all keys when a disk is wiped. */
 const noWriteLost = defineInvariant<Writes>({
   ...invariantInfo.noWriteLost,
   assumes: [disksSurvive],
   start: () => ({}),
   on: {
+    restart(writes, event, world) {
+      if (!event.data.wiped) return writes;
+      const copies = [
+        ...shards.all(world).flatMap((shard) => {
+          const { rows, incoming } = shards.contextOrDisk(shard);
+          return [rows, incoming?.rows];
+        }),
+        ...(world.arriving() as readonly ShardingMessage[]).map((message) =>
+          message.type === "Copy" || message.type === "Handover" ? message.rows : undefined,
+        ),
+      ];
+      const gone = Object.keys(writes).find(
+        (key) => !copies.some((rows) => rows?.[key]?.value === writes[key]!.value),
+      );
+      return (gone === undefined ? null : lost(writes, gone, null, event)) ?? writes;
+    },
     send: {
       ClientReply: (writes, { reads, value }, event) =>
         reads === undefined ? writes : (lost(writes, reads, value, event) ?? writes),
@@ -75,22 +90,4 @@ const noWriteLost = defineInvariant<Writes>({
   },
 });
 
-/** Counts polls, not seconds, so it holds under any delay. One key cannot be split: the most popular one is left out. */
-const hotShardRelieved = defineInvariant<readonly EventId[]>({
-  ...invariantInfo.hotShardRelieved,
-  start: () => [],
-  on: {
-    log: {
-      ordered: () => [],
-      balanced: () => [],
-      hot(polls, { shard, load, peak, mean, relief }, { id }) {
-        if (relief || load - peak <= HOT * mean) return [];
-        const events = [...polls, id];
-        if (events.length < 3) return events;
-        return violated({ ...results.staysHot(shard, load / mean), nodes: [shard], events });
-      },
-    },
-  },
-});
-
-export const monitors = [oneOwner, noWriteLost, hotShardRelieved];
+export const monitors = [oneOwner, noWriteLost, hotShardRelieved, progress];

@@ -32,8 +32,9 @@ type Reply = ClientReply & { readonly range?: Range };
 export type ShardingMessage = Readonly<
   | ClientRequest
   | Reply
-  | { type: "Read"; batch: number; keys: readonly number[] }
-  | { type: "Values"; batch: number; rows: Rows; served: number; refused: readonly number[] }
+  | { type: "Read"; id: number; batch: number; keys: readonly number[] }
+  // Reads that are neither served nor refused were shed, because the shard had no time for them.
+  | { type: "Values"; id: number; rows: Rows; served: number; refused: readonly number[] }
   | { type: "GetMap" }
   | { type: "Map"; version: number; map: RangeMap }
   | { type: "Poll"; round: number }

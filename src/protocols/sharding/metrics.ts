@@ -3,78 +3,218 @@ import {
   axis,
   defineChecks,
   measuredSeries,
-  nodeSelectors,
   figureMetric,
   publishedSeries,
   percentValue,
+  durationValue,
+  faultWhileMeasuring,
+  formatSpan,
+  formulaNote,
+  metricValue,
+  numberOf,
+  plural,
+  SECOND,
+  slidingWindow,
+  totalsAt,
+  withSample,
+  faultAtStart,
+  MILLISECOND,
   type NodeId,
   type Table,
   type World,
+  type SlidingWindow,
+  type Micros,
 } from "#sdk";
 import { sum } from "./balancer.ts";
-import type { Directory } from "./directory.ts";
 import type { logEvents } from "./text.ts";
-import { SHARD, type ShardingMessage } from "./messages.ts";
-import { evenMap, formatRange, rangeAt, slotOf } from "./ranges.ts";
+import type { ShardingMessage } from "./messages.ts";
+import { formatRange, rangeAt, slotOf } from "./ranges.ts";
+import { directoryIn, mapIn, shards } from "./selectors.ts";
 import { colorOf } from "./view.ts";
-import { HOT_SHARE, SCANNED } from "./web.ts";
+import { SCANNED } from "./web.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ShardingMessage>();
-const shards = nodeSelectors(SHARD);
-const directories = nodeSelectors<Directory>("directory");
-const directoryIn = (world: World) => directories.contextOrDisk(directories.one(world));
-const mapIn = (world: World) => directoryIn(world).map ?? evenMap(shards.names(world));
 
-/** Reads served. After a move or a change of traffic, counting starts again with the next batch. */
+const WINDOW = 5 * SECOND;
+const NO_SAMPLES = slidingWindow(WINDOW);
+
+/** The web server’s reads that ended in one simulated second. Failed reads were shed or timed out. */
+interface Tally {
+  readonly second: number;
+  readonly answered: number;
+  readonly failed: number;
+}
+
 export interface Loads {
+  /**
+   * The reads that each shard was asked for, whether it answered or not. Refused reads count for the shard that gets
+   * them next. After a move or a change of traffic, counting starts again with the next batch.
+   */
   readonly reads: Readonly<Record<NodeId, number>>;
+  /** The first and the latest batch that `reads` covers. */
+  readonly first: number;
   readonly batch: number;
   readonly traffic: string;
   readonly moved: boolean;
+  readonly tallies: readonly Tally[];
+  /** When a read was last answered. */
+  readonly answeredAt: Micros | null;
+  /** How long the web server’s recent requests to each shard took to succeed or fail, in simulated µs. */
+  readonly waits: Readonly<Record<NodeId, SlidingWindow>>;
+  /** The first fault since counting began. */
+  readonly fault: string | null;
 }
 
 const total = ({ reads }: Loads) => sum(Object.values(reads));
 const most = ({ reads }: Loads) => Math.max(0, ...Object.values(reads));
 
+function withReads(loads: Loads, shard: NodeId, batch: number, count: number): Loads {
+  if (batch < loads.first || count === 0) return loads;
+  return { ...loads, reads: { ...loads.reads, [shard]: (loads.reads[shard] ?? 0) + count } };
+}
+
+function withTally(tallies: readonly Tally[], time: Micros, answered: number, failed: number) {
+  const second = Math.floor(time / SECOND);
+  const same = tallies.find((tally) => tally.second === second) ?? { answered: 0, failed: 0 };
+  return [
+    ...tallies.filter((tally) => tally !== same && tally.second >= second - WINDOW / SECOND),
+    { second, answered: same.answered + answered, failed: same.failed + failed },
+  ];
+}
+
+/**
+ * Returns the share of the recent reads that were answered, or null if none has ended. Answers and timeouts come in
+ * bursts once a second, so this counts whole seconds if there are any. Part of a second would favor one of the two.
+ */
+function answeredShare({ tallies }: Loads, { time }: World): number | null {
+  const now = Math.floor(time / SECOND);
+  const recent = tallies.filter(({ second }) => second >= now - WINDOW / SECOND);
+  const whole = recent.filter(({ second }) => second < now);
+  const counted = whole.length > 0 ? whole : recent;
+  const answered = sum(counted.map((tally) => tally.answered));
+  const all = answered + sum(counted.map((tally) => tally.failed));
+  return all === 0 ? null : answered / all;
+}
+
+/** Returns how many reads the cluster answers for each read that the busiest shard is asked for. */
+function capacityOf(loads: Loads, world: World): number | null {
+  const share = answeredShare(loads, world);
+  return share === null || most(loads) === 0 ? null : (share * total(loads)) / most(loads);
+}
+
+/** Returns each shard’s recent mean response time, in simulated µs, with the slowest shard first. */
+function responseTimes({ waits }: Loads, { time }: World) {
+  return Object.entries(waits)
+    .flatMap(([shard, window]) => {
+      const { mean } = totalsAt(window, time);
+      return mean === null ? [] : [{ shard, mean: Math.round(mean) }];
+    })
+    .toSorted((a, b) => b.mean - a.mean);
+}
+
+/** Names the assumption of h + (1 − h) / n that fails, or returns null. */
+function formulaFault(loads: Loads, world: World): string | null {
+  if (directoryIn(world).version) return "a range has moved";
+  return loads.fault ?? ((answeredShare(loads, world) ?? 1) < 1 ? "some reads failed" : null);
+}
+
+const percent = (share: number | null) =>
+  share === null ? null : { text: `${(100 * share).toFixed(1)} %` };
+const times = (factor: number | null) =>
+  factor === null ? null : { text: `${factor.toFixed(1)} ×` };
+
 export const capacity = defineMetric<Loads>({
   id: "capacity",
-  start: () => ({ reads: {}, batch: 0, traffic: "", moved: false }),
+  start: () => ({
+    reads: {},
+    first: 0,
+    batch: 0,
+    traffic: "",
+    moved: false,
+    tallies: [],
+    answeredAt: null,
+    waits: {},
+    fault: null,
+  }),
   on: {
-    log: { moved: (loads) => ({ ...loads, moved: true }) },
-    send: {
-      Read(loads, { batch }, _, { settings }) {
-        if (batch === loads.batch) return loads;
-        const traffic = settings.parameters["traffic"]!;
-        const reads = loads.moved || traffic !== loads.traffic ? {} : loads.reads;
-        return { reads, batch, traffic, moved: false };
-      },
-      Values: (loads, { served }, { node }) => ({
-        ...loads,
-        reads: { ...loads.reads, [node]: (loads.reads[node] ?? 0) + served },
+    log: {
+      moved: (loads) => ({ ...loads, moved: true }),
+      "reads-ended": (loads, { shard, batch, answered, failed, refused, waited }, { time }) => ({
+        ...withReads(loads, shard, batch, -refused),
+        tallies: withTally(loads.tallies, time, answered, failed),
+        answeredAt: answered > 0 ? time : loads.answeredAt,
+        waits: {
+          ...loads.waits,
+          [shard]: withSample(loads.waits[shard] ?? NO_SAMPLES, time, waited),
+        },
       }),
     },
+    send: {
+      Read(before, { batch, keys }, { peer }, world) {
+        let loads = before;
+        if (batch > loads.batch) {
+          const { parameters } = world.settings;
+          const traffic = `${parameters["traffic"]} ${parameters["hot-share"]}`;
+          const restarts = loads.moved || traffic !== loads.traffic;
+          const fresh = restarts && { reads: {}, first: batch, fault: faultAtStart(world) };
+          loads = { ...loads, ...fresh, batch, traffic, moved: false };
+        }
+        return withReads(loads, peer, batch, keys.length);
+      },
+    },
   },
-  read: (loads, world) => [
-    percentValue("busiest", "busiest shard", most(loads), total(loads)),
-    percentValue("fair", "fair share", 1, shards.all(world).length),
-  ],
+  step(loads, step, world) {
+    const fault = faultWhileMeasuring(loads.fault, step, world);
+    return fault === loads.fault ? loads : { ...loads, fault };
+  },
+  measuredAt: ({ tallies }) => (tallies.length === 0 ? null : tallies.at(-1)!.second * SECOND),
+  read(loads, world) {
+    const [factor, share] = [capacityOf(loads, world), answeredShare(loads, world)];
+    const slowest = responseTimes(loads, world)[0]?.mean ?? null;
+    return [
+      percentValue("busiest", "busiest shard", most(loads), total(loads), {
+        measuredAt: loads.answeredAt,
+      }),
+      percentValue("fair", "fair share", 1, shards.all(world).length, { kind: "computed" }),
+      metricValue("capacity", "capacity, in shards", factor && Number(factor.toFixed(1)), {
+        kind: "capacity",
+      }),
+      percentValue("answered", "reads answered", share ?? 0, share === null ? 0 : 1, {
+        kind: "availability",
+      }),
+      durationValue("slowest", "slowest shard", slowest, { kind: "latency" }),
+    ];
+  },
   figure(loads, world) {
     if (total(loads) === 0) return null;
     const n = shards.all(world).length;
-    const hasFormula = loads.traffic === "hot-key" && !directoryIn(world).version;
-    const shares = [most(loads) / total(loads)];
-    if (hasFormula) shares.push(HOT_SHARE + (1 - HOT_SHARE) / n);
+    const hotShare = numberOf(world.settings.parameters["hot-share"]);
+    const hasFormula = loads.traffic === `hot-key ${world.settings.parameters["hot-share"]}`;
+    const fault = hasFormula ? formulaFault(loads, world) : null;
+    const computed = hasFormula && fault === null ? [hotShare + (1 - hotShare) / n] : [];
+    const waits = responseTimes(loads, world);
+    const extremes = [...new Set([waits[0], waits.at(-1)])].flatMap((wait) =>
+      wait
+        ? [`${formatSpan(Math.round(wait.mean / MILLISECOND) * MILLISECOND)} at ${wait.shard}`]
+        : [],
+    );
     return {
       type: "table",
-      title: `${n} shards, ${total(loads)} reads`,
-      columns: ["measured", "computed"].slice(0, shares.length),
+      title: `${plural(n, "{n} shard", "{n} shards")}, ${total(loads)} reads`,
+      columns: ["measured", ...computed.map(() => "computed")],
       rows: [
+        { label: "busiest shard", cells: [most(loads) / total(loads), ...computed].map(percent) },
         {
-          label: "busiest shard",
-          cells: shares.map((s) => ({ text: `${(100 * s).toFixed(1)} %` })),
+          label: "capacity",
+          cells: [capacityOf(loads, world), ...computed.map((share) => 1 / share)].map(times),
         },
-        { label: "capacity", cells: shares.map((s) => ({ text: `${(1 / s).toFixed(1)} ×` })) },
+        {
+          label: "answered",
+          cells: [answeredShare(loads, world), ...computed.map(() => null)].map(percent),
+        },
       ],
+      ...(extremes.length > 0 && { below: `Response time: ${extremes.join(", ")}` }),
+      ...(fault !== null && { note: formulaNote(fault) }),
     };
   },
   plots(loads, world) {

@@ -23,10 +23,10 @@ export const contains = ({ low, high }: Range, slot: number) => slot <= high && 
 export const rangeAt = (map: RangeMap, slot: number) => map.find((range) => contains(range, slot));
 export const formatRange = ({ low, high }: Range) => (low === high ? `${low}` : `${low}–${high}`);
 
-/** One range of equal width for each shard. Their number must divide {@link SLOTS}. */
+/** Gives each shard one range. The ranges’ widths differ by at most one slot. */
 export function evenMap(shards: readonly NodeId[]): RangeMap {
-  const width = SLOTS / shards.length;
-  return shards.map((owner, i) => ({ low: i * width, high: (i + 1) * width - 1, owner }));
+  const start = (i: number) => Math.floor((i * SLOTS) / shards.length);
+  return shards.map((owner, i) => ({ low: start(i), high: start(i + 1) - 1, owner }));
 }
 
 /** The map without the slots of `cut`. */

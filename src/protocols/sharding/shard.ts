@@ -1,9 +1,9 @@
 /**
  * A shard answers for its ranges and refuses all other keys. It gives a range away in the manner of Spanner's Movedir (Corbett et al.
  * 2012, §2.2): it sends a copy and keeps serving; then it stops serving and hands over what has changed since.
- * It has no timer: the directory repeats its order until the move is done.
+ * The directory repeats its order until the move is done. Reads and writes wait in a queue, which polls and moves bypass.
  */
-import { listProtocol, ruleOn, type Settings } from "#sdk";
+import { listProtocol, ruleOn, type Settings, type StepInput } from "#sdk";
 import type { logEvents } from "./text.ts";
 import {
   answer,
@@ -16,6 +16,7 @@ import {
   type Rows,
   type ShardingMessage,
 } from "./messages.ts";
+import { durationOf, planService, type Job, type Service } from "./queue.ts";
 import { assign, contains, rangeAt, slotOf, without, type RangeMap } from "./ranges.ts";
 
 /** What a shard has on disk. */
@@ -33,7 +34,12 @@ export interface Stored {
   readonly incoming: { readonly move: Move; readonly rows: Rows } | null;
 }
 
-export type Shard = Stored & Settings & { readonly hits: Hits };
+export interface Shard extends Stored, Settings {
+  readonly hits: Hits;
+  /** The waiting requests, oldest first. A crash loses them. */
+  readonly queue: readonly Job[];
+  readonly service: Service | null;
+}
 
 /** Bounds its memory while nobody polls. */
 const BATCHES_KEPT = 8;
@@ -44,6 +50,9 @@ type Request = ReceivedMessage<"ClientRequest">;
 type OfMove = Pick<ReceivedMessage<"Move">, "move">;
 
 const rangeOf = (shard: Shard, key: number | string) => rangeAt(shard.ranges, slotOf(key, shard));
+const requestOf = ({ service }: Shard) => service!.job as Request;
+const ownKeys = (shard: Shard, keys: readonly number[]) =>
+  keys.filter((key) => rangeOf(shard, key));
 const leaves = (shard: Shard, key: string) => contains(shard.outgoing!.range, slotOf(key, shard));
 const rowsWhere = (rows: Rows, wanted: (key: string) => boolean): Rows =>
   Object.fromEntries(Object.entries(rows).filter(([key]) => wanted(key)));
@@ -55,11 +64,17 @@ const {
   reply,
   send,
   log,
+  setTimer,
 } = listProtocol<Shard, typeof logEvents, ShardingMessage>()({
   guards: {
     "not its key": (shard, { operation }: Request) => !rangeOf(shard, operation.key!),
-    "new write": ({ rows }, { from, op, operation: { f, key } }: Request) =>
-      f === "write" && op > (rows[key!]?.writers[from] ?? 0),
+    "work is waiting": ({ queue, service }) => service === null && queue.length > 0,
+    "serves a batch": ({ service }) => service!.job.type === "Read",
+    "key has left": (shard) => !rangeOf(shard, requestOf(shard).operation.key!),
+    "new write"(shard) {
+      const { from, op, operation } = requestOf(shard);
+      return operation.f === "write" && op > (shard.rows[operation.key!]?.writers[from] ?? 0);
+    },
     "done before": ({ version }, { move }: OfMove) => move.version <= version,
     "its range": ({ ranges }, { move }: OfMove) => rangeAt(ranges, move.range.low) !== undefined,
     "this move": ({ outgoing }, { move }: OfMove) => move.version === outgoing?.version,
@@ -76,28 +91,58 @@ const store = (next: (shard: Shard, message: never) => Partial<Stored>) => [
   change(next),
 ];
 
-const write = store(({ rows, changes, outgoing }, { from, op, operation }: Request) => {
+const write = store((shard) => {
+  const { rows, changes, outgoing } = shard;
+  const { from, op, operation } = requestOf(shard);
   const key = operation.key!;
   const row = { value: operation.value, writers: { ...rows[key]?.writers, [from]: op } };
   return { rows: { ...rows, [key]: row }, changes: outgoing ? { ...changes, [key]: row } : {} };
 });
 
-const respond = reply((shard, { op, operation: { f, key } }: Request) => {
-  const read = f === "read" && { reads: key!, value: shard.rows[key!]?.value ?? null };
-  return answer(op, { range: rangeOf(shard, key!)!, ...read });
+const enqueue = change(({ queue }, job: Job) => ({ queue: [...queue, job] }));
+
+/** The balancer needs the demand, so reads count when they arrive, even if they are shed later. */
+const countHits = change((shard, { keys }: ReceivedMessage<"Read">) => {
+  const slots = ownKeys(shard, keys).map((key) => slotOf(key, shard));
+  return { hits: [...shard.hits, slots].slice(-BATCHES_KEPT) };
 });
 
-const readBatch = [
-  change((shard, { keys }: ReceivedMessage<"Read">) => {
-    const slots = keys.filter((key) => rangeOf(shard, key)).map((key) => slotOf(key, shard));
-    return { hits: [...shard.hits, slots].slice(-BATCHES_KEPT) };
+const startService = [
+  change((shard, { monotonic }: StepInput) => {
+    const [job, ...queue] = shard.queue as [Job, ...Job[]];
+    const keys = job.type === "Read" ? ownKeys(shard, job.keys).length : 1;
+    return { queue, service: planService(shard, job, keys, monotonic) };
   }),
-  reply((shard, { batch, keys }: ReceivedMessage<"Read">) => {
-    const refused = keys.filter((key) => !rangeOf(shard, key));
-    const rows = rowsWhere(shard.rows, (key) => keys.includes(+key) && !refused.includes(+key));
-    return { type: "Values", batch, rows, served: keys.length - refused.length, refused };
-  }),
+  setTimer((shard) => ({
+    id: "serviceTime",
+    label: "serviceTime",
+    delay: durationOf(shard, shard.service!),
+    event: { type: "served" },
+  })),
 ];
+
+/** Returns the actions that answer the job in service and free the worker. */
+const finish = (message: (shard: Shard) => ShardingMessage) => [
+  send((shard) => ({ to: shard.service!.job.from, message: message(shard) })),
+  change(() => ({ service: null })),
+];
+
+const refusal = ({ op }: Request) => answer(op, { ok: false, leader: DIRECTORY });
+
+const respond = finish((shard) => {
+  const { op, operation } = requestOf(shard);
+  const key = operation.key!;
+  const read = operation.f === "read" && { reads: key, value: shard.rows[key]?.value ?? null };
+  return answer(op, { range: rangeOf(shard, key)!, ...read });
+});
+
+const respondToBatch = finish((shard) => {
+  const { id, keys } = shard.service!.job as ReceivedMessage<"Read">;
+  const served = ownKeys(shard, keys).slice(0, shard.service!.count);
+  const refused = keys.filter((key) => !rangeOf(shard, key));
+  const rows = rowsWhere(shard.rows, (key) => served.includes(+key));
+  return { type: "Values", id, rows, served: served.length, refused };
+});
 
 const sendRows = (type: "Copy" | "Handover", of: (shard: Shard) => Rows) =>
   send((shard) => {
@@ -145,8 +190,8 @@ const release = [
   log("released", (_, { move }: OfMove) => move),
 ];
 
-const logWrite = log("stored", (_, { operation }: Request) => operation);
-const refuse = reply((_, { op }: Request) => answer(op, { ok: false, leader: DIRECTORY }));
+const logWrite = log("stored", (shard) => requestOf(shard).operation);
+const refuse = reply((_, request: Request) => refusal(request));
 const sendLoad = reply(({ hits }, { round }: ReceivedMessage<"Poll">) => ({
   type: "Load",
   round,
@@ -155,14 +200,25 @@ const sendLoad = reply(({ hits }, { round }: ReceivedMessage<"Poll">) => ({
 
 export const shardNode = machine({
   id: "shard",
-  context: ({ input }) => ({ ...EMPTY, ...input.disk, ...input.settings, hits: [] }),
+  context: ({ input }) => ({
+    ...EMPTY,
+    ...input.disk,
+    ...input.settings,
+    hits: [],
+    queue: [],
+    service: null,
+  }),
+  always: { guard: "work is waiting", actions: startService },
   on: {
-    ClientRequest: [
-      { guard: "not its key", actions: refuse },
-      { guard: "new write", actions: [...write, logWrite, respond] },
+    ClientRequest: [{ guard: "not its key", actions: refuse }, { actions: enqueue }],
+    Read: { actions: [countHits, enqueue] },
+    // A range can leave while a request waits, so the shard checks again before it answers.
+    served: [
+      { guard: "serves a batch", actions: respondToBatch },
+      { guard: "key has left", actions: finish((shard) => refusal(requestOf(shard))) },
+      { guard: "new write", actions: [...write, logWrite, ...respond] },
       { actions: respond },
     ],
-    Read: { actions: readBatch },
     Poll: { actions: [sendLoad, change(() => ({ hits: [] }))] },
     Copy: [{ guard: "done before" }, { actions: keepCopy }],
     Handover: [

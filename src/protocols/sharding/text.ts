@@ -2,15 +2,20 @@
 import {
   formatValue,
   workloadParameter,
+  formatSeconds,
+  formatSpan,
+  integerRange,
   type LogEvents,
   type NodeId,
   type Operation,
   type Parameter,
   type Rule,
+  type Micros,
 } from "#sdk";
 import type { HotSpot } from "./balancer.ts";
 import { CATCH_UP, FENCE, SPLIT, type Move } from "./messages.ts";
 import { formatRange, type Range } from "./ranges.ts";
+import type { LookupResult } from "./web.ts";
 
 // What shards and directory tell of themselves. For a child, clerks in a toy shop keep price cards, and a manager has the list.
 
@@ -21,6 +26,11 @@ export const logEvents = {
   stored: (shard, { key, value }: Operation) => ({
     eli5: `${shard} writes ${formatValue(value)} on card ${key}.`,
     expert: `${shard} stores ${key} = ${formatValue(value)}.`,
+    weight: "detail",
+  }),
+  "reads-ended": (web, { shard, answered, failed, waited }: LookupResult) => ({
+    eli5: `${web} asked ${shard} about some cards and got ${failed > 0 ? "fewer answers than it wanted" : "a reply"}.`,
+    expert: `After ${formatSpan(waited)}, ${web}’s reads at ${shard} end: ${answered} answered, ${failed} failed.`,
     weight: "detail",
   }),
   hot: (dir, { shard, load, mean, relief }: HotSpot) => ({
@@ -93,6 +103,10 @@ export const results = {
     eli5: `Card ${key} should say ${last}, but at ${shard} it says ${found}.`,
     expert: `The last write set ${key} to ${last}, but ${shard} has ${found}.`,
   }),
+  moveStuck: (shard: NodeId, target: NodeId, since: Micros) => ({
+    eli5: `${shard} has far more work than the others, and the cards still haven’t reached ${target}.`,
+    expert: `${shard} is hot, and the move to ${target} that was ordered at ${formatSeconds(since)} hasn’t finished. A move is never aborted, so no other shard can help.`,
+  }),
   staysHot: (shard: NodeId, times: number) => ({
     eli5: `${shard} has far more work than the others, and nobody helps.`,
     expert: `Three polls in a row found a hot shard, and nothing was moved. ${shard} has ${times.toFixed(1)} times the mean load.`,
@@ -156,7 +170,7 @@ export const parameters: readonly Parameter[] = [
         help: "Each second, the next 20 keys get all reads.",
       },
       { value: "scan", label: "Range scan", help: "Keys 420 to 425, once a second." },
-      { value: "hot-key", label: "Hot key", help: "10 % of the reads go to key 420." },
+      { value: "hot-key", label: "Hot key", help: "Key 420 gets a fixed share of the reads." },
       {
         value: "salted",
         label: "Salted key",
@@ -189,7 +203,29 @@ export const parameters: readonly Parameter[] = [
     label: "Shards",
     help: "How many machines share the table.",
     values: [...plain("4", "10"), { value: "100", label: "100", costly: true }],
+    range: integerRange(1, 100),
     atStart: true,
   },
   workloadParameter,
+  {
+    id: "reads",
+    label: "Reads per shard",
+    help: "How many reads the web server sends per second for each shard in the cluster.",
+    values: plain("100", "400", "1000"),
+    range: integerRange(1, 2_000, "per second"),
+  },
+  {
+    id: "speed",
+    label: "Shard speed",
+    help: "How many reads or writes one shard can serve per second.",
+    values: plain("2000", "1000", "200"),
+    range: integerRange(10, 10_000, "per second"),
+  },
+  {
+    id: "hot-share",
+    label: "Hot key’s share",
+    help: "The share of the reads that go to the hot key or the salted key.",
+    values: plain("10%", "20%", "50%"),
+    range: { min: "0%", max: "100%" },
+  },
 ];

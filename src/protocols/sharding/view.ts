@@ -9,6 +9,7 @@ import {
   onDisk,
   plural,
   createRenderer,
+  numberOf,
   type Cell,
   type MessageStyles,
   type NodeId,
@@ -22,6 +23,9 @@ import { EMPTY, type Shard, type Stored } from "./shard.ts";
 import type { Web } from "./web.ts";
 
 export const colorOf = (shard: NodeId) => Number(shard.slice(1));
+
+/** More shards than this leave no room for a label under each. */
+export const MAX_LABELED_SHARDS = 32;
 
 const listed = (rows: Rows) =>
   Object.entries(rows).map(([key, { value }]) => `${key} = ${formatValue(value)}`);
@@ -94,9 +98,12 @@ export const renderers = {
     stateStyles: shardStyles,
     view(shard) {
       const caption = brief({ ...shard.rows, ...shard.incoming?.rows });
-      // A hundred shards leave no room under each.
-      if (shard.parameters["shards"] === "100") return { fields: shardDisk(shard).fields };
-      return { ...shardDisk(shard), ...(caption && { caption }) };
+      const { cells, fields: stored } = shardDisk(shard);
+      const jobs = [...(shard.service ? [shard.service.job] : []), ...shard.queue];
+      const queued = jobs.reduce((n, job) => n + (job.type === "Read" ? job.keys.length : 1), 0);
+      const fields = [...stored, ...inMemory({ "queued requests": queued })];
+      if (numberOf(shard.parameters["shards"]) > MAX_LABELED_SHARDS) return { fields };
+      return { cells, fields, ...(caption && { caption }) };
     },
     down: (disk) => shardDisk({ ...EMPTY, ...disk }),
   }),
