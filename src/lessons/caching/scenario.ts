@@ -7,6 +7,7 @@ import {
   definePresets,
   uniformMs,
   DEFAULT_FAULTS,
+  numberOf,
   type Choices,
   type NodeId,
   type NodeSpec,
@@ -26,6 +27,7 @@ import {
   noStaleReads,
   oneLoad,
 } from "../../protocols/caching/invariants.ts";
+import { progress } from "../../protocols/caching/progress.ts";
 import { legend, renderers } from "../../protocols/caching/view.ts";
 import { webServer } from "../../protocols/caching/web-server.ts";
 
@@ -42,7 +44,7 @@ function inRows(web: readonly NodeId[]): Record<NodeId, Position> {
 }
 
 function variantOf({ servers, policy }: Choices) {
-  const web = Array.from({ length: Number(servers) }, (_, i) => `w${i + 1}`);
+  const web = Array.from({ length: numberOf(servers) }, (_, i) => `w${i + 1}`);
   // Three web servers read 9.9 times a second, a hundred 1,000 times.
   const [low, high] = web.length > 3 ? [75, 85] : [183, 383];
   const config = { thinkLow: low * MILLISECOND, thinkHigh: high * MILLISECOND };
@@ -75,7 +77,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [noStaleReads, boundedStaleness, oneLoad, durable],
+  monitors: [noStaleReads, boundedStaleness, oneLoad, durable, progress],
   metrics: [herd, hits],
   operations: dataOperations,
   keys: [KEY],

@@ -10,6 +10,7 @@ import {
   MILLISECOND,
   ruleOn,
   SECOND,
+  numberOf,
   type Micros,
   type NodeId,
   type Received,
@@ -48,7 +49,8 @@ export interface Cache extends Settings {
 /** How long the others wait for a web server that loads the value. */
 export const LOADING = SECOND;
 
-export const ttlIn = ({ parameters }: Settings): Micros => Number(parameters["ttl"]) * SECOND;
+export const ttlIn = ({ parameters }: Settings): Micros =>
+  Math.round(numberOf(parameters["ttl"]) * SECOND);
 
 const isAlive = (cache: Cache, { lease, monotonic }: Received<Set | Updated>): boolean =>
   lease + ttlIn(cache) > monotonic;

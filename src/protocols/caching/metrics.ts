@@ -9,9 +9,20 @@ import {
   nodeSelectors,
   numeral,
   SECOND,
+  faultAtStart,
+  faultWhileMeasuring,
+  formulaNote,
+  isDisturbance,
+  numberOf,
+  ruleOn,
+  slidingWindow,
+  totalsAt,
+  withSample,
   type TableRow,
   type ThinkTime,
   type World,
+  type SlidingWindow,
+  type StepView,
 } from "#sdk";
 import { ttlIn } from "./cache.ts";
 import { QUERY } from "./database.ts";
@@ -39,11 +50,27 @@ export function readsPerSecond(world: World): number {
   return (servers.length * SECOND) / (pause + 2 * HOP);
 }
 
+/** The delays for which {@link HOP} is a good estimate. */
+const DELAYS = [0.8 * HOP, 1.2 * HOP] as const;
+
+/** Names an assumption about the workload that both formulas make and that fails, or returns null. */
+function workloadFault({ settings: { parameters } }: World): string | null {
+  if (parameters["workload"] === "off") return "automatic requests are off";
+  return numberOf(parameters["writes"]) > 0 ? "some requests are writes" : null;
+}
+
+const changesSettings = ({ events }: StepView): boolean =>
+  events.some(
+    (event) => event.type === "intervention" && ["set", "rule"].includes(event.data.what.type),
+  );
+
 // ── One key runs out ──────────────────────────────────────────────────────────────────────────────────────────
 
 interface Herd {
-  /** Queries since the copy last went. */
+  /** Queries sent since the copy last went, whether or not they reached the database. */
   readonly queries: number;
+  /** The first fault or change of settings since then. */
+  readonly fault: string | null;
   /** Under way at the database, now and before: seconds and number. */
   readonly running: number;
   readonly past: readonly (readonly [seconds: number, running: number])[];
@@ -55,20 +82,32 @@ const run = (herd: Herd, running: number, time: number): Herd => ({
   running,
   past: [...herd.past, [time / SECOND, running] as const].slice(-SHOWN),
 });
-const resetQueries = (herd: Herd): Herd => ({ ...herd, queries: 0 });
+const resetQueries = (herd: Herd, world: World): Herd => ({
+  ...herd,
+  queries: 0,
+  fault: herd.fault && faultAtStart(world, DELAYS),
+});
 
 export const herd = defineMetric<Herd>({
   id: "herd",
-  start: () => ({ queries: 0, running: 0, past: [[0, 0]] }),
+  start: () => ({ queries: 0, fault: null, running: 0, past: [[0, 0]] }),
   on: {
-    log: { expired: resetQueries, deleted: resetQueries },
-    crash: (state, { node, time }) =>
-      node === "db" ? run(state, 0, time) : node === "cache" ? resetQueries(state) : state,
-    deliver: {
-      Query: (state, _, { time }) =>
-        run({ ...state, queries: state.queries + 1 }, state.running + 1, time),
+    log: {
+      expired: (state, _, __, world) => resetQueries(state, world),
+      deleted: (state, _, __, world) => resetQueries(state, world),
     },
-    send: { Row: (state, _, { time }) => run(state, state.running - 1, time) },
+    crash: (state, { node, time }, world) =>
+      node === "db" ? run(state, 0, time) : node === "cache" ? resetQueries(state, world) : state,
+    deliver: { Query: (state, _, { time }) => run(state, state.running + 1, time) },
+    send: {
+      Query: (state) => ({ ...state, queries: state.queries + 1 }),
+      Row: (state, _, { time }) => run(state, state.running - 1, time),
+    },
+  },
+  step(state, step, world) {
+    if (!step.events.some(isDisturbance)) return state;
+    const change = changesSettings(step) ? "a setting changed during this measurement" : null;
+    return { ...state, fault: faultWhileMeasuring(state.fault, step, world, DELAYS) ?? change };
   },
   read: ({ queries }) => [metricValue("queries", "queries since the copy expired", queries)],
   plots: ({ past, running }, { time, nodes }) => [
@@ -81,54 +120,101 @@ export const herd = defineMetric<Herd>({
       series: [measuredSeries("now", "this run", "steps", [...past, [time / SECOND, running]])],
     },
   ],
-  figure({ queries }, world) {
-    const single = world.settings.rules[SINGLE_FLIGHT] !== false;
+  figure({ queries, fault: pastFault }, world) {
+    const single = ruleOn(world.settings, SINGLE_FLIGHT);
     const computed = single ? 1 : Math.round(stampede(readsPerSecond(world), REFILL / SECOND));
+    const isCapped = computed > 1 + nodeSelectors("client").all(world).length;
+    const fault =
+      workloadFault(world) ??
+      pastFault ??
+      (isCapped ? "a web server sends only one query at a time" : null);
     const rows: TableRow[] = [
       { label: "this run", cells: [{ text: numeral(queries), tone: "candidate" }] },
-      { label: "computed", cells: [{ text: numeral(computed) }] },
+      ...(fault === null ? [{ label: "computed", cells: [{ text: numeral(computed) }] }] : []),
     ];
-    return { type: "table", title: "Queries since the copy expired", rows };
+    const note = fault !== null && { note: formulaNote(fault) };
+    return { type: "table", title: "Queries since the copy expired", rows, ...note };
   },
 });
 
 // ── All that is read ──────────────────────────────────────────────────────────────────────────────────────────
 
+/** The reads that have ended since the settings last changed, including those that bypassed the cache or failed. */
 interface Reads {
+  readonly all: number;
   readonly hits: number;
-  readonly misses: number;
+  readonly queries: number;
+  /** Has a sample of 1 for each recent hit and 0 for each other read. */
+  readonly recent: SlidingWindow;
+  readonly fault: string | null;
+}
+
+const NO_READS: Reads = {
+  all: 0,
+  hits: 0,
+  queries: 0,
+  recent: slidingWindow(10 * SECOND),
+  fault: null,
+};
+
+/** The formula ignores the refill time and the spacing of reads, so both have to be this many times below the TTL. */
+const NEGLIGIBLE = 5;
+
+/** Names the assumption of {@link hitShare} that fails, or returns null. */
+function hitFormulaFault({ fault }: Reads, world: World): string | null {
+  const other = workloadFault(world) ?? fault;
+  if (other !== null) return other;
+  if (!ruleOn(world.settings, SINGLE_FLIGHT)) return "single flight is off";
+  const gap = Math.max(REFILL, SECOND / readsPerSecond(world));
+  return ttlIn(world.settings) < NEGLIGIBLE * gap ? "the time to live is too short" : null;
 }
 
 export const hits = defineMetric<Reads>({
   id: "hits",
-  start: () => ({ hits: 0, misses: 0 }),
-  on: {
-    send: {
-      Hit: (reads) => ({ ...reads, hits: reads.hits + 1 }),
-      Miss: (reads) => ({ ...reads, misses: reads.misses + 1 }),
-    },
+  start: () => NO_READS,
+  on: { send: { Query: (reads) => ({ ...reads, queries: reads.queries + 1 }) } },
+  step(reads, step, world) {
+    const { events } = step;
+    if (changesSettings(step)) return { ...NO_READS, fault: faultAtStart(world, DELAYS) };
+    const fault = faultWhileMeasuring(reads.fault, step, world, DELAYS);
+    if (!events.some((event) => event.type === "return" && event.data.operation.f === "read"))
+      return fault === reads.fault ? reads : { ...reads, fault };
+    const hit = Number(
+      events.some((event) => event.type === "deliver" && event.data.message.type === "Hit"),
+    );
+    const recent = withSample(reads.recent, world.time, hit);
+    return { ...reads, all: reads.all + 1, hits: reads.hits + hit, recent, fault };
   },
-  read: (reads) => {
-    const all = reads.hits + reads.misses;
-    const share = all === 0 ? null : Math.round((1_000 * reads.hits) / all) / 10;
-    return [metricValue("hits", "hits", share, { unit: "%" })];
+  measuredAt: ({ recent }) => recent.latest,
+  staleAfter: 10 * SECOND,
+  read({ recent }, { time }) {
+    const { mean } = totalsAt(recent, time);
+    const share = mean && Math.round(1_000 * mean) / 10;
+    return [
+      metricValue("hits", "hits in the last 10 s", share, { unit: "%", kind: "availability" }),
+    ];
   },
   figure(reads, world) {
-    const all = reads.hits + reads.misses;
+    const { all } = reads;
     if (all === 0) return null;
     const computed = hitShare((readsPerSecond(world) * ttlIn(world.settings)) / SECOND);
-    const row = (label: string, share: number, tone?: "candidate") => ({
+    const fault = hitFormulaFault(reads, world);
+    const row = (label: string, share: number, queries: number, tone?: "candidate") => ({
       label,
       cells: [
         { text: `${(100 * share).toFixed(1)} %` },
-        { text: (1_000 * (1 - share)).toFixed(1), ...(tone && { tone }) },
+        { text: (1_000 * queries).toFixed(1), ...(tone && { tone }) },
       ],
     });
     return {
       type: "table",
       title: `TTL ${world.settings.parameters["ttl"]} s, ${numeral(all)} reads`,
       columns: ["hits", "queries per 1,000 reads"],
-      rows: [row("this run", reads.hits / all, "candidate"), row("computed", computed)],
+      rows: [
+        row("this run", reads.hits / all, reads.queries / all, "candidate"),
+        ...(fault === null ? [row("computed", computed, 1 - computed)] : []),
+      ],
+      ...(fault !== null && { note: formulaNote(fault) }),
     };
   },
 });

@@ -3,6 +3,7 @@ import {
   formatSeconds,
   formatValue,
   workloadParameter,
+  integerRange,
   type LogEvents,
   type Micros,
   type NodeId,
@@ -107,6 +108,11 @@ export const onlyCached = (node: string) => ({
   expert: `${node} has a confirmation for menu, but only the cache has the value. A crash of the cache would lose it.`,
 });
 
+export const writeLost = (node: string, value: unknown) => ({
+  eli5: `${node} announced “${formatValue(value)}” for lunch, but the cook has forgotten it.`,
+  expert: `${node}’s write of ${formatValue(value)} was confirmed, but the database has neither that value nor a newer one.`,
+});
+
 /** What the inspector's rows mean. */
 export const help = {
   operations: "How many it has done; the number is kept, so that none is used twice.",
@@ -182,13 +188,15 @@ export const parameters: readonly Parameter[] = [
     label: "Time to live",
     help: "How long a copy may stay in the cache.",
     values: ["10", "5", "1"].map((value) => ({ value, label: `${value} s` })),
+    range: { min: "0.2", max: "300", unit: "s" },
     atStart: true,
   },
   {
     id: "servers",
     label: "Web servers",
-    help: "Three read about 10 times a second in all, a hundred about 1,000 times.",
+    help: "In a group of up to three, each reads 3.3 times per second. In a larger group, each reads 10 times.",
     values: ["3", "100"].map((value) => ({ value, label: value })),
+    range: integerRange(1, 100),
     atStart: true,
   },
   workloadParameter,
@@ -197,5 +205,6 @@ export const parameters: readonly Parameter[] = [
     label: "Write ratio",
     help: "How many of the requests that web servers think of are writes.",
     values: ["10", "1", "0"].map((value) => ({ value, label: `${value}%` })),
+    range: { min: "0", max: "100", unit: "%" },
   },
 ];

@@ -9,6 +9,7 @@ import {
   MILLISECOND,
   nextDataOperation,
   SECOND,
+  numberOf,
   type NodeId,
   type Settings,
   type StepInput,
@@ -34,6 +35,9 @@ export interface WebServer extends Settings, clientParts.ClosedLoop {
   readonly version: number | null;
 }
 
+/** How long a web server works on an operation before it gives up, in µs on its clock. */
+export const PATIENCE = 3 * SECOND;
+
 const builder = listProtocol<WebServer, typeof logEvents, FromWeb>()({
   guards: {
     working: ({ parameters }) => parameters["workload"] !== "off",
@@ -54,13 +58,13 @@ const builder = listProtocol<WebServer, typeof logEvents, FromWeb>()({
     cacheTimeout: () => 100 * MILLISECOND,
     databaseTimeout: () => 300 * MILLISECOND,
     shortWait: (_, random) => between(random, 15 * MILLISECOND, 25 * MILLISECOND),
-    patience: () => 3 * SECOND,
+    patience: () => PATIENCE,
   },
 });
 const { assign, send, log } = builder;
 
 function think({ id, op, parameters }: WebServer, { random }: StepInput) {
-  const reads = 1 - Number(parameters["writes"]) / 100;
+  const reads = 1 - numberOf(parameters["writes"]) / 100;
   return nextDataOperation({ type: "data", keys: [KEY], reads }, random, op + 1, id);
 }
 

@@ -1,0 +1,50 @@
+/** The lesson’s checks and metrics under faults. */
+import { expect, test } from "vitest";
+import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("a confirmed write that the database loses violates durability, outside the model", () => {
+  const script =
+    "set workload off; at 1s client w1 write menu Oslo; at 2s crash db; at 2.1s restart db";
+  expect(resultOf(play(scenario, script, 3), "durable").verdict).toBe("holds");
+  const result = resultOf(play(scenario, `${script} wiped`, 3), "durable");
+  expect(result).toMatchObject({ verdict: "unknown", guaranteed: false });
+  expect(result.expert).toContain("db’s disk was wiped");
+});
+
+test("a read that misses a confirmed write is stale with write-back, too", () => {
+  const verdictOf = (script: string) =>
+    resultOf(play(scenario, script, 4), "no-stale-reads").verdict;
+  expect(verdictOf("8-write-back.txt")).toBe("violated");
+  expect(verdictOf("set policy write-back; set writes 50")).toBe("holds");
+});
+
+test.each(["crash cache", "crash db"])("reads count against the hit ratio after “%s”", (fault) => {
+  const run = play(scenario, `set writes 0; set ttl 1; at 2s ${fault}`, 15);
+  expect(metricValueOf(run, "hits").value).toBe(0);
+  expect(figureOf(run, "hits")).toMatchObject({ rows: [{ label: "this run" }] });
+});
+
+test.each([
+  ["set writes 2.5", "some requests are writes"],
+  ["set writes 0; latency all 30ms", "delay"],
+  ["set writes 0; at 1s cut w1-cache; at 2s heal", "is cut"],
+])("the formulas are left out after “%s”", (script, reason) => {
+  const run = play(scenario, script, 3);
+  for (const id of ["hits", "herd"])
+    expect(figureOf(run, id)).toMatchObject({ rows: [{}], note: expect.stringContaining(reason) });
+});
+
+test.each([
+  ["7-ten-seconds.txt", "hits"],
+  ["5-a-stampede.txt", "herd"],
+])("%s shows its formula", (script, id) => {
+  expect(figureOf(play(scenario, script, 0.5), id)).toMatchObject({
+    rows: [{}, { label: "computed" }],
+  });
+});
+
+test("reads must be served without the cache", () => {
+  const run = play(scenario, "set writes 0; at 1s crash cache", 6);
+  expect(resultOf(run, "clients-served").verdict).toBe("holds");
+});
