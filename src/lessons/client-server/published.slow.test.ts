@@ -1,6 +1,6 @@
 /** Calls as they end here, against queueing theory: one server, Poisson arrivals, exponential times of service (M/M/1). */
 import { expect, test } from "vitest";
-import { SECOND } from "#sdk";
+import { SECOND, totalsAt } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
@@ -24,11 +24,8 @@ at ${seconds}s set load none`;
   return run;
 }
 
-/** Whether one of the last hundred calls was answered in time. */
-const isAnswering = (run: Run): boolean => {
-  const { last } = countsOf(run);
-  return last.length === 0 || last.some((call) => call.answered);
-};
+/** Returns whether a recent call was answered in time, or none has ended yet. */
+const isAnswering = (run: Run): boolean => totalsAt(countsOf(run).outcomes, run.time).mean !== 0;
 
 const sum = (runs: readonly Run[], what: "answered" | "givenUp" | "inVain" | "served") =>
   runs.reduce((total, run) => total + countsOf(run)[what], 0);
@@ -54,7 +51,7 @@ test("at a load of 60 %, the server ends with two requests for each call, and an
     const text = `scenario client-server\nseed ${seed}\nset load 60%`;
     const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
     while (run.time < 4 * 3_600 * SECOND && isAnswering(run)) run.seek(run.time + 300 * SECOND);
-    expect(countsOf(run).last.every(({ requests }) => requests === 2)).toBe(true);
+    expect(totalsAt(countsOf(run).requests, run.time).mean).toBe(2);
     // For ever: nothing has changed a quarter of an hour later.
     const { answered } = countsOf(run);
     run.seek(run.time + 900 * SECOND);

@@ -1,12 +1,5 @@
 /** Three clients and a server with one worker: requests, responses, a timeout and a retry. */
-import {
-  lesson,
-  MILLISECOND,
-  defineQueueServer,
-  DEFAULT_FAULTS,
-  type NodeSpec,
-  type QueueConfig,
-} from "#sdk";
+import { lesson, defineQueueServer, DEFAULT_FAULTS, type NodeSpec, type QueueConfig } from "#sdk";
 import {
   client,
   CLIENT,
@@ -20,6 +13,8 @@ import { presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import { clients, server } from "../../protocols/client-server/metrics.ts";
 import { everyCallEnds, survivesOneLoss } from "../../protocols/client-server/invariants.ts";
+import { progress } from "../../protocols/client-server/progress.ts";
+import { DELAYS } from "../../protocols/client-server/queueing.ts";
 import { legend, renderers } from "../../protocols/client-server/view.ts";
 
 const NAMES = ["c1", "c2", "c3"];
@@ -36,7 +31,7 @@ export const scenario = lesson({
   links: (from, to) =>
     from.kind === to.kind
       ? null
-      : { latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } },
+      : { latency: { type: "uniform", low: DELAYS[0], high: DELAYS[1] } },
   layout: {
     c1: { x: 0.15, y: 0.16 },
     c2: { x: 0.15, y: 0.46 },
@@ -46,7 +41,7 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [everyCallEnds, survivesOneLoss],
+  monitors: [everyCallEnds, survivesOneLoss, progress],
   metrics: [clients, server],
   operations: [{ f: "request", label: "request", arguments: [] }],
   timers: ["nextCall", "timeout", "serviceTime"],

@@ -10,7 +10,7 @@ import {
   listProtocol,
   MILLISECOND,
   MINUTE,
-  parseDuration,
+  numberOf,
   type Micros,
   type NodeEvent,
   type NodeId,
@@ -61,7 +61,15 @@ export const idOf = (client: NodeId, op: number): string => `${client}.${op}`;
 
 /** The share of its time that the server needs for first attempts; 0 when nobody calls. */
 export const loadIn = (parameters: Client["parameters"]): number =>
-  Number.parseFloat(parameters["load"] ?? "") / 100 || 0;
+  numberOf(parameters["load"]) || 0;
+
+/** Returns how long a client waits for the response to one request, in µs on its clock. */
+export const timeoutIn = (parameters: Client["parameters"]): Micros =>
+  numberOf(parameters["timeout"]);
+
+/** Returns how many requests a client sends for a call before it gives up. */
+export const attemptsIn = ({ rules }: Pick<Client, "rules">): number =>
+  rules[RETRY] === false ? 1 : 2;
 
 /** No response has come in time. */
 interface TimeoutEvent extends NodeEvent {
@@ -80,7 +88,7 @@ const builder = listProtocol<Client, typeof logEvents, Request>()({
     "waits for nothing": ({ calls }) => calls.length === 0,
     "answers an open call": (client, response: Response) => callOf(client, response) !== undefined,
     "may ask once more": (client, { op }: TimeoutEvent) =>
-      client.rules[RETRY] !== false && attemptOf(client, op) === 1,
+      attemptOf(client, op) < attemptsIn(client),
   },
   delays: {
     nextCall({ parameters, config: { clients } }, random) {
@@ -102,7 +110,7 @@ const request = [
   }),
   builder.setTimer(({ parameters, calls }) => {
     const { op, timed } = calls.at(-1)!;
-    const delay = parseDuration(parameters["timeout"]!)!;
+    const delay = timeoutIn(parameters);
     const event: Pick<TimeoutEvent, "type" | "op"> = { type: "timeout", op };
     return timed ? { id: timerOf(op), label: "timeout", delay, event } : null;
   }),

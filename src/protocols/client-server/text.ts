@@ -77,6 +77,7 @@ export const parameters: readonly Parameter[] = [
       { value: "60%", label: "60%" },
       { value: "90%", label: "90%" },
     ],
+    range: { min: "0%", max: "150%" },
   },
   {
     id: "timeout",
@@ -88,5 +89,6 @@ export const parameters: readonly Parameter[] = [
       { value: "2s", label: "2 s" },
       { value: "20s", label: "20 s" },
     ],
+    range: { min: "100ms", max: "60s" },
   },
 ];
