@@ -2,22 +2,23 @@
  * Consistent hashing: nodes that keep keys, clients that compute whom to ask, and a membership service that says who belongs. When nodes
  * come and go, keys are carried from node to node while others ask for them.
  */
-import { assuming, disksSurvive, lesson, SECOND, DEFAULT_FAULTS } from "#sdk";
+import { assuming, disksSurvive, lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
 import * as invariants from "../../protocols/consistent-hashing/invariants.ts";
 import { copies, ring, keysByNode } from "../../protocols/consistent-hashing/figure.ts";
 import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/metrics.ts";
 import { hashingOperations } from "../../protocols/consistent-hashing/nodes.ts";
+import { progress } from "../../protocols/consistent-hashing/progress.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
-import { KEYS, links, MEMBERS, createTopology } from "./topology.ts";
+import { CLIENT_TIMEOUT, KEYS, links, MEMBERS, createTopology } from "./topology.ts";
 import { parameters, rules } from "./text.ts";
 
 export const scenario = lesson({
   id: "consistent-hashing",
   ...createTopology(Number(MEMBERS[0]), Number(KEYS[0])),
-  variant: ({ nodes, keys }) => createTopology(Number(nodes), Number(keys)),
+  variant: ({ nodes, keys }) => createTopology(numberOf(nodes), numberOf(keys)),
   links,
   parameters,
   validateSettings: ({ parameters }) =>
@@ -28,8 +29,9 @@ export const scenario = lesson({
   monitors: [
     assuming(invariants.noKeyLost, disksSurvive),
     assuming(invariants.lookupsFind, disksSurvive),
-    invariants.monotone,
-    invariants.loadBound,
+    assuming(invariants.monotone, disksSurvive),
+    assuming(invariants.loadBound, disksSurvive),
+    progress(CLIENT_TIMEOUT),
   ],
   metrics: [keysMoved, loadSpread, ring, copies, keysByNode],
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import {
   HANDOFF,
   KEEP_UNTIL_RECEIVED,
@@ -80,13 +80,14 @@ export const parameters: readonly Parameter[] = [
   {
     id: "virtual",
     label: "Virtual nodes",
-    help: "At how many points each node stands on the ring, 1 to 200; it counts for the ring and for bounded loads.",
+    help: "At how many points each node stands on the ring; it counts for the ring and for bounded loads.",
     values: plain(["20", "1", "2", "5", "10", "50", "100", "200"]),
+    range: integerRange(1, 500),
   },
   {
     id: "bound",
     label: "Load bound (c)",
-    help: "With bounded loads no node has more than c times the mean, rounded up; 1 to 2.",
+    help: "With bounded loads no node has more than c times the mean, rounded up.",
     values: [
       { value: "1.25", label: "1.25 × K/N" },
       { value: "1", label: "1 × K/N" },
@@ -94,19 +95,22 @@ export const parameters: readonly Parameter[] = [
       { value: "1.5", label: "1.5 × K/N" },
       { value: "2", label: "2 × K/N" },
     ],
+    range: { min: "1", max: "4", unit: "× K/N" },
   },
   {
     id: "nodes",
     label: "Nodes (N)",
-    help: "How many nodes belong at the start, 1 to 8; two more stand by. Chosen before a run starts.",
+    help: "How many nodes belong at the start; two more stand by. Chosen before a run starts.",
     values: plain(MEMBERS),
+    range: integerRange(1, 16),
     atStart: true,
   },
   {
     id: "keys",
     label: "Keys (K)",
-    help: "How many keys are stored, 16 to 256. Chosen before a run starts.",
-    values: plain(KEYS),
+    help: "How many keys are stored. Chosen before a run starts.",
+    values: [...plain(KEYS), { value: "1000", label: "1000", costly: true }],
+    range: integerRange(1, 1_000),
     atStart: true,
   },
   {

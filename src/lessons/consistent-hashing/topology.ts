@@ -17,6 +17,8 @@ import { keysUpTo } from "../../protocols/consistent-hashing/placement.ts";
 export const MEMBERS = ["4", "1", "2", "3", "6", "8", "0"];
 export const KEYS = ["32", "16", "64", "128", "256"];
 
+export const CLIENT_TIMEOUT = 6_000 * MILLISECOND;
+
 /** How many stand by. */
 const SPARES = 2;
 
@@ -42,7 +44,7 @@ function nodesFor(members: number, keys: number) {
       thinkHigh: 1_000 * MILLISECOND,
       attempt: 800 * MILLISECOND,
       retry: 250 * MILLISECOND,
-      timeout: 6_000 * MILLISECOND,
+      timeout: CLIENT_TIMEOUT,
     },
   });
 }

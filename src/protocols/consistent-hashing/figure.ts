@@ -47,6 +47,7 @@ function figure(
 ): VisualMetric<FigureState> {
   return {
     id,
+    current: true,
     start: () => ({ event: 0, asked: null }),
     observe(state, { events }) {
       const last = events.findLast(({ type }) => CHANGES.has(type));

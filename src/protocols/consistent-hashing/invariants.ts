@@ -6,6 +6,7 @@ import {
   HOLDS,
   outOfModel,
   violated,
+  notChecked,
   type CheckResult,
   type EventId,
   type ObservedEvent,
@@ -14,6 +15,7 @@ import {
   type TraceEvent,
   type Violation,
   type World,
+  type ViolationEvidence,
 } from "#sdk";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { MEMBERSHIP } from "./membership.ts";
@@ -144,7 +146,7 @@ export function changedMember({
 }
 
 /** Whether the placement promises this change to be monotone: jump hash only where the last member comes or goes. */
-function guaranteesMonotonicity({ before, now }: Change): boolean {
+export function guaranteesMonotonicity({ before, now }: Change): boolean {
   switch (now.placement) {
     case "mod":
     case "bounded":
@@ -178,7 +180,7 @@ const notGuaranteed = (result: CheckResult, why: string): CheckResult =>
 
 /**
  * When a node joins, keys move to it only; when one leaves, only its own keys move. (Karger et al. 1997 define it for joins.)
- * `mod` and bounded loads do not promise it; of jump hash only joining and leaving in order are judged.
+ * `mod` and bounded loads do not promise it, and jump hash does only for the last node.
  */
 export const monotone = defineMonitor<Moves>({
   ...invariantInfo.monotone,
@@ -210,10 +212,13 @@ function transferred(
   if (broken) return next;
   const delta = changedMember(change);
   const guaranteed = guaranteesMonotonicity(change);
-  if (delta === null || (placement === "jump" && !guaranteed)) return next;
+  if (delta === null) return next;
   if (event.peer === delta.came || event.node === delta.went) return next;
   const text = misdirectedTransfer(event, epoch, keys.length, delta.came);
-  const why = `${PLACEMENT_NAMES[placement]} does not promise that other keys stay.`;
+  const why =
+    placement === "jump"
+      ? "with jump hash, other keys stay only if the last node leaves."
+      : `${PLACEMENT_NAMES[placement]} does not promise that other keys stay.`;
   return { ...next, result: guaranteed ? text : notGuaranteed(text, why) };
 }
 
@@ -249,21 +254,37 @@ export const loadBound = defineMonitor<Pick<Moves, "placement" | "result">>({
       return result === state.result ? state : { ...state, result };
     },
   },
-  check: ({ result }) => result,
+  // The check reads the disks, so it has to run again after every write to one.
+  step: (state, { events }) =>
+    events.some(({ type }) => type === "persist") ? { ...state } : state,
+  check({ result }, world) {
+    if (result.verdict !== "holds") return result;
+    if (!changeIn(world)) return notChecked("the membership service hasn’t started");
+    if (unsettledIn(world).length > 0) return notChecked("keys are still moving");
+    const { placement } = changeIn(world).now;
+    const evidence = placement === "bounded" ? null : overload(world);
+    return evidence
+      ? notChecked(`${PLACEMENT_NAMES[placement]} has no bound`, evidence.expert)
+      : result;
+  },
 });
 
-function overloaded(world: World): CheckResult {
-  const { placement, bound, members } = changeIn(world).now;
+/** Finds a node with more than ⌈c·K/N⌉ keys. */
+function overload(world: World): ViolationEvidence | null {
+  const { bound, members } = changeIn(world).now;
   const most = boundedCapacity(bound, keysIn(world), members.length);
   const over = nodesIn(world).find((node) => Object.keys(storeOf(node)).length > most);
-  if (!over) return HOLDS;
+  if (!over) return null;
   const { id } = over.spec;
   const count = Object.keys(storeOf(over)).length;
-  const { result } = violated({
-    ...verdicts.overloaded(id, count, most),
-    nodes: [id],
-    events: [],
-  });
+  return { ...verdicts.overloaded(id, count, most), nodes: [id], events: [] };
+}
+
+function overloaded(world: World): CheckResult {
+  const evidence = overload(world);
+  if (!evidence) return HOLDS;
+  const { result } = violated(evidence);
+  const { placement } = changeIn(world).now;
   return placement === "bounded"
     ? result
     : notGuaranteed(result, `${PLACEMENT_NAMES[placement]} has no bound.`);

@@ -10,12 +10,16 @@ import {
   publishedSeries,
   measuredSpread,
   virtualNodes,
+  anyFault,
+  computedValue,
+  formulaNote,
+  wipeFault,
   type NodeId,
   type Plot,
   type Series,
   type World,
 } from "#sdk";
-import { changedMember } from "./invariants.ts";
+import { changedMember, guaranteesMonotonicity } from "./invariants.ts";
 import type { Change, HashingMessage, NewView, Transfer } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { NODE } from "./node-state.ts";
@@ -26,7 +30,7 @@ import {
   PLACEMENTS,
   type Placement,
 } from "./placement.ts";
-import { changeIn, keysIn, nodesIn, storeOf } from "./selectors.ts";
+import { changeIn, keysIn, nodesIn, storeOf, unsettledIn } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, HashingMessage>();
 
@@ -63,6 +67,22 @@ function expectedOf(change: Change, placement: Placement): number | null {
   return share === null ? null : 100 * share;
 }
 
+/** Names the assumption of {@link expectedMoves} that a change doesn’t meet under this placement, or returns null. */
+function changeFault(change: Change, placement: Placement): string | null {
+  if (placement !== "jump" || largerOf(change) === null) return null;
+  const isLast = guaranteesMonotonicity({ ...change, now: { ...change.now, placement } });
+  return isLast ? null : "jump hash renumbers the nodes unless the last one leaves";
+}
+
+/** Describes a fault that may keep the last change from moving all the keys that it has to move. */
+function transferFault(world: World): string | null {
+  const wiped = wipeFault(
+    world,
+    nodesIn(world).map(({ spec }) => spec.id),
+  );
+  return wiped ?? (unsettledIn(world).length > 0 ? anyFault(world) : null);
+}
+
 /** The keys that the last change has moved, beside the share that the literature expects. */
 export const keysMoved = defineMetric<Moves>({
   id: "moved",
@@ -70,13 +90,16 @@ export const keysMoved = defineMetric<Moves>({
   on: { send: { NewView: follow, Transfer: follow } },
   read({ last }, world) {
     const expected = last === null ? null : expectedOf(last.change, last.change.now.placement);
-    const moved = last === null ? null : percent(last.keys.size, keysIn(world));
+    const fault = last && transferFault(world);
+    const moved = last === null || fault !== null ? null : percent(last.keys.size, keysIn(world));
+    const assumption = fault ?? (last && changeFault(last.change, last.change.now.placement));
     return [
       metricValue("moved", "keys moved", moved, {
         unit: "%",
         tone: moved === null ? "plain" : moved > 50 ? "bad" : "good",
+        ...(fault !== null && { note: `Some keys may not have moved, because ${fault}.` }),
       }),
-      metricValue("expected", "published", expected, { unit: "%" }),
+      computedValue("expected", "published", expected, assumption, { unit: "%" }),
     ];
   },
   plots({ last, turns }, world) {
@@ -90,8 +113,10 @@ export const keysMoved = defineMetric<Moves>({
       });
     const inThisRun = byPlacement((placement) => {
       const turn = turns[placement];
-      return turn ? percent(turn.keys.size, keys) : null;
+      const isIncomplete = turn === last && transferFault(world) !== null;
+      return turn && !isIncomplete ? percent(turn.keys.size, keys) : null;
     });
+    const fault = change && changeFault(change, "jump");
     const computed = ({ before, now }: Change) =>
       byPlacement((placement) => {
         const moved = movedBetween({ ...before!, placement }, { ...now, placement }, keys);
@@ -101,6 +126,7 @@ export const keysMoved = defineMetric<Moves>({
       {
         id: "moved",
         title: "Keys that move when a node joins or leaves",
+        ...(fault !== null && { note: formulaNote(fault) }),
         x: axis("placement", { from: -0.5, to: names.length - 0.5, names }),
         y: axis("keys moved", { unit: "%", from: 0, to: 100 }),
         series: [
@@ -110,7 +136,7 @@ export const keysMoved = defineMetric<Moves>({
             : [
                 measuredSeries(
                   "computed",
-                  "the last change, for each placement",
+                  "the last change, computed for each placement",
                   "points",
                   computed(change),
                 ),
@@ -118,7 +144,9 @@ export const keysMoved = defineMetric<Moves>({
                   "expected",
                   "expected",
                   "points",
-                  byPlacement((placement) => expectedOf(change, placement)),
+                  byPlacement((placement) =>
+                    changeFault(change, placement) ? null : expectedOf(change, placement),
+                  ),
                 ),
               ]),
         ],
@@ -159,6 +187,7 @@ const countOf = (node: Parameters<typeof storeOf>[0]) => Object.keys(storeOf(nod
 /** The fullest node against the mean, keys at each node beside K/N, and evenness by the number of virtual nodes. */
 export const loadSpread = defineMetric<Loads>({
   id: "loads",
+  current: true,
   start: () => ({ counts: {}, change: null }),
   step(state, { node }, world) {
     if (node === null) return state;
@@ -174,10 +203,13 @@ export const loadSpread = defineMetric<Loads>({
   },
   read({ counts, change }, world) {
     if (change === null) return [];
-    const mean = keysIn(world) / change.now.members.length;
+    // Lost keys lower the mean, so that wiping a node doesn’t make the load look more even.
+    const stored = Object.values(counts).reduce((sum, count) => sum + count, 0);
+    const mean = Math.min(stored, keysIn(world)) / change.now.members.length;
     const most = Math.max(...change.now.members.map((id) => counts[id] ?? 0));
     return [
-      metricValue("fullest", "fullest × K/N", rounded(most / mean), {
+      metricValue("fullest", "fullest × K/N", mean === 0 ? null : rounded(most / mean), {
+        kind: "current",
         tone: most > 2 * mean ? "bad" : "plain",
       }),
     ];

@@ -7,6 +7,7 @@ import {
   ownerAt,
   rendezvous,
   virtualNodes,
+  numberOf,
   type NodeId,
   type Settings,
 } from "#sdk";
@@ -41,8 +42,8 @@ export type Table = Readonly<Record<string, NodeId>>;
 export function layoutIn(parameters: Settings["parameters"]): Omit<Layout, "members"> {
   return {
     placement: (parameters["placement"] ?? "ring") as Placement,
-    virtual: Number(parameters["virtual"] ?? 1),
-    bound: Number(parameters["bound"] ?? 1.25),
+    virtual: numberOf(parameters["virtual"] ?? "1"),
+    bound: numberOf(parameters["bound"] ?? "1.25"),
   };
 }
 
