@@ -14,7 +14,9 @@ const OFF = "rule hold-back-queue off";
 function sharesIn(run: Run<LessonScenario>): number[][] {
   const figure = figureOf(run, "overtaking");
   if (figure?.type !== "table") throw new Error("nothing was counted");
-  return figure.rows.map(({ cells }) => cells.map((cell) => Number.parseFloat(cell!.text) / 100));
+  return figure.rows.map(({ cells }) =>
+    cells.map((cell) => Number.parseFloat(cell?.text ?? "") / 100),
+  );
 }
 
 // About 1,200 questions each; the tolerance is three standard deviations of so many.

@@ -8,6 +8,7 @@ import {
   definePresets,
   SECOND,
   DEFAULT_FAULTS,
+  numberOf,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { NAMES, parameters, rules } from "../../protocols/causal-broadcast/text.ts";
@@ -31,7 +32,7 @@ const latency = { type: "exponential", floor: 100 * MILLISECOND, mean: 200 * MIL
 export const scenario = lesson({
   id: "causal-broadcast",
   ...groupOf(3),
-  variant: ({ members }) => groupOf(Number(members)),
+  variant: ({ members }) => groupOf(numberOf(members)),
   links: () => ({ latency }),
   parameters,
   rules,

@@ -8,6 +8,7 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  numberOf,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
@@ -20,7 +21,7 @@ import { BANK } from "../../protocols/global-snapshot/state.ts";
 import { legend, renderer } from "../../protocols/global-snapshot/view.ts";
 
 function banksOf(count: number) {
-  const names = ["p", "q", "r", "s", "t"].slice(0, count);
+  const names = ["p", "q", "r", "s", "t", "u", "v", "w", "x"].slice(0, count);
   return {
     nodes: nodeGroup(names, { kind: BANK, behavior: bankNode }),
     layout: circleLayout(names, { offset: count === 2 ? -0.5 : 0 }),
@@ -30,7 +31,7 @@ function banksOf(count: number) {
 export const scenario = lesson({
   id: "global-snapshot",
   ...banksOf(3),
-  variant: ({ banks }) => banksOf(Number(banks)),
+  variant: ({ banks }) => banksOf(numberOf(banks)),
   links: () => ({ latency: uniformMs(200, 700) }),
   parameters,
   rules,

@@ -4,6 +4,7 @@ import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 import fixture from "./costs.fixture.json";
 
@@ -30,4 +31,13 @@ test("for three processes that is as many as Lamport’s mutual exclusion takes 
   for (const [n, messages] of Object.entries(fixture.messages))
     expect(messages).toBe(3 * (Number(n) - 1));
   expect(calm().world.counters.sent / 3).toBe(fixture.messages["3"]);
+});
+
+test("an update among seven processes takes 42 messages", () => {
+  const run = play(scenario, "set processes 7; set workload off; at 1s fire v nextUpdate", 3);
+  expect(metricValueOf(run, "messages").value).toBe(42);
+});
+
+test("updates that wait for a crashed process count toward the waiting time", () => {
+  expect(metricValueOf(play(scenario, "at 10s crash r", 30), "wait").value).toBeGreaterThan(5_000);
 });

@@ -2,9 +2,9 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Three friends mail postcards and want their lists in the same order. Their watches don’t match, so they put numbers on the cards instead.",
+    five: "Friends mail postcards and want their lists in the same order. Their watches don’t match, so they put numbers on the cards instead.",
     student:
-      "Three processes stamp their updates with [Lamport clocks](term:lamport-clock). Sorting by timestamp, then by process name, gives all of them the same order without using wall clocks.",
+      "Processes stamp their updates with [Lamport clocks](term:lamport-clock). Sorting by timestamp, then by process name, gives all of them the same order without using wall clocks.",
   },
   mainSetting: { rule: "merge-on-receive" },
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },
@@ -68,7 +68,7 @@ export const lab: LabGuide = {
       text: {
         five: "Wake your friend up. Do all the lists end up in the same order?",
         student:
-          "Restart the process and watch the queues drain. Do all three apply the same order?",
+          "Restart the process and watch the queues drain. Do they all apply the same order?",
       },
     },
     {

@@ -23,10 +23,10 @@ export const faultPresets = definePresets(presetTexts, {
     return first && last ? [triggerUpdate(first), afterMs(world, 600, triggerUpdate(last))] : [];
   },
   "left-behind"(world) {
-    const [first, second, last] = byClock(world);
+    const [first, second, last, ...others] = byClock(world);
     if (!first || !second || !last) return [];
     return [
-      `partition ${last} | ${first} ${second}`,
+      `partition ${last} | ${[first, second, ...others].join(" ")}`,
       triggerUpdate(first),
       afterMs(world, 1_000, triggerUpdate(second)),
       afterMs(world, 4_000, "heal"),

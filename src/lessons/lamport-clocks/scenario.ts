@@ -1,4 +1,4 @@
-/** Lamport clocks: three processes that keep one list in the same order by nothing but numbers on their messages. */
+/** Lamport clocks: processes that keep one list in the same order by nothing but numbers on their messages. */
 import {
   assuming,
   disksSurvive,
@@ -8,6 +8,8 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  circleLayout,
+  numberOf,
   type NodeId,
   type Position,
 } from "#sdk";
@@ -32,18 +34,28 @@ const config: ProcessConfig = {
   resend: 1_500 * MILLISECOND,
 };
 
-/** The processes of the paper's Figure 1. */
-const PROCESSES = ["p", "q", "r"];
+/** The first three are the processes of the paper's Figure 1. */
+const NAMES = ["p", "q", "r", "s", "t", "u", "v", "w", "x"];
 
-const layout: Readonly<Record<NodeId, Position>> = {
+const TRIANGLE: Readonly<Record<NodeId, Position>> = {
   p: { x: 0.18, y: 0.26 },
   q: { x: 0.82, y: 0.5 },
   r: { x: 0.36, y: 0.8 },
 };
 
+function groupOf(size: number) {
+  const names = NAMES.slice(0, size);
+  return {
+    nodes: nodeGroup(names, { kind: PROCESS, behavior: processNode, config }),
+    layout: size === 3 ? TRIANGLE : circleLayout(names),
+    receivers: { nextUpdate: [...names, NOBODY] },
+  };
+}
+
 export const scenario = lesson({
   id: "lamport-clocks",
-  nodes: nodeGroup(PROCESSES, { kind: PROCESS, behavior: processNode, config }),
+  ...groupOf(3),
+  variant: ({ processes }) => groupOf(numberOf(processes)),
   // As the paper assumes: messages arrive in the order in which they were sent.
   links: () => ({ latency: uniformMs(250, 450), order: "fifo" }),
   parameters,
@@ -53,9 +65,7 @@ export const scenario = lesson({
   ),
   metrics: [orderingCosts],
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3 },
-  receivers: { nextUpdate: [...PROCESSES, NOBODY] },
   renderers: { [PROCESS]: processRenderer },
-  layout,
   legend: processLegend,
   presets: faultPresets,
   pace: 0.4,

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import type { Parameter, Rule } from "#sdk";
+import { integerRange, type Parameter, type Rule } from "#sdk";
 import {
   DURABLE_CLOCK,
   MERGE_ON_RECEIVE,
@@ -53,6 +53,14 @@ export const parameters: readonly Parameter[] = [
       { value: "busy", label: "Heavy", help: "Each about once a second." },
       { value: "off", label: "Off", help: "Only when you fire a process’s timer." },
     ],
+  },
+  {
+    id: "processes",
+    label: "Processes",
+    help: "How many processes keep the list.",
+    values: ["3", "5", "9"].map((value) => ({ value, label: value })),
+    range: integerRange(3, 9),
+    atStart: true,
   },
 ];
 

@@ -2,9 +2,9 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Three friends mail postcards. Every card has three numbers that count how many things the writer knows each friend has done.",
+    five: "Friends mail postcards. Every card has a number for each friend that counts how many things the writer knows that friend has done.",
     student:
-      "Three processes each keep a [vector clock](term:vector-clock) with one counter per process. Comparing two vectors shows whether one event happened before the other or they’re [concurrent](term:concurrent).",
+      "Each process keeps a [vector clock](term:vector-clock) with one counter per process. Comparing two vectors shows whether one event happened before the other or they’re [concurrent](term:concurrent).",
   },
   mainSetting: { rule: "merge-on-receive" },
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },

@@ -1,5 +1,5 @@
-/** Three processes that do things and write letters, and clocks that tell which event knew of which. */
-import { nodeGroup, lesson, SECOND, DEFAULT_FAULTS } from "#sdk";
+/** Processes that do things and write letters, and clocks that tell which event knew of which. */
+import { nodeGroup, lesson, SECOND, DEFAULT_FAULTS, circleLayout, numberOf } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { strongClockCondition } from "../../protocols/vector-clocks/invariants.ts";
@@ -18,19 +18,28 @@ const config: ProcessConfig = {
   },
 };
 
-const PROCESSES = ["p", "q", "r"];
+const NAMES = ["p", "q", "r", "s", "t", "u", "v", "w", "x"];
+const TRIANGLE = { p: { x: 0.18, y: 0.26 }, q: { x: 0.82, y: 0.5 }, r: { x: 0.36, y: 0.8 } };
+
+function groupOf(size: number) {
+  const names = NAMES.slice(0, size);
+  return {
+    nodes: nodeGroup(names, { kind: "process", behavior: processNode, config }),
+    layout: size === 3 ? TRIANGLE : circleLayout(names),
+    receivers: { nextLetter: names },
+  };
+}
 
 export const scenario = lesson({
   id: "vector-clocks",
-  nodes: nodeGroup(PROCESSES, { kind: "process", behavior: processNode, config }),
+  ...groupOf(3),
+  variant: ({ processes }) => groupOf(numberOf(processes)),
   links: () => ({ latency: { type: "uniform", low: 0.3 * SECOND, high: 0.6 * SECOND } }),
   parameters,
   rules,
   monitors: [strongClockCondition],
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
-  receivers: { nextLetter: PROCESSES },
   renderers: { process: renderer },
-  layout: { p: { x: 0.18, y: 0.26 }, q: { x: 0.82, y: 0.5 }, r: { x: 0.36, y: 0.8 } },
   legend,
   pace: 0.4,
   counterexamples,

@@ -14,6 +14,7 @@ import {
   protocol,
   ruleOn,
   SECOND,
+  numberOf,
   type Boot,
   type Micros,
   type NodeId,
@@ -64,11 +65,11 @@ const SCREEN = 4;
 /** So many wait in the queue, or are sent again at a time. The rest comes after a later `Status`. */
 const MAX_QUEUED = 64;
 /** A message that is younger may still be on its way, and is not sent again. */
-const MIN_RESEND_AGE = SECOND;
+export const MIN_RESEND_AGE = SECOND;
 
 /** The time to think before an answer, in local µs. */
 export const thinkTime = ({ parameters }: Settings): Micros =>
-  Number(parameters["thinking"]) * MILLISECOND;
+  numberOf(parameters["thinking"]) * MILLISECOND;
 
 function initialContext({ id, members, settings }: Boot): Member {
   const group = members[MEMBER]!;

@@ -2,19 +2,25 @@
 import {
   commonLatency,
   defineChecks,
-  metricValue,
   nodeSelectors,
   figureMetric,
   plural,
   ruleOn,
   percentValue,
+  computedValue,
+  faultAtStart,
+  faultWhileMeasuring,
+  formulaNote,
+  SECOND,
+  wipeFault,
   type NodeId,
   type TableCell,
   type World,
+  type Micros,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { idOf, isSame, formatStamp, type PostId } from "./post.ts";
-import { MEMBER, thinkTime, type ChatMessage, type Member } from "./machine.ts";
+import { MEMBER, MIN_RESEND_AGE, thinkTime, type ChatMessage, type Member } from "./machine.ts";
 import { HOLD_BACK_QUEUE } from "./rules.ts";
 import { colorOf } from "./view.ts";
 
@@ -52,18 +58,34 @@ interface Overtaking extends Readonly<Record<Goal, Score>> {
   readonly open: readonly Race[];
   /** How many have been answered. */
   readonly questions: number;
+  /** When the latest race was decided. */
+  readonly decidedAt: Micros | null;
+  /** The first fault since counting began. */
+  readonly fault: string | null;
 }
 
 /** Races that are still undecided after so many newer questions are left out. */
 const WATCHED = 16;
 const NO_RACES: Score = { races: 0, overtaken: 0 };
-const INITIAL: Overtaking = { open: [], questions: 0, received: NO_RACES, delivered: NO_RACES };
+const INITIAL: Overtaking = {
+  open: [],
+  questions: 0,
+  decidedAt: null,
+  fault: null,
+  received: NO_RACES,
+  delivered: NO_RACES,
+};
 
 const updateRace = ({ open }: Overtaking, race: Race, change: Partial<Race>) =>
   open.map((other) => (other === race ? { ...race, ...change } : other));
 
 /** A member has got a message. A race counts when the answer is there: so its author, who never gets it, is left out. */
-function recordArrival(state: Overtaking, goal: Goal, post: PostId, node: NodeId): Overtaking {
+function recordArrival(
+  state: Overtaking,
+  goal: Goal,
+  post: PostId,
+  { node, time }: { readonly node: NodeId; readonly time: Micros },
+): Overtaking {
   const race = state.open.find(
     (entry) => isSame(post, entry.question) || isSame(post, entry.answer),
   );
@@ -74,7 +96,12 @@ function recordArrival(state: Overtaking, goal: Goal, post: PostId, node: NodeId
   if (isQuestion) return { ...state, open };
   const { races, overtaken } = state[goal];
   const won = race[goal][node] === undefined;
-  return { ...state, open, [goal]: { races: races + 1, overtaken: overtaken + Number(won) } };
+  return {
+    ...state,
+    open,
+    decidedAt: time,
+    [goal]: { races: races + 1, overtaken: overtaken + Number(won) },
+  };
 }
 
 /**
@@ -89,6 +116,21 @@ function overtakeProbability({ network, settings }: World): number | null {
   return atOnce * Math.exp(-(thinkTime(settings) + delay.floor) / delay.mean);
 }
 
+/** Names the assumption of {@link overtakeProbability} that fails, or returns null. */
+function formulaFault({ fault }: Overtaking, world: World): string | null {
+  const { network, settings } = world;
+  if (ruleOn(settings, HOLD_BACK_QUEUE))
+    return "it’s for a group without the hold-back queue, which can delay the reading of a question";
+  if (settings.parameters["answers"] === "nobody") return "nobody answers";
+  const delay = commonLatency(network);
+  if (delay?.type !== "exponential") return "the links don’t all have the same exponential delay";
+  if (delay.floor + 3 * delay.mean > MIN_RESEND_AGE)
+    return "messages are so slow that many are sent again";
+  if ([...network.directions()].some((link) => network.link(...link)!.conditions.order === "fifo"))
+    return "a FIFO link makes messages wait for each other";
+  return fault ?? wipeFault(world);
+}
+
 const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
 
 export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMetric<Overtaking>({
@@ -96,11 +138,13 @@ export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMe
   start: () => INITIAL,
   on: {
     // What was counted under other settings says nothing about these.
-    intervention: (state, { data: { what } }) =>
-      ["set", "rule", "latency"].includes(what.type) ? INITIAL : state,
-    deliver: { Post: (state, post, { node }) => recordArrival(state, "received", post, node) },
+    intervention: (state, { data: { what } }, world) =>
+      ["set", "rule", "latency", "order"].includes(what.type)
+        ? { ...INITIAL, fault: faultAtStart(world) }
+        : state,
+    deliver: { Post: (state, post, event) => recordArrival(state, "received", post, event) },
     log: {
-      delivered: (state, post, { node }) => recordArrival(state, "delivered", post, node),
+      delivered: (state, post, event) => recordArrival(state, "delivered", post, event),
       posted(state, post) {
         if (!post.answers) {
           const race = { question: idOf(post), received: {}, delivered: {} };
@@ -113,25 +157,34 @@ export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMe
       },
     },
   },
-  read({ received, delivered }, world) {
+  step(state, step, world) {
+    const fault = faultWhileMeasuring(state.fault, step, world);
+    return fault === state.fault ? state : { ...state, fault };
+  },
+  measuredAt: ({ decidedAt }) => decidedAt,
+  staleAfter: 15 * SECOND,
+  read(state, world) {
+    const { received, delivered } = state;
     const probability = overtakeProbability(world);
+    const computed = probability && Math.round(100 * probability);
     return [
       percentValue("received", "answer received first", received.overtaken, received.races),
-      metricValue("computed", "computed", probability && Math.round(100 * probability), {
-        unit: "%",
-      }),
+      computedValue("computed", "computed", computed, formulaFault(state, world), { unit: "%" }),
       percentValue("delivered", "answer delivered first", delivered.overtaken, delivered.races),
     ];
   },
   figure(state, world) {
     if (state.delivered.races === 0) return null;
     const goals = ["received", "delivered"] as const;
-    const probability = overtakeProbability(world);
-    const computed = [probability, ruleOn(world.settings, HOLD_BACK_QUEUE) ? 0 : probability];
+    const fault = formulaFault(state, world);
+    const probability = fault === null ? overtakeProbability(world) : null;
+    const isCausal = ruleOn(world.settings, HOLD_BACK_QUEUE) && wipeFault(world) === null;
+    const computed = [probability, isCausal ? 0 : probability];
     return {
       type: "table",
       title: `${plural(state.questions, "{n} question", "{n} questions")}: the answer was first`,
       columns: goals,
+      ...(fault !== null && { note: formulaNote(fault) }),
       rows: [
         {
           label: "counted",

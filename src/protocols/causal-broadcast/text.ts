@@ -2,6 +2,7 @@
 import {
   plural,
   workloadParameter,
+  integerRange,
   type LogEvents,
   type NodeId,
   type Parameter,
@@ -121,6 +122,7 @@ export const parameters: readonly Parameter[] = [
       { value: "5", label: "5" },
       { value: "10", label: "10", costly: true },
     ],
+    range: integerRange(3, NAMES.length),
   },
   {
     id: "answers",
@@ -140,6 +142,7 @@ export const parameters: readonly Parameter[] = [
       { value: "100", label: "100 ms" },
       { value: "0", label: "None" },
     ],
+    range: integerRange(0, 2_000, "ms"),
   },
   {
     ...workloadParameter,

@@ -1,10 +1,12 @@
 /** Puts the banks' parts together, as an onlooker who sees them all. */
-import type { EventId, ObservedEvent, NodeId, World } from "#sdk";
+import type { EventId, ObservedEvent, NodeId, World, Micros } from "#sdk";
 import { CAPITAL, inChannels, type Part } from "./state.ts";
 
 /** A snapshot that all banks have finished. */
 export interface Whole {
   readonly snapshot: number;
+  /** When the last bank finished its part. */
+  readonly time: Micros;
   /** Balances and channels together, in coins. */
   readonly sum: number;
   /** What it should be. */
@@ -20,7 +22,12 @@ export interface Collecting {
 
 /** What to do with the note `finished`. `done`: what becomes of a memory once a snapshot is whole. */
 export function whenWhole<M extends Collecting, R>(done: (state: M, whole: Whole) => M | R) {
-  return (state: M, part: Part, { node, id }: ObservedEvent<"log">, { nodes }: World): M | R => {
+  return (
+    state: M,
+    part: Part,
+    { node, id, time }: ObservedEvent<"log">,
+    { nodes }: World,
+  ): M | R => {
     const { snapshot } = part;
     const all = [...state.parts, { ...part, node, event: id }];
     const matching = all.filter((entry) => entry.snapshot === snapshot);
@@ -29,6 +36,7 @@ export function whenWhole<M extends Collecting, R>(done: (state: M, whole: Whole
       { ...state, parts: all.filter((entry) => entry.snapshot !== snapshot) },
       {
         snapshot,
+        time,
         sum: matching.reduce((sum, entry) => sum + entry.balance + inChannels(entry), 0),
         money: CAPITAL * nodes.length,
         nodes: matching.map((entry) => entry.node),

@@ -5,9 +5,12 @@ import {
   withoutEntry,
   withBoundedEntry,
   violated,
+  checkedUnless,
+  wipeFault,
   type EventId,
   type NodeId,
   type Violation,
+  type World,
 } from "#sdk";
 import { whenWhole, type Collecting } from "./collected.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
@@ -23,7 +26,7 @@ interface Sending {
 interface Cuts {
   /** The last snapshot that each bank has recorded. */
   readonly recorded: Readonly<Record<NodeId, number>>;
-  /** Payments that are not credited yet. */
+  /** Payments that aren’t credited yet and were sent beyond a cut that their receiver hadn’t recorded. */
   readonly sent: ReadonlyMap<string, Sending>;
   /** For each bank, a payment that it has credited and that was sent beyond the cut that it is yet to record. */
   readonly orphans: Readonly<
@@ -42,6 +45,7 @@ export const consistentCut = defineInvariant<Cuts>({
     log: {
       paid(cuts, { to, number }, { node, id }) {
         const sending = { after: cuts.recorded[node] ?? 0, event: id };
+        if (sending.after <= (cuts.recorded[to] ?? 0)) return cuts;
         return {
           ...cuts,
           sent: withBoundedEntry(cuts.sent, `${node}>${to} ${number}`, sending, WATCHED),
@@ -68,7 +72,7 @@ export const consistentCut = defineInvariant<Cuts>({
   },
 });
 
-export const conservation = defineInvariant<Collecting>({
+const sumsAreRight = defineInvariant<Collecting>({
   ...invariantInfo.conservation,
   assumes: [disksSurvive],
   start: () => ({ parts: [] }),
@@ -82,3 +86,19 @@ export const conservation = defineInvariant<Collecting>({
     },
   },
 });
+
+/** Describes a fault that keeps snapshots from finishing, so that there are no sums to check. */
+function snapshotFault(world: World): string | null {
+  const { nodes, network } = world;
+  const stopped = nodes.find(({ status }) => status !== "up");
+  if (stopped) return `no snapshot can finish while ${stopped.spec.id} isn’t running`;
+  for (const [from, to] of network.directions()) {
+    const { cut, conditions } = network.link(from, to)!;
+    if (cut || conditions.loss === 1)
+      return `no snapshot can finish while ${nodes[from]!.spec.id} can’t reach ${nodes[to]!.spec.id}`;
+  }
+  // A wiped bank has forgotten its channels’ sequence numbers, so its markers never get through.
+  return wipeFault(world);
+}
+
+export const conservation = checkedUnless(sumsAreRight, snapshotFault);

@@ -12,6 +12,7 @@ import {
   protocol,
   ruleOn,
   SECOND,
+  numberOf,
   type Boot,
   type NodeId,
   type ProtocolNode,
@@ -38,7 +39,7 @@ import {
 
 /** Payments a second of each bank, on average; 0: only by hand. */
 export const rateOf = ({ parameters }: Settings): number =>
-  parameters["workload"] === "off" ? 0 : Number(parameters["workload"]);
+  parameters["workload"] === "off" ? 0 : numberOf(parameters["workload"]);
 
 /** What a payment by hand is worth. */
 const MANUAL = 10;

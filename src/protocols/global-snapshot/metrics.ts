@@ -10,10 +10,16 @@ import {
   ruleOn,
   SECOND,
   percentValue,
+  computedValue,
+  faultAtStart,
+  faultWhileMeasuring,
+  formulaNote,
+  wipeFault,
   type ObservedEvent,
   type NodeId,
   type TableCell,
   type World,
+  type Micros,
 } from "#sdk";
 import { whenWhole, type Collecting } from "./collected.ts";
 import type { logEvents } from "./text.ts";
@@ -67,6 +73,10 @@ interface Tally extends Collecting {
   /** Snapshots before whose cut money has moved after that. */
   readonly neverWere: readonly number[];
   readonly counted: { readonly all: number; readonly never: number; readonly wrong: number };
+  /** When the latest snapshot became whole. */
+  readonly countedAt: Micros | null;
+  /** The first fault since counting began. */
+  readonly fault: string | null;
 }
 
 const NONE: Tally["counted"] = { all: 0, never: 0, wrong: 0 };
@@ -93,15 +103,40 @@ function inconsistencyProbability({ network, settings, nodes }: World): number |
   return 1 - (a === b ? Math.exp(-a) * (1 + a) : (b * Math.exp(-a) - a * Math.exp(-b)) / (b - a));
 }
 
+/** Names the assumption of {@link inconsistencyProbability} that fails, or returns null. */
+function formulaFault({ fault }: Tally, world: World): string | null {
+  if (rateOf(world.settings) === 0) return "automatic payments are off";
+  if (commonLatency(world.network)?.type !== "fixed")
+    return "messages don’t all take the same time";
+  return fault ?? wipeFault(world);
+}
+
 const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
 
 export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
   id: "tally",
-  start: () => ({ parts: [], recorded: {}, passed: 0, neverWere: [], counted: NONE }),
+  start: () => ({
+    parts: [],
+    recorded: {},
+    passed: 0,
+    neverWere: [],
+    counted: NONE,
+    countedAt: null,
+    fault: null,
+  }),
   on: {
     // What was counted under other settings says nothing about these.
-    intervention: (state, { data: { what } }) =>
-      ["set", "rule", "latency"].includes(what.type) ? { ...state, counted: NONE } : state,
+    intervention(state, { data: { what } }, world) {
+      if (["set", "rule", "latency"].includes(what.type))
+        return { ...state, counted: NONE, fault: faultAtStart(world) };
+      const isSecondInitiator =
+        what.type === "fire" &&
+        what.timer === "nextSnapshot" &&
+        what.node !== banks.names(world)[0];
+      return isSecondInitiator
+        ? { ...state, fault: state.fault ?? `${what.node} also started a snapshot` }
+        : state;
+    },
     log: {
       paid: moneyMoves,
       credited: moneyMoves,
@@ -109,11 +144,12 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
         ...state,
         recorded: { ...state.recorded, [node]: snapshot },
       }),
-      finished: whenWhole<Tally, never>((state, { snapshot, sum, money }) => {
+      finished: whenWhole<Tally, never>((state, { snapshot, sum, money, time }) => {
         const { all, never, wrong } = state.counted;
         return {
           ...state,
           neverWere: state.neverWere.filter((value) => value !== snapshot),
+          countedAt: time,
           counted: {
             all: all + 1,
             never: never + Number(state.neverWere.includes(snapshot)),
@@ -123,22 +159,35 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
       }),
     },
   },
-  read({ counted: { all, never, wrong } }, world) {
+  step(state, step, world) {
+    const fault = faultWhileMeasuring(state.fault, step, world);
+    return fault === state.fault ? state : { ...state, fault };
+  },
+  measuredAt: ({ countedAt }) => countedAt,
+  staleAfter: 10 * SECOND,
+  read(state, world) {
+    const { all, never, wrong } = state.counted;
     const probability = inconsistencyProbability(world);
+    const computed = probability && Math.round(100 * probability);
     return [
       metricValue("snapshots", "snapshots", all),
       percentValue("never", "state never was", never, all),
-      ...(probability === null ? [] : [percentValue("computed", "computed", probability, 1)]),
+      computedValue("computed", "computed", computed, formulaFault(state, world), { unit: "%" }),
       errorCount("wrong", "wrong sums", wrong),
     ];
   },
-  figure({ counted: { all, never, wrong } }, world) {
+  figure(state, world) {
+    const { all, never, wrong } = state.counted;
     if (all === 0) return null;
-    const correct = [FIFO_CHANNELS, RECORD_CHANNELS].every((rule) => ruleOn(world.settings, rule));
+    const fault = formulaFault(state, world);
+    const correct =
+      wipeFault(world) === null &&
+      [FIFO_CHANNELS, RECORD_CHANNELS].every((rule) => ruleOn(world.settings, rule));
     return {
       type: "table",
       title: plural(all, "{n} snapshot", "{n} snapshots"),
       columns: ["state never was", "wrong sum"],
+      ...(fault !== null && { note: formulaNote(fault) }),
       rows: [
         {
           label: "counted",
@@ -146,8 +195,8 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
         },
         {
           label: "computed",
-          cells: [inconsistencyProbability(world), correct ? 0 : null].map((probability) =>
-            probability === null ? null : { text: percent(probability) },
+          cells: [fault === null ? inconsistencyProbability(world) : null, correct ? 0 : null].map(
+            (probability) => (probability === null ? null : { text: percent(probability) }),
           ),
         },
       ],

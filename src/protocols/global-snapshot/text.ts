@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { plural, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
+import { plural, integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
 import { FIFO_CHANNELS, inChannels, RECORD_CHANNELS, type Carried, type Part } from "./state.ts";
 import type { Whole } from "./collected.ts";
 
@@ -138,6 +138,7 @@ export const parameters: readonly Parameter[] = [
     help: "How many there are. Each begins with 100 coins.",
     atStart: true,
     values: ["3", "2", "5"].map((value) => ({ value, label: value })),
+    range: integerRange(2, 9),
   },
   {
     id: "workload",
@@ -147,5 +148,6 @@ export const parameters: readonly Parameter[] = [
       ...["1", "0.2", "2", "4"].map((value) => ({ value, label: value })),
       { value: "off", label: "Off", help: "Only when you fire a bank’s timer." },
     ],
+    range: { min: "0.1", max: "10", unit: "per second" },
   },
 ];

@@ -1,5 +1,15 @@
 /** What a total order costs, in messages and in time. */
-import { defineChecks, metricValue, durationValue, type Micros } from "#sdk";
+import {
+  defineChecks,
+  metricValue,
+  durationValue,
+  SECOND,
+  slidingWindow,
+  totalsAt,
+  withSample,
+  type Micros,
+  type SlidingWindow,
+} from "#sdk";
 import { keyOf } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { processesOf } from "./selectors.ts";
@@ -10,9 +20,10 @@ interface Costs {
   readonly made: number;
   /** Updates that somebody has still to apply: when they were made, and by how many they have been applied. */
   readonly open: ReadonlyMap<string, { readonly made: Micros; readonly applied: number }>;
-  /** Updates that everybody has applied, and how long that took in all. */
+  /** Updates that everybody has applied. */
   readonly everywhere: number;
-  readonly waited: Micros;
+  /** How long the recent ones took, in simulated µs. */
+  readonly waits: SlidingWindow;
 }
 
 /** Updates applied everywhere, how long each took from its making until then, and messages for each update made. */
@@ -24,7 +35,7 @@ export const orderingCosts = defineChecks<typeof logEvents>().defineMetric<Costs
     made: 0,
     open: new Map(),
     everywhere: 0,
-    waited: 0,
+    waits: slidingWindow(20 * SECOND),
   }),
   on: {
     send: (costs, { data }) =>
@@ -38,16 +49,25 @@ export const orderingCosts = defineChecks<typeof logEvents>().defineMetric<Costs
       applied: (costs, update, { time }) => afterApplying(costs, keyOf(update), time),
     },
   },
-  read: ({ messages, made, everywhere, waited }) => [
+  read: ({ messages, made, everywhere, waits, open }, { time }) => [
     metricValue("everywhere", "on all lists", everywhere),
     metricValue(
       "messages",
       "messages each",
       made === 0 ? null : Math.round((10 * messages) / made) / 10,
     ),
-    durationValue("wait", "until then", everywhere === 0 ? null : waited / everywhere),
+    durationValue("wait", "until then", meanWait(waits, open, time), { kind: "latency" }),
   ],
 });
+
+/** Returns the recent updates’ mean wait. An update that is still waiting counts once it has waited longer than that. */
+function meanWait(waits: SlidingWindow, open: Costs["open"], now: Micros): Micros | null {
+  const { sum, count, mean } = totalsAt(waits, now);
+  const late = [...open.values()].map(({ made }) => now - made).filter((age) => age > (mean ?? 0));
+  return count + late.length === 0
+    ? null
+    : late.reduce((a, b) => a + b, sum) / (count + late.length);
+}
 
 function afterApplying(costs: Costs, key: string, now: Micros): Costs {
   const one = costs.open.get(key);
@@ -60,6 +80,6 @@ function afterApplying(costs: Costs, key: string, now: Micros): Costs {
     ...costs,
     open,
     everywhere: costs.everywhere + 1,
-    waited: costs.waited + now - one.made,
+    waits: withSample(costs.waits, now, now - one.made),
   };
 }

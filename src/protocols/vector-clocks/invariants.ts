@@ -23,7 +23,7 @@ type Past = Readonly<Record<NodeId, EventId>>;
 type Happened = Pick<TraceEvent, "id" | "time" | "message"> & { readonly node: NodeId };
 
 interface Order {
-  /** The last events, the oldest first. A new one is compared with these. */
+  /** A new event is compared with these: the last events, each process’s latest, and the sends of letters in flight. */
   readonly recent: readonly (Dated & Happened)[];
   readonly last: Readonly<Record<NodeId, Past>>;
   /** The pasts of the sendings whose letters are on their way. */
@@ -31,6 +31,8 @@ interface Order {
   /** What was delivered last. */
   readonly delivered: Pick<TraceEvent, "id" | "message">;
 }
+
+const RECENT = 40;
 
 /** Adds an event, unless its clock and an earlier one's lie. `sending`: the past of the letter that it receives. */
 function happen(
@@ -53,11 +55,17 @@ function happen(
       events: [before.id, id],
     });
   }
+  const last = { ...order.last, [node]: past };
   const sent = new Map([...order.sent].filter(([letter]) => packets.has(letter)));
   return {
     ...order,
-    recent: [...order.recent, now].slice(-40),
-    last: { ...order.last, [node]: past },
+    recent: [...order.recent, now].filter(
+      (old, i, all) =>
+        i >= all.length - RECENT ||
+        old.id === last[old.node]![old.node] ||
+        packets.has(old.message),
+    ),
+    last,
     sent: sent.set(message, past),
   };
 }

@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import type { LogEvents, NodeId, Parameter, Rule } from "#sdk";
+import { integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
 import { DURABLE_CLOCK, MERGE_ON_RECEIVE, type Dated, type Receipt } from "./machine.ts";
 import { formatVector as print } from "./vector.ts";
 
@@ -101,5 +101,13 @@ export const parameters: readonly Parameter[] = [
       { value: "busy", label: "Heavy", help: "About three times as often." },
       { value: "off", label: "Off", help: "Only when you fire a process’s timer." },
     ],
+  },
+  {
+    id: "processes",
+    label: "Processes",
+    help: "How many processes there are. Each clock has that many entries.",
+    values: ["3", "5", "9"].map((value) => ({ value, label: value })),
+    range: integerRange(3, 9),
+    atStart: true,
   },
 ];
