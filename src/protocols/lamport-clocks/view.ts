@@ -33,6 +33,12 @@ const CHANGES: Readonly<Record<NodeId, { readonly text: string; to(x: number): n
   p: { text: "+5", to: (x) => x + 5 },
   q: { text: "+1", to: (x) => x + 1 },
   r: { text: "×2", to: (x) => 2 * x },
+  s: { text: "−3", to: (x) => x - 3 },
+  t: { text: "×3", to: (x) => 3 * x },
+  u: { text: "+7", to: (x) => x + 7 },
+  v: { text: "−2", to: (x) => x - 2 },
+  w: { text: "×4", to: (x) => 4 * x },
+  x: { text: "+9", to: (x) => x + 9 },
 };
 
 /** What x is, while all updates are remembered; and whom the first in the queue waits for. */
