@@ -198,6 +198,7 @@ export {
 export { slidingWindow, totalsAt, withSample, type SlidingWindow } from "./sliding-window.ts";
 export { clientsServed } from "../checker/online/progress.ts";
 export { faultAtStart, faultWhileMeasuring, wipeFault } from "./past-fault.ts";
+export { leaderFault } from "./leader-fault.ts";
 export { commonLatency, nodeSelectors, valuesByKey } from "./selectors.ts";
 export { faultSince, trackFault, type LastFault } from "./last-fault.ts";
 export {
