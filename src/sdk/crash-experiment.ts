@@ -3,13 +3,14 @@
  * their results can be compared. Each leader sends two commands without retrying, then stops as if it had crashed. It
  * restarts from disk when it hears from the next leader.
  */
+import { anyFault, isDisturbance } from "../sim/active-fault.ts";
 import type { Parameter, Settings } from "../sim/settings.ts";
-import { SECOND } from "../sim/time.ts";
+import { MILLISECOND, SECOND, type Micros } from "../sim/time.ts";
 import type { World } from "../sim/world.ts";
 import { defineChecks } from "./invariants.ts";
 import type { StateStyle } from "./styles.ts";
 import type { LogEvents } from "./logs.ts";
-import { metricValue } from "./metrics.ts";
+import { formulaNote, metricValue } from "./metrics.ts";
 
 /**
  * One of the two commands that a leader sends just before its simulated crash. `trial` is that leader's ballot or epoch
@@ -69,6 +70,33 @@ export interface Trials {
    * How many finished trials had each outcome, in the order of `OUTCOMES`. A trial finishes when the next one starts.
    */
   readonly counts: readonly number[];
+  /** When the current trial began, or null before the first. */
+  readonly at: Micros | null;
+  /** The first assumption of the formula that failed during these trials, or null. */
+  readonly fault: string | null;
+}
+
+const NO_TRIALS: Trials = {
+  trial: null,
+  survivors: 0,
+  counts: OUTCOMES.map(() => 0),
+  at: null,
+  fault: null,
+};
+
+const lossOf = ({ network }: World, from = 0, to = 1) => network.link(from, to)!.conditions.loss;
+
+/** The formula assumes the full protocol, one loss rate, no other faults, and commands that arrive before the election. */
+function formulaFault(world: World): string | null {
+  const off = Object.entries(world.settings.rules).find(([, on]) => !on);
+  if (off) return `the rule “${off[0]}” is off`;
+  for (const [from, to] of world.network.directions()) {
+    const joinsServers = [from, to].every((i) => world.nodes[i]!.spec.kind !== "client");
+    if (joinsServers && lossOf(world, from, to) !== lossOf(world))
+      return "the links have different loss rates";
+  }
+  const fault = anyFault(world, { maxLoss: 1, maxDuplication: 0, maxDelay: 500 * MILLISECOND });
+  return fault && `${fault} for some of these crashes`;
 }
 
 /**
@@ -80,22 +108,33 @@ export function tally({ counts }: Trials) {
 }
 
 /**
- * Creates the metric that tabulates the experiment's outcomes.
+ * Creates the metric that tabulates the experiment's outcomes. It starts over when the loss rate or a rule changes.
  * @param protocol - The protocol's name, for the table's title.
  * @param expected - Maps a message loss rate to the expected fraction of trials in which only the second command
- * survives. Both are from 0 to 1.
+ * survives. Both are from 0 to 1. If the formula doesn't apply, it returns the reason as a clause instead.
  */
 export function crashExperimentMetric(
   protocol: string,
-  expected: (loss: number, world: World) => number,
+  expected: (loss: number, world: World) => number | string,
 ) {
   const percent = (share: number) => ({ text: `${(100 * share).toFixed(1)} %` });
   return defineChecks<typeof crashExperimentLogEvents>().defineMetric<Trials>({
     id: "drill",
-    start: () => ({ trial: null, survivors: 0, counts: OUTCOMES.map(() => 0) }),
+    start: () => NO_TRIALS,
+    measuredAt: ({ at }) => at,
+    // On a lossy network, one trial can take several election timeouts.
+    staleAfter: 30 * SECOND,
+    step: (trials, { events }, world) =>
+      trials.trial !== null && trials.fault === null && events.some(isDisturbance)
+        ? { ...trials, fault: formulaFault(world) }
+        : trials,
     on: {
+      intervention: (trials, { data: { what } }) =>
+        what.type === "loss" || what.type === "rule" ? NO_TRIALS : trials,
       log: {
-        stopped: (last, { trial }) => ({
+        stopped: (last, { trial }, { time }, world) => ({
+          at: time,
+          fault: last.trial === null ? formulaFault(world) : last.fault,
           trial,
           survivors: 0,
           counts: last.counts.map(
@@ -117,19 +156,21 @@ export function crashExperimentMetric(
     figure(trials, world) {
       const { crashes } = tally(trials);
       if (crashes === 0) return null;
-      const { loss } = world.network.link(0, 1)!.conditions;
+      const loss = lossOf(world);
+      const computed = trials.fault ?? expected(loss, world);
       return {
         type: "table",
-        title: `${protocol}, ${Math.round(100 * loss)}% loss: what survived`,
+        title: `${protocol}, ${Number((100 * loss).toFixed(2))}% loss: what survived`,
         columns: ["crashes", "share", "computed"],
         rows: [3, 1, 0, SECOND_ONLY].map((outcome) => ({
           label: OUTCOMES[outcome]!,
           cells: [
             { text: String(trials.counts[outcome]) },
             percent(trials.counts[outcome]! / crashes),
-            outcome === SECOND_ONLY ? percent(expected(loss, world)) : null,
+            outcome === SECOND_ONLY && typeof computed === "number" ? percent(computed) : null,
           ],
         })),
+        ...(typeof computed === "string" && { note: formulaNote(computed) }),
       };
     },
   });
