@@ -77,6 +77,8 @@ let plot: Plot | undefined;
 /** It does not depend on the open run, and is measured when somebody first looks. */
 export const figure16: VisualMetric<null> = {
   id: "elections",
+  // The experiment runs its own clusters, so an outage in the open run can't make it stale.
+  current: true,
   start: () => null,
   observe: () => null,
   read: () => [],

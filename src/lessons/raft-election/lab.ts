@@ -29,7 +29,7 @@ export const lab: LabGuide = {
       text: {
         five: "A friend who can’t hear the captain asks for a vote. It takes three of the five friends to pick a captain or to settle a plan.",
         student:
-          "A follower can’t tell a cut link from a crashed leader. Winning an election and committing a write both take a [majority](term:majority), so a group of one or two servers can do neither.",
+          "A follower can’t tell a cut link from a crashed leader. Winning an election and committing a write both take a [majority](term:majority), so a minority can do neither. Followers only redirect, so a client also has to reach the leader.",
       },
     },
     {

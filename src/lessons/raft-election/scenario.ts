@@ -17,20 +17,33 @@ import {
   SECOND,
   serviceLinks,
   workloadParameter,
+  numberOf,
+  majority,
   type Micros,
   type NodeId,
   type NodeSpec,
   type Position,
   type World,
+  type Choices,
+  type LessonVariant,
 } from "#sdk";
 import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import * as elections from "../../protocols/raft/invariants/elections.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
-import { raftFaults, raftRenderers, raftTimers } from "../../protocols/raft/lesson.ts";
+import {
+  faultsOfCluster,
+  raftFaults,
+  raftRenderers,
+  raftTimers,
+  ringLayout,
+  serverIds,
+  serversParameter,
+} from "../../protocols/raft/lesson.ts";
+import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { raftLegend } from "../../protocols/raft/view.ts";
-import { leaderOf, logIn, raftOf, serversUp } from "../../protocols/raft/selectors.ts";
+import { leaderOf, logIn, raftOf, serversOf, serversUp } from "../../protocols/raft/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { presetTexts, rules } from "./text.ts";
 import { figure16 } from "./figure-16.ts";
@@ -54,10 +67,8 @@ const clientConfig: RaftClientConfig = {
   retry: 200 * MILLISECOND,
 };
 
-const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
-
-const nodes: NodeSpec[] = [
-  ...nodeGroup(SERVERS, { kind: "server", behavior: raftServer, config: times }),
+const nodesOf = (servers: number): NodeSpec[] => [
+  ...nodeGroup(serverIds(servers), { kind: "server", behavior: raftServer, config: times }),
   { id: "c1", kind: "client", behavior: raftClient, config: clientConfig },
 ];
 
@@ -69,6 +80,20 @@ const layout: Readonly<Record<NodeId, Position>> = {
   n5: { x: 0.48, y: 0.78 },
   c1: { x: 0.92, y: 0.86 },
 };
+
+function variant(choices: Choices): LessonVariant {
+  const servers = numberOf(choices["servers"]);
+  if (servers === 5) return {};
+  return {
+    nodes: nodesOf(servers),
+    layout: ringLayout(servers, ["c1"]),
+    faults: faultsOfCluster(servers),
+  };
+}
+
+function peersOf(world: World, server: NodeId): NodeId[] {
+  return serversOf(world).flatMap(({ spec: { id } }) => (id === server ? [] : [id]));
+}
 
 function lengthOf(world: World, id: NodeId): number {
   return lastIndex(logIn(world.node(id)));
@@ -95,7 +120,7 @@ const presets = definePresets(presetTexts, {
   "split-vote"(world) {
     const leader = leaderOf(world);
     const others = serversUp(world).filter((id) => id !== leader);
-    if (others.length < 3) return [];
+    if (others.length < 2) return [];
     // With pre-vote nobody is promised a vote while anybody has heard the crashed leader within an election timeout.
     const silent = Math.max(...others.map((id) => leaseEnd(world, id))) + MILLISECOND;
     const when = world.settings.rules["pre-vote"] === false ? "" : `at ${formatDuration(silent)} `;
@@ -107,7 +132,7 @@ const presets = definePresets(presetTexts, {
   "nap-after-voting"(world) {
     const leader = leaderOf(world);
     const followers = serversUp(world).filter((id) => id !== leader);
-    if (leader === null || followers.length < 4) return [];
+    if (leader === null || followers.length !== 4) return [];
     // The candidates are those with the longest logs, so that nobody refuses them for another reason.
     const [first, second, voter, other] = followers.sort(
       (a, b) => lengthOf(world, b) - lengthOf(world, a),
@@ -124,15 +149,16 @@ const presets = definePresets(presetTexts, {
     ];
   },
   "isolate-leader": ifFound(leaderOf, (leader, world) => [isolate(world, leader)]),
-  "minority-leader": ifFound(leaderOf, (leader) => {
-    const rest = SERVERS.filter((id) => id !== leader);
-    return [`partition ${leader} ${rest[0]} c1 | ${rest.slice(1).join(" ")}`];
+  "minority-leader": ifFound(leaderOf, (leader, world) => {
+    const rest = peersOf(world, leader);
+    const others = rest.splice(-majority(rest.length + 1));
+    return [`partition ${[leader, ...rest].join(" ")} c1 | ${others.join(" ")}`];
   }),
-  "deaf-leader": ifFound(leaderOf, (leader) =>
-    SERVERS.filter((id) => id !== leader).map((id) => `cut ${id}>${leader}`),
+  "deaf-leader": ifFound(leaderOf, (leader, world) =>
+    peersOf(world, leader).map((id) => `cut ${id}>${leader}`),
   ),
   "deaf-over-tcp": ifFound(leaderOf, (leader, world) => [
-    ...SERVERS.filter((id) => id !== leader).map((id) => `stall ${id}>${leader}`),
+    ...peersOf(world, leader).map((id) => `stall ${id}>${leader}`),
     afterMs(world, 7_000, "heal"),
   ]),
   "partial-partition": partialPartition,
@@ -141,9 +167,13 @@ const presets = definePresets(presetTexts, {
 
 const own = lesson({
   id: "raft-election",
-  nodes,
+  nodes: nodesOf(5),
+  variant,
   links: serviceLinks([120_000, 200_000], [60_000, 90_000]),
-  parameters: [workloadParameter],
+  parameters: [
+    workloadParameter,
+    { ...serversParameter("How many servers the cluster has.", 5, 3, 7), excludeFromSearch: true },
+  ],
   rules,
   monitors: [elections.electionSafety, elections.healthyLeaderStays, elections.leaderHasQuorum],
   metrics: [figure16],
@@ -159,4 +189,4 @@ const own = lesson({
   counterexamples,
 });
 
-export const scenario = withElectionParameters(own);
+export const scenario = withProgressCheck(withElectionParameters(own));

@@ -12,11 +12,16 @@ import {
   definePresets,
   SECOND,
   serviceLinks,
+  assuming,
+  disksSurvive,
+  numberOf,
   type Disk,
   type LessonVariant,
   type NodeId,
   type NodeSpec,
   type Position,
+  type Settings,
+  type World,
 } from "#sdk";
 import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
@@ -27,18 +32,20 @@ import {
   raftFaults,
   raftRenderers,
   raftTimers,
+  faultsOfCluster,
+  ringLayout,
+  serverIds,
 } from "../../protocols/raft/lesson.ts";
 import { majorities, members } from "../../protocols/raft/members-figure.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
+import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { raftLegend } from "../../protocols/raft/view.ts";
-import { leaderOf, raftOf, valuesPresent } from "../../protocols/raft/selectors.ts";
+import { leaderOf, raftOf, serversOf, valuesPresent } from "../../protocols/raft/selectors.ts";
 import { parameters, presetTexts, rules } from "./text.ts";
 import { partlyReplicatedDisks, VOTERS_BEFORE } from "./initial-disks.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
-
-const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
 
 const config: RaftConfig = {
   electionLow: 1200 * MILLISECOND,
@@ -72,10 +79,14 @@ const adminConfig: RaftClientConfig = {
 };
 
 /** The first so many servers form the cluster. */
-function nodesOf(voters: number, disks: Readonly<Record<NodeId, Disk>> = {}): NodeSpec[] {
-  const first = SERVERS.slice(0, voters);
+function nodesOf(
+  servers: number,
+  voters: number,
+  disks: Readonly<Record<NodeId, Disk>> = {},
+): NodeSpec[] {
+  const first = serverIds(voters);
   return [
-    ...SERVERS.map((id) => ({
+    ...serverIds(servers).map((id) => ({
       id,
       kind: "server",
       behavior: raftServer,
@@ -88,9 +99,22 @@ function nodesOf(voters: number, disks: Readonly<Record<NodeId, Disk>> = {}): No
 }
 
 function variant(choices: Readonly<Record<string, string>>): LessonVariant {
-  if (choices["start"] === "half-told")
-    return { nodes: nodesOf(VOTERS_BEFORE, partlyReplicatedDisks) };
-  return choices["voters"] === "4" ? { nodes: nodesOf(4) } : {};
+  const servers = numberOf(choices["servers"]);
+  const nodes =
+    choices["start"] === "half-told"
+      ? nodesOf(servers, VOTERS_BEFORE, partlyReplicatedDisks)
+      : nodesOf(servers, numberOf(choices["voters"]));
+  if (servers === 5) return { nodes };
+  return { nodes, layout: ringLayout(servers, ["c1", "a1"]), faults: faultsOfCluster(servers) };
+}
+
+function validateSettings({ parameters }: Settings): string | null {
+  const [servers, voters] = [numberOf(parameters["servers"]), numberOf(parameters["voters"])];
+  if (parameters["start"] === "half-told" && servers < 5)
+    return "the partly replicated change adds n5: set servers to at least 5";
+  return voters > servers
+    ? `there are only ${servers} servers: set voters to at most ${servers}, or servers to at least ${voters}`
+    : null;
 }
 
 const layout: Readonly<Record<NodeId, Position>> = {
@@ -119,21 +143,28 @@ const BUG_2015 = [
   "at 2.4s client c1 remove n1",
 ];
 
+const idsOf = (world: World) => serverIds(serversOf(world).length);
+
 const presets = definePresets(presetTexts, {
   grow(world) {
     const leader = leaderOf(world);
     const voters = (leader && raftOf(world.node(leader))?.members.configuration.voters) || [];
-    const spare = SERVERS.filter((id) => !voters.includes(id));
+    const spare = idsOf(world).filter((id) => !voters.includes(id));
     return spare.map((id, i) => afterMs(world, 1_500 * i, `client a1 add ${id}`));
   },
-  "replace-all": () => ["set method joint", "client a1 members n3+n4+n5"],
+  "replace-all": (world) => [
+    "set method joint",
+    `client a1 members ${idsOf(world).slice(-3).join("+")}`,
+  ],
   "remove-leader": ifFound(leaderOf, (leader) => [`client a1 remove ${leader}`]),
   "bug-2015": BUG_2015,
 });
 
 const own = lesson({
   id: "raft-membership",
-  nodes: nodesOf(3),
+  version: 2,
+  nodes: nodesOf(5, 3),
+  validateSettings,
   variant,
   links: serviceLinks([50_000, 80_000], [30_000, 50_000]),
   parameters,
@@ -142,7 +173,7 @@ const own = lesson({
     electionSafety,
     logSafety.leaderCompleteness,
     logSafety.stateMachineSafety,
-    linearizable({ invariant: () => "raft", present: valuesPresent }),
+    assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
   ],
   metrics: [members, majorities],
   faults: raftFaults,
@@ -157,4 +188,4 @@ const own = lesson({
   counterexamples,
 });
 
-export const scenario = withElectionParameters(own);
+export const scenario = withProgressCheck(withElectionParameters(own));

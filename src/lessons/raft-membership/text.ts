@@ -1,5 +1,6 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
+import { serversParameter } from "../../protocols/raft/lesson.ts";
 
 // What each rule is for, and what history knows it by.
 
@@ -50,9 +51,14 @@ export const parameters: readonly Parameter[] = [
   },
   workloadParameter,
   {
+    ...serversParameter("How many servers there are, including the spares.", 5, 7),
+    excludeFromSearch: true,
+  },
+  {
     id: "voters",
+    range: integerRange(1, 9),
     label: "Initial voters",
-    help: "How many of the five servers form the cluster at first, when the logs are empty; the others are spare.",
+    help: "How many of the servers form the cluster at first, when the logs are empty; the others are spare.",
     atStart: true,
     values: [
       { value: "3", label: "3" },

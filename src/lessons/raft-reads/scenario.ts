@@ -19,15 +19,25 @@ import {
   readWriteSeries,
   serviceLinks,
   staleReads,
+  numberOf,
   type NodeId,
   type NodeSpec,
   type Position,
+  type Choices,
+  type LessonVariant,
 } from "#sdk";
 import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
-import { raftFaults, raftRenderers, raftTimers } from "../../protocols/raft/lesson.ts";
+import {
+  faultsOfCluster,
+  raftRenderers,
+  raftTimers,
+  ringLayout,
+  serverIds,
+} from "../../protocols/raft/lesson.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
+import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { leases } from "../../protocols/raft/lease-figure.ts";
 import { raftLegend, storeRenderer } from "../../protocols/raft/view.ts";
@@ -61,8 +71,8 @@ function clientConfig(reads: number): RaftClientConfig {
   return { ...timeout, workload: { type: "data", keys: ["x"], reads } };
 }
 
-const nodes: NodeSpec[] = [
-  ...nodeGroup(["n1", "n2", "n3"], { kind: "server", behavior: raftServer, config }),
+const nodesOf = (servers: number): NodeSpec[] => [
+  ...nodeGroup(serverIds(servers), { kind: "server", behavior: raftServer, config }),
   { id: "c1", kind: "client", behavior: raftClient, config: clientConfig(0.9) },
   { id: "c2", kind: "client", behavior: raftClient, config: clientConfig(0.5) },
 ];
@@ -74,6 +84,14 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c1: { x: 0.12, y: 0.84 },
   c2: { x: 0.88, y: 0.84 },
 };
+
+function cluster(servers: number) {
+  return {
+    nodes: nodesOf(servers),
+    layout: servers === 3 ? layout : ringLayout(servers, ["c1", "c2"]),
+    faults: { ...faultsOfCluster(servers), drift: DRIFT },
+  } satisfies LessonVariant;
+}
 
 const presets = definePresets(presetTexts, {
   "stale-leader": ifFound(leaderOf, (leader, world) => [isolate(world, leader, "c1")]),
@@ -95,7 +113,8 @@ const presets = definePresets(presetTexts, {
 
 const own = lesson({
   id: "raft-reads",
-  nodes,
+  ...cluster(3),
+  variant: (choices: Choices) => cluster(numberOf(choices["servers"])),
   links: serviceLinks([30_000, 45_000], [20_000, 35_000]),
   parameters,
   rules,
@@ -111,16 +130,14 @@ const own = lesson({
     electionSafety,
   ],
   metrics: [latencies("latency", readWriteSeries), staleReads, leases],
-  faults: { ...raftFaults, drift: DRIFT, down: 1 },
   operations: dataOperations,
   keys: ["x"],
   timers: raftTimers,
   renderers: { ...raftRenderers, server: storeRenderer },
-  layout,
   legend: raftLegend,
   presets,
   lab,
   counterexamples,
 });
 
-export const scenario = withElectionParameters(own);
+export const scenario = withProgressCheck(withElectionParameters(own));

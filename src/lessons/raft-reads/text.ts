@@ -1,5 +1,6 @@
 /** The text that this lesson shows to learners. */
 import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { serversParameter } from "../../protocols/raft/lesson.ts";
 
 // What each rule is for, and what history knows it by.
 
@@ -57,6 +58,7 @@ export const parameters: readonly Parameter[] = [
     ],
   },
   workloadParameter,
+  { ...serversParameter("How many servers the cluster has.", 3, 5), excludeFromSearch: true },
 ];
 
 /** What the presets’ buttons say, by their ids. */

@@ -26,7 +26,7 @@ export const lab: LabGuide = {
       text: {
         five: "A game is settled only when more than half of the friends have written it down. A captain who can’t reach that many can’t settle anything.",
         student:
-          "A leader commits an entry only after a [majority](term:majority) stores it. A leader that’s cut off can still append entries, but a newer leader may overwrite them.",
+          "A leader commits an entry only after a [majority](term:majority) stores it. A leader that’s cut off can still append entries, but a newer leader may overwrite them. Followers only redirect, so a client has to reach the leader.",
       },
     },
     {

@@ -18,6 +18,7 @@ import {
   readWriteSeries,
   SECOND,
   serviceLinks,
+  numberOf,
   type Disk,
   type LessonVariant,
   type NodeId,
@@ -30,8 +31,16 @@ import { storedIsCommitted } from "../../protocols/raft/invariants/commits.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import * as logSafety from "../../protocols/raft/invariants/log-safety.ts";
 import { effectOnce } from "../../protocols/raft/invariants/requests.ts";
-import { raftFaults, raftRenderers, raftTimers } from "../../protocols/raft/lesson.ts";
+import {
+  faultsOfCluster,
+  raftFaults,
+  raftRenderers,
+  raftTimers,
+  ringLayout,
+  serverIds,
+} from "../../protocols/raft/lesson.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
+import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/selectors.ts";
@@ -63,9 +72,8 @@ const clients: readonly NodeSpec[] = nodeGroup(["c1", "c2"], {
 });
 
 function nodesOf(servers: number, disks: Readonly<Record<NodeId, Disk>>): NodeSpec[] {
-  const ids = Array.from({ length: servers }, (_, i) => `n${i + 1}`);
   return [
-    ...ids.map((id) => ({
+    ...serverIds(servers).map((id) => ({
       id,
       kind: "server",
       behavior: raftServer,
@@ -112,10 +120,11 @@ function variant(choices: Readonly<Record<string, string>>): LessonVariant {
       return { nodes: nodesOf(7, figure7), layout: seven };
     case "figure-8":
       return { nodes: nodesOf(5, figure8), layout: five };
-    default:
-      return choices["servers"] === "3"
-        ? { nodes: nodesOf(3, {}), layout: three, faults: { ...raftFaults, down: 1 } }
-        : {};
+    default: {
+      const servers = numberOf(choices["servers"]);
+      const layout = { 3: three, 5: five, 7: seven }[servers] ?? ringLayout(servers, ["c1", "c2"]);
+      return { nodes: nodesOf(servers, {}), layout, faults: faultsOfCluster(servers) };
+    }
   }
 }
 
@@ -192,4 +201,4 @@ const own = lesson({
   counterexamples,
 });
 
-export const scenario = withElectionParameters(own);
+export const scenario = withProgressCheck(withElectionParameters(own));

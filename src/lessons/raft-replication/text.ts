@@ -1,5 +1,6 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
+import { serversParameter } from "../../protocols/raft/lesson.ts";
 
 // What each rule is for, and what history knows it by.
 
@@ -62,6 +63,7 @@ export const parameters: readonly Parameter[] = [
   workloadParameter,
   {
     id: "batch",
+    range: integerRange(1, 100),
     label: "Entries per message",
     help: "How many entries of the log travel in one AppendEntries.",
     values: [
@@ -71,6 +73,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "snapshots",
+    range: integerRange(1, 1_000, "entries"),
     label: "Snapshots",
     help: "After how many applied entries a server takes a snapshot in their place.",
     values: [
@@ -78,16 +81,7 @@ export const parameters: readonly Parameter[] = [
       { value: "off", label: "Never" },
     ],
   },
-  {
-    id: "servers",
-    label: "Servers",
-    help: "How many servers the cluster has, when it starts empty.",
-    atStart: true,
-    values: [
-      { value: "5", label: "5" },
-      { value: "3", label: "3" },
-    ],
-  },
+  serversParameter("How many servers the cluster has, when it starts empty.", 5, 3),
   {
     id: "start",
     label: "Initial logs",

@@ -1,11 +1,20 @@
 /** The knobs that every lesson on Raft has: how long election timeouts are, and whether they are random (§5.2, §5.6). */
-import { formatDuration, SECOND, type LessonScenario, type NodeSpec } from "#sdk";
+import {
+  formatDuration,
+  SECOND,
+  numberOf,
+  type LessonScenario,
+  type NodeSpec,
+  type Micros,
+} from "#sdk";
 import { electionTimeout, randomTimeouts } from "./text.ts";
 import type { RaftConfig } from "./state.ts";
 import { SERVER } from "./selectors.ts";
 
 /** Of the lesson's own timeouts. Heartbeats stay as they are, so the shortest come near their interval. */
 const FACTORS = [1, 2, 0.5, 0.25];
+
+const RANGE = { min: "100ms", max: "20s" };
 
 /** The lesson with both knobs. The timeout is chosen before the start: leases and pre-votes count on all servers having the same. */
 export function withElectionParameters(scenario: LessonScenario): LessonScenario {
@@ -16,20 +25,25 @@ export function withElectionParameters(scenario: LessonScenario): LessonScenario
   }));
   return {
     ...scenario,
-    parameters: [...scenario.parameters, { ...electionTimeout, values }, randomTimeouts],
+    parameters: [
+      ...scenario.parameters,
+      { ...electionTimeout, values, range: RANGE },
+      randomTimeouts,
+    ],
     variant(choices, seed) {
       const variant = scenario.variant?.(choices, seed) ?? {};
-      const chosen = values.findIndex(({ value }) => value === choices[electionTimeout.id]);
-      if (chosen <= 0) return variant;
-      const nodes = (variant.nodes ?? scenario.nodes).map((node) => scaled(node, FACTORS[chosen]!));
+      const low = numberOf(choices[electionTimeout.id]);
+      if (low === own.electionLow) return variant;
+      const nodes = (variant.nodes ?? scenario.nodes).map((node) => scaled(node, low));
       return { ...variant, nodes };
     },
   };
 }
 
-function scaled(node: NodeSpec, factor: number): NodeSpec {
+/** Gives a server this shortest election timeout, and scales its longest one to match. */
+function scaled(node: NodeSpec, electionLow: Micros): NodeSpec {
   if (node.kind !== SERVER) return node;
   const config = node.config as RaftConfig;
-  const [electionLow, electionHigh] = [config.electionLow * factor, config.electionHigh * factor];
+  const electionHigh = Math.round((config.electionHigh * electionLow) / config.electionLow);
   return { ...node, config: { ...config, electionLow, electionHigh } };
 }

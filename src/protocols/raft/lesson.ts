@@ -3,8 +3,13 @@ import {
   clientRenderer,
   clientTimers,
   DEFAULT_FAULTS,
+  circleLayout,
+  integerRange,
   type NodeRenderer,
   type OperationSpec,
+  type NodeId,
+  type Parameter,
+  type Position,
 } from "#sdk";
 import { serverRenderer, viewMessage } from "./view.ts";
 
@@ -18,6 +23,37 @@ export const raftTimers: readonly string[] = [
 
 /** What five servers of a Raft cluster must bear: two of them down, anything lost or doubled, clocks that are nearly right. */
 export const raftFaults = { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 };
+
+/** Returns the fault model for a cluster of this size, in which any minority can be down. */
+export const faultsOfCluster = (servers: number) => ({ ...raftFaults, down: (servers - 1) >> 1 });
+
+/** Creates the parameter for the size of the cluster. The first of the listed sizes is the default. */
+export function serversParameter(help: string, ...listed: readonly number[]): Parameter {
+  const values = listed.map(String).map((value) => ({ value, label: value }));
+  return {
+    id: "servers",
+    label: "Servers",
+    help,
+    atStart: true,
+    values,
+    range: integerRange(3, 9),
+  };
+}
+
+export function serverIds(count: number): NodeId[] {
+  return Array.from({ length: count }, (_, i) => `n${i + 1}`);
+}
+
+/** Places any number of servers on a ring, and up to two clients in the bottom corners. */
+export function ringLayout(
+  servers: number,
+  clients: readonly NodeId[],
+): Readonly<Record<NodeId, Position>> {
+  return {
+    ...circleLayout(serverIds(servers), { y: 0.45, rx: 0.33, ry: 0.33 }),
+    ...Object.fromEntries(clients.map((id, i) => [id, { x: i === 0 ? 0.07 : 0.93, y: 0.88 }])),
+  };
+}
 
 export const raftRenderers: Readonly<Record<string, NodeRenderer>> = {
   server: serverRenderer,

@@ -200,7 +200,12 @@ export const raftServer = builder.machine({
     follower: {
       after: {
         electionTimeout: [
-          { guard: "may not stand", actions: restartElectionTimer },
+          { guard: "bound by a lease", actions: restartElectionTimer },
+          // A server without a vote forgets a silent leader too, or it would redirect clients there forever.
+          {
+            guard: "may not stand",
+            actions: [assign(() => ({ leader: null })), restartElectionTimer],
+          },
           { guard: "pre-vote", target: "preCandidate" },
           { target: "candidate" },
         ],

@@ -10,6 +10,7 @@ import {
   SECOND,
   timersFire,
   violated,
+  notChecked,
   type EventId,
   type Micros,
   type NodeId,
@@ -17,6 +18,7 @@ import {
   type StepView,
   type Violation,
   type World,
+  type Monitor,
 } from "#sdk";
 import { invariantInfo, verdicts } from "../text.ts";
 import type { RaftContext } from "../state.ts";
@@ -65,13 +67,13 @@ type Leading = readonly ({ readonly since: Micros; readonly heard: readonly Micr
  * What CheckQuorum is for: a leader that has heard no majority for two quorum checks of its own clock does not stay.
  * Measured when the leader acts, so that a paused process is not blamed for what it slept through.
  */
-export const leaderHasQuorum = defineInvariant<Leading>({
+const quorumIsHeard = defineInvariant<Leading>({
   ...invariantInfo.leaderHasQuorum,
   assumes: [timersFire(CATCHES_UP)],
   start: ({ nodes }) => nodes.map(() => null),
   on: {
     intervention: (leaders, { data: { what }, time }) =>
-      what.type === "resume" || what.type === "drift"
+      ["pause", "resume", "slow", "drift"].includes(what.type)
         ? leaders.map((leader) => leader && { ...leader, since: time })
         : leaders,
   },
@@ -96,11 +98,16 @@ export const leaderHasQuorum = defineInvariant<Leading>({
       return leaders.with(node.index, { since: watched.since, heard });
     }
     const quorum = majority(raft.peers.length + 1) - 1;
-    const times = watched.heard.toSorted((a, b) => b - a);
-    const last = Math.max(watched.since, times[quorum - 1] ?? world.time);
     // Two checks and a heartbeat of slack, by the leader's own clock.
     const timeout = 2 * raft.config.electionLow + raft.config.heartbeat;
-    if (localSpan(node, last, world.time) <= timeout) return leaders;
+    let recent = 0;
+    for (const time of watched.heard)
+      if (
+        localSpan(node, Math.max(watched.since, time), world.time) <= timeout &&
+        ++recent >= quorum
+      )
+        return leaders;
+    const last = Math.max(watched.since, watched.heard.toSorted((a, b) => b - a)[quorum - 1]!);
     return violated({
       ...verdicts.leaderWithoutQuorum(id, last, raft.currentTerm),
       nodes: [id],
@@ -108,6 +115,19 @@ export const leaderHasQuorum = defineInvariant<Leading>({
     });
   },
 });
+
+/** A paused or slow leader can't run its quorum check on time, so the invariant isn't checked while there is one. */
+export const leaderHasQuorum: Monitor = {
+  ...quorumIsHeard,
+  check(state, world) {
+    const result = quorumIsHeard.check(state, world);
+    if (result.verdict !== "holds") return result;
+    for (const { spec, stateName, status, slow } of world.nodes)
+      if ((status === "paused" || (status === "up" && slow > 0)) && stateName === "leader")
+        return notChecked(`the leader ${spec.id} is ${status === "paused" ? "paused" : "slow"}`);
+    return result;
+  },
+};
 
 /** How much the node's clock has moved between two simulated times, at its present rate. */
 function localSpan({ clock }: NodeState, from: Micros, to: Micros): Micros {

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { play, resultOf } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const progressAfter = (script: string, seconds: number) =>
+  resultOf(play(scenario, script, seconds), "clients-served");
+
+test.each([4, 9])("%i servers survive the loss of a minority, but not of one more", (size) => {
+  const crash = (count: number) =>
+    [
+      `set servers ${size}`,
+      ...Array.from({ length: count }, (_, i) => `at 2s crash n${i + 1}`),
+    ].join("; ");
+  const minority = (size - 1) >> 1;
+  const { world } = play(scenario, crash(minority), 20);
+  expect(world.results.at(-1)!.verdict).toBe("holds");
+  expect(world.activity.success).toBeGreaterThan(world.time - 8_000_000);
+  expect(progressAfter(crash(minority + 1), 5).reason).toContain(
+    `can’t reach ${size - minority} healthy`,
+  );
+});
