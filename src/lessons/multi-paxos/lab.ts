@@ -34,7 +34,7 @@ export const lab: LabGuide = {
       text: {
         five: "A line is settled once enough cooks have it. If a line gets lost, the lines after it wait until the head cook calls it out again.",
         student:
-          "The leader needs a phase 2 quorum to choose each command, and servers that can’t hear it try to take over. Commands are applied in order, so one [gap](term:log-gap) holds up every later slot.",
+          "The leader needs a phase 2 quorum to choose each command, and it steps down without one. Followers only redirect, so a client has to reach the leader. Commands are applied in order, so one [gap](term:log-gap) holds up every later slot.",
       },
     },
     {

@@ -1,4 +1,4 @@
-/** Three or five servers keep a log by Multi-Paxos, and two clients write and read through it. */
+/** Three to nine servers keep a log by Multi-Paxos, and two clients write and read through it. */
 import {
   afterMs,
   dataOperations,
@@ -15,8 +15,14 @@ import {
   SECOND,
   serviceLinks,
   DEFAULT_FAULTS,
+  assuming,
+  clientsServed,
+  disksSurvive,
+  leaderFault,
+  quorumFault,
   type ClientConfig,
   type World,
+  type Settings,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts";
@@ -24,11 +30,21 @@ import { presetTexts } from "./text.ts";
 import { metrics } from "../../protocols/multi-paxos/metrics.ts";
 import { monitors } from "../../protocols/multi-paxos/invariants.ts";
 import { serverNode } from "../../protocols/multi-paxos/server.ts";
-import { jobRate, servers } from "../../protocols/multi-paxos/state.ts";
+import {
+  ELECTION_HIGH,
+  ELECTION_LOW,
+  jobRate,
+  phase1Quorum,
+  phase2Quorum,
+  QUORUM_CHECK,
+  servers,
+} from "../../protocols/multi-paxos/state.ts";
 import { legend, renderers } from "../../protocols/multi-paxos/view.ts";
 import { lab } from "./lab.ts";
 
 const keys = ["x", "y"];
+
+const ATTEMPT = 2 * SECOND;
 
 const clients = nodeGroup(["c1", "c2"], {
   kind: "client",
@@ -41,7 +57,7 @@ const clients = nodeGroup(["c1", "c2"], {
     servers: "server",
     thinkLow: 600 * MILLISECOND,
     thinkHigh: 1.5 * SECOND,
-    attempt: 2 * SECOND,
+    attempt: ATTEMPT,
     timeout: 6 * SECOND,
     retry: 200 * MILLISECOND,
   } satisfies ClientConfig,
@@ -56,15 +72,44 @@ function cluster(size: number) {
       c1: { x: 0.08, y: 0.16 },
       c2: { x: 0.92, y: 0.88 },
     },
-    faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) / 2 },
+    faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) >> 1 },
   };
 }
 
+/** Returns the running leader with the highest ballot. */
 const leaderOf = (world: World) =>
   servers
     .all(world)
-    .find(({ status, stateName }) => status === "up" && stateName.startsWith("leader"))?.spec.id ??
-  null;
+    .filter(({ status, stateName }) => status === "up" && stateName.startsWith("leader"))
+    .map((node) => servers.getContext(node)!)
+    .toSorted((a, b) => b.promised - a.promised)[0]?.id ?? null;
+
+const progress = clientsServed({
+  // A leader takes up to two checks to step down and can then disrupt one election. The client may also have to try
+  // every server.
+  within: ({ parameters }) =>
+    2 * QUORUM_CHECK + 3 * ELECTION_HIGH + Number(parameters["servers"]) * ATTEMPT,
+  blockedBy(world, client) {
+    const { settings } = world;
+    if (isCrashExperimentOn(settings)) return "the crash drill stops every leader";
+    const need = { members: servers.names(world), maxDelay: ELECTION_LOW / 4 };
+    // Any leader can be deposed, so lasting progress takes a quorum for both phases.
+    return (
+      leaderFault(world, client, leaderOf(world), { ...need, size: phase2Quorum(settings) }) ??
+      quorumFault(world, client, {
+        ...need,
+        size: Math.max(phase1Quorum(settings), phase2Quorum(settings)),
+      })
+    );
+  },
+});
+
+function validateSettings(settings: Settings): string | null {
+  const [size, quorum] = [Number(settings.parameters["servers"]), phase2Quorum(settings)];
+  if (quorum > size)
+    return `there are only ${size} servers: set quorum to at most ${size}, or servers to at least ${quorum}`;
+  return isCrashExperimentOn(settings) && jobRate(settings) > 0 ? NOT_BOTH : null;
+}
 
 const presets = definePresets(presetTexts, {
   "crash-leader": ifFound(leaderOf, (leader, world) => [
@@ -81,14 +126,14 @@ const presets = definePresets(presetTexts, {
 
 export const scenario = lesson({
   id: "multi-paxos",
+  version: 2,
   ...cluster(3),
   variant: (choices) => cluster(Number(choices["servers"])),
   links: serviceLinks([80_000, 120_000], [50_000, 80_000]),
   parameters,
   rules,
-  validateSettings: (settings) =>
-    isCrashExperimentOn(settings) && jobRate(settings) > 0 ? NOT_BOTH : null,
-  monitors,
+  validateSettings,
+  monitors: [...monitors, assuming(progress, disksSurvive)],
   metrics,
   dashboard: ["logs", "gap", "drill"],
   operations: dataOperations,

@@ -29,7 +29,7 @@ export const lab: LabGuide = {
       text: {
         five: "A block gets glued when more than half of the friends have it. A friend who missed a block won’t take the next one until the hole is filled.",
         student:
-          "The leader commits a change once a [majority](term:majority) stores it. A follower that missed a proposal doesn’t store later ones until it catches up, so its history has no gaps.",
+          "The leader commits a change once a [majority](term:majority) stores it. A follower that missed a proposal doesn’t store later ones until it catches up, so its history has no gaps. To increment, a client has to reach the leader.",
       },
     },
     {

@@ -23,7 +23,7 @@ test("at 30 % loss, the second transaction never survives without the first", ()
   const { crashes, secondOnly, verdicts } = runExperiment("", CRASHES);
   console.log(`second only: ${secondOnly} of ${crashes} crashes, 0 computed`);
   expect(secondOnly).toBe(0);
-  expect(verdicts).toEqual(["holds", "holds", "holds"]);
+  expect(verdicts).toEqual(["holds", "holds", "holds", "not-checked"]);
 });
 
 test("the same drill finds it when followers accept gaps", () => {
@@ -31,8 +31,8 @@ test("the same drill finds it when followers accept gaps", () => {
 });
 
 test.each([
-  ["6-paxos-10", 1_800, 466, 7],
-  ["6-paxos-30", 1_000, 167, 14],
+  ["6-paxos-10", 1_800, 480, 2],
+  ["6-paxos-30", 1_000, 172, 12],
   ["6-zab-30", 1_500, 205, 0],
 ])(
   "%s at %d s has the counts that its caption quotes",

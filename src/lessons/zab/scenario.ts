@@ -1,4 +1,4 @@
-/** Three or five servers keep a counter by Zab, and two clients increment and read it. */
+/** Three to nine servers keep a counter by Zab, and two clients increment and read it. */
 import {
   afterMs,
   crashExperimentMetric,
@@ -11,6 +11,12 @@ import {
   SECOND,
   serviceLinks,
   DEFAULT_FAULTS,
+  assuming,
+  clientsServed,
+  disksSurvive,
+  isCrashExperimentOn,
+  leaderFault,
+  MILLISECOND,
   type World,
 } from "#sdk";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
@@ -36,13 +42,34 @@ function ensemble(size: number) {
       c1: { x: 0.08, y: 0.16 },
       c2: { x: 0.92, y: 0.88 },
     },
-    faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) / 2 },
+    faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) >> 1 },
   };
 }
 
+/** Returns the running leader of the latest epoch. */
 const leaderOf = (world: World) =>
-  servers.all(world).find(({ status, stateName }) => status === "up" && stateName === "broadcast")
-    ?.spec.id ?? null;
+  servers
+    .all(world)
+    .filter(({ status, stateName }) => status === "up" && stateName === "broadcast")
+    .map((node) => servers.getContext(node)!)
+    .toSorted((a, b) => b.currentEpoch - a.currentEpoch)[0]?.id ?? null;
+
+/** The time to replace a leader: two quorum checks, the followers' timeout, and two attempts at a new epoch. */
+const FAILOVER = 14 * SECOND;
+
+const progress = clientsServed({
+  // The client may first try every server of a failed minority.
+  within: ({ parameters }) =>
+    FAILOVER + (Number(parameters["servers"]) >> 1) * clientConfig.attempt,
+  blockedBy: (world, client) =>
+    isCrashExperimentOn(world.settings)
+      ? "the crash drill stops every leader"
+      : leaderFault(world, client, leaderOf(world), {
+          members: servers.names(world),
+          // A follower waits 2 s between phases, and a round trip has to fit with room to spare.
+          maxDelay: 400 * MILLISECOND,
+        }),
+});
 
 const presets = definePresets(presetTexts, {
   "crash-leader": ifFound(leaderOf, (leader, world) => [
@@ -68,7 +95,7 @@ export const scenario = lesson({
   },
   parameters,
   rules,
-  monitors,
+  monitors: [...monitors, assuming(progress, disksSurvive)],
   metrics: [crashExperimentMetric("Zab", () => 0), epochs],
   dashboard: ["epochs", "drill"],
   operations: ["increment", "read"].map((f) => ({ f, label: f, arguments: [] })),

@@ -7,11 +7,15 @@ import {
   metricValue,
   figureMetric,
   SECOND,
+  anyFault,
+  formulaNote,
+  isDisturbance,
   type TableCell,
+  type World,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { EMPTY_LOG, entryAt, lastSlot, type Log } from "./log.ts";
-import { jobRate, phase1Quorum, RESEND, servers } from "./state.ts";
+import { jobRate, phase1Quorum, phase2Quorum, RESEND, servers } from "./state.ts";
 import { shortName } from "./view.ts";
 
 const COLUMNS = 5;
@@ -51,8 +55,10 @@ type Point = readonly [seconds: number, chosen: number, applied: number];
 export interface Progress {
   readonly now: Point;
   readonly points: readonly Point[];
-  /** The most chosen slots that have waited behind a gap at once. */
+  /** The most chosen slots that have waited behind a gap at once, since the load last changed. */
   readonly most: number;
+  /** The first assumption of the formula for `most` that has failed in that time, or null. */
+  readonly fault: string | null;
   /** How many slots were chosen, and how many of them not at the first try. */
   readonly slots: number;
   readonly retried: number;
@@ -66,16 +72,40 @@ function advanced(progress: Progress, time: number, chosen: number, applied: num
   return { ...progress, now, points: due ? [...points.slice(1 - POINTS), last] : points };
 }
 
+/** Rate × timeout assumes that one resend closes a gap, and that nothing but message loss opens one. */
+function formulaFault(world: World): string | null {
+  const fault = anyFault(world, { maxLoss: 1, maxDelay: RESEND / 2 });
+  return fault && `${fault} for part of the measurement`;
+}
+
 export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
   id: "gap",
-  start: () => ({ now: [0, 0, 0], points: [], most: 0, slots: 0, retried: 0 }),
+  start: () => ({ now: [0, 0, 0], points: [], most: 0, fault: null, slots: 0, retried: 0 }),
+  measuredAt: ({ now }) => now[0] * SECOND,
+  step: (progress, { events }, world) =>
+    progress.fault === null && events.some(isDisturbance)
+      ? { ...progress, fault: formulaFault(world) }
+      : progress,
   on: {
+    intervention: (progress, { data: { what } }) =>
+      what.type === "set" && what.parameter === "load"
+        ? { ...progress, most: 0, fault: null }
+        : progress,
     log: {
       chosen: (progress, { slot, tries }, { time }) => ({
         ...advanced(progress, time, slot, 0),
         slots: progress.slots + 1,
         retried: progress.retried + Number(tries > 1),
       }),
+      resent(progress, { slot }, { node }, world) {
+        const { proposals } = servers.getContext(world.node(node))!;
+        const isRepeated = proposals.some(
+          (proposal) => proposal.slot === slot && proposal.tries > 2,
+        );
+        return progress.fault === null && isRepeated
+          ? { ...progress, fault: `slot ${slot} needed more than one resend` }
+          : progress;
+      },
       applied: (progress, { last }, { time }) => advanced(progress, time, 0, last),
       blocked: (progress, { waiting }) => ({ ...progress, most: Math.max(progress.most, waiting) }),
     },
@@ -84,14 +114,20 @@ export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
     metricValue("applied", "slots applied", now[2]),
     metricValue("most", "most behind a gap", most),
   ],
-  figure({ most }, { settings }) {
+  figure({ most, fault }, { settings }) {
     const computed = (jobRate(settings) * RESEND) / SECOND;
     if (computed === 0) return null;
     return {
       type: "table",
       title: "Chosen slots behind a gap",
       columns: ["measured", "rate × timeout"],
-      rows: [{ label: "at most", cells: [most, computed].map((n) => ({ text: String(n) })) }],
+      rows: [
+        {
+          label: "at most",
+          cells: [{ text: String(most) }, fault === null ? { text: String(computed) } : null],
+        },
+      ],
+      ...(fault !== null && { note: formulaNote(fault) }),
     };
   },
   plots({ points, now }) {
@@ -107,6 +143,8 @@ export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
 
 /** The first accept must miss all servers of the next phase 1 quorum, and the second must not. */
 export const crashExperiment = crashExperimentMetric("Multi-Paxos", (loss, { settings }) => {
+  if (phase2Quorum(settings) === 1)
+    return "a quorum of 1 chooses both commands before the leader stops";
   const missed = loss ** phase1Quorum(settings);
   return missed * (1 - missed);
 });

@@ -7,11 +7,15 @@ import type { logEvents } from "./text.ts";
 import { lastSlot } from "./log.ts";
 import type { ReceivedMessage, MultiPaxosMessage } from "./messages.ts";
 import {
+  ELECTION_HIGH,
+  ELECTION_LOW,
   EMPTY,
   FOLLOWING,
   jobRate,
   leaderKnownTo,
   phase1Quorum,
+  phase2Quorum,
+  QUORUM_CHECK,
   RESEND,
   type Server,
 } from "./state.ts";
@@ -39,6 +43,7 @@ const { machine, action, restartTimer } = protocol<MultiPaxosMessage, typeof log
     "new promise": ({ promised, heard }, { ballot, from }: OfBallot) =>
       ballot === promised && !heard.includes(from),
     "phase 1 quorum": (server) => server.heard.length + 1 >= phase1Quorum(server),
+    "lost quorum": (server) => server.answered.length + 1 < phase2Quorum(server),
     "window has room": ({ log }) => lastSlot(log) - log.machine.applied < WINDOW,
     "has load": (server) => jobRate(server) > 0,
     "has no load": (server) => jobRate(server) === 0,
@@ -48,12 +53,13 @@ const { machine, action, restartTimer } = protocol<MultiPaxosMessage, typeof log
       server.heard.length === server.peers.length,
   },
   delays: {
-    electionTimeout: (_, random) => between(random, 1.5 * SECOND, 3 * SECOND),
+    electionTimeout: (_, random) => between(random, ELECTION_LOW, ELECTION_HIGH),
+    quorumCheck: () => QUORUM_CHECK,
     heartbeatInterval: () => 600 * MILLISECOND,
     // One timer serves all slots: a slot proposed later is not due before it rings.
     resendTimeout: ({ proposals }, _, { monotonic }) =>
       Math.max(1, Math.min(RESEND, ...proposals.map(({ due }) => due - monotonic))),
-    nextJob: (server) => SECOND / Math.max(1, jobRate(server)),
+    nextJob: (server) => Math.round(SECOND / Math.max(1, jobRate(server))),
     restartDelay: () => RESTART_DELAY,
   },
 });
@@ -92,14 +98,22 @@ export const serverNode = machine({
   initial: "follower",
   states: {
     follower: {
-      on: { Chosen: { actions: action<ReceivedMessage<"Chosen">>(steps.learn) } },
+      on: {
+        Chosen: { actions: action<ReceivedMessage<"Chosen">>(steps.learn) },
+        // A repeated prepare doesn't restart the election timer, because its sender may never win.
+        Prepare: { guard: "its ballot", actions: action(steps.promise) },
+      },
       after: { electionTimeout: "candidate" },
     },
     candidate: {
       entry: action(steps.prepare),
       always: { guard: "phase 1 quorum", target: "leader" },
       on: { Promise: { guard: "new promise", actions: action(steps.collect) } },
-      after: { electionTimeout: { target: "candidate", reenter: true } },
+      after: {
+        electionTimeout: {
+          actions: [action(steps.requestPromises), restartTimer("electionTimeout")],
+        },
+      },
     },
     leader: {
       entry: action(steps.takeOver),
@@ -115,6 +129,12 @@ export const serverNode = machine({
       },
       after: {
         heartbeatInterval: { actions: [heartbeat, restartTimer("heartbeatInterval")] },
+        quorumCheck: [
+          { guard: "lost quorum", target: "follower", actions: action(steps.stepDown) },
+          {
+            actions: [action((node) => node.assign({ answered: [] })), restartTimer("quorumCheck")],
+          },
+        ],
         resendTimeout: { actions: [action(steps.resend), restartTimer("resendTimeout")] },
       },
       initial: "serving",

@@ -16,6 +16,10 @@ export const INTERSECT = "quorums-intersect";
 /** A leader sends the accepts of a slot again when it is not chosen after so many local µs. */
 export const RESEND = 500 * MILLISECOND;
 
+/** The range of election timeouts, and how often a leader checks that it still hears a quorum, in local µs. */
+export const [ELECTION_LOW, ELECTION_HIGH] = [1_500 * MILLISECOND, 3_000 * MILLISECOND];
+export const QUORUM_CHECK = 2_400 * MILLISECOND;
+
 /** What a server has on disk. One promise covers all slots. */
 export interface Stored {
   readonly promised: number;
@@ -40,13 +44,15 @@ export interface Server extends Stored, Settings {
   readonly peers: readonly NodeId[];
   /** The peers that have promised a candidate's ballot, or have answered a leader's heartbeat. */
   readonly heard: readonly NodeId[];
+  /** The peers that have answered a leader since its last quorum check. */
+  readonly answered: readonly NodeId[];
   /** What the promises have reported. */
   readonly reported: readonly Entry[];
   readonly proposals: readonly Proposal[];
 }
 
 /** A server's memory when it neither leads nor wants to. */
-export const FOLLOWING = { heard: [], reported: [], proposals: [] };
+export const FOLLOWING = { heard: [], answered: [], reported: [], proposals: [] };
 
 export const servers = nodeSelectors<Server, Partial<Stored>>("server");
 

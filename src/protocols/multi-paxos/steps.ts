@@ -1,11 +1,5 @@
 /** What a server does as acceptor, as learner and as leader. */
-import {
-  describeOperation,
-  isCrashExperimentOn,
-  nextBallot,
-  ruleOn,
-  type ProtocolNode,
-} from "#sdk";
+import { describeOperation, nextBallot, ruleOn, type ProtocolNode, type NodeId } from "#sdk";
 import type { logEvents } from "./text.ts";
 import {
   applyChosen,
@@ -60,8 +54,7 @@ function store(node: PaxosNode, slot: number, command: Command): void {
 export function answerHeartbeat(node: PaxosNode, heartbeat: ReceivedMessage<"Heartbeat">): void {
   follow(node, heartbeat);
   const { applied } = node.context.log.machine;
-  if (applied < heartbeat.applied || isCrashExperimentOn(node.context))
-    node.reply({ type: "Progress", ballot: heartbeat.ballot, applied });
+  node.reply({ type: "Progress", ballot: heartbeat.ballot, applied });
 }
 
 /** Records what is chosen and applies what it can. A leader answers the clients. */
@@ -83,12 +76,22 @@ export function learn(node: PaxosNode, excerpt: Excerpt, leads = false): void {
 // ── Phase 1 ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
 export function prepare(node: PaxosNode): void {
-  const { id, all, peers, promised, log } = node.context;
+  const { id, all, promised, log } = node.context;
   const ballot = nextBallot(promised, all.indexOf(id), all.length);
   follow(node, { ballot });
   if (!ruleOn(node.context, PHASE_1)) return;
   node.log("preparing", { ballot, first: log.machine.applied + 1 });
-  node.send(peers, { type: "Prepare", ballot, applied: log.machine.applied });
+  requestPromises(node);
+}
+
+/**
+ * Asks the peers that haven't promised yet. A candidate keeps its ballot until it learns of a higher one. Otherwise, a
+ * server that can send but not receive would depose every leader.
+ */
+export function requestPromises(node: PaxosNode): void {
+  const { peers, heard, promised: ballot, log } = node.context;
+  const silent = peers.filter((peer) => !heard.includes(peer));
+  node.send(silent, { type: "Prepare", ballot, applied: log.machine.applied });
 }
 
 export function collect(node: PaxosNode, answer: ReceivedMessage<"Promise">): void {
@@ -148,7 +151,19 @@ function track(node: PaxosNode, proposal: Proposal): void {
   if (slot > gap) node.log("blocked", { slot, gap, waiting: waiting(log) });
 }
 
+function recordAnswer(node: PaxosNode, from: NodeId): void {
+  const { answered } = node.context;
+  if (!answered.includes(from)) node.assign({ answered: [...answered, from] });
+}
+
+/** Gives up leading, so that this server's heartbeats no longer keep the others from taking over. */
+export function stepDown(node: PaxosNode): void {
+  node.log("lost-quorum", { ballot: node.context.promised });
+  node.assign(FOLLOWING);
+}
+
 export function count(node: PaxosNode, { from, slot }: ReceivedMessage<"Accepted">): void {
+  recordAnswer(node, from);
   const proposal = node.context.proposals.find((entry) => entry.slot === slot);
   if (proposal && !proposal.acceptors.includes(from))
     track(node, { ...proposal, acceptors: [...proposal.acceptors, from] });
@@ -178,6 +193,7 @@ export function submitJob(node: PaxosNode): void {
 }
 
 export function helpCatchUp(node: PaxosNode, { from, applied }: ReceivedMessage<"Progress">): void {
+  recordAnswer(node, from);
   const { log, heard } = node.context;
   if (!heard.includes(from)) node.assign({ heard: [...heard, from] });
   if (applied >= log.machine.applied) return;

@@ -3,6 +3,7 @@ import {
   crashExperimentLogEvents,
   crashExperimentParameter,
   workloadParameter,
+  integerRange,
   type LogEvents,
   type Parameter,
   type Rule,
@@ -40,6 +41,12 @@ export const logEvents = {
     eli5: `${node} is head cook now.`,
     expert: `${node} leads with ballot ${ballot}. From now on it runs phase 2 only.`,
     source: LAMPORT,
+    weight: "turn",
+  }),
+  "lost-quorum": (node, { ballot }: OfBallot) => ({
+    eli5: `Too few cooks answer ${node}, so it stops being head cook.`,
+    expert: `${node} hasn’t heard from a phase 2 quorum since its last check, so it stops leading ballot ${ballot}.`,
+    source: "Ongaro 2014, §6.2",
     weight: "turn",
   }),
   adopted: (node, { slot, command, ballot }: OfCommand & OfBallot) => ({
@@ -140,6 +147,7 @@ export const NOT_BOTH = "the crash drill needs an idle leader: set the load to 0
 export const parameters: readonly Parameter[] = [
   {
     id: "servers",
+    range: integerRange(3, 9),
     label: "Servers",
     help: "How many servers keep the log.",
     values: ["3", "5"].map((value) => ({ value, label: value })),
@@ -147,6 +155,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "quorum",
+    range: integerRange(1, 9),
     label: "Phase 2 quorum",
     help: "How many servers must accept a value. The fewer they are, the more promises a new leader needs.",
     values: [
@@ -159,6 +168,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "load",
+    range: integerRange(0, 1_000),
     label: "Extra commands per second",
     help: "How many commands a second an application on the leader adds to those of the clients.",
     values: [

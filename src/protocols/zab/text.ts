@@ -3,6 +3,7 @@ import {
   crashExperimentLogEvents,
   crashExperimentParameter,
   workloadParameter,
+  integerRange,
   type LogEvents,
   type Parameter,
   type Rule,
@@ -167,6 +168,7 @@ export const rules: readonly Rule[] = [
 export const parameters: readonly Parameter[] = [
   {
     id: "servers",
+    range: integerRange(3, 9),
     label: "Servers",
     help: "How many servers keep the counter. A majority of them is a quorum.",
     values: ["3", "5"].map((value) => ({ value, label: value })),
