@@ -61,8 +61,11 @@ test("without the prepare quorum, a view change takes the wrong certificate", ()
 test("a second traitor takes the promise away, unless there are seven replicas", () => {
   const lines =
     "set workload off; latency all 100ms; lie r0>c1 reply forged; lie r1>c1 reply forged; crash r2; at 1s client c1 read x";
-  const four = play(scenario, lines, 2).world.results.at(-1)!;
+  const four = play(scenario, lines, 2).world.results.at(-2)!;
   expect(four.verdict).toBe("unknown");
   expect(four.expert).toContain("r1 became a traitor too");
-  expect(verdicts(play(scenario, `set replicas 7; ${lines}`, 2))).toEqual(ALL_HOLD);
+  // Two liars and a crash are three faults, so only progress isn't guaranteed.
+  expect(verdicts(play(scenario, `set replicas 7; ${lines}`, 2))).toEqual(
+    ALL_HOLD.with(-1, "not-checked"),
+  );
 });

@@ -35,7 +35,7 @@ export const lab: LabGuide = {
       text: {
         five: "The friends can only go on if most of them can hear each other. Half of them isn’t enough.",
         student:
-          "PBFT makes progress with a [quorum](term:byzantine-quorum) of 2f + 1 connected replicas, which is three of four or five of seven. A backup that waits too long for a request asks for a new primary.",
+          "PBFT makes progress with a [quorum](term:byzantine-quorum) of connected replicas, such as three of four or five of seven. A backup that waits too long asks for a new primary, and it stops voting until the view changes, even if its links heal.",
       },
     },
     {

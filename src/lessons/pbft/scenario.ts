@@ -1,4 +1,4 @@
-/** PBFT: four or seven replicas of one register, clients that trust none of them, and traitors. */
+/** PBFT: four or more replicas of one register, clients that trust none of them, and traitors. */
 import {
   assuming,
   dataOperations,
@@ -20,6 +20,7 @@ import {
   oneCertificate,
   validity,
 } from "../../protocols/pbft/invariants.ts";
+import { progress } from "../../protocols/pbft/progress.ts";
 import { replica } from "../../protocols/pbft/replica.ts";
 import { faultsOf, REPLICA } from "../../protocols/pbft/state.ts";
 import { throughput } from "../../protocols/pbft/throughput.ts";
@@ -33,8 +34,8 @@ import { lab } from "./lab.ts";
 function variant(choices: Choices) {
   const replicas = Array.from({ length: Number(choices["replicas"]) }, (_, i) => `r${i}`);
   const clients = Array.from({ length: Number(choices["clients"]) }, (_, i) => `c${i + 1}`);
-  const f = faultsOf({ replicas });
-  const perSide = clients.length / 2;
+  const group = { replicas };
+  const perSide = Math.ceil(clients.length / 2);
   const besides = clients.map((id, i) => {
     const y = 0.08 + (0.76 * (Math.floor(i / 2) + 0.5)) / perSide;
     return [id, { x: i % 2 === 0 ? 0.07 : 0.93, y }] as const;
@@ -49,15 +50,16 @@ function variant(choices: Choices) {
       ...Object.fromEntries(besides),
     },
     monitors: [
-      agreement(f),
-      oneCertificate(f),
-      validity(f),
+      agreement(group),
+      oneCertificate(group),
+      validity(group),
       assuming(
         linearizable({ invariant: () => "pbft", present: valuesPresent }),
-        ...assumptionsFor(f),
+        ...assumptionsFor(group),
       ),
+      progress(group, clients.length),
     ],
-    faults: { ...DEFAULT_FAULTS, traitors: f },
+    faults: { ...DEFAULT_FAULTS, traitors: faultsOf(group) },
   } satisfies LessonVariant;
 }
 

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import type { Parameter, Rule } from "#sdk";
+import { integerRange, type Parameter, type Rule } from "#sdk";
 import {
   COMMIT_QUORUM,
   MATCHING_REPLIES,
@@ -56,8 +56,9 @@ export const rules: readonly Rule[] = [
 export const parameters: readonly Parameter[] = [
   {
     id: "replicas",
+    range: integerRange(4, 13),
     label: "Replicas",
-    help: "3f + 1 replicas tolerate f faulty ones.",
+    help: "3f + 1 replicas tolerate f faulty ones. One or two more only make the quorums larger.",
     atStart: true,
     values: [
       { value: "4", label: "4 (f = 1)" },
@@ -66,6 +67,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "clients",
+    range: integerRange(1, 20),
     label: "Clients",
     help: "Each has one request under way at a time.",
     atStart: true,
@@ -91,6 +93,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "stall",
+    range: integerRange(0, 2_000, "ms"),
     label: "Stall time at r0",
     help: "How long r0 holds each request back while it is the primary. The timeout is 1,000 ms.",
     values: [0, 500, 800, 960, 996].map((ms) => ({ value: String(ms), label: `${ms} ms` })),

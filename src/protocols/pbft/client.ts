@@ -30,6 +30,9 @@ export interface Client extends clientParts.ClosedLoop, Settings {
 
 type ClientNode = ProtocolNode<Request, Record<never, never>, Client>;
 
+/** How long a client waits before it sends its request again, in local µs. */
+export const RETRANSMIT = 2_500 * MILLISECOND;
+
 const CALM = { thinkLow: SECOND, thinkHigh: 4 * SECOND };
 
 const { machine, action, applySettings } = protocol<Request, Record<never, never>, Client, Reply>()(
@@ -57,7 +60,7 @@ const { machine, action, applySettings } = protocol<Request, Record<never, never
     delays: {
       thinkTime: ({ parameters }, random) =>
         parameters["workload"] === "busy" ? 1 : clientParts.thinkTime({ config: CALM }, random),
-      retransmit: () => 2_500 * MILLISECOND,
+      retransmit: () => RETRANSMIT,
     },
   },
 );

@@ -16,7 +16,7 @@ import {
 } from "#sdk";
 import { invariantInfo, tooManyByzantine, verdicts, type logEvents } from "./text.ts";
 import { clientOf, sign, type PbftMessage } from "./messages.ts";
-import { WINDOW } from "./state.ts";
+import { faultsOf, WINDOW, type Group } from "./state.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, PbftMessage>();
 
@@ -26,7 +26,8 @@ function byzantineTarget(what: Intervention): NodeId | null {
 }
 
 /** A replica that has lied once stays faulty: what it has signed is still around. */
-function atMost(f: number): Assumption {
+function atMost(group: Group): Assumption {
+  const f = faultsOf(group);
   return (breaches, event) => {
     const node = event.type === "intervention" ? byzantineTarget(event.data.what) : null;
     if (node === null || breaches.some(({ what }) => what.startsWith(`${node} `))) return breaches;
@@ -35,7 +36,7 @@ function atMost(f: number): Assumption {
     return [
       ...breaches,
       {
-        ...tooManyByzantine(node, event.time, f),
+        ...tooManyByzantine(node, event.time, f, group.replicas.length),
         until: isTooMany ? Infinity : -1,
         amend: (what) => (isTooMany && byzantineTarget(what) === node ? null : what),
       },
@@ -43,7 +44,10 @@ function atMost(f: number): Assumption {
   };
 }
 
-export const assumptionsFor = (f: number): readonly Assumption[] => [atMost(f), disksSurvive];
+export const assumptionsFor = (group: Group): readonly Assumption[] => [
+  atMost(group),
+  disksSurvive,
+];
 
 interface Faulty {
   readonly faulty: readonly NodeId[];
@@ -88,10 +92,10 @@ function compare(
   });
 }
 
-export function agreement(f: number): Monitor {
+export function agreement(group: Group): Monitor {
   return defineInvariant<Firsts>({
     ...invariantInfo.agreement,
-    assumes: assumptionsFor(f),
+    assumes: assumptionsFor(group),
     start: () => ({ faulty: [], first: new Map() }),
     on: {
       intervention: logFaulty,
@@ -106,10 +110,10 @@ export function agreement(f: number): Monitor {
 }
 
 /** What the prepare phase is for, and what a view change relies on. */
-export function oneCertificate(f: number): Monitor {
+export function oneCertificate(group: Group): Monitor {
   return defineInvariant<Firsts>({
     ...invariantInfo.oneCertificate,
-    assumes: assumptionsFor(f),
+    assumes: assumptionsFor(group),
     start: () => ({ faulty: [], first: new Map() }),
     on: {
       intervention: logFaulty,
@@ -124,10 +128,10 @@ export function oneCertificate(f: number): Monitor {
 }
 
 /** A client signs only what it asks for, and the judge can check signatures even where the replicas cannot. */
-export function validity(f: number): Monitor {
+export function validity(group: Group): Monitor {
   return defineInvariant<Faulty>({
     ...invariantInfo.validity,
-    assumes: assumptionsFor(f),
+    assumes: assumptionsFor(group),
     start: () => ({ faulty: [] }),
     on: {
       intervention: logFaulty,

@@ -54,6 +54,9 @@ import {
 
 /** The paper’s T, in local µs. */
 export const TIMEOUT = SECOND;
+/** The timeout doubles with each view that fails. */
+export const timeoutOf = ({ attempts }: Replica): Micros =>
+  TIMEOUT * 2 ** Math.max(0, attempts - 1);
 /** Short enough that what was lost can be repeated before the timeout. */
 const STATUS = 700 * MILLISECOND;
 
@@ -100,9 +103,9 @@ const { machine, action } = protocol<PbftMessage | Vote, typeof logEvents, Repli
     "proves its claims": (replica, change: ViewChange) => isValidChange(replica, change),
     "view is entered or past": (replica, { view }: NewView) =>
       view < replica.view || (view === replica.view && !isChanging(replica)),
-    "follows from 2f + 1 view changes": (replica, newView: NewView) =>
+    "follows from a quorum of view changes": (replica, newView: NewView) =>
       isValidNewView(replica, newView),
-    "2f + 1 have signed it": (replica, { stable }: State) => isProven(replica, stable),
+    "a quorum has signed it": (replica, { stable }: State) => isProven(replica, stable),
   },
 });
 
@@ -135,12 +138,7 @@ function makeProgress(node: ReplicaNode): void {
   execute(node);
 
   const replica = node.context;
-  keepTimer(
-    node,
-    "viewTimeout",
-    awaited(replica),
-    TIMEOUT * 2 ** Math.max(0, replica.attempts - 1),
-  );
+  keepTimer(node, "viewTimeout", awaited(replica), timeoutOf(replica));
   const isWaiting =
     isChanging(replica) ||
     replica.pending.length > 0 ||
@@ -206,13 +204,13 @@ export const replica = machine({
     ],
     NewView: [
       { guard: "view is entered or past" },
-      { guard: "follows from 2f + 1 view changes", actions: handle(enter) },
+      { guard: "follows from a quorum of view changes", actions: handle(enter) },
       { actions: refuse("new-view") },
     ],
     Status: { actions: handle((node, status) => repeatFor(node, status.from, status)) },
     State: [
       {
-        guard: "2f + 1 have signed it",
+        guard: "a quorum has signed it",
         actions: handle((node, { stable }) => adopt(node, stable)),
       },
       { actions: refuse("state") },

@@ -116,11 +116,13 @@ export function startReplica({ id, members, settings }: Boot): Replica {
   };
 }
 
-type Group = Pick<Replica, "replicas">;
+export type Group = Pick<Replica, "replicas">;
 
 /** f: how many may be faulty. */
 export const faultsOf = ({ replicas }: Group): number => Math.floor((replicas.length - 1) / 3);
-export const quorumOf = (group: Group): number => 2 * faultsOf(group) + 1;
+/** The smallest size at which any two quorums share f + 1 replicas: ⌈(n + f + 1) / 2⌉. It's 2f + 1 when n = 3f + 1. */
+export const quorumOf = (group: Group): number =>
+  Math.ceil((group.replicas.length + faultsOf(group) + 1) / 2);
 export const primaryOf = ({ replicas }: Group, view: number): NodeId =>
   replicas[view % replicas.length]!;
 

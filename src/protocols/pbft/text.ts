@@ -137,9 +137,9 @@ export const verdicts = {
   }),
 };
 
-export const tooManyByzantine = (node: NodeId, time: Micros, f: number) => ({
+export const tooManyByzantine = (node: NodeId, time: Micros, f: number, n: number) => ({
   what: `${node} became a traitor too at ${formatSeconds(time)}`,
-  needs: `this holds only while at most ${f} of the ${3 * f + 1} replicas ${f === 1 ? "has" : "have"} ever been faulty`,
+  needs: `this holds only while at most ${f} of the ${n} replicas ${f === 1 ? "has" : "have"} ever been faulty`,
 });
 
 /** What the inspector’s rows are for. */
@@ -147,7 +147,8 @@ export const help = {
   view: "The primary of view v is the replica with the number v mod n.",
   x: "The replicated register, after all that it has executed.",
   executed: "The last sequence number that it has executed.",
-  "stable checkpoint": "2f + 1 replicas have signed the state up to here. The log begins after it.",
+  "stable checkpoint":
+    "A quorum of replicas has signed the state up to here. The log begins after it.",
   "water marks": "It takes part only in these sequence numbers.",
   certificates: "What it can prove to have been prepared. It shows them in a view change.",
   "waits for": "Requests that it has received and not executed. The timer runs for the first.",
