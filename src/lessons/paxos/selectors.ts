@@ -3,6 +3,7 @@ import {
   nodeGroup,
   MILLISECOND,
   SECOND,
+  numberOf,
   type Choices,
   type LessonVariant,
   type NodeId,
@@ -16,8 +17,8 @@ import type { ProposerConfig } from "../../protocols/paxos/proposer-state.ts";
 import { proposer } from "../../protocols/paxos/proposer.ts";
 import { ACCEPTOR, LEARNER, PROPOSER } from "../../protocols/paxos/selectors.ts";
 
-/** What p1, p2 and p3 would like. */
-const PROPOSED_VALUES = ["fig", "kiwi", "plum"];
+/** The value that each proposer would like. */
+const PROPOSED_VALUES = ["fig", "kiwi", "plum", "lime", "pear"];
 
 // An hour: nobody begins but by hand.
 const NEVER = 3_600 * SECOND;
@@ -83,10 +84,14 @@ export function world({
         value: PROPOSED_VALUES[i]!,
       } satisfies ProposerConfig,
     })),
-    ...nodeGroup(accepting, { kind: ACCEPTOR, behavior: acceptor, config: disks[disk!]! }),
+    ...nodeGroup(accepting, {
+      kind: ACCEPTOR,
+      behavior: acceptor,
+      config: disks[disk!] ?? { write: numberOf(disk) },
+    }),
     ...nodeGroup(learners, { kind: LEARNER, behavior: learner, config: learnerIds }),
   ];
-  const width = accepting.length === 3 ? 0.6 : 0.78;
+  const width = accepting.length === 3 ? 0.6 : accepting.length <= 5 ? 0.78 : 0.86;
   // Over and under the gaps between acceptors, so that what stands under a node covers nobody.
   const between = (width * (accepting.length - 2)) / (accepting.length - 1);
   return {

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import type { Parameter, Rule } from "#sdk";
+import { integerRange, type Parameter, type Rule } from "#sdk";
 
 // What each rule is for, and what history knows it by.
 
@@ -65,8 +65,9 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "acceptors",
+    range: integerRange(3, 9),
     label: "Acceptors",
-    help: "How many there are, from 3 to 5. A majority of 5 is 3, of 4 also 3, of 3 it is 2.",
+    help: "How many there are. A majority of 5 is 3, of 4 also 3, of 3 it is 2.",
     atStart: true,
     values: [
       { value: "5", label: "5", help: "Two may be down." },
@@ -76,8 +77,9 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "proposers",
+    range: integerRange(1, 5),
     label: "Proposers",
-    help: "How many want another value each, 2 or 3.",
+    help: "How many want another value each.",
     atStart: true,
     values: [
       { value: "2", label: "2", help: "fig and kiwi; odd numbers and even ones." },
@@ -86,8 +88,9 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "disks",
+    range: { min: "1ms", max: "1s" },
     label: "Acceptor disk speed",
-    help: "How long an acceptor writes before it answers, 40 ms or 400 ms. The longer, the easier a round is overtaken.",
+    help: "How long an acceptor writes before it answers. The longer, the easier a round is overtaken.",
     atStart: true,
     values: [
       { value: "slow", label: "Slow (400 ms)" },

@@ -11,29 +11,31 @@ import {
   majority,
   SECOND,
   violated,
+  HOLDS,
+  isDisturbance,
+  notChecked,
   type EventId,
   type Micros,
   type Monitor,
   type NodeId,
   type StepView,
   type World,
+  type CheckResult,
 } from "#sdk";
 import { highestOf } from "./ballots.ts";
+import { progressFault } from "./progress.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import type { Proposal } from "./messages.ts";
 import {
   acceptanceIn,
   acceptors,
-  isFault,
-  faultless,
   learnedIn,
   learners,
   proposalIn,
   proposers,
-  willPropose,
 } from "./selectors.ts";
 
-const { defineInvariant } = defineChecks<typeof logEvents>();
+const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
 
 // ── What is chosen ────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -141,42 +143,55 @@ const learnedOnlyIfChosen = defineInvariant<Votes>({
 
 // ── Progress ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** With nothing wrong for so long, every learner knows the value. */
+/** How long learning the value may take with one rival proposer. Each further rival adds as much again. */
 const WITHIN: Micros = 10 * SECOND;
 
 interface Progress {
-  /** Since when nothing has failed, and somebody proposes. */
-  readonly since: Micros;
-  /** When the first round began; null before. */
-  readonly began: Micros | null;
+  /** For each learner that has to learn the value, when the last fault or repair happened or the first round began. */
+  readonly since: ReadonlyMap<NodeId, Micros>;
+  readonly begun: boolean;
+  readonly result: CheckResult;
 }
 
-/**
- * Once failures are repaired and none are new for long enough, a value is chosen and every learner has learned it, as long as
- * there is a proposer that issues proposals.
- */
-const progress = defineInvariant<Progress>({
+/** Every learner that reaches a working proposer's majority learns the value in time. A violation is permanent. */
+const progress = defineMonitor<Progress>({
   ...invariantInfo.progress,
-  start: () => ({ since: 0, began: null }),
+  start: () => ({ since: new Map(), begun: false, result: HOLDS }),
   step(state, step, world) {
-    let next = state;
-    const tried = world.nodes.some((node) => willPropose(node, WITHIN));
-    if (next.since !== world.time && (isFault(step) || !faultless(world) || !tried))
-      next = { ...next, since: world.time };
-    if (next.began === null && (proposers.getContext(step.node)?.number ?? 0) > 0)
-      next = { ...next, began: world.time };
-    const learner = learners.getContext(step.node);
-    if (!learner || learner.learned !== null || next.began === null) return next;
-    if (world.time - Math.max(next.since, next.began) < WITHIN) return next;
-    const atWork = world.nodes.filter(
-      (node) => proposers.getContext(node) && node.stateName !== "done",
-    );
-    return violated({
-      ...verdicts.nothingLearned(learner.id, next.since),
-      nodes: [learner.id, ...atWork.map(({ spec }) => spec.id)],
-      events: [firstEventId(step)],
-    });
+    if (state.result.verdict === "violated") return state;
+    const waiting = learners.all(world).filter((node) => !learners.contextOrDisk(node).learned);
+    const begun = state.begun || (proposers.getContext(step.node)?.number ?? 0) > 0;
+    if (waiting.length === 0)
+      return state.result === HOLDS && state.since.size === 0
+        ? state
+        : { since: new Map(), begun, result: HOLDS };
+    const limit = WITHIN * Math.max(1, proposers.all(world).length - 1);
+    const restarts = !state.begun || step.events.some(isDisturbance);
+    const since = new Map<NodeId, Micros>();
+    let result = HOLDS;
+    for (const { id } of waiting.map(({ spec }) => spec)) {
+      const fault = progressFault(world, id, limit);
+      if (fault !== null) {
+        result = notChecked(fault, `${id} hasn’t learned a value.`);
+        continue;
+      }
+      const from = restarts ? world.time : (state.since.get(id) ?? world.time);
+      since.set(id, from);
+      if (id !== step.node?.spec.id || world.time - from < limit) continue;
+      const atWork = proposers
+        .all(world)
+        .filter(({ status, stateName }) => status === "up" && stateName !== "done");
+      const nodes = [id, ...atWork.map(({ spec }) => spec.id)];
+      const evidence = {
+        ...verdicts.nothingLearned(id, from),
+        nodes,
+        events: [firstEventId(step)],
+      };
+      return { since, begun, result: violated(evidence).result };
+    }
+    return { since, begun, result };
   },
+  check: ({ result }) => result,
 });
 
 /** The four of them: what is promised, while what acceptors have written survives crashes. */

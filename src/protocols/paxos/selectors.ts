@@ -1,12 +1,5 @@
 /** Paxos as an onlooker sees it: for what is checked of it, and for set-ups that begin at a present state. */
-import {
-  healthyWhen,
-  nodeSelectors,
-  type Micros,
-  type NodeState,
-  type StepView,
-  type World,
-} from "#sdk";
+import { nodeSelectors, type Micros, type NodeState, type StepView, type World } from "#sdk";
 import type { AcceptorContext } from "./acceptor-state.ts";
 import type { LearnerContext } from "./learner.ts";
 import type { Proposal } from "./messages.ts";
@@ -53,19 +46,3 @@ export function willPropose(node: NodeState, within: Micros): boolean {
   if (node.stateName === "idle") return beginHigh < within;
   return node.stateName !== "done" || again < within;
 }
-
-// ── Whether anything is wrong ─────────────────────────────────────────────────────────────────────────────────
-
-const FAULT_TYPES = new Set(["crash", "restart", "pause", "resume", "drop", "intervention"]);
-
-/** Whether a step is a failure, or a hand's that may be one. */
-export function isFault({ events }: StepView): boolean {
-  return events.some(({ type }) => FAULT_TYPES.has(type));
-}
-
-/** Nothing is wrong, and a request, its writing and its answer take less than a proposer's patience. */
-export const faultless = healthyWhen((slowest, { nodes }) => {
-  const timeout = nodes.map((node) => proposers.getContext(node)?.config.phaseTimeout ?? Infinity);
-  const writing = nodes.map((node) => acceptors.getContext(node)?.config.write ?? 0);
-  return 1.2 * (2 * slowest + Math.max(...writing)) <= Math.min(...timeout);
-});

@@ -254,8 +254,8 @@ export const verdicts = {
     expert: `${id} learned ${learned.value} under number ${learned.number}, which no majority has accepted.`,
   }),
   nothingLearned: (id: string, since: Micros) => ({
-    eli5: `${id} still does not know the name, although nothing has been wrong since ${formatSeconds(since)}.`,
-    expert: `${id} has learned no value, with no failure since ${formatSeconds(since)}: the proposers do not come to an end.`,
+    eli5: `${id} still does not know the name, although enough has worked since ${formatSeconds(since)}.`,
+    expert: `${id} has learned no value, although a proposer has had a working majority since ${formatSeconds(since)}.`,
   }),
   acceptedTooLate: (
     id: string,
