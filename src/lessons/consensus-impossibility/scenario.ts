@@ -8,6 +8,7 @@ import {
   DEFAULT_FAULTS,
   type Choices,
   type LessonVariant,
+  type Settings,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/consensus-impossibility/text.ts";
@@ -15,12 +16,26 @@ import { presetTexts } from "./text.ts";
 import { lengths, votes } from "../../protocols/consensus-impossibility/metrics.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
+import type { Group } from "../../protocols/consensus-impossibility/round.ts";
 import { scheduler } from "../../protocols/consensus-impossibility/scheduler.ts";
 import { legend, renderer } from "../../protocols/consensus-impossibility/view.ts";
 import { lab } from "./lab.ts";
 
+/** `nodes` is either n or, like `5-2`, both n and f. A number in `crashes` overrides f. */
+function groupOf({ nodes, crashes = "auto" }: Choices): Group {
+  const [n, f = (n - 1) >> 1] = nodes!.split("-").map(Number) as [number, number?];
+  return { n, f: crashes === "auto" ? f : Number(crashes) };
+}
+
+function validateSettings({ parameters }: Settings): string | null {
+  const { n, f } = groupOf(parameters);
+  return 2 * f < n
+    ? null
+    : `${n} nodes can’t tolerate ${f} crashes: set crashes to at most ${(n - 1) >> 1}, or nodes to at least ${2 * f + 1}`;
+}
+
 function variant(choices: Choices) {
-  const [n, f] = choices["nodes"]!.split("-").map(Number) as [number, number];
+  const { n, f } = groupOf(choices);
   const ids = Array.from({ length: n }, (_, i) => `n${i + 1}`);
   return {
     nodes: nodeGroup(ids, { kind: PEER, behavior: peer, config: { n, f } }),
@@ -38,6 +53,7 @@ export const scenario = lesson({
   scheduler,
   parameters,
   rules,
+  validateSettings,
   monitors: [agreement, validity],
   metrics: [votes, lengths],
   dashboard: ["votes", "average"],

@@ -75,7 +75,7 @@ function start({ id, peers, members, settings, config, disk }: Boot): Peer {
 /** The first nodes start with 1, the others with 0. */
 function inputOf({ parameters, index, n }: Peer): Bit {
   const ones =
-    { "most-1": (n + 1) / 2, "most-0": (n - 1) / 2, "all-1": n }[parameters["inputs"]!] ?? 0;
+    { "most-1": (n >> 1) + 1, "most-0": (n - 1) >> 1, "all-1": n }[parameters["inputs"]!] ?? 0;
   return index < ones ? 1 : 0;
 }
 

@@ -6,10 +6,15 @@ import {
   metricValue,
   plural,
   publishedSeries,
+  anyFault,
+  computedValue,
+  formulaNote,
+  isDisturbance,
   type ObservedEvent,
   type NodeId,
   type TableCell,
   type World,
+  type Micros,
 } from "#sdk";
 import type { logEvents, RoundData } from "./text.ts";
 import type { RoundId } from "./machine.ts";
@@ -22,6 +27,8 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 interface Round extends RoundId {
   readonly votes: Readonly<Record<NodeId, Bit>>;
   readonly decided: Bit | null;
+  /** When the latest vote was cast. */
+  readonly at: Micros;
 }
 
 const SHOWN = 5;
@@ -37,7 +44,7 @@ function updateRound(
   const kept = last?.instance === instance ? rounds : [];
   const all =
     round > (kept.at(-1)?.round ?? 0)
-      ? [...kept.slice(1 - SHOWN), { instance, round, votes: {}, decided: null }]
+      ? [...kept.slice(1 - SHOWN), { instance, round, votes: {}, decided: null, at: 0 }]
       : kept;
   return all.map((other) => (other.round === round ? { ...other, ...change(other) } : other));
 }
@@ -45,10 +52,14 @@ function updateRound(
 export const votes = defineMetric<readonly Round[]>({
   id: "votes",
   start: () => [],
+  measuredAt: (rounds) => rounds.at(-1)?.at ?? null,
   on: {
     log: {
-      voted: (rounds, data, { node }) =>
-        updateRound(rounds, data, (round) => ({ votes: { ...round.votes, [node]: data.value } })),
+      voted: (rounds, data, { node, time }) =>
+        updateRound(rounds, data, (round) => ({
+          votes: { ...round.votes, [node]: data.value },
+          at: time,
+        })),
       decided: (rounds, data) => updateRound(rounds, data, () => ({ decided: data.value })),
     },
   },
@@ -73,6 +84,10 @@ export interface Lengths {
   readonly begun: number;
   /** How many instances were decided in each round, since the last change of a setting. */
   readonly byRound: Readonly<Record<number, number>>;
+  /** When a node last voted. An instance can take many rounds, and it's being measured all that time. */
+  readonly votedAt: Micros | null;
+  /** The first fault of the run. The formula needs nodes in lockstep, and they can stay out of step after a repair. */
+  readonly fault: string | null;
 }
 
 export function summaryOf({ byRound }: Lengths): { readonly count: number; readonly mean: number } {
@@ -84,15 +99,39 @@ export function summaryOf({ byRound }: Lengths): { readonly count: number; reado
   };
 }
 
-/** The chance of each round after the first to decide; null where the formula does not apply. */
-function decisionProbability({ settings: { parameters }, nodes }: World): number | null {
-  const applies =
-    nodes.every(({ status }) => status === "up") &&
-    parameters["fallback"] === "coin" &&
-    parameters["scheduler"] === "hostile" &&
-    parameters["limit"] === "none" &&
-    parameters["inputs"]!.startsWith("most");
-  return applies ? escapeProbability(nodes[0]!.spec.config as Group) : null;
+/** Names an assumption of the formula that has failed, or returns null. */
+function formulaFault(
+  { fault }: Lengths,
+  { settings: { parameters, rules } }: World,
+): string | null {
+  const off = Object.entries(rules).find(([, on]) => !on);
+  if (parameters["fallback"] !== "coin") return "the nodes don’t flip coins";
+  if (parameters["scheduler"] !== "hostile") return "the scheduler isn’t hostile";
+  if (parameters["limit"] !== "none") return "the scheduler’s delays are limited";
+  if (!parameters["inputs"]!.startsWith("most")) return "all inputs are the same";
+  return off ? `the rule “${off[0]}” is off` : fault;
+}
+
+function lockstepFault(world: World): string | null {
+  const delays = [...world.network.directions()].map(([from, to]) => {
+    const { latency } = world.network.link(from, to)!.conditions;
+    return latency.type === "fixed" ? latency.value : null;
+  });
+  const isUniform = delays.every((delay) => delay !== null && delay === delays[0]);
+  const fault = anyFault(world) ?? (isUniform ? null : "the links’ latencies differ");
+  return fault && `${fault} for part of the run`;
+}
+
+/** The chance that a round after the first decides, or null where the formula doesn't apply. */
+function decisionProbability(state: Lengths, world: World): number | null {
+  return formulaFault(state, world) === null
+    ? escapeProbability(world.nodes[0]!.spec.config as Group)
+    : null;
+}
+
+function noteOf(state: Lengths, world: World): { readonly note?: string } {
+  const fault = formulaFault(state, world);
+  return fault === null ? {} : { note: formulaNote(fault) };
 }
 
 const tenths = (value: number): number => Math.round(10 * value) / 10;
@@ -100,13 +139,23 @@ const PLOTTED = Array.from({ length: 15 }, (_, i) => i + 1);
 
 export const lengths = defineMetric<Lengths>({
   id: "average",
-  start: () => ({ counted: 0, begun: 0, byRound: {} }),
+  start: () => ({ counted: 0, begun: 0, byRound: {}, votedAt: null, fault: null }),
+  measuredAt: ({ votedAt }) => votedAt,
+  step: (state, { events }, world) =>
+    state.fault === null && events.some(isDisturbance)
+      ? { ...state, fault: lockstepFault(world) }
+      : state,
   on: {
     intervention: (state, { data }: ObservedEvent<"intervention">) =>
-      data.what.type === "set" ? { ...state, counted: state.begun, byRound: {} } : state,
+      data.what.type === "set" || data.what.type === "rule"
+        ? { ...state, counted: state.begun, byRound: {} }
+        : state,
     log: {
-      voted: (state, { instance }) =>
-        instance > state.begun ? { ...state, begun: instance } : state,
+      voted: (state, { instance }, { time }) => ({
+        ...state,
+        begun: Math.max(instance, state.begun),
+        votedAt: time,
+      }),
       decided: (state, { instance, round }: RoundData) =>
         instance <= state.counted
           ? state
@@ -118,22 +167,23 @@ export const lengths = defineMetric<Lengths>({
     },
   },
   read(state, world) {
-    const [{ count, mean }, probability] = [summaryOf(state), decisionProbability(world)];
+    const [{ count, mean }, probability] = [summaryOf(state), decisionProbability(state, world)];
     if (count < 2) return [];
-    const computed =
-      probability === null
-        ? []
-        : [metricValue("computed", "computed", tenths(1 + 1 / probability))];
-    return [metricValue("mean", "rounds on average", tenths(mean)), ...computed];
+    const computed = probability && tenths(1 + 1 / probability);
+    return [
+      metricValue("mean", "rounds on average", tenths(mean)),
+      computedValue("computed", "computed", computed, formulaFault(state, world)),
+    ];
   },
   figure(state, world) {
-    const [{ count, mean }, probability] = [summaryOf(state), decisionProbability(world)];
+    const [{ count, mean }, probability] = [summaryOf(state), decisionProbability(state, world)];
     if (count === 0) return null;
     const longest = Math.max(...Object.keys(state.byRound).map(Number));
     return {
       type: "table",
       title: plural(count, "Rounds, in {n} decision", "Rounds, in {n} decisions"),
       columns: ["average", "longest"],
+      ...noteOf(state, world),
       rows: [
         {
           label: "measured",
@@ -154,7 +204,7 @@ export const lengths = defineMetric<Lengths>({
     };
   },
   plots(state, world) {
-    const [{ count }, probability] = [summaryOf(state), decisionProbability(world)];
+    const [{ count }, probability] = [summaryOf(state), decisionProbability(state, world)];
     if (count === 0) return [];
     const percent = (share: (round: number) => number) =>
       PLOTTED.map((round) => [round, tenths(100 * share(round))] as const);
@@ -165,6 +215,7 @@ export const lengths = defineMetric<Lengths>({
       {
         id: "rounds",
         title: "The round in which they decide",
+        ...noteOf(state, world),
         x: axis("round"),
         y: axis("of all decisions", { unit: "%", from: 0 }),
         series: [

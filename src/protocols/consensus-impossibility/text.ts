@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import type { LogEvents, NodeId, Parameter, Rule } from "#sdk";
+import { integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
 import { ADOPT, ENOUGH_PROPOSALS, MAJORITY, type Bit, type Proposed } from "./round.ts";
 
 // What the nodes tell of themselves. For a child, they are friends who choose a game by letter: 1 is football, 0 is tag.
@@ -154,6 +154,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "fallback",
+    range: integerRange(0, 1),
     label: "Fallback value",
     help: "What a node votes next when it has heard no proposal for a value.",
     values: [
@@ -175,26 +176,41 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "wait",
+    range: integerRange(1, 1_000, "ms"),
     label: "Wait for stragglers",
     help: "How long a node that has heard n − f waits for the others.",
     values: inMs(20, 100, 200, 400),
   },
   {
     id: "limit",
+    range: integerRange(0, 2_000, "ms"),
     label: "Maximum added delay",
     help: "How long the scheduler may hold a message back at most.",
     values: [{ value: "none", label: "None" }, ...inMs(150, 300)],
   },
   {
     id: "nodes",
+    range: integerRange(3, 9),
     label: "Nodes",
-    help: "How many there are, n, and how many of them may crash, f.",
+    help: "How many there are, n, and how many of them may crash, f. A plain number tolerates as many crashes as it can.",
     atStart: true,
     values: [
       { value: "3-1", label: "3 (f = 1)" },
       { value: "5-1", label: "5 (f = 1)" },
       { value: "5-2", label: "5 (f = 2)" },
       { value: "7-3", label: "7 (f = 3)", costly: true },
+    ],
+  },
+  {
+    id: "crashes",
+    label: "Tolerated crashes",
+    help: "Sets f directly. It has to be less than half of the nodes.",
+    atStart: true,
+    excludeFromSearch: true,
+    range: integerRange(1, 4),
+    values: [
+      { value: "auto", label: "Set by “Nodes”" },
+      { value: "1", label: "1" },
     ],
   },
   {
