@@ -28,6 +28,12 @@ test.each(["n1", "n2", "n3"])(
   },
 );
 
+test("a server that can't receive doesn't block the election with its nominations", () => {
+  const cuts = ["n1", "n2", "n3", "n4"].map((id) => `at 5s cut ${id}>n5`).join("; ");
+  const script = `seed 6; set servers 5; latency all 158ms; at 5s crash n4; ${cuts}`;
+  expect(progressAfter(script, 42).verdict).toBe("holds");
+});
+
 test("the drill doesn't compute 0% while followers accept gaps", () => {
   const run = play(scenario, "set workload off; set drill on; rule no-gaps off; loss all 30%", 40);
   expect(figureOf(run, "drill")).toMatchObject({ note: expect.stringContaining("no-gaps") });

@@ -87,6 +87,7 @@ const latencies = serviceLinks([80_000, 120_000], [50_000, 80_000]);
 
 export const scenario = lesson({
   id: "zab",
+  version: 2,
   ...ensemble(3),
   variant: (choices) => ensemble(Number(choices["servers"])),
   links(from, to) {

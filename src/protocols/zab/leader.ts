@@ -14,8 +14,16 @@ function hear(node: ZabNode, from: NodeId): void {
 
 // ── Election and discovery ──────────────────────────────────────────────────────────────────────────────────────
 
+/** A nomination counts as stalled once it has been sent this many times without finding a majority. */
+const STALLED_AFTER = 4;
+
 export function nominate(node: ZabNode): void {
-  node.send(silent(node), { type: "Nominate" });
+  const { nominations } = node.context;
+  node.assign({ nominations: nominations + 1 });
+  node.send(silent(node), {
+    type: "Nominate",
+    ...(nominations >= STALLED_AFTER && { stalled: true }),
+  });
 }
 
 export function countEpoch(node: ZabNode, { from, epoch }: ReceivedMessage<"CEpoch">): void {

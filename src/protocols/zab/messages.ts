@@ -12,7 +12,7 @@ export type ZabMessage =
   | (ClientRequest & { readonly seen: Zxid })
   | (ClientReply & { readonly zxid?: Zxid })
   /** Stands for the paper's leader oracle: the sender offers to lead. */
-  | { readonly type: "Nominate" }
+  | { readonly type: "Nominate"; readonly stalled?: true }
   /** Asks to join a leader. `epoch`: the last one that the sender has promised. */
   | OfEpoch<"CEpoch">
   | OfEpoch<"NewEpoch">

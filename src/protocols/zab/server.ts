@@ -52,6 +52,10 @@ const { machine, action, restartTimer } = protocol<ZabMessage, typeof logEvents,
       !follows(proposal.transaction.zxid, lastZxid(server.history)),
     "new proposal": isNew,
     "higher id": ({ id }, { from }: ReceivedMessage<"Nominate">) => from > id,
+    // Servers answer a stalled nomination but don't wait for its sender, which may be unable to receive.
+    stalled: (_, { stalled }: ReceivedMessage<"Nominate">) => stalled === true,
+    "stalled, with a higher id": ({ id }, { from, stalled }: ReceivedMessage<"Nominate">) =>
+      stalled === true && from > id,
     quorum: hasQuorum,
     "quorum is synchronised": (server) => hasQuorum(server) || !ruleOn(server, SYNC),
     increment: (_, { operation }: Request) => operation.f !== "read",
@@ -124,7 +128,12 @@ export const serverNode = machine({
   states: {
     looking: {
       entry: detach,
-      on: { Nominate: { target: "looking", reenter: true, actions: replyWithEpoch } },
+      on: {
+        Nominate: [
+          { guard: "stalled", actions: replyWithEpoch },
+          { target: "looking", reenter: true, actions: replyWithEpoch },
+        ],
+      },
       after: { electionTimeout: "election" },
     },
     joining: {
@@ -143,7 +152,10 @@ export const serverNode = machine({
       always: { guard: "quorum", target: "discovery" },
       on: {
         CEpoch: { actions: action(leader.countEpoch) },
-        Nominate: { guard: "higher id", target: "looking", actions: replyWithEpoch },
+        Nominate: [
+          { guard: "stalled, with a higher id", actions: replyWithEpoch },
+          { guard: "higher id", target: "looking", actions: replyWithEpoch },
+        ],
       },
       after: { retryInterval: retry(leader.nominate) },
     },

@@ -34,6 +34,8 @@ export interface Server extends Stored, Settings {
   readonly leader: NodeId | null;
   /** The peers that have answered it in this phase; during broadcast, since the last quorum check. */
   readonly heard: readonly NodeId[];
+  /** How often it has sent its nomination in this election. */
+  readonly nominations: number;
   /** The highest epoch that a CEPOCH has named. */
   readonly highestEpoch: number;
   /** The latest history that discovery has found. */
@@ -43,7 +45,14 @@ export interface Server extends Stored, Settings {
 }
 
 /** A server's memory when it neither leads nor follows. */
-export const UNATTACHED = { leader: null, heard: [], highestEpoch: 0, latest: null, acks: {} };
+export const UNATTACHED = {
+  leader: null,
+  heard: [],
+  nominations: 0,
+  highestEpoch: 0,
+  latest: null,
+  acks: {},
+};
 
 export const servers = nodeSelectors<Server, Partial<Stored>>("server");
 
