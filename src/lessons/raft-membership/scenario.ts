@@ -63,6 +63,7 @@ const timeout = {
 
 const clientConfig: RaftClientConfig = {
   ...timeout,
+  keepsTarget: true,
   workload: { type: "data", keys: ["x"], reads: 0.4 },
   thinkLow: 600 * MILLISECOND,
   thinkHigh: 1400 * MILLISECOND,

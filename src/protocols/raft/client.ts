@@ -18,9 +18,15 @@ export interface RaftClientConfig extends ClientConfig {
   readonly workload: Workload;
   /** The voters at first, for an administrator; by default all servers. */
   readonly voters?: readonly NodeId[];
+  /**
+   * Whether the next operation starts at the server that a timed-out operation reached after several tries. A client whose
+   * timeout is shorter than its search for the leader would otherwise skip the leader every time.
+   */
+  readonly keepsTarget?: true;
 }
 
 interface ClientState {
+  readonly target?: NodeId;
   /** Who votes, as an administrator was last told. */
   readonly voters: readonly NodeId[];
 }
@@ -36,6 +42,8 @@ export const raftClientStrategy: ClientStrategy<RaftClientConfig, ClientState> =
     f === "read" && parameters["reads"] === "follower"
       ? pick(drawAgain(random, 7), servers)
       : target,
+  onTimeout: ({ config, attempts, target }) =>
+    config.keepsTarget && attempts > 3 ? { target } : {},
   onReply: ({ config }, value) =>
     config.workload.type === "membership" && typeof value === "string"
       ? { voters: value.split(" ") }
