@@ -376,6 +376,7 @@ export {
   type LinkLimits,
 } from "../sim/active-fault.ts";
 export { healthyWhen } from "../sim/is-healthy.ts";
+export { faultInStep } from "./fault-in-step.ts";
 export { jsonLength } from "../sim/json-length.ts";
 export { LARGE_CLUSTER } from "../sim/large-cluster.ts";
 export { willLose } from "../sim/message-transport.ts";
