@@ -208,7 +208,9 @@ export function assuming<M>(
         return violations === state.violations ? state : { ...state, violations };
       const result = monitor.check(inner, world);
       const next = { inner, violations, result, outOfModel: null };
-      const began = result.verdict === "violated" && state.result.verdict !== "violated";
+      // A guaranteed violation is also new if it replaces one that wasn't guaranteed.
+      const wasViolated = state.result.verdict === "violated" && state.result.guaranteed !== false;
+      const began = result.verdict === "violated" && !wasViolated;
       // If the current settings don't guarantee the invariant anyway, there's no need to look for a broken assumption.
       if (!began || !isGuaranteed(monitor, result, world.settings)) return next;
       const active = violations.flat().filter(({ until }) => world.time <= until);
