@@ -85,9 +85,17 @@ export function faultsOf(
   neighbor = neighborsOf(scenario, node)[0],
 ): Readonly<Record<string, Fault>> {
   const neighbors = neighborsOf(scenario, node);
-  const servers = neighbors.filter(
-    (id) => scenario.nodes.find((spec) => spec.id === id)!.kind !== "client",
-  );
+  const specs = new Map(scenario.nodes.map((spec) => [spec.id, spec]));
+  const servers = neighbors.filter((id) => specs.get(id)!.kind !== "client");
+  // On a ring, links go only one way, so the nodes that send to this one aren't its neighbors.
+  const senders = scenario.nodes
+    .filter(
+      (from) =>
+        from.id !== node &&
+        from.kind !== "client" &&
+        scenario.links(from, specs.get(node)!) !== null,
+    )
+    .map(({ id }) => id);
   const cut = (links: readonly string[]): Fault => ({
     inject: links.map((link) => `cut ${link}`),
     repair: links.map((link) => `heal ${link}`),
@@ -103,7 +111,7 @@ export function faultsOf(
       "one-way cut": cut([`${node}>${neighbor}`]),
     }),
     ...(servers.length > 0 && {
-      "can’t receive from servers": cut(servers.map((id) => `${id}>${node}`)),
+      "can’t receive from servers": cut(senders.map((id) => `${id}>${node}`)),
       "can’t send to servers": cut(servers.map((id) => `${node}>${id}`)),
     }),
   };
