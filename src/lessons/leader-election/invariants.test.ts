@@ -12,7 +12,11 @@ function broken(lines: string): string[] {
   run.seek(3 * MINUTE);
   return run
     .events(1, run.trace.last)
-    .flatMap((event) => (event.type === "verdict" ? [event.data.monitor] : []));
+    .flatMap((event) =>
+      event.type === "verdict" && event.data.result.verdict === "violated" && event.data.guaranteed
+        ? [event.data.monitor]
+        : [],
+    );
 }
 
 test.each([

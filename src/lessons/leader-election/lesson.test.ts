@@ -9,7 +9,7 @@ testLesson(scenario, {
     seats: ["mixed", "falling", "rising"][seed % 3]!,
   }),
   recovered({ world }, seed) {
-    expect(groupsIn(world), `seed ${seed}: all are connected`).toHaveLength(1);
+    expect(groupsIn(world), `seed ${seed}: all are connected`).toMatchObject([{ fault: null }]);
     const leaders = world.nodes.filter(({ stateName }) => stateName === "leader");
     expect(
       leaders.map(({ spec }) => spec.id),

@@ -6,6 +6,7 @@ import {
   MILLISECOND,
   pick,
   DEFAULT_FAULTS,
+  numberOf,
   type Choices,
   type NodeId,
   type NodeSpec,
@@ -35,7 +36,7 @@ function seatsOf(count: number, order: string, seed: Seed): readonly NodeId[] {
 }
 
 function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
-  const count = Number(nodes);
+  const count = numberOf(nodes);
   const isRing = algorithm === "ring";
   const ids = seatsOf(count, isRing ? seats! : "rising", seed);
   // A round of a hundred hops should not take longer than one can watch.
@@ -55,6 +56,9 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
   };
 }
 
+/** The number of messages at startup grows with the cube of the number of bullies. */
+const MAX_BULLIES = 32;
+
 const START = { algorithm: "bully", nodes: "6", seats: "mixed" };
 
 export const scenario = lesson({
@@ -64,8 +68,8 @@ export const scenario = lesson({
   variantUsesSeed: true,
   parameters,
   validateSettings: ({ parameters: { algorithm, nodes } }) =>
-    algorithm === "bully" && nodes === "100"
-      ? "A hundred bullies start with tens of thousands of messages; choose 10 nodes, or the ring"
+    algorithm === "bully" && numberOf(nodes) > MAX_BULLIES
+      ? `${nodes} bullies start with too many messages to watch; choose at most ${MAX_BULLIES} nodes, or the ring`
       : null,
   rules,
   monitors: [strongestWins, oneLeader],

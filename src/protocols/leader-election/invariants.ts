@@ -3,21 +3,28 @@ import {
   firstEventId,
   defineChecks,
   formatSeconds,
-  maxLatency,
   MILLISECOND,
   nodeSelectors,
   SECOND,
-  TRUE_RATE,
   violated,
+  anyFault,
+  groupFault,
+  HOLDS,
+  isDisturbance,
+  isIdle,
+  notChecked,
+  notGuaranteed,
   type Micros,
   type NodeId,
   type NodeState,
   type World,
+  type CheckResult,
+  type EventId,
 } from "#sdk";
-import { ELECTOR, strengthOf, type Elector } from "./election.ts";
+import { ELECTOR, strengthOf, type ElectionConfig, type Elector } from "./election.ts";
 import type { logEvents } from "./text.ts";
 
-const { defineInvariant } = defineChecks<typeof logEvents>();
+const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
 const { getContext } = nodeSelectors<Elector>(ELECTOR);
 
 // ── The strongest wins ────────────────────────────────────────────────────────────────────────────────────────
@@ -93,51 +100,52 @@ export const strongestWins = defineInvariant<Contest>({
 /** Longer than a message may take for the timeouts to be right. */
 const LATE = 180 * MILLISECOND;
 
-const isHealthy = ({ status, slow, clock: { rate } }: NodeState): boolean =>
-  status === "up" && slow === 0 && rate > 0.9 * TRUE_RATE && rate < 1.1 * TRUE_RATE;
+const timeoutIn = ({ nodes }: World): Micros => (nodes[0]!.spec.config as ElectionConfig).timeout;
 
-/** Whether the way from one to the other works; null where there is none. */
-function linkWorks({ network }: World, from: NodeState, to: NodeState): boolean | null {
-  const link = network.link(from.index, to.index);
-  return (
-    link &&
-    !link.cut &&
-    !link.held &&
-    link.conditions.loss === 0 &&
-    maxLatency(link.conditions.latency) <= LATE
-  );
+export const isRing = ({ settings }: World): boolean => settings.parameters["algorithm"] === "ring";
+
+/** Returns the longest delay that the timeouts allow for. A node on the ring waits for up to two and a half rounds. */
+export function maxDelayIn(world: World): Micros {
+  return isRing(world) ? (3 * timeoutIn(world)) / (8 * world.nodes.length) : LATE;
 }
 
-/** The groups of running nodes within which every way works, and none leads out. A ring is whole or no group at all. */
-export function groupsIn(world: World): readonly (readonly NodeState[])[] {
-  if (world.holdTimers) return [];
+/** Running nodes that can reach each other, directly or through others. */
+interface Group {
+  readonly members: readonly NodeState[];
+  /** The assumption that fails within the group, or null if the group has to agree on a leader. */
+  readonly fault: string | null;
+}
+
+/** Divides the nodes that haven't crashed into connected groups. */
+export function groupsIn(world: World): readonly Group[] {
   const left = new Set(world.nodes.filter(({ status }) => status !== "crashed"));
-  const least = world.settings.parameters["algorithm"] === "ring" ? world.nodes.length : 1;
-  // A message that was sent during a fault can still be late after the repair.
-  const waiting = new Set(
-    [...world.packets.values()].filter(({ sent }) => world.time - sent > LATE).map(({ to }) => to),
-  );
-  const groups: NodeState[][] = [];
+  const groups: Group[] = [];
   for (const first of left) {
-    const group = [first];
+    const members = [first];
     left.delete(first);
-    for (const one of group)
+    for (const one of members)
       for (const other of left)
         if (isLinked(world, one, other)) {
-          group.push(other);
+          members.push(other);
           left.delete(other);
         }
-    const isWhole =
-      group.length >= least &&
-      group.every(
-        (one) =>
-          isHealthy(one) &&
-          !waiting.has(one.index) &&
-          group.every((other) => linkWorks(world, one, other) !== false),
-      );
-    if (isWhole) groups.push(group);
+    groups.push({ members, fault: faultIn(world, members) });
   }
   return groups;
+}
+
+const idsOf = (nodes: readonly NodeState[]): NodeId[] => nodes.map(({ spec }) => spec.id);
+
+/** The bully needs a healthy, fully connected group. The ring needs every node and link. */
+function faultIn(world: World, members: readonly NodeState[]): string | null {
+  const limits = { maxDelay: maxDelayIn(world) };
+  const fault = isRing(world) ? anyFault(world, limits) : groupFault(world, idsOf(members), limits);
+  if (fault !== null) return fault;
+  // A message that was sent during a fault can still be late after the repair.
+  for (const { sent, to } of world.packets.values())
+    if (world.time - sent > limits.maxDelay && members.includes(world.nodes[to]!))
+      return `a message to ${world.nodes[to]!.spec.id} is late`;
+  return null;
 }
 
 const isLinked = ({ network }: World, a: NodeState, b: NodeState): boolean =>
@@ -151,45 +159,62 @@ function isLed(group: readonly NodeState[]): boolean {
   );
 }
 
-/** Nothing is on its way, and no timer runs: what is now stays so. A ring comes to rest, and then nobody asks its judge again. */
-const isAtRest = ({ packets, nodes }: World): boolean =>
-  packets.size === 0 && nodes.every(({ timers }) => timers.length === 0);
-
-interface Calm {
-  /** Since when somebody has been without the one leader, and nothing was done to the run; null: all is well. */
-  readonly since: Micros | null;
+interface Leadership {
+  /** When a group was first seen without an agreed leader, counting from the last disturbance. Null if all have one. */
+  readonly unledSince: Micros | null;
+  /** The same, but only for groups without a fault. */
+  readonly dueSince: Micros | null;
   readonly checked: Micros;
+  readonly result: CheckResult;
 }
 
 /** An election that is lost with a crash is held again after the nodes' patience. */
-const longestIn = (world: World): Micros =>
-  Math.max(10 * SECOND, 3 * (getContext(world.nodes[0]!)?.timeout ?? 0));
+const longestIn = (world: World): Micros => Math.max(10 * SECOND, 3 * timeoutIn(world));
 
-export const oneLeader = defineInvariant<Calm>({
+const ELECTING = notChecked("the nodes still have time to agree on a leader");
+
+function disagreement({ members }: Group, since: Micros, event: EventId) {
+  const nodes = idsOf(members);
+  const leaders = idsOf(members.filter(({ stateName }) => stateName === "leader"));
+  return {
+    eli5: `${nodes.join(", ")} are one group, but they haven’t agreed on one captain.`,
+    expert: `${nodes.join(", ")} are connected, but haven’t agreed on one leader since ${formatSeconds(since)}. Leaders: ${leaders.join(", ") || "none"}.`,
+    nodes,
+    events: [event],
+  };
+}
+
+export const oneLeader = defineMonitor<Leadership>({
   id: "one-leader",
   title: "Each connected group gets exactly one leader",
   eli5: "Friends who can all talk to each other soon have one captain, and not two.",
   source: "Garcia-Molina 1982; Chang & Roberts 1979",
-  start: () => ({ since: null, checked: 0 }),
-  on: { intervention: (_, { time }) => ({ since: null, checked: time }) },
-  step(calm, step, world) {
+  start: () => ({ unledSince: null, dueSince: null, checked: 0, result: ELECTING }),
+  step(state, step, world) {
     const { time } = world;
-    const atRest = isAtRest(world);
-    if (time - calm.checked < SECOND / 2 && !atRest) return calm;
-    const group = groupsIn(world).find((members) => !isLed(members));
-    if (!group) return { since: null, checked: time };
-    const since = calm.since ?? time;
-    if (time - since <= longestIn(world) && !atRest) return { since, checked: time };
-    const names = group.map(({ spec }) => spec.id);
-    const leaders = group
-      .filter(({ stateName }) => stateName === "leader")
-      .map(({ spec }) => spec.id);
-    const who = leaders.length === 0 ? "none" : leaders.join(", ");
-    return violated({
-      eli5: `${names.join(", ")} can all talk to each other, but they have not agreed on one captain.`,
-      expert: `${names.join(", ")} are connected and undisturbed, but have not agreed on one leader since ${formatSeconds(since)}. Leaders: ${who}.`,
-      nodes: names,
-      events: [firstEventId(step)],
-    });
+    if (state.result.verdict === "violated" && state.result.guaranteed !== false) return state;
+    const disturbed = step.events.some(isDisturbance);
+    // An idle ring takes no more steps, so it will never elect a leader that it doesn't have now.
+    const idle = isIdle(world);
+    if (time - state.checked < SECOND / 2 && !idle && !disturbed) return state;
+    const groups = groupsIn(world);
+    const unled = groups.filter(({ members }) => !isLed(members));
+    const due = unled.find(({ fault }) => fault === null);
+    const since = (known: Micros | null) => (disturbed ? time : (known ?? time));
+    const unledSince = unled.length > 0 ? since(state.unledSince) : null;
+    const dueSince = due ? since(state.dueSince) : null;
+    const next = (result: CheckResult) => ({ unledSince, dueSince, checked: time, result });
+    const isOverdue = (from: Micros) => idle || time - from > longestIn(world);
+    if (due && isOverdue(dueSince!))
+      return next(violated(disagreement(due, dueSince!, firstEventId(step))).result);
+    const excused = unled.find(({ fault }) => fault !== null);
+    if (excused && isOverdue(unledSince!)) {
+      const evidence = disagreement(excused, unledSince!, firstEventId(step));
+      return next(notGuaranteed(evidence, excused.fault!));
+    }
+    if (groups.length === 0) return next(notChecked("every node is down"));
+    const fault = groups.find((group) => group.fault !== null)?.fault;
+    return next(fault ? notChecked(fault) : due ? ELECTING : HOLDS);
   },
+  check: ({ result }) => result,
 });

@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import type { LogEvents, NodeId, Parameter, Rule } from "#sdk";
+import { integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
 import { OK_SILENCES, SWALLOW_SMALLER } from "./election.ts";
 
 // What nodes tell of themselves. For a child, they are friends who choose a captain: the tallest one.
@@ -85,6 +85,7 @@ export const parameters: readonly Parameter[] = [
     label: "Nodes",
     help: "How many nodes there are. The higher its number, the stronger a node.",
     values: ["6", "10", "100"].map((value) => ({ value, label: value })),
+    range: integerRange(2, 100),
     atStart: true,
   },
   {
