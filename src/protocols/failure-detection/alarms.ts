@@ -1,6 +1,7 @@
 /**
  * Fixed timeouts and phi accrual over the same heartbeats. Each gap between two heartbeats of a live node is put to every detector: a
  * gap that reaches its timeout is one false alarm, counted when the gap ends. A new loss rate starts a new count.
+ * The selected detector's false alarms are also counted as the nodes raise them.
  */
 import {
   axis,
@@ -8,13 +9,22 @@ import {
   measuredSeries,
   metricValue,
   SECOND,
+  anyFault,
+  computedValue,
+  faultInStep,
+  formatSpan,
+  formulaNote,
+  numberOf,
+  ruleOn,
   type Micros,
   type NodeId,
   type Plot,
   type World,
 } from "#sdk";
-import { DETECTORS, secondsBetweenAlarms } from "./detectors.ts";
-import { members, watchOf } from "./machine.ts";
+import { jitterIn, lossIn, unevenLoss } from "./assumptions.ts";
+import { afterMissing, DETECTORS, PERIOD, secondsBetweenAlarms } from "./detectors.ts";
+import { members, TRUST_AGAIN, watchOf } from "./machine.ts";
+import type { logEvents } from "./text.ts";
 
 /** In the order of missed heartbeats: one, two, three. */
 const FIXED = ["1.5s", "2.5s", "3.5s"] as const;
@@ -27,10 +37,25 @@ export interface Tally {
   readonly gaps: number;
   /** For each compared detector: its false alarms, and the sum of its timeouts. */
   readonly scores: readonly { readonly count: number; readonly waited: Micros }[];
+  /** When the latest gap ended, or null if none has. */
+  readonly latest: Micros | null;
+  /** The suspicions of live nodes since the later of `since` and the last change of the settings. */
+  readonly raised: { readonly count: number; readonly since: Micros };
+  /** The first assumption of the formula that failed during the count, or null. */
+  readonly fault: string | null;
+  /** How much two delays on one link can differ. */
+  readonly jitter: Micros;
 }
 
-const start = ({ time }: World): Tally => ({
-  since: time,
+const networkFault = (world: World): string | null =>
+  anyFault(world, { maxLoss: 1, maxDuplication: 0 }) ?? unevenLoss(world);
+
+const start = (world: World): Tally => ({
+  since: world.time,
+  latest: null,
+  raised: { count: 0, since: world.time },
+  fault: null,
+  jitter: jitterIn(world),
   restarted: {},
   gaps: 0,
   scores: COMPARED.map(() => ({ count: 0, waited: 0 })),
@@ -39,14 +64,26 @@ const start = ({ time }: World): Tally => ({
 const rounded = (value: number): number | null =>
   Number.isFinite(value) ? Number(value.toPrecision(value < 10 ? 2 : 3)) : null;
 
-/** Seconds between false alarms after so many missed heartbeats; null: none. The formula takes the loss of n2 → n1 for all links. */
-function intervals({ since, scores }: Tally, { time, nodes, network }: World, missed: number) {
-  // No gap of this length can end in the first seconds.
-  const watched = Math.max(0, (time - since) / SECOND - missed - 1);
-  const { loss } = network.link(1, 0)!.conditions;
+/** Names the assumption that keeps the formula from describing a fixed timeout, or returns null. */
+function faultFor({ fault, jitter }: Tally, timeout: Micros): string | null {
+  if (fault !== null) return fault;
+  if (timeout < PERIOD) return "the timeout is shorter than the time between heartbeats";
+  // The formula assumes that only the number of lost heartbeats decides whether the timeout expires.
+  const margin = Math.min(timeout % PERIOD, PERIOD - (timeout % PERIOD));
+  return jitter < margin
+    ? null
+    : `with delays that vary by ${formatSpan(jitter)}, timing decides whether a timeout of ${formatSpan(timeout)} expires`;
+}
+
+/** Returns the measured and computed seconds between a fixed timeout's false alarms. Null means that there are none. */
+function intervals(tally: Tally, world: World, timeout: Micros, { count, since }: Tally["raised"]) {
+  const missed = Math.floor(timeout / PERIOD);
+  // Time without any heartbeats doesn't count, and no gap of this length can end in the first seconds.
+  const until = Math.min(world.time, (tally.latest ?? since) + PERIOD);
+  const watched = (until - since) / SECOND - missed - 1;
   return {
-    counted: rounded(watched / scores[missed - 1]!.count),
-    computed: rounded(secondsBetweenAlarms(nodes.length, loss, missed)),
+    counted: watched > 0 ? rounded(watched / count) : null,
+    computed: rounded(secondsBetweenAlarms(world.nodes.length, lossIn(world), missed)),
   };
 }
 
@@ -65,11 +102,27 @@ function plots({ gaps, scores }: Tally): Plot[] {
   ];
 }
 
-export const alarms = defineChecks().defineMetric<Tally>({
+export const alarms = defineChecks<typeof logEvents>().defineMetric<Tally>({
   id: "alarms",
   start,
   on: {
-    intervention: (tally, { data }, world) => (data.what.type === "loss" ? start(world) : tally),
+    intervention(before, event, world) {
+      const { type } = event.data.what;
+      let tally = type === "loss" ? start(world) : before;
+      if (type === "set" || type === "rule")
+        tally = { ...tally, raised: { count: 0, since: world.time } };
+      if (type === "latency") {
+        const changed = tally.gaps > 0 ? "the latency changed during the count" : null;
+        tally = { ...tally, jitter: jitterIn(world), fault: tally.fault ?? changed };
+      }
+      return { ...tally, fault: tally.fault ?? faultInStep([event], world, networkFault) };
+    },
+    log: {
+      suspected: (tally, { peer }, _, world) =>
+        world.node(peer).status === "crashed"
+          ? tally
+          : { ...tally, raised: { ...tally.raised, count: tally.raised.count + 1 } },
+    },
     restart: (tally, { node, time }) => ({
       ...tally,
       restarted: { ...tally.restarted, [node]: time },
@@ -86,30 +139,50 @@ export const alarms = defineChecks().defineMetric<Tally>({
       const timeout = DETECTORS[COMPARED[i]!](sample);
       return { count: count + Number(gap >= timeout), waited: waited + timeout };
     });
-    return { ...tally, gaps: tally.gaps + 1, scores };
+    return { ...tally, gaps: tally.gaps + 1, scores, latest: time };
   },
+  measuredAt: ({ latest }) => latest,
+  // Under heavy loss, two nodes may not hear each other for several seconds.
+  staleAfter: 10 * SECOND,
   read(tally, world) {
-    const chosen = COMPARED.findIndex((id) => id === world.settings.parameters["detector"]);
-    if (chosen < 0) return [];
-    const count = metricValue("alarms", "past false alarms", tally.scores[chosen]!.count);
-    if (chosen >= FIXED.length) return [count];
-    const { counted, computed } = intervals(tally, world, chosen + 1);
+    const { settings } = world;
+    const count = metricValue("alarms", "false alarms", tally.raised.count);
+    const timeout = numberOf(settings.parameters["detector"]);
+    if (Number.isNaN(timeout)) return [count];
+    const { counted, computed } = intervals(tally, world, timeout, tally.raised);
+    const fault = ruleOn(settings, TRUST_AGAIN)
+      ? faultFor(tally, timeout)
+      : "suspicions are never withdrawn";
     return [
       count,
       metricValue("between", "seconds between them", counted),
-      metricValue("formula", "computed", computed),
+      computedValue("formula", "computed", computed, fault),
     ];
   },
   plots,
-  figure: (tally, world) => ({
-    type: "table",
-    title: "False alarms, by heartbeats missed in a row",
-    columns: ["alarms", "every", "computed"],
-    rows: FIXED.map((_, i) => {
-      const { counted, computed } = intervals(tally, world, i + 1);
-      const times = [counted, computed].map((value) => (value === null ? "–" : `${value} s`));
-      const texts = [String(tally.scores[i]!.count), ...times];
-      return { label: `${i + 1} missed`, cells: texts.map((text) => ({ text })) };
-    }),
-  }),
+  figure(tally, world) {
+    const fault = faultFor(tally, afterMissing(1));
+    return {
+      type: "table",
+      title: "False alarms, by heartbeats missed in a row",
+      columns: ["alarms", "every", "computed"],
+      rows: FIXED.map((_, i) => {
+        const { count } = tally.scores[i]!;
+        const { counted, computed } = intervals(tally, world, afterMissing(i + 1), {
+          count,
+          since: tally.since,
+        });
+        const times = [counted, fault === null ? computed : null].map((value) =>
+          value === null ? "–" : `${value} s`,
+        );
+        return {
+          label: `${i + 1} missed`,
+          cells: [String(count), ...times].map((text) => ({ text })),
+        };
+      }),
+      ...(fault !== null && {
+        note: `${formulaNote(fault)} This table counts an alarm only when its silence ends.`,
+      }),
+    };
+  },
 });

@@ -1,5 +1,6 @@
 /** How long a silence may last: a fixed time, a time that grows with each mistake, or what recent heartbeats suggest. All in local µs. */
-import { MILLISECOND, SECOND, type Micros, type Settings } from "#sdk";
+import { MILLISECOND, SECOND, numberOf, type Micros, type Settings } from "#sdk";
+import { deviationsFor } from "./normal-tail.ts";
 
 /** The time from one heartbeat to the next. */
 export const PERIOD = SECOND;
@@ -40,12 +41,12 @@ export const afterMissing = (missed: number): Micros => (missed + 0.5) * PERIOD;
 
 /**
  * Phi accrual (Hayashibara et al. 2004): φ = −log10 P(gap > silence), for normally distributed gaps. φ reaches a threshold Φ at `z`
- * deviations above the mean, where the normal tail is 10^−Φ. Constants replace logarithms, on which engines may disagree.
+ * deviations above the mean, where the normal tail is 10^−Φ.
  */
-const phi =
-  (z: number) =>
-  ({ mean, deviation }: Sample): Micros =>
-    Math.round(mean + z * Math.max(LEAST_DEVIATION, deviation));
+function phi(threshold: number): (sample: Sample) => Micros {
+  const z = deviationsFor(threshold);
+  return ({ mean, deviation }) => Math.round(mean + z * Math.max(LEAST_DEVIATION, deviation));
+}
 
 /** By the values of the knob `detector`. */
 export const DETECTORS = {
@@ -53,15 +54,27 @@ export const DETECTORS = {
   "2.5s": () => afterMissing(2),
   "3.5s": () => afterMissing(3),
   growing: (_, mistakes) => afterMissing(1 + mistakes),
-  "phi-1": phi(1.281552),
-  "phi-3": phi(3.090232),
-  "phi-8": phi(5.612001),
-  "phi-20": phi(9.26234),
+  "phi-1": phi(1),
+  "phi-3": phi(3),
+  "phi-8": phi(8),
+  "phi-20": phi(20),
 } satisfies Record<string, Detector>;
 
-/** The detector that the knob selects. */
-export const detectorOf = ({ parameters }: Settings): Detector =>
-  DETECTORS[parameters["detector"] as keyof typeof DETECTORS];
+/** Nodes look up their detector at every heartbeat, so each one is built only once. */
+const built = new Map<string, Detector>(Object.entries(DETECTORS));
+
+/** Returns the selected detector: a listed one, any fixed timeout, or phi accrual with the threshold `phi`. */
+export function detectorOf({ parameters }: Settings): Detector {
+  const choice = parameters["detector"]!;
+  const key = choice === "phi" ? `phi-${parameters["phi"]}` : choice;
+  let detector = built.get(key);
+  if (!detector) {
+    const timeout = numberOf(choice);
+    detector = choice === "phi" ? phi(numberOf(parameters["phi"])) : () => timeout;
+    built.set(key, detector);
+  }
+  return detector;
+}
 
 /** Mean seconds between false alarms when all nodes watch all others and the share `loss` of heartbeats is lost independently. */
 export const secondsBetweenAlarms = (nodes: number, loss: number, missed: number): number =>

@@ -10,11 +10,13 @@ import {
   publishedSeries,
   SECOND,
   willLose,
+  formulaNote,
   type Micros,
   type Network,
   type Plot,
   type World,
 } from "#sdk";
+import { lossIn, unevenLoss } from "./assumptions.ts";
 import { PERIOD, secondsBetweenAlarms } from "./detectors.ts";
 import { members } from "./machine.ts";
 
@@ -49,8 +51,9 @@ export function findLosses(
 }
 
 function plotsOf(world: World): Plot[] {
-  const { loss } = world.network.link(1, 0)!.conditions;
-  if (loss === 0) return [];
+  const loss = lossIn(world);
+  const fault = unevenLoss(world);
+  if (loss === 0 && fault === null) return [];
   const counts = Array.from({ length: MINUTES + 1 }, () => 0);
   findLosses(world, MINUTES * MINUTE, (time) => counts[Math.ceil(time / MINUTE)]!++);
   let sum = 0;
@@ -63,12 +66,17 @@ function plotsOf(world: World): Plot[] {
       title: "Looking ahead: three heartbeats lost in a row",
       x: axis("minutes", { from: 0, to: MINUTES }),
       y: axis("cases so far", { from: 0 }),
+      ...(fault !== null && { note: formulaNote(fault) }),
       series: [
         measuredSeries("counted", "counted", "steps", points),
-        publishedSeries("computed", "computed", "line", [
-          [0, 0],
-          [MINUTES, computed],
-        ]),
+        ...(fault !== null
+          ? []
+          : [
+              publishedSeries("computed", "computed", "line", [
+                [0, 0],
+                [MINUTES, computed],
+              ]),
+            ]),
       ],
     },
   ];

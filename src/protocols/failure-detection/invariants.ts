@@ -1,12 +1,20 @@
 /** Completeness and accuracy, in forms that a finite run can break. Each is judged at the watching node's own steps, by its own clock. */
-import { defineChecks, formatSpan, readMonotonic, violated } from "#sdk";
+import {
+  defineChecks,
+  formatSpan,
+  readMonotonic,
+  violated,
+  checkedUnless,
+  nodeFault,
+  type World,
+} from "#sdk";
 import { CHANDRA_TOUEG, type logEvents } from "./text.ts";
 import { members, timeoutOf, watchOf } from "./machine.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 const common = { source: CHANDRA_TOUEG, start: () => null };
 
-export const completeness = defineInvariant<null>({
+const crashesAreSuspected = defineInvariant<null>({
   ...common,
   id: "completeness",
   title: "Completeness: a crashed node is suspected",
@@ -32,6 +40,19 @@ export const completeness = defineInvariant<null>({
     },
   },
 });
+
+/** Completeness is checked when a node's timers fire, so it can't be checked at a node that isn't running normally. */
+function watcherFault(world: World): string | null {
+  const watchers = world.nodes.filter(({ status }) => status !== "crashed");
+  if (watchers.length === 0) return "every node is down";
+  if (watchers.length === world.nodes.length) return null;
+  return watchers.reduce<string | null>(
+    (fault, { spec }) => fault ?? nodeFault(world, spec.id),
+    null,
+  );
+}
+
+export const completeness = checkedUnless(crashesAreSuspected, watcherFault);
 
 /** Without it, suspecting every node for ever would keep all promises. */
 export const mistakesEnd = defineInvariant<null>({

@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
 import {
   formatSpan,
+  integerRange,
   type LogEvents,
   type Micros,
   type NodeId,
@@ -84,7 +85,9 @@ export const parameters: readonly Parameter[] = [
       { value: "phi-3", label: "Phi 3", help: "The mean gap plus 3.1 standard deviations." },
       { value: "phi-8", label: "Phi 8", help: "The mean gap plus 5.6 standard deviations." },
       { value: "phi-20", label: "Phi 20", help: "The mean gap plus 9.3 standard deviations." },
+      { value: "phi", label: "Custom phi", help: "Phi accrual with the threshold that you set." },
     ],
+    range: { min: "500ms", max: "30s" },
   },
   {
     id: "nodes",
@@ -100,5 +103,14 @@ export const parameters: readonly Parameter[] = [
         costly: true,
       },
     ],
+    range: integerRange(2, 100),
+  },
+  {
+    id: "phi",
+    label: "Custom phi threshold",
+    help: "With “Custom phi,” a node is suspected when the chance of so long a silence falls to 10 to the power of minus this number.",
+    values: ["5", "2", "12"].map((value) => ({ value, label: value })),
+    range: { min: "0.5", max: "30" },
+    excludeFromSearch: true,
   },
 ];
