@@ -103,5 +103,5 @@ test("a probe that began under a longer period is judged by all that disturbed i
   run.seek(6.7 * SECOND);
   expect(logsNamed(run, "suspects")).toContain("n6 n2");
   const i = scenario.monitors.findIndex(({ id }) => id === "no-false-suspicion");
-  expect(run.world.results[i]!.verdict).toBe("holds");
+  expect(run.world.results[i]).toMatchObject({ verdict: "unknown", guaranteed: false });
 });

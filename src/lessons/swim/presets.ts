@@ -6,8 +6,18 @@ import { presetTexts } from "./text.ts";
 /** Long enough to be missed, short enough to refute. */
 const SHORT_PAUSE_SECONDS = 2.5;
 
+/** Returns the member with this number, or the last one if the group is smaller. */
+function member({ nodes }: World, number: number): string {
+  return `n${Math.min(number, nodes.length)}`;
+}
+
+function pauseFor(world: World, seconds: number): readonly string[] {
+  const id = member(world, 4);
+  return [`pause ${id}`, `at ${later(world, seconds)} resume ${id}`];
+}
+
 export function shortPause(world: World): readonly string[] {
-  return ["pause n4", `at ${later(world, SHORT_PAUSE_SECONDS)} resume n4`];
+  return pauseFor(world, SHORT_PAUSE_SECONDS);
 }
 
 /** In seconds: a suspicion that began at once would be over, and some seconds more. */
@@ -21,13 +31,19 @@ function names({ nodes }: World): readonly string[] {
 
 export const presets = definePresets(presetTexts, {
   "cut-one-link": () => ["cut n1-n2"],
-  crash: (world) => [world.node("n6").status === "crashed" ? "restart n6" : "crash n6"],
+  crash(world) {
+    const id = member(world, 6);
+    return [`${world.node(id).status === "crashed" ? "restart" : "crash"} ${id}`];
+  },
   "short-pause": shortPause,
-  "long-pause": (world) => ["pause n4", `at ${later(world, longerThanSuspicion(world))} resume n4`],
-  deaf: (world) => names(world).flatMap((name) => (name === "n5" ? [] : [`cut ${name}>n5`])),
+  "long-pause": (world) => pauseFor(world, longerThanSuspicion(world)),
+  deaf(world) {
+    const id = member(world, 5);
+    return names(world).flatMap((name) => (name === id ? [] : [`cut ${name}>${id}`]));
+  },
   halves(world) {
     const all = names(world);
-    const half = all.length / 2;
+    const half = Math.ceil(all.length / 2);
     return [
       `partition ${all.slice(0, half).join(" ")} | ${all.slice(half).join(" ")}`,
       `at ${later(world, longerThanSuspicion(world) + 5)} heal`,

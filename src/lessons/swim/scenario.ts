@@ -1,5 +1,5 @@
 /** SWIM: a ring of members, none of which watches all others, and news that ride on pings. */
-import { circleLayout, lesson, DEFAULT_FAULTS } from "#sdk";
+import { circleLayout, lesson, DEFAULT_FAULTS, numberOf } from "#sdk";
 import { opinions } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
 import { failures, firstPings } from "../../protocols/swim/metrics.ts";
@@ -20,8 +20,9 @@ function variantFor(members: number) {
 
 export const scenario = lesson({
   id: "swim",
+  version: 2,
   ...variantFor(8),
-  variant: ({ members }) => variantFor(Number(members)),
+  variant: ({ members }) => variantFor(numberOf(members)),
   links: () => ({ latency: swimLatency }),
   parameters,
   lab,

@@ -47,22 +47,22 @@ export const presetTexts = {
   crash: {
     label: "Crash a member",
     key: "K",
-    help: "n6 crashes; if it is down, it restarts.",
+    help: "n6 (or the last member) crashes; if it is down, it restarts.",
   },
   "short-pause": {
     label: "Short pause",
     key: "S",
-    help: "n4 does nothing for two and a half seconds, as in a long garbage collection.",
+    help: "n4 (or the last member) does nothing for two and a half seconds, as in a long garbage collection.",
   },
   "long-pause": {
     label: "Long pause",
     key: "D",
-    help: "n4 does nothing for longer than a suspicion lasts.",
+    help: "n4 (or the last member) does nothing for longer than a suspicion lasts.",
   },
   deaf: {
     label: "n5 can’t receive",
     key: "A",
-    help: "n5 hears nobody any more; what it says is heard.",
+    help: "n5 (or the last member) hears nobody any more; what it says is heard.",
   },
   halves: {
     label: "Partition in half",

@@ -6,6 +6,7 @@
 import {
   maxLatency,
   TRUE_RATE,
+  groupFault,
   type Intervention,
   type Micros,
   type Network,
@@ -14,6 +15,7 @@ import {
   type StepView,
   type World,
 } from "#sdk";
+import { suspicionTimeout } from "./parameters.ts";
 import type { MemberConfig } from "./state.ts";
 
 /** A member, a link (`n1|n2`), or everything at once. */
@@ -33,9 +35,6 @@ export interface FaultHistory {
   readonly present: ReadonlyMap<Where, Micros>;
   readonly past: readonly Fault[];
 }
-
-/** Older ones are forgotten. */
-const REMEMBERED = 200;
 
 export function initialFaultHistory(world: World): FaultHistory {
   return { network: world.network, holdTimers: false, present: currentFaults(world), past: [] };
@@ -61,19 +60,22 @@ export function afterStep(before: FaultHistory, { events }: StepView, world: Wor
       network: world.network,
       holdTimers: world.holdTimers,
       present: now,
-      past: [...before.past, ...over].slice(-REMEMBERED),
+      past: [...before.past, ...over],
     };
   }
   for (const event of events) {
     if (event.type === "intervention") next = afterIntervention(next, event.data.what, world);
-    else if (event.type === "drop" && event.data.reason !== "crashed")
-      next = during(next, linkOf(event.node!, event.peer!), world.time, world.time);
+    else if (event.type === "drop" && event.data.reason !== "crashed") {
+      const link = linkOf(event.node!, event.peer!);
+      // A link's lasting fault already covers the messages that it drops.
+      if (!next.present.has(link)) next = during(next, link, world.time, world.time);
+    }
   }
   return next;
 }
 
 function during(before: FaultHistory, where: Where, from: Micros, to: Micros): FaultHistory {
-  return { ...before, past: [...before.past, { where, from, to }].slice(-REMEMBERED) };
+  return { ...before, past: [...before.past, { where, from, to }] };
 }
 
 /** What a hand does at one moment. */
@@ -90,26 +92,28 @@ function afterIntervention(before: FaultHistory, what: Intervention, world: Worl
     // A timer that has rung too early, a clock that has jumped: suspicions may end before their time.
     case "fire":
     case "clock":
-    case "drift":
-      return during(before, what.node, time - MAX_SUSPICION_TIME, time + MAX_SUSPICION_TIME);
+    case "drift": {
+      const span = Math.max(LONG_SUSPICION, suspicionTimeout(world.settings, world.nodes.length));
+      return during(before, what.node, time - span, time + span);
+    }
     // It still works off what has come while it was slow.
     case "slow":
       return during(before, what.node, time, world.node(what.node).busyUntil);
     // What was learned without a rule, or under other times, is not held against the rules in force.
     case "set":
-      return during(before, EVERYWHERE, -MAX_SUSPICION_TIME, time + MAX_PERIOD);
+      return during(before, EVERYWHERE, Number.MIN_SAFE_INTEGER, time + MAX_PERIOD);
     case "rule":
-      return what.on ? during(before, EVERYWHERE, -MAX_SUSPICION_TIME, time) : before;
+      return what.on ? during(before, EVERYWHERE, Number.MIN_SAFE_INTEGER, time) : before;
     default:
       return before;
   }
 }
 
 /** A probe that has begun under another period goes on for so long. */
-const MAX_PERIOD: Micros = 2_000_000;
+const MAX_PERIOD: Micros = 5_000_000;
 
-/** Longer than any suspicion lasts. */
-const MAX_SUSPICION_TIME: Micros = 120_000_000;
+/** A changed timer or clock counts as a fault for at least this long, in case the suspicion timeout is raised later. */
+const LONG_SUSPICION: Micros = 120_000_000;
 
 /** Everything that is disturbed at this moment. */
 function currentFaults(world: World): Map<Where, Micros> {
@@ -124,18 +128,28 @@ function isHealthy({ status, slow, traitor, clock }: NodeState): boolean {
   return status === "up" && slow === 0 && traitor === null && clock.rate === TRUE_RATE;
 }
 
+/** Returns the longest one-way delay with which an ack arrives in time. */
+export function maxDelayIn({ nodes }: World): Micros {
+  return (nodes[0]!.spec.config as MemberConfig).ackTimeout / 2;
+}
+
+/** Describes the first fault of these members or of a link between them, or returns null. */
+export function faultAmong(world: World, members: readonly NodeState[]): string | null {
+  const ids = members.map(({ spec }) => spec.id);
+  return groupFault(world, ids, { maxDelay: maxDelayIn(world) });
+}
+
 /** A network is immutable and stands for many steps. */
 const known = new WeakMap<Network, readonly Where[]>();
 
-function brokenLinks({ network, nodes }: World): readonly Where[] {
+function brokenLinks(world: World): readonly Where[] {
+  const { network, nodes } = world;
   let broken = known.get(network);
   if (broken === undefined) {
     const found = new Set<Where>();
-    const { ackTimeout } = nodes[0]!.spec.config as MemberConfig;
     for (const [from, to] of network.directions()) {
       const { cut, held, conditions } = network.link(from, to)!;
-      // A message there and an answer back may take longer than members wait.
-      const late = 2 * maxLatency(conditions.latency) > ackTimeout;
+      const late = maxLatency(conditions.latency) > maxDelayIn(world);
       if (cut || held || conditions.loss > 0 || late)
         found.add(linkOf(nodes[from]!.spec.id, nodes[to]!.spec.id));
     }

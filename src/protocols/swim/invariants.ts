@@ -7,6 +7,12 @@ import {
   HOLDS,
   logEventMatcher,
   ruleOn,
+  isDisturbance,
+  notChecked,
+  notGuaranteed,
+  numberOf,
+  outOfModel,
+  formatSeconds,
   type CheckResult,
   type EventId,
   type LogDataOf,
@@ -19,6 +25,7 @@ import {
 } from "#sdk";
 import {
   afterStep,
+  faultAmong,
   initialFaultHistory,
   faultFreeSince,
   linkOf,
@@ -81,7 +88,7 @@ function checkAccusations(
 }
 
 function membersOf({ parameters }: Settings): number {
-  return Number(parameters["members"]);
+  return numberOf(parameters["members"]);
 }
 
 /** In how many periods everybody has probed everybody, in the order of §4.3. */
@@ -123,6 +130,7 @@ export const accuracy: Monitor<Checked> = {
     if (undisturbed < Math.min(reach(settings), timeout - PAUSE_SPARED * period))
       return {
         verdict: "unknown",
+        guaranteed: false,
         ...verdicts.confirmedOutOfReach(node, whom, time, timeout, periods),
         ...proof,
       };
@@ -155,7 +163,19 @@ export const noFalseSuspicion: Monitor<Checked> = {
     const detours = ruleOn(settings, parameters.INDIRECT_PROBE)
       ? asked.length
       : parameters.indirectProbeCount(settings);
-    if (spoilt === null || spoilt > detours) return null;
+    if (spoilt === null || spoilt > detours)
+      return outOfModel(
+        {
+          verdict: "violated",
+          eli5: `${node} thought that ${whom} was gone, but ${whom} was still there.`,
+          expert: `${node} suspected ${whom} at ${formatSeconds(time)}, although ${whom} hadn’t crashed.`,
+          nodes: [node, whom],
+          events: [event],
+        },
+        spoilt === null
+          ? "But one of the two wasn’t running normally, or the settings had just changed, so nothing was guaranteed."
+          : "But faults may have blocked every path that the probe tried, so nothing was guaranteed.",
+      );
     const helpers = `k = ${parameters.indirectProbeCount(settings)} helpers make ${parameters.indirectProbeCount(settings)} ways more than the direct one`;
     return {
       verdict: "violated",
@@ -173,25 +193,67 @@ export function completenessBound(settings: Settings): Micros {
   return 2 * reach(settings) + parameters.suspicionTimeout(settings, membersOf(settings));
 }
 
+interface Completeness extends Checked {
+  readonly nextReview: Micros;
+  /** When a member last crashed or restarted. */
+  readonly changed: Micros;
+}
+
 /** When nothing else happens, everybody has confirmed a crashed member after a bounded time. */
-export const strongCompleteness: Monitor<Checked> = {
+export const strongCompleteness: Monitor<Completeness> = {
   ...invariantInfo.strongCompleteness,
   guaranteed: (settings) => parameters.probeOrder(settings) === "round-robin",
-  ...defineChecks(({ node }, faults, world) => {
-    if (node === null || node.status !== "up" || faults.present.size === 0) return null;
-    const down = world.nodes.filter(({ status }) => status === "crashed");
-    if (down.length === 0) return null;
-    const since = faultFreeSince(faults, (where) => down.some(({ spec }) => spec.id === where));
-    if (since === null || world.time - since <= completenessBound(world.settings)) return null;
-    const who = node.spec.id;
-    const whom = down.find(({ spec }) => believedStatus(world, who, spec.id) !== "confirm")?.spec
-      .id;
-    if (whom === undefined) return null;
-    return {
-      verdict: "violated",
-      ...verdicts.crashUnnoticed(whom, who, world.time - since),
-      nodes: [who, whom],
-      events: [],
-    };
+  start: (world) => ({
+    faults: initialFaultHistory(world),
+    result: HOLDS,
+    nextReview: 0,
+    changed: 0,
   }),
+  observe(state, step, world) {
+    if (state.result.verdict === "violated" && state.result.guaranteed !== false) return state;
+    const { time, settings } = world;
+    const faults = afterStep(state.faults, step, world);
+    if (time < state.nextReview && !step.events.some(isDisturbance))
+      return faults === state.faults ? state : { ...state, faults };
+    const changed = step.events.some(({ type }) => type === "crash" || type === "restart")
+      ? time
+      : state.changed;
+    const nextReview = time + parameters.protocolPeriod(settings);
+    return { faults, changed, nextReview, result: reviewCrashes(faults, changed, world) };
+  },
+  check: ({ result }) => result,
 };
+
+function reviewCrashes(faults: FaultHistory, changed: Micros, world: World): CheckResult {
+  const down = world.nodes.flatMap(({ spec, status }) => (status === "crashed" ? [spec.id] : []));
+  if (down.length === 0) return HOLDS;
+  const running = world.nodes.filter(({ status }) => status !== "crashed");
+  if (running.length === 0) return notChecked("every member is down");
+  const [unaware] = running.flatMap(({ spec: { id: who } }) =>
+    down
+      .filter((whom) => believedStatus(world, who, whom) !== "confirm")
+      .map((whom) => ({ who, whom })),
+  );
+  if (!unaware) return HOLDS;
+  const { who, whom } = unaware;
+  const evidence = { nodes: [who, whom], events: [] };
+  const bound = completenessBound(world.settings);
+  // A faulty link to a crashed member changes nothing, because the member wouldn't answer anyway.
+  const since = faultFreeSince(faults, (where) =>
+    where.split("|").some((end) => down.includes(end)),
+  );
+  if (since !== null)
+    return world.time - since > bound
+      ? {
+          verdict: "violated",
+          ...verdicts.crashUnnoticed(whom, who, world.time - since),
+          ...evidence,
+        }
+      : notChecked(
+          `${who} has until ${formatSeconds(since + bound)} to confirm that ${whom} is down`,
+        );
+  const fault = faultAmong(world, running) ?? "a member’s clock runs at the wrong rate";
+  if (world.time - changed <= bound) return notChecked(fault);
+  const seen = `${whom} crashed long ago, and ${who} still hasn’t confirmed it.`;
+  return notGuaranteed({ ...evidence, eli5: seen, expert: seen }, fault);
+}

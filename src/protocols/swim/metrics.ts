@@ -7,16 +7,22 @@ import {
   MILLISECOND,
   publishedSeries,
   durationValue,
+  computedValue,
+  faultInStep,
+  formulaNote,
+  ruleOn,
   type ObservedEvent,
   type Micros,
   type NodeId,
   type Plot,
   type Series,
   type World,
+  type TraceEvent,
 } from "#sdk";
+import { faultAmong } from "./faults.ts";
 import type { SwimMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { probeOrder, protocolPeriod, suspicionPeriods } from "./parameters.ts";
+import { probeOrder, protocolPeriod, SUSPICION, suspicionPeriods } from "./parameters.ts";
 import * as formulas from "./published.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, SwimMessage>();
@@ -37,6 +43,10 @@ interface FirstPings {
   readonly fresh: readonly (readonly [at: Micros, periods: number])[];
   /** How often a wait came to i + 1 periods. */
   readonly waits: readonly number[];
+  /** When the latest ping was counted, or null if none was. */
+  readonly latest: Micros | null;
+  /** The first fault during the measurement, or null. A fault can change whom the members ping, and when. */
+  readonly fault: string | null;
 }
 
 /**
@@ -57,8 +67,12 @@ export const firstPings = defineMetric<FirstPings>({
   id: "first-ping",
   start: measureFromNow,
   on: {
-    intervention: (state, _, world) =>
-      settingOf(world) === state.setting ? state : measureFromNow(world),
+    intervention(before, event, world) {
+      const state = settingOf(world) === before.setting ? before : measureFromNow(world);
+      const fault =
+        state.fault ?? faultInStep([event], world, () => faultAmong(world, world.nodes));
+      return fault === state.fault ? state : { ...state, fault };
+    },
     crash: measureAnew,
     pause: measureAnew,
     restart: measureAnew,
@@ -68,7 +82,8 @@ export const firstPings = defineMetric<FirstPings>({
         ping.for === null ? pingTo(state, peer, time, world) : state,
     },
   },
-  read({ waits }, world) {
+  measuredAt: ({ latest }) => latest,
+  read({ waits, fault }, world) {
     const n = world.nodes.length;
     const count = sumOf(waits);
     const sum = sumOf(waits.map((count, i) => (i + 1) * count));
@@ -80,11 +95,24 @@ export const firstPings = defineMetric<FirstPings>({
       count === 0 ? null : periods * protocolPeriod(world.settings);
     return [
       durationValue("first-ping", "to the next ping", wait(sum / count)),
-      durationValue("first-ping-published", "published", wait(expected)),
+      computedValue(
+        "first-ping-published",
+        "published",
+        count === 0 ? null : ms(wait(expected)!),
+        fault,
+        { unit: "ms" },
+      ),
     ];
   },
-  plots: ({ waits }, world) => [distribution(waits, world)],
+  plots: ({ waits, fault }, world) => [checkedPlot(distribution(waits, world), fault)],
 });
+
+/** Replaces a plot's published curves with a note if one of their assumptions fails. */
+function checkedPlot(plot: Plot, fault: string | null): Plot {
+  if (fault === null) return plot;
+  const series = plot.series.filter(({ kind }) => kind === "measured");
+  return { ...plot, series, note: formulaNote(fault) };
+}
 
 function sumOf(counts: readonly number[]): number {
   return counts.reduce((sum, count) => sum + count, 0);
@@ -93,12 +121,20 @@ function sumOf(counts: readonly number[]): number {
 function measureFromNow(world: World): FirstPings {
   // A member that starts now begins within a period.
   const since = world.time + protocolPeriod(world.settings);
-  return { setting: settingOf(world), since, pinged: {}, fresh: [], waits: [] };
+  return {
+    setting: settingOf(world),
+    since,
+    pinged: {},
+    fresh: [],
+    waits: [],
+    latest: null,
+    fault: null,
+  };
 }
 
 /** What was measured before somebody came or went still counts. */
-function measureAnew({ waits }: FirstPings, _: unknown, world: World): FirstPings {
-  return { ...measureFromNow(world), waits };
+function measureAnew({ waits, latest, fault }: FirstPings, _: unknown, world: World): FirstPings {
+  return { ...measureFromNow(world), waits, latest, fault };
 }
 
 /** Of each of the moments since the last ping, the wait ends now. */
@@ -117,6 +153,7 @@ function pingTo(state: FirstPings, to: NodeId, time: Micros, world: World): Firs
   }
   return {
     ...state,
+    latest: time,
     pinged: { ...state.pinged, [to]: time },
     fresh: fresh.filter((entry) => !isOver(entry)),
     waits,
@@ -170,6 +207,8 @@ interface Failure {
   readonly at: Micros;
   readonly suspected: Times;
   readonly confirmed: Times;
+  /** The first other fault or change of settings since the crash, or null. The published curves assume none. */
+  readonly fault: string | null;
 }
 
 interface Failures {
@@ -204,7 +243,7 @@ export const failures = defineMetric<Failures>({
   on: {
     crash: (state, { node, time }) => ({
       ...state,
-      last: { member: node, at: time, suspected: new Map(), confirmed: new Map() },
+      last: { member: node, at: time, suspected: new Map(), confirmed: new Map(), fault: null },
     }),
     log: {
       suspects: knows("suspected", "falseSuspicions"),
@@ -213,17 +252,52 @@ export const failures = defineMetric<Failures>({
       "hears-failure": knows("confirmed"),
     },
   },
+  step(state, { events }, world) {
+    const { last } = state;
+    if (last === null || last.fault !== null) return state;
+    const fault = faultSince(last, events, world);
+    return fault === null ? state : { ...state, last: { ...last, fault } };
+  },
   read({ last, falseSuspicions, falseConfirmations }, world) {
-    const others = world.nodes.length - 1;
     return [
       durationValue("noticed", "crash suspected", timesOf(last?.suspected)[0] ?? null),
-      durationValue("confirmed", "confirmed by all", timesOf(last?.confirmed)[others - 1] ?? null),
+      durationValue("confirmed", "confirmed by all", last && confirmedByAll(last, world)),
       errorCount("false-suspicions", "falsely suspected", falseSuspicions),
       errorCount("false-confirmations", "falsely confirmed", falseConfirmations),
     ];
   },
-  plots: ({ last }, world) => [spread(last, world), timeoutPlot(last, world)],
+  plots: ({ last }, world) =>
+    [spread(last, world), timeoutPlot(last, world)].map((plot) =>
+      checkedPlot(plot, last?.fault ?? null),
+    ),
 });
+
+function faultSince(
+  { member, confirmed }: Failure,
+  events: readonly TraceEvent[],
+  world: World,
+): string | null {
+  const isSetting = (event: TraceEvent) =>
+    event.type === "intervention" && ["set", "rule"].includes(event.data.what.type);
+  if (events.some(isSetting)) return "the settings changed after the crash";
+  if (confirmed.size === world.nodes.length - 1) return null;
+  return faultInStep(events, world, () => {
+    if (!ruleOn(world.settings, SUSPICION)) return "suspicion is off";
+    if (world.node(member).status !== "crashed") return `${member} is back`;
+    return faultAmong(
+      world,
+      world.nodes.filter(({ spec }) => spec.id !== member),
+    );
+  });
+}
+
+/** Returns how long it took until every member that isn't down had confirmed the crash, or null if one hasn't. */
+function confirmedByAll({ member, confirmed }: Failure, { nodes }: World): Micros | null {
+  const isUnaware = nodes.some(
+    ({ spec: { id }, status }) => id !== member && status !== "crashed" && !confirmed.has(id),
+  );
+  return isUnaware ? null : (timesOf(confirmed).at(-1) ?? null);
+}
 
 function timesOf(times: Times | undefined): readonly Micros[] {
   return [...(times?.values() ?? [])];

@@ -1,5 +1,5 @@
 /** What the protocol's numbers come to under the settings: times in local µs. */
-import { parseDuration, type Micros, type Settings } from "#sdk";
+import { numberOf, type Micros, type Settings } from "#sdk";
 
 export const SUSPICION = "suspicion";
 export const INDIRECT_PROBE = "indirect-probe";
@@ -10,12 +10,12 @@ export type ProbeOrder = "round-robin" | "random";
 
 /** T′: a member pings another once in so long. */
 export function protocolPeriod({ parameters }: Settings): Micros {
-  return parseDuration(parameters["period"] ?? "")!;
+  return numberOf(parameters["period"]);
 }
 
 /** k: how many members are asked to ping in one's place. */
 export function indirectProbeCount({ parameters }: Settings): number {
-  return Number(parameters["helpers"]);
+  return numberOf(parameters["helpers"]);
 }
 
 export function probeOrder({ parameters }: Settings): ProbeOrder {
@@ -31,7 +31,7 @@ export function logOf(members: number): number {
 
 /** In how many protocol periods a suspicion becomes a verdict: λ⌈log₂(n + 1)⌉. */
 export function suspicionPeriods(settings: Settings, members: number): number {
-  return Number(settings.parameters["multiplier"]) * logOf(members);
+  return numberOf(settings.parameters["multiplier"]) * logOf(members);
 }
 
 export function suspicionTimeout(settings: Settings, members: number): Micros {

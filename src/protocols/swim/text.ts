@@ -2,6 +2,7 @@
 import {
   formatSeconds,
   plural,
+  integerRange,
   type LogEvents,
   type Micros,
   type NodeId,
@@ -193,22 +194,24 @@ export const help = {
 export const parameters: readonly Parameter[] = [
   {
     id: "multiplier",
+    range: integerRange(1, 20),
     label: "Suspicion timeout (λ)",
-    help: "How long a suspect has to refute: λ⌈log₂(n + 1)⌉ protocol periods, λ from 1 to 8. With 8 members and λ = 6, everybody has probed the suspect once more by then.",
+    help: "How long a suspect has to refute: λ⌈log₂(n + 1)⌉ protocol periods. With 8 members and λ = 6, everybody has probed the suspect once more by then.",
     values: [
-      { value: "6", label: "λ = 6 (24 periods)" },
-      { value: "1", label: "λ = 1 (4 periods)" },
-      { value: "2", label: "λ = 2 (8 periods)" },
-      { value: "3", label: "λ = 3 (12 periods)", help: "As in the paper’s experiments." },
-      { value: "4", label: "λ = 4 (16 periods)" },
-      { value: "5", label: "λ = 5 (20 periods)" },
-      { value: "8", label: "λ = 8 (32 periods)" },
+      { value: "6", label: "λ = 6" },
+      { value: "1", label: "λ = 1" },
+      { value: "2", label: "λ = 2" },
+      { value: "3", label: "λ = 3", help: "As in the paper’s experiments." },
+      { value: "4", label: "λ = 4" },
+      { value: "5", label: "λ = 5" },
+      { value: "8", label: "λ = 8" },
     ],
   },
   {
     id: "period",
+    range: { min: "400ms", max: "5s" },
     label: "Protocol period (T′)",
-    help: "How often a member pings another: once in 0.5 to 2 seconds. At least three round trips, so that helpers can answer within it.",
+    help: "How often a member pings another. It’s at least three round trips, so that helpers can answer within it.",
     values: [
       { value: "500ms", label: "0.5 s" },
       { value: "1s", label: "1 s" },
@@ -217,8 +220,9 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "helpers",
+    range: integerRange(0, 10),
     label: "Indirect probes (k)",
-    help: "How many members are asked to ping in one’s place: 1 to 5.",
+    help: "How many members are asked to ping in one’s place.",
     values: [
       { value: "3", label: "K = 3" },
       { value: "1", label: "K = 1", help: "As in the paper’s experiments." },
@@ -241,8 +245,9 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "members",
+    range: integerRange(3, 32),
     label: "Members (n)",
-    help: "How many members the group has: 8 to 12. Chosen before the start.",
+    help: "How many members the group has. Chosen before the start.",
     atStart: true,
     values: [
       { value: "8", label: "8" },
