@@ -1,17 +1,18 @@
 import type { NodeId, Position } from "#sdk";
 
-/** How many stand in the rows; every other row is set off by half a step. */
-const ROWS: Readonly<Record<number, { readonly rows: number; readonly columns: number }>> = {
-  100: { rows: 8, columns: 13 },
-  300: { rows: 15, columns: 20 },
-  1_000: { rows: 25, columns: 40 },
-};
+/** More members than this would overlap in a ring. */
+const MAX_IN_RING = 40;
+
+/** Chooses a grid that is about 1.6 times as wide as it is high. Every other row is offset by half a step. */
+function gridFor(count: number) {
+  const rows = Math.round(Math.sqrt(count / 1.6));
+  return { rows, columns: Math.ceil(count / rows) };
+}
 
 /** Few stand in a ring; many in rows, set off against each other, so that each has as much room as may be. */
 export function positionsFor(count: number): Readonly<Record<NodeId, Position>> {
   const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  const grid = ROWS[count];
-  const positions = grid ? inRows(count, grid) : inRing(count);
+  const positions = count > MAX_IN_RING ? inRows(count, gridFor(count)) : inRing(count);
   return Object.fromEntries(ids.map((id, i) => [id, positions[i]!]));
 }
 
@@ -42,7 +43,7 @@ function inRing(count: number): Position[] {
 
 /** Where rows of two lengths fill up exactly, every other one is shorter by one; else all are equally long. */
 function inRows(count: number, { rows, columns }: { rows: number; columns: number }): Position[] {
-  const shorter = rows * columns > count;
+  const shorter = rows * columns - Math.floor(rows / 2) >= count;
   const step = 0.9 / (shorter ? columns - 1 : columns - 0.5);
   const positions: Position[] = [];
   for (let row = 0; row < rows; row++) {

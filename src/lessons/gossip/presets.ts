@@ -27,10 +27,12 @@ export const faultPresets = definePresets(presetTexts, {
   away: (world) => {
     const { nodes } = world;
     const up = nodes.filter(({ status }) => status === "up");
-    const some = [1, 2, 3, 4, 5].flatMap((i) => {
+    const picks = [1, 2, 3, 4, 5].flatMap((i) => {
       const node = up[Math.floor((i * up.length) / 6)];
       return node ? [node.spec.id] : [];
     });
+    // In a small group, several picks are the same member.
+    const some = [...new Set(picks)];
     return [
       ...some.map((node) => `crash ${node}`),
       ...some.map((node) => `at ${later(world, 7)} restart ${node}`),

@@ -2,7 +2,7 @@
  * Gossip: members who tell each other an update as neighbours tell a rumour. Everybody may be told by everybody; whom one tells, chance
  * decides. Up to a thousand members, so that log₂n + ln n is something to see.
  */
-import { lesson, SECOND, DEFAULT_FAULTS } from "#sdk";
+import { lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
 import { groups, infections } from "../../protocols/epidemic/figure.ts";
 import { everyoneHears, nothingForgotten } from "../../protocols/epidemic/invariants.ts";
 import { spreading } from "../../protocols/epidemic/metrics.ts";
@@ -25,7 +25,7 @@ const variantFor = (count: number) => ({
 export const scenario = lesson({
   id: "gossip",
   ...variantFor(100),
-  variant: ({ members: count }) => variantFor(Number(count)),
+  variant: ({ members: count }) => variantFor(numberOf(count)),
   links: () => LINK_CONDITIONS,
   parameters,
   rules,

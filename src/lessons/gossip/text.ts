@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import type { Parameter, Rule } from "#sdk";
+import { integerRange, type Parameter, type Rule } from "#sdk";
 import { ANTI_ENTROPY, STABLE_STORAGE } from "../../protocols/epidemic/state.ts";
 
 // What each rule is for, and what history knows it by.
@@ -47,13 +47,15 @@ export const parameters: readonly Parameter[] = [
   {
     id: "fan-out",
     label: "Fan-out",
-    help: "How many others a member calls in each round, 1 to 4.",
+    help: "How many others a member calls in each round.",
+    range: integerRange(1, 10),
     values: ["1", "2", "3", "4"].map((value) => ({ value, label: value })),
   },
   {
     id: "k",
     label: "Stop after (k)",
-    help: "After how many contacts that count a member loses interest and tells the news no more, 1 to 5; or never, which is the simple epidemic.",
+    help: "After how many contacts that count a member loses interest and tells the news no more; or never, which is the simple epidemic.",
+    range: integerRange(1, 20),
     values: [
       { value: "4", label: "4 contacts" },
       { value: "1", label: "1 contact" },
@@ -93,12 +95,13 @@ export const parameters: readonly Parameter[] = [
   {
     id: "members",
     label: "Members",
-    help: "How many members there are, 20 to 1,000. Chosen before a run starts.",
+    help: "How many members there are. Chosen before a run starts.",
+    range: integerRange(3, 1_000),
     values: [
       { value: "100", label: "100" },
       { value: "20", label: "20" },
-      { value: "300", label: "300" },
-      { value: "1000", label: "1,000" },
+      { value: "300", label: "300", costly: true },
+      { value: "1000", label: "1,000", costly: true },
     ],
     atStart: true,
   },

@@ -2,9 +2,9 @@
  * How many know the newest update, as a fold over steps: each looks at the node that has reacted, never at all of them. Only after a
  * hand's action everybody is counted again.
  */
-import type { StepView, TraceEvent, World } from "#sdk";
+import type { NodeState, StepView, TraceEvent, World } from "#sdk";
 import { isNewer, isSame, type EpidemicMessage, type News } from "./messages.ts";
-import { isInfective, newsOf } from "./selectors.ts";
+import { isInfective, newsOf, newsOnDisk } from "./selectors.ts";
 
 export interface Census {
   /** The update that counts most of all that were ever made; null before the first. */
@@ -35,6 +35,14 @@ const CHANGES: ReadonlySet<TraceEvent["type"]> = new Set([
 /** Whether a step did what changes who is there. */
 export function changesMembers(events: readonly TraceEvent[]): boolean {
   return events.some(({ type }) => CHANGES.has(type));
+}
+
+/** Returns the paused and crashed members that lack the newest update. */
+export function stoppedWithout({ up, newest }: Census, { nodes }: World): readonly NodeState[] {
+  if (up === nodes.length) return [];
+  return nodes.filter(
+    (node) => node.status !== "up" && !isSame(newsOf(node.state) ?? newsOnDisk(node), newest),
+  );
 }
 
 /** The update that a message may bring its receiver. */

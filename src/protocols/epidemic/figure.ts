@@ -4,15 +4,16 @@ import {
   measuredSeries,
   publishedSeries,
   SECOND,
+  formulaNote,
   type Micros,
   type NodeId,
   type Series,
   type VisualMetric,
   type World,
 } from "#sdk";
+import { fitAfter, settingIn, startFit, type Fit } from "./assumptions.ts";
 import { startCensus, takeCensus, type Census } from "./census.ts";
 import type { News } from "./messages.ts";
-import { settingIn } from "./metrics.ts";
 import { modelCurve } from "./published.ts";
 import { limitIn, toneOf } from "./state.ts";
 import { configIn, newsOf } from "./selectors.ts";
@@ -65,6 +66,7 @@ interface Groups {
   /** When the newest update was made; null before the first. */
   readonly made: Micros | null;
   readonly last: Count;
+  readonly fit: Fit;
 }
 
 function countOf({ up, known, infective }: Census, world: World, before: Count | null): Count {
@@ -92,16 +94,21 @@ export const groups: VisualMetric<Groups> = {
   id: "groups-over-time",
   start(world) {
     const census = startCensus(world);
-    return { census, made: null, last: countOf(census, world, null) };
+    return { census, made: null, last: countOf(census, world, null), fit: startFit(world) };
   },
   observe(state, step, world) {
     const census = takeCensus(state.census, step, world);
-    if (census === state.census) return state;
-    const made = census.newest === state.census.newest ? state.made : world.time;
-    return { census, made, last: countOf(census, world, state.last) };
+    const begins = census.newest !== state.census.newest;
+    const finished = state.census.newest === null || state.census.known === world.nodes.length;
+    const fit = begins ? startFit(world) : fitAfter(state.fit, step.events, world, finished);
+    if (census === state.census) return fit === state.fit ? state : { ...state, fit };
+    const made = begins ? world.time : state.made;
+    return { census, made, last: countOf(census, world, state.last), fit };
   },
   read: () => [],
-  plots({ made, last }, world) {
+  plots({ made, last, fit }, world) {
+    const isSimple = limitIn(world.settings) === null;
+    const fault = isSimple && made !== null ? fit.fault : null;
     const counts: Count[] = [];
     for (let count: Count | null = last; count; count = count.before) counts.push(count);
     counts.reverse();
@@ -113,11 +120,19 @@ export const groups: VisualMetric<Groups> = {
         title: "Who has the update",
         x: axis("time", { unit: "s" }),
         y: axis("nodes", { from: 0, to: world.nodes.length }),
+        ...(fault !== null && { note: formulaNote(fault) }),
         series: [
           { ...measuredSeries("lacking", "lack it", "steps", over("lacking")), tone: "plain" },
           { ...measuredSeries("telling", "tell it", "steps", over("telling")), tone: "candidate" },
-          ...(limitIn(world.settings) === null
-            ? [publishedSeries("expected", "expected", "line", expected(made, world))]
+          ...(isSimple
+            ? [
+                publishedSeries(
+                  "expected",
+                  "expected",
+                  "line",
+                  fault === null ? expected(made, world) : [],
+                ),
+              ]
             : [
                 {
                   ...measuredSeries("silent", "silent", "steps", over("silent")),

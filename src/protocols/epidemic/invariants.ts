@@ -1,17 +1,17 @@
 /** What rumour mongering with anti-entropy behind it promises, as monitors. */
 import {
   HOLDS,
-  maxLatency,
-  TRUE_RATE,
+  notChecked,
+  notGuaranteed,
+  outOfModel,
   type CheckResult,
   type EventId,
-  type Link,
   type Micros,
   type Monitor,
-  type Network,
   type World,
 } from "#sdk";
-import { startCensus, takeCensus, type Census } from "./census.ts";
+import { faultAmong } from "./assumptions.ts";
+import { startCensus, stoppedWithout, takeCensus, type Census } from "./census.ts";
 import { invariantInfo, verdicts } from "./text.ts";
 import { isSame, type News } from "./messages.ts";
 import { ANTI_ENTROPY } from "./state.ts";
@@ -27,39 +27,17 @@ const NAMED = 12;
  */
 const ANTI_ENTROPY_PERIODS = 6;
 
-export function boundOf(world: World): Micros {
+/** Returns how long `up` running members may take. Contacts with the others are wasted, so fewer members take longer. */
+function boundOf(world: World, up: number): Micros {
   const { night, round } = configIn(world);
-  return Math.ceil(((ANTI_ENTROPY_PERIODS + 1) * night * round) / 0.9);
+  const slowdown = (world.nodes.length - 1) / (up - 1);
+  return Math.ceil((slowdown * (ANTI_ENTROPY_PERIODS + 1) * night * round) / 0.9);
 }
 
-const reliabilityCache = new WeakMap<Network, boolean>();
-
-/** Whether every message arrives before its sender's next turn. Looks at the links that hands have touched, and at one for all others. */
-function isReliable(network: Network, round: Micros): boolean {
-  const known = reliabilityCache.get(network);
-  if (known !== undefined) return known;
-  const isFine = (link: Link | null): boolean => {
-    if (link === null) return true;
-    const { cut, held, conditions } = link;
-    return !cut && !held && conditions.loss === 0 && maxLatency(conditions.latency) <= round;
-  };
-  let result = network.partition === null && isFine(network.link(0, 1));
-  for (const [from, to] of network.touched()) result &&= isFine(network.link(from, to));
-  reliabilityCache.set(network, result);
-  return result;
-}
-
-/** Whether nothing is wrong among those who are up. */
-function isCalm(world: World): boolean {
-  return (
-    !world.holdTimers &&
-    isReliable(world.network, configIn(world).round) &&
-    world.nodes.every(
-      ({ status, slow, traitor, clock: { rate } }) =>
-        status !== "up" ||
-        (slow === 0 && traitor === null && rate > 0.9 * TRUE_RATE && rate < 1.1 * TRUE_RATE),
-    )
-  );
+/** Describes a fault among the running members. Every message has to arrive before its sender's next turn. */
+function faultIn(world: World): string | null {
+  const running = world.nodes.filter(({ status }) => status === "up");
+  return faultAmong(world, running, { maxDelay: configIn(world).round });
 }
 
 function namesWhere(world: World, test: (state: unknown) => boolean): string[] {
@@ -73,7 +51,7 @@ function namesWhere(world: World, test: (state: unknown) => boolean): string[] {
 
 interface Hearing {
   readonly census: Census;
-  readonly calm: boolean;
+  readonly fault: string | null;
   /** Since when nothing has changed but who knows. */
   readonly since: Micros;
   /** The latest event that has to do with it. */
@@ -81,50 +59,73 @@ interface Hearing {
   readonly result: CheckResult;
 }
 
+const NO_UPDATE = notChecked("there’s no update yet");
+const NO_SOURCE = notChecked("no running member has the update");
+const SPREADING = notChecked("the update still has time to spread");
+
 /** Every member that is up and can be reached learns the newest update, in the end. */
 export const everyoneHears: Monitor<Hearing> = {
   ...invariantInfo.everyoneHears,
   start: (world) => ({
     census: startCensus(world),
-    calm: true,
+    fault: null,
     since: 0,
     event: 0,
-    result: HOLDS,
+    result: NO_UPDATE,
   }),
   observe(state, step, world) {
     const census = takeCensus(state.census, step, world);
     const touched = step.events.some(({ type }) => type === "intervention" || type === "error");
     if (census === state.census && !touched && census.known === census.up) return state;
     const anew = touched || census.newest !== state.census.newest;
-    const calm = touched ? isCalm(world) : state.calm;
+    const fault = touched ? faultIn(world) : state.fault;
     const since = anew ? world.time : state.since;
     const event = step.events.at(-1)?.id ?? state.event;
-    const result = checked(census, { calm, since, event }, state.result, world);
+    const wasComplete = !anew && census.known === census.up && state.census.known === census.up;
+    const result = wasComplete
+      ? state.result
+      : checked(census, { fault, since, event }, state.result, world);
     if (census === state.census && !anew && result === state.result) return state;
-    return { census, calm, since, event, result };
+    return { census, fault, since, event, result };
   },
   check: (state) => state.result,
 };
 
 function checked(
-  { newest, up, known, infective, traveling }: Census,
-  { calm, since, event }: Pick<Hearing, "calm" | "since" | "event">,
+  census: Census,
+  { fault, since, event }: Pick<Hearing, "fault" | "since" | "event">,
   before: CheckResult,
   world: World,
 ): CheckResult {
-  // Where nobody who is up knows it, nobody can tell it.
-  if (newest === null || known === 0 || known === up || !calm) return HOLDS;
+  const { newest, up, known, infective, traveling } = census;
+  if (newest === null) return NO_UPDATE;
+  if (known === 0) return NO_SOURCE;
+  if (known === up) {
+    const [absent] = stoppedWithout(census, world);
+    return absent ? notChecked(`${absent.spec.id} lacks the update and isn’t running`) : HOLDS;
+  }
   const backed = world.settings.rules[ANTI_ENTROPY] !== false;
-  const late = world.time - since > boundOf(world);
-  if (backed ? !late : infective > 0 || traveling > 0) return HOLDS;
-  if (before.verdict === "violated") return before;
-  const missing = up - known;
-  return {
-    verdict: "violated",
-    ...verdicts.notHeard(missing, backed, world.time, newest.origin, world.time - since),
+  const late = world.time - since > boundOf(world, up);
+  const died = !backed && infective === 0 && traveling === 0;
+  if (!died && !(late && (backed || fault !== null))) {
+    if (fault === null) return SPREADING;
+    return before.reason === fault ? before : notChecked(fault);
+  }
+  if (before.verdict === "violated" && (before.guaranteed === false) === (fault !== null))
+    return before;
+  const proof = {
     nodes: namesWhere(world, (state) => !isSame(newsOf(state), newest)),
     events: event > 0 ? [event] : [],
   };
+  const missing = up - known;
+  if (fault === null)
+    return {
+      verdict: "violated",
+      ...verdicts.notHeard(missing, backed, world.time, newest.origin, world.time - since),
+      ...proof,
+    };
+  const seen = `The update from ${newest.origin} hasn’t reached every running member.`;
+  return notGuaranteed({ eli5: seen, expert: seen, ...proof }, fault);
 }
 
 // ── Nothing is forgotten ──────────────────────────────────────────────────────────────────────────────────────
@@ -149,23 +150,20 @@ export const nothingForgotten: Monitor<Keeping> = {
     const { newest } = census;
     const isLost =
       newest !== null &&
-      newest !== wiped &&
       census.holders === 0 &&
       census.traveling === 0 &&
       !world.nodes.some((node) => isSame(newsOnDisk(node), newest));
     if (!isLost) return { census, wiped, result: HOLDS };
-    if (state.result.verdict === "violated") return { ...state, census };
+    if (state.result !== HOLDS) return { ...state, census };
     const event = step.events.find(({ type }) => type === "crash" || type === "drop");
-    return {
-      census,
-      wiped,
-      result: {
-        verdict: "violated",
-        ...verdicts.forgotten(newest.origin),
-        nodes: [newest.origin],
-        events: event ? [event.id] : [],
-      },
+    const result: CheckResult = {
+      verdict: "violated",
+      ...verdicts.forgotten(newest.origin),
+      nodes: [newest.origin],
+      events: event ? [event.id] : [],
     };
+    const excuse = "But a disk was wiped, and this holds only while disks survive.";
+    return { census, wiped, result: newest === wiped ? outOfModel(result, excuse) : result };
   },
   check: (state) => state.result,
 };

@@ -3,6 +3,7 @@ import {
   between,
   drawAgain,
   happens,
+  numberOf,
   type Boot,
   type Micros,
   type NodeId,
@@ -86,13 +87,13 @@ export function modeIn({ parameters }: Parameters): Mode {
 }
 
 export function fanOutIn({ parameters }: Parameters): number {
-  return Number(parameters["fan-out"] ?? 1);
+  return numberOf(parameters["fan-out"] ?? "1");
 }
 
 /** Interest is lost after k contacts, or with probability 1/k at each; null: never. */
 export function limitIn({ parameters }: Parameters): number | null {
   const k = parameters["k"] ?? "never";
-  return k === "never" ? null : Number(k);
+  return k === "never" ? null : numberOf(k);
 }
 
 export function losingIn({ parameters }: Parameters): Losing {
