@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "One friend keeps the hockey score, and two helpers copy it. If the scorekeeper goes home, the referee picks a helper to take over.",
+    five: "One friend keeps the hockey score, and helpers copy it. If the scorekeeper goes home, the referee picks a helper to take over.",
     student:
-      "The [primary](term:primary) handles writes and copies its log to two backups. If it stops responding, the operator, op, can promote a backup in a [failover](term:failover).",
+      "The [primary](term:primary) handles writes and copies its log to the backups. If it stops responding, the operator, op, can promote a backup in a [failover](term:failover).",
   },
   mainSetting: { parameter: "replication" },
   traffic: workloadTraffic,
@@ -43,7 +43,7 @@ export const lab: LabGuide = {
       text: {
         five: "The scorekeeper says “Got it!” before the helpers copy anything. If a helper takes over, the last goals can be missing.",
         student:
-          "With [asynchronous replication](term:asynchronous-replication), the primary doesn’t wait for backups. A failover needs two reachable servers and loses any writes that weren’t shipped yet.",
+          "With [asynchronous replication](term:asynchronous-replication), the primary doesn’t wait for backups. A failover needs a quorum of servers and loses any writes that weren’t shipped yet.",
       },
     },
     {
@@ -57,16 +57,24 @@ export const lab: LabGuide = {
     {
       settings: { replication: "synchronous" },
       text: {
-        five: "The scorekeeper waits for both helpers before saying “Got it!” If one is missing, every goal has to wait.",
+        five: "The scorekeeper waits for all the helpers before saying “Got it!” If one is missing, every goal has to wait.",
         student:
-          "With [synchronous replication](term:synchronous-replication), a write must reach both backups. One unreachable server blocks all writes, even after a failover.",
+          "With [synchronous replication](term:synchronous-replication), a write must reach every backup. One unreachable server blocks all writes, even after a failover.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "The referee only picks a new scorekeeper when the old one stops answering. If the scorekeeper just can’t reach the helpers or you, you have to wait.",
+        student:
+          "The operator replaces a primary only when its own pings go unanswered. If the primary still answers them but can’t reach its backups or a client, those requests keep failing.",
       },
     },
     {
       text: {
-        five: "The scorekeeper waits for one helper before saying “Got it!” The referee needs two friends to pick a new scorekeeper.",
+        five: "The scorekeeper waits for one helper before saying “Got it!” The referee needs most of the friends to pick a new scorekeeper.",
         student:
-          "With [semi-synchronous replication](term:semi-synchronous-replication), a write needs the primary and one backup. A failover also needs two servers, so at least one of them has every acknowledged write.",
+          "With [semi-synchronous replication](term:semi-synchronous-replication), a write needs the primary and, by default, one backup. A failover then needs all servers but one, so at least one of them has every acknowledged write.",
       },
     },
   ],

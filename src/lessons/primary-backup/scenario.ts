@@ -1,4 +1,4 @@
-/** Primary and backups: three servers with a copy of the log each, an operator who decides which one is primary, two clients. */
+/** Primary and backups: servers with a copy of the log each, an operator who decides which one is primary, two clients. */
 import {
   availability,
   nodeGroup,
@@ -10,9 +10,15 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  assuming,
+  circleLayout,
+  clientsServed,
+  disksSurvive,
+  numberOf,
   type NodeId,
   type NodeSpec,
   type Position,
+  type Choices,
 } from "#sdk";
 import {
   caller,
@@ -22,6 +28,7 @@ import {
 import { replicationInvariants } from "../../protocols/primary-backup/invariants.ts";
 import { recovery, writeLatency } from "../../protocols/primary-backup/metrics.ts";
 import { operator, type OperatorConfig } from "../../protocols/primary-backup/operator.ts";
+import { progressFault } from "../../protocols/primary-backup/progress.ts";
 import { server } from "../../protocols/primary-backup/server.ts";
 import type { ServerConfig } from "../../protocols/primary-backup/state.ts";
 import { replicationLegend, replicationRenderers } from "../../protocols/primary-backup/view.ts";
@@ -53,13 +60,7 @@ const client: CallerConfig = {
   retry: 250 * MILLISECOND,
 };
 
-const nodes: NodeSpec[] = [
-  ...nodeGroup(["n1", "n2", "n3"], { kind: SERVER, behavior: server, config: serving }),
-  { id: "op", kind: OPERATOR, behavior: operator, config: operating },
-  ...nodeGroup(["c1", "c2"], { kind: "client", behavior: caller, config: client }),
-];
-
-const layout: Readonly<Record<NodeId, Position>> = {
+const THREE_SERVERS: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.16 },
   n2: { x: 0.2, y: 0.56 },
   n3: { x: 0.8, y: 0.56 },
@@ -67,6 +68,28 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c1: { x: 0.1, y: 0.16 },
   c2: { x: 0.9, y: 0.16 },
 };
+
+const progress = clientsServed({
+  // A failover takes less than one client timeout, and the client may then have to try every server.
+  within: ({ parameters }) => client.timeout + numberOf(parameters["servers"]) * client.attempt,
+  blockedBy: progressFault,
+  // A request for a failover goes to the operator, so it says nothing about the primary.
+  served: ({ outcome, operation }) => outcome === "ok" || operation.f === "failover",
+});
+
+function clusterOf({ servers }: Choices) {
+  const ids = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
+  const nodes: NodeSpec[] = [
+    ...nodeGroup(ids, { kind: SERVER, behavior: server, config: serving }),
+    { id: "op", kind: OPERATOR, behavior: operator, config: operating },
+    ...nodeGroup(["c1", "c2"], { kind: "client", behavior: caller, config: client }),
+  ];
+  const layout =
+    ids.length === 3
+      ? THREE_SERVERS
+      : { ...THREE_SERVERS, ...circleLayout(ids, { rx: 0.3, ry: 0.32 }), op: { x: 0.9, y: 0.84 } };
+  return { nodes, layout, metrics: [recovery, availability("client", layout), writeLatency] };
+}
 
 const presets = definePresets(presetTexts, {
   "crash-primary": ifFound(primaryIn, (primary) => [`crash ${primary}`]),
@@ -87,7 +110,13 @@ const presets = definePresets(presetTexts, {
 
 export const scenario = lesson({
   id: "primary-backup",
-  nodes,
+  version: 2,
+  ...clusterOf({ servers: "3" }),
+  variant: clusterOf,
+  validateSettings: ({ parameters: { servers, acks } }) =>
+    numberOf(acks) < numberOf(servers)
+      ? null
+      : `${servers} servers don’t have ${acks} backups: wait for at most ${numberOf(servers) - 1}, or add servers`,
   links: (from, to) => {
     const kinds = [from.kind, to.kind];
     if (kinds.every((kind) => kind === "client")) return null;
@@ -101,13 +130,11 @@ export const scenario = lesson({
   },
   parameters,
   rules,
-  monitors: replicationInvariants,
-  metrics: [recovery, availability("client", layout), writeLatency],
+  monitors: [...replicationInvariants, assuming(progress, disksSurvive)],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: replicationOperations,
   keys: ["x", "y"],
   renderers: replicationRenderers,
-  layout,
   legend: replicationLegend,
   presets,
   recovery: 8 * SECOND,

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { LONGEST_LOG, WAIT_FOR_BACKUP } from "../../protocols/primary-backup/state.ts";
 
 // What each rule is for, and what history knows it by.
@@ -33,12 +33,12 @@ export const parameters: readonly Parameter[] = [
   {
     id: "replication",
     label: "Replication",
-    help: "When the primary says “done”: how many of its two backups must have the write by then.",
+    help: "When the primary says “done”: how many of its backups must have the write by then.",
     values: [
       {
         value: "semi-synchronous",
         label: "Semi-sync",
-        help: "One backup has the write on disk, whichever is first.",
+        help: "The fastest backup has the write on disk, or as many as you set.",
       },
       {
         value: "asynchronous",
@@ -48,7 +48,7 @@ export const parameters: readonly Parameter[] = [
       {
         value: "synchronous",
         label: "Sync",
-        help: "Both backups have it. While one is down nothing can be written.",
+        help: "All backups have it. While one is down nothing can be written.",
       },
     ],
   },
@@ -87,6 +87,24 @@ export const parameters: readonly Parameter[] = [
     ],
   },
   workloadParameter,
+  {
+    id: "servers",
+    label: "Servers",
+    help: "How many servers there are: one primary and its backups.",
+    values: ["3", "5", "9"].map((value) => ({ value, label: value })),
+    range: integerRange(3, 9),
+    atStart: true,
+    excludeFromSearch: true,
+  },
+  {
+    id: "acks",
+    label: "Backups that semi-sync waits for",
+    help: "The fewer backups a write waits for, the more servers a failover needs: all but this many, and at least a majority.",
+    values: ["1", "2"].map((value) => ({ value, label: value })),
+    range: integerRange(1, 8),
+    atStart: true,
+    excludeFromSearch: true,
+  },
 ];
 
 /** What the presets’ buttons say, by their ids. */

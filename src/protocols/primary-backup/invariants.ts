@@ -83,6 +83,8 @@ export function afterStep(
   const primary = newPrimary(step);
   if (primary && primary.epoch > (next.present?.epoch ?? 0))
     next = checked({ ...next, present: primary }, world);
+  // A primary that restarts in its own epoch may have lost its disk.
+  else if (primary && primary.epoch === next.present?.epoch) next = checked(next, world);
   for (const event of events) {
     if (event.type !== "return" || event.data.outcome !== "ok") continue;
     const { op, operation } = event.data;
@@ -113,41 +115,31 @@ function checked(state: Acknowledgements, world: World): Acknowledgements {
 
 interface Kept {
   readonly acknowledgements: Acknowledgements;
-  /** Whether anything is promised now. */
-  readonly guaranteed: boolean;
-  /** The write that is lost was to be kept: that stays so, whatever is promised later. */
-  readonly broken: boolean;
   readonly result: CheckResult;
 }
 
 const noAcknowledgedWriteLost: Monitor<Kept> = {
   ...invariantInfo.noAcknowledgedWriteLost,
   guaranteed: isKept,
-  start: (world) => ({
-    acknowledgements: NOTHING_YET,
-    guaranteed: isKept(world.settings),
-    broken: false,
-    result: HOLDS,
-  }),
+  start: () => ({ acknowledgements: NOTHING_YET, result: HOLDS }),
   observe(state, step, world) {
     const acknowledgements = afterStep(state.acknowledgements, step, world);
-    let next = acknowledgements === state.acknowledgements ? state : { ...state, acknowledgements };
-    const guaranteed = isKept(world.settings);
-    // What was lost while nothing was guaranteed says nothing of what is promised now.
-    if (guaranteed !== next.guaranteed)
-      next = { ...next, guaranteed, result: next.broken ? next.result : HOLDS };
-    if (next.result.verdict === "violated") return next;
+    const next =
+      acknowledgements === state.acknowledgements ? state : { ...state, acknowledgements };
+    if (next.result.guaranteed === true) return next;
     const { lost, present } = acknowledgements;
-    const found = lost.find(({ kept }) => kept || !guaranteed);
+    // The settings under which a write was acknowledged decide whether its loss counts against the protocol.
+    const found = lost.find(({ kept }) => kept) ?? (next.result === HOLDS ? lost[0] : undefined);
     if (!found || present === null) return next;
     const { client, key, value, event, kept } = found;
     const result: CheckResult = {
       verdict: "violated",
+      guaranteed: kept,
       ...verdicts.writeLost(client, key, value, present),
       nodes: [client, present.id],
       events: [event, step.events[0]?.id ?? event],
     };
-    return { ...next, broken: kept, result };
+    return { ...next, result };
   },
   check: (state) => state.result,
 };

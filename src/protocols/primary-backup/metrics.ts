@@ -62,6 +62,9 @@ export const recovery = defineMetric<Recovery>({
     for (const event of step.events) {
       if (event.type !== "return" || event.data.outcome !== "ok") continue;
       const answer = step.events.find(({ type }) => type === "deliver");
+      // The primary came back without a failover, so that outage isn't part of the next one.
+      if (next.failed !== null && event.data.began > next.failed && answer?.peer === now?.id)
+        next = { ...next, failed: null };
       if (event.data.operation.f === "write") next = { ...next, told: event.time };
       if (next.since !== null && answer?.peer === now?.id)
         next = { ...next, since: null, rto: event.time - next.since };
@@ -88,30 +91,44 @@ export const recovery = defineMetric<Recovery>({
 /** A median is over so many of the last writes. */
 const SAMPLE = 5;
 
-/** Durations of the last acknowledged writes, by the way of replicating under which they ended. */
-type Durations = Readonly<Record<string, readonly Micros[]>>;
+/** The latest writes under one replication mode. A write that timed out counts with the time that its client waited. */
+interface Writes {
+  readonly durations: readonly Micros[];
+  /** When a write last succeeded. */
+  readonly succeeded: Micros;
+}
 
-/** Medians of the latest acknowledged writes under each way of replicating, side by side. */
-export const writeLatency = defineMetric<Durations>({
+const LABELS = {
+  asynchronous: "async write",
+  "semi-synchronous": "semi-sync write",
+  synchronous: "sync write",
+};
+
+/** Shows the median duration of the latest writes under each replication mode, side by side. */
+export const writeLatency = defineMetric<Readonly<Record<string, Writes>>>({
   id: "write-latency",
   start: () => ({}),
   on: {
-    return(durations, { data, time }, { settings: { parameters } }) {
-      if (data.outcome !== "ok" || data.operation.f !== "write") return durations;
-      const way = parameters["replication"]!;
-      const last = [...(durations[way] ?? []), time - data.began].slice(-SAMPLE);
-      return { ...durations, [way]: last };
+    return(byMode, { data, time }, { settings: { parameters } }) {
+      if (data.operation.f !== "write") return byMode;
+      const mode = parameters["replication"]!;
+      const { durations = [], succeeded = 0 } = byMode[mode] ?? {};
+      // A client that crashes abandons its write early, which says nothing about the servers.
+      if (data.outcome !== "ok" && time - data.began < (median(durations) ?? 0)) return byMode;
+      const writes = {
+        durations: [...durations, time - data.began].slice(-SAMPLE),
+        succeeded: data.outcome === "ok" ? time : succeeded,
+      };
+      return { ...byMode, [mode]: writes };
     },
   },
-  read: (durations) => [
-    durationValue("write-asynchronous", "async write", median(durations["asynchronous"])),
-    durationValue(
-      "write-semi-synchronous",
-      "semi-sync write",
-      median(durations["semi-synchronous"]),
+  read: (byMode) =>
+    Object.entries(LABELS).map(([mode, label]) =>
+      durationValue(`write-${mode}`, label, median(byMode[mode]?.durations), {
+        kind: "latency",
+        measuredAt: byMode[mode]?.succeeded ?? null,
+      }),
     ),
-    durationValue("write-synchronous", "sync write", median(durations["synchronous"])),
-  ],
 });
 
 function median(durations: readonly Micros[] = []): Micros | null {

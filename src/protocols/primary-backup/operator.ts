@@ -9,7 +9,6 @@
  */
 import {
   listProtocol,
-  majority,
   type ClientReply,
   type ClientRequest,
   type Micros,
@@ -28,7 +27,7 @@ import type {
   ReplicationMessage,
 } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { LONGEST_LOG } from "./state.ts";
+import { failoverQuorum, LONGEST_LOG } from "./state.ts";
 
 /** Times are local µs. */
 export interface OperatorConfig {
@@ -88,8 +87,8 @@ const builder = listProtocol<OperatorContext, typeof logEvents, ReplicationMessa
       primary && from === operator.primary && epoch === operator.epoch,
     "promises this epoch": (operator, { from, epoch }: Received<Sealed>) =>
       epoch === operator.epoch && !(from in operator.sealed),
-    "a majority has promised": ({ sealed, servers }) =>
-      Object.keys(sealed).length >= majority(servers.length),
+    "a quorum has promised": ({ sealed, servers, parameters }) =>
+      Object.keys(sealed).length >= failoverQuorum(parameters, servers.length),
     "is no call": (_, { operation }: ClientRequest) => operation.f !== "failover",
     "has been done": ({ served }, { from, op }: Received<ClientRequest>) =>
       served[from] !== undefined && served[from] >= op,
@@ -239,7 +238,7 @@ export const operator = builder.machine({
         sealOthers,
       ],
       always: {
-        guard: "a majority has promised",
+        guard: "a quorum has promised",
         target: "promoting",
         actions: [
           assign((operator) => ({ primary: choose(operator) })),

@@ -1,5 +1,15 @@
 /** What a server knows, and the pure functions that move it. */
-import type { Boot, ClientReply, ClientRequest, Disk, Micros, NodeId, Settings } from "#sdk";
+import {
+  majority,
+  numberOf,
+  type Boot,
+  type ClientReply,
+  type ClientRequest,
+  type Disk,
+  type Micros,
+  type NodeId,
+  type Settings,
+} from "#sdk";
 import type { Epoch, Entry, LogPosition, Update } from "./messages.ts";
 
 /** Off: the primary answers before any backup has the write. */
@@ -121,8 +131,20 @@ export function backupsRequested(
     case "synchronous":
       return backups;
     default:
-      return Math.min(1, backups);
+      return Math.min(semiSyncAcks(parameters), backups);
   }
+}
+
+function semiSyncAcks(parameters: Settings["parameters"]): number {
+  return numberOf(parameters["acks"] ?? "1");
+}
+
+/**
+ * Returns how many servers a failover needs. A semi-synchronous write is on the primary and `acks` backups, and the
+ * quorum has to include one of them. That applies in every mode, because the mode can change during a run.
+ */
+export function failoverQuorum(parameters: Settings["parameters"], servers: number): number {
+  return Math.max(majority(servers), servers - semiSyncAcks(parameters));
 }
 
 /** How many it waits for as things are. */
@@ -265,10 +287,11 @@ export function shipped(context: ServerContext, tick: boolean): Change {
   };
 }
 
-/** A backup holds so much. It never loses any of it within an epoch. */
+/** Records how much a backup holds. That only grows within an epoch, unless the backup has lost its disk. */
 export function acknowledged(context: ServerContext, peer: NodeId, length: number): Change {
   const before = context.progress[peer]!;
-  if (length <= before.acked) return {};
+  const wasWiped = length <= 0 && length < before.acked;
+  if (length <= before.acked && !wasWiped) return {};
   const progress = { ...context.progress, [peer]: { ...before, acked: length } };
   const next = { ...context, progress };
   return { progress, alone: context.alone && !backupsHaveCaughtUp(next) };
