@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Three friends can keep score at a hockey game, but only one should do it at a time. That friend sends each score to Grandpa, who writes it down.",
+    five: "Several friends can keep score at a hockey game, but only one should do it at a time. That friend sends each score to Grandpa, who writes it down.",
     student:
-      "Three servers share a disk, and only the [primary](term:primary) should write to it. If a standby takes over while the old primary is still running, you have [split brain](term:split-brain).",
+      "The servers share a disk, and only the [primary](term:primary) should write to it. If a standby takes over while the old primary is still running, you have [split brain](term:split-brain).",
   },
   mainSetting: { rule: "fencing" },
   traffic: workloadTraffic,
@@ -43,16 +43,16 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "It takes two friends to pick a new scorekeeper, who gets a higher number. After that, Grandpa says “Too late!” to the old one.",
+        five: "It takes most of the friends to pick a new scorekeeper, who gets a higher number. After that, Grandpa says “Too late!” to the old one.",
         student:
-          "A standby needs two of the three votes and access to the disk to take over. The old primary may still be running, so the disk rejects its older epoch. That’s called [fencing](term:fencing).",
+          "A standby needs a majority of the votes and access to the disk to take over. The old primary may still be running, so the disk rejects its older epoch. That’s called [fencing](term:fencing). Cutting only a client off from the primary causes no failover.",
       },
     },
     {
       text: {
-        five: "The scorekeeper keeps calling, “I’m here!” If the calls stop, it takes two of the three friends to pick a new one.",
+        five: "The scorekeeper keeps calling, “I’m here!” If the calls stop, it takes most of the friends to pick a new one.",
         student:
-          "The primary sends [heartbeats](term:heartbeat). If they stop, a standby needs two of the three votes to take over, and requests wait until it has claimed the disk.",
+          "The primary sends [heartbeats](term:heartbeat). If they stop, a standby needs a majority of the votes to take over, and requests wait until it has claimed the disk.",
       },
     },
   ],

@@ -1,8 +1,8 @@
 /** What goes wrong around the present primary, as lines of script. */
-import { afterMs, ifFound, type NodeId, type World } from "#sdk";
-import { believers } from "../../protocols/fenced-failover/selectors.ts";
+import { afterMs, ifFound, nodeSelectors, type NodeId, type World } from "#sdk";
+import { believers, SERVER } from "../../protocols/fenced-failover/selectors.ts";
 
-export const SERVERS: readonly NodeId[] = ["n1", "n2", "n3"];
+export const serversIn = nodeSelectors(SERVER).names;
 
 /** The primary of the newest epoch; null while nobody believes to be one. */
 export function primaryIn(world: World): NodeId | null {
@@ -17,16 +17,18 @@ function writeBy(world: World, client: NodeId, key: string): readonly string[] {
 }
 
 /** The primary and c1 lose the other servers and c2. All of them reach the disk. */
-export const cutOff = ifFound(primaryIn, (primary) => {
-  const others = SERVERS.filter((id) => id !== primary);
+export const cutOff = ifFound(primaryIn, (primary, world) => {
+  const others = serversIn(world).filter((id) => id !== primary);
   return [`partition ${primary} c1 | ${others.join(" ")} c2`];
 });
 
 /** No server hears another; the clients stay with one standby each. All servers reach the disk. */
 export function isolateAll(world: World): readonly string[] {
   const primary = primaryIn(world) ?? "n1";
-  const [a, b] = SERVERS.filter((id) => id !== primary);
-  return [`partition ${primary} | ${a} c1 | ${b} c2`];
+  const standbys = serversIn(world).filter((id) => id !== primary);
+  const sides = standbys.map((id) => [id]);
+  for (const [i, client] of ["c1", "c2"].entries()) sides[i % sides.length]!.push(client);
+  return [`partition ${primary} | ${sides.map((side) => side.join(" ")).join(" | ")}`];
 }
 
 /** The primary stands still for four seconds; c1 has asked it for something by then. */

@@ -1,4 +1,4 @@
-/** Split brain and fencing: three servers, one disk that all of them are wired to, two clients. Who is primary is a belief; what the disk takes is a fact. */
+/** Split brain and fencing: servers, one disk that all of them are wired to, two clients. Who is primary is a belief; what the disk takes is a fact. */
 import {
   availability,
   dataOperations,
@@ -10,9 +10,13 @@ import {
   SECOND,
   uniformMs,
   DEFAULT_FAULTS,
+  circleLayout,
+  clientsServed,
+  numberOf,
   type NodeId,
   type NodeSpec,
   type Position,
+  type Choices,
 } from "#sdk";
 import {
   failoverClient,
@@ -21,13 +25,14 @@ import {
 import { disk, type DiskConfig } from "../../protocols/fenced-failover/disk.ts";
 import { failoverInvariants } from "../../protocols/fenced-failover/invariants.ts";
 import { primaries, rejections } from "../../protocols/fenced-failover/metrics.ts";
+import { progressFault } from "../../protocols/fenced-failover/progress.ts";
 import { server } from "../../protocols/fenced-failover/server.ts";
-import { type ServerConfig } from "../../protocols/fenced-failover/state.ts";
+import { minElectionTimeout, type ServerConfig } from "../../protocols/fenced-failover/state.ts";
 import { failoverLegend, failoverRenderers } from "../../protocols/fenced-failover/view.ts";
 import { DISK, SERVER } from "../../protocols/fenced-failover/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { cutOff, isolateAll, pausePrimary, primaryIn, SERVERS } from "./presets.ts";
+import { cutOff, isolateAll, pausePrimary, primaryIn, serversIn } from "./presets.ts";
 import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
@@ -50,13 +55,7 @@ const client: FailoverClientConfig = {
   retry: 250 * MILLISECOND,
 };
 
-const nodes: NodeSpec[] = [
-  ...nodeGroup(SERVERS, { kind: SERVER, behavior: server, config: serving }),
-  { id: "disk", kind: DISK, behavior: disk, config: holding },
-  ...nodeGroup(["c1", "c2"], { kind: "client", behavior: failoverClient, config: client }),
-];
-
-const layout: Readonly<Record<NodeId, Position>> = {
+const THREE_SERVERS: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.14 },
   n2: { x: 0.2, y: 0.5 },
   n3: { x: 0.8, y: 0.5 },
@@ -65,13 +64,42 @@ const layout: Readonly<Record<NodeId, Position>> = {
   c2: { x: 0.9, y: 0.16 },
 };
 
+const progress = clientsServed({
+  // The primary resigns, two elections may be needed, and the client may then have to try every server.
+  within: ({ parameters }) =>
+    serving.timeout +
+    2 * (2 * minElectionTimeout(parameters) + 2 * serving.voteTimeout) +
+    numberOf(parameters["servers"]) * client.attempt,
+  blockedBy: progressFault,
+});
+
+function clusterOf({ servers }: Choices) {
+  const ids = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
+  const nodes: NodeSpec[] = [
+    ...nodeGroup(ids, { kind: SERVER, behavior: server, config: serving }),
+    { id: "disk", kind: DISK, behavior: disk, config: holding },
+    ...nodeGroup(["c1", "c2"], { kind: "client", behavior: failoverClient, config: client }),
+  ];
+  const { c1, c2 } = THREE_SERVERS;
+  const layout =
+    ids.length === 3
+      ? THREE_SERVERS
+      : {
+          ...circleLayout(ids, { rx: 0.28, ry: 0.32 }),
+          disk: { x: 0.86, y: 0.8 },
+          c1: c1!,
+          c2: c2!,
+        };
+  return { nodes, layout, metrics: [primaries, rejections, availability("client", layout)] };
+}
+
 const presets = definePresets(presetTexts, {
   "crash-primary": ifFound(primaryIn, (primary) => [`crash ${primary}`]),
   nap: pausePrimary,
   "cut-off": cutOff,
   "one-cut"(world) {
     const primary = primaryIn(world);
-    const other = SERVERS.find((id) => id !== primary)!;
+    const other = serversIn(world).find((id) => id !== primary)!;
     return primary === null ? [] : [`cut ${primary}-${other}`];
   },
   "each-alone": isolateAll,
@@ -80,7 +108,9 @@ const presets = definePresets(presetTexts, {
 
 export const scenario = lesson({
   id: "split-brain",
-  nodes,
+  version: 2,
+  ...clusterOf({ servers: "3" }),
+  variant: clusterOf,
   links: (from, to) => {
     const kinds = [from.kind, to.kind];
     const clients = kinds.filter((kind) => kind === "client").length;
@@ -94,13 +124,11 @@ export const scenario = lesson({
   },
   parameters,
   rules,
-  monitors: failoverInvariants,
-  metrics: [primaries, rejections, availability("client", layout)],
+  monitors: [...failoverInvariants, progress],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: ["x", "y"],
   renderers: failoverRenderers,
-  layout,
   legend: failoverLegend,
   presets,
   pace: 0.4,

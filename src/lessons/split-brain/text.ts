@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, type Parameter, type Rule } from "#sdk";
+import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { FENCING } from "../../protocols/fenced-failover/disk.ts";
 import { MAJORITY } from "../../protocols/fenced-failover/state.ts";
 
@@ -33,8 +33,9 @@ export const rules: readonly Rule[] = [
 export const parameters: readonly Parameter[] = [
   {
     id: "silence",
+    range: { min: "500ms", max: "10s" },
     label: "Failover timeout",
-    help: "How long a standby hears no heartbeat before it wants to take over, 0.6 s to 3 s, and by chance up to twice that. Heartbeats come every 0.4 s.",
+    help: "How long a standby hears no heartbeat before it wants to take over, and by chance up to twice that. Heartbeats come every 0.4 s.",
     values: [
       { value: "1200ms", label: "1.2 s" },
       {
@@ -50,6 +51,15 @@ export const parameters: readonly Parameter[] = [
     ],
   },
   workloadParameter,
+  {
+    id: "servers",
+    label: "Servers",
+    help: "How many servers share the disk. A takeover needs the votes of more than half of them.",
+    values: ["3", "5", "9"].map((value) => ({ value, label: value })),
+    range: integerRange(2, 9),
+    atStart: true,
+    excludeFromSearch: true,
+  },
 ];
 
 /** What the presets’ buttons say, by their ids. */
@@ -72,12 +82,12 @@ export const presetTexts = {
   "one-cut": {
     label: "Cut one link",
     key: "U",
-    help: "One link between the primary and one other server is cut. The third hears both.",
+    help: "One link between the primary and one other server is cut. Any other server hears both.",
   },
   "each-alone": {
     label: "Isolate every server",
     key: "A",
-    help: "The three servers no longer hear each other; c1 and c2 stay with one standby each. All reach the disk.",
+    help: "The servers no longer hear each other; c1 and c2 stay with one standby each. All reach the disk.",
   },
   "disk-away": {
     label: "Primary loses the disk",

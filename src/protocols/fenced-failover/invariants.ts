@@ -108,6 +108,7 @@ const noAcknowledgedWriteLost = defineInvariant<readonly Acknowledged[]>({
       const { key = "", value } = operation;
       return kept([...writes, { client: node, op, key, value, event: id }], cause, world);
     },
+    restart: (writes, { id }, world) => kept(writes, id, world),
     log: { overwrote: (writes, _, { cause }, world) => kept(writes, cause, world) },
   },
 });

@@ -17,14 +17,12 @@ interface Primaries {
   /** Since when nobody has believed it; null while somebody does, or did not yet. */
   readonly nobody: Micros | null;
   readonly longest: Micros | null;
-  /** Kept here, so that the memory changes while there is nobody, and the page sees that. */
-  readonly time: Micros;
 }
 
 /** Servers that believe to be primary, and the time without any. */
 export const primaries = defineMetric<Primaries>({
   id: "crowns",
-  start: () => ({ now: [], nobody: null, longest: null, time: 0 }),
+  start: () => ({ now: [], nobody: null, longest: null }),
   step(state, step, world) {
     let next = state;
     if (step.node?.spec.kind === SERVER) {
@@ -34,15 +32,17 @@ export const primaries = defineMetric<Primaries>({
     if (next.now.length === 0 && state.now.length > 0) next = { ...next, nobody: world.time };
     else if (next.now.length > 0 && state.nobody !== null)
       next = { ...next, nobody: null, longest: world.time - state.nobody };
-    return next.nobody === null || next.time === world.time ? next : { ...next, time: world.time };
+    // The page reads a metric again only when its state changes, and the time without a primary keeps growing.
+    return next.nobody === null ? next : { ...next };
   },
-  read: ({ now, nobody, longest, time }) => [
+  read: ({ now, nobody, longest }, { time }) => [
     metricValue("believers", "believe to be primary", now.length, {
+      kind: "current",
       tone: now.length === 1 ? "good" : "bad",
       ...(now.length > 1 ? { nodes: now } : {}),
     }),
     durationValue("vacancy", "without a primary", nobody === null ? longest : time - nobody, {
-      tone: nobody === null ? "plain" : "bad",
+      ...(nobody !== null && { kind: "current", tone: "bad" }),
     }),
   ],
 });

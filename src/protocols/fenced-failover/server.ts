@@ -39,6 +39,9 @@ const builder = listProtocol<ServerContext, typeof logEvents, FailoverMessage>()
     "majority: more than half": state.hasMajority,
     "is of a newer epoch, and no primary is heard": (server, request: Received<VoteRequest>) =>
       state.grants(server, request, request.monotonic, false),
+    "is a repeated candidacy that it grants": (server, request: Received<VoteRequest>) =>
+      server.backed.includes(request.from) &&
+      state.grants(server, request, request.monotonic, false),
     "somebody hears a primary": ({ objection }) => objection,
     "is for this candidacy": ({ candidacy }, { epoch }: Vote | NoVote | Claimed | Fenced) =>
       epoch === candidacy,
@@ -88,6 +91,13 @@ const replyTo = (to: NodeId, op: number, reply: Partial<ClientReply>) => ({
 const redirectToLeader = send(({ leader }, { from, op }: Received<ClientRequest>) =>
   replyTo(from, op, { ok: false, leader }),
 );
+
+const vote = [
+  assign((_, { epoch }: VoteRequest) => ({ voted: epoch })),
+  persist,
+  reply((_, { epoch }: VoteRequest) => ({ type: "Vote", epoch })),
+  log("voted", (_, { from, epoch }: Received<VoteRequest>) => ({ for: from, epoch })),
+];
 
 const refuseVote = (isPrimary: boolean) => [
   reply((server, { epoch, monotonic }: Received<VoteRequest>) => ({
@@ -151,13 +161,13 @@ export const server = builder.machine({
   on: {
     ClientRequest: { actions: redirectToLeader },
     VoteRequest: [
+      // A candidate that can't receive asks again and again. If each vote restarted the timer, nobody else would ever run.
+      { guard: "is a repeated candidacy that it grants", actions: vote },
       {
         guard: "is of a newer epoch, and no primary is heard",
         actions: [
-          assign((_, { epoch }: VoteRequest) => ({ voted: epoch })),
-          persist,
-          reply((_, { epoch }: VoteRequest) => ({ type: "Vote", epoch })),
-          log("voted", (_, { from, epoch }) => ({ for: from, epoch })),
+          ...vote,
+          assign(({ backed }, { from }) => ({ backed: [...backed, from] })),
           // The candidate is given time to use the vote.
           restart("silence"),
         ],

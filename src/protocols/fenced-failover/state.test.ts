@@ -131,6 +131,7 @@ function serverOf(id: string, change: Partial<ServerContext> = {}): ServerContex
     heard: null,
     candidacy: 1,
     votes: [],
+    backed: [],
     objection: false,
     blocks: [],
     pending: [],

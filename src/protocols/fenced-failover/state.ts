@@ -52,6 +52,8 @@ export interface ServerContext extends Settings {
   /** The epoch that it asks for or claims. */
   readonly candidacy: Epoch;
   readonly votes: readonly NodeId[];
+  /** The candidates that it has voted for since it last heard a primary. */
+  readonly backed: readonly NodeId[];
   /** Somebody has refused its vote because it hears a primary. */
   readonly objection: boolean;
   /** What a primary believes the disk to hold: what it held when it was claimed, and its own writes since. */
@@ -81,6 +83,7 @@ export function startServer(boot: Boot): ServerContext {
     heard: null,
     candidacy: 1,
     votes: [],
+    backed: [],
     objection: false,
     blocks: [],
     pending: [],
@@ -110,7 +113,7 @@ function hearsPrimary({ leader, heard, parameters }: ServerContext, now: Micros)
 }
 
 /** What ends with an office or a candidacy. */
-const CLEARED_ROLE = { votes: [], blocks: [], pending: [], begins: false } as const;
+const CLEARED_ROLE = { votes: [], backed: [], blocks: [], pending: [], begins: false } as const;
 
 /** A primary is heard, of this epoch or a newer one. */
 export function follow(from: NodeId, { epoch }: Heartbeat, now: Micros): Change {
