@@ -25,6 +25,7 @@ import { HOLDER, LOCK, STORAGE } from "../../protocols/lease-lock/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import * as presetScripts from "./preset-scripts.ts";
+import { turnsServed } from "./progress.ts";
 import { lab } from "./lab.ts";
 
 const CLIENTS = ["alice", "bob", "carol"];
@@ -91,6 +92,7 @@ export const scenario = lesson({
       invariants.tokensGrow,
     ].map((monitor) => assuming(monitor, disksSurvive)),
     invariants.boundedWait,
+    assuming(turnsServed(CLIENTS.length), disksSurvive),
   ],
   metrics: [lockTally, lockTurns],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },

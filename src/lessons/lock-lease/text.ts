@@ -43,7 +43,8 @@ export const parameters: readonly Parameter[] = [
   {
     id: "lease",
     label: "Lease duration",
-    help: "For how long the lock is lent, 3 s to 12 s by the service’s clock. It counts from the next grant on.",
+    help: "For how long the lock is lent, by the service’s clock. It counts from the next grant on.",
+    range: { min: "2s", max: "60s" },
     values: [
       { value: "4s", label: "4 s" },
       {
@@ -58,7 +59,8 @@ export const parameters: readonly Parameter[] = [
   {
     id: "work",
     label: "Work time",
-    help: "How long a holder works between reading and writing, 0.3 s to 2 s.",
+    help: "How long a holder works between reading and writing.",
+    range: { min: "100ms", max: "30s" },
     values: [
       { value: "800ms", label: "0.8 s" },
       { value: "300ms", label: "0.3 s" },

@@ -6,8 +6,9 @@ import {
   defineChecks,
   MILLISECOND,
   readMonotonic,
-  TRUE_RATE,
   violated,
+  checkedUnless,
+  nodeFault,
   type EventId,
   type Micros,
   type NodeId,
@@ -16,7 +17,7 @@ import {
 import { invariantInfo, verdicts, type logEvents, type Served } from "./text.ts";
 import { named } from "./names.ts";
 import type { Lease } from "./service-state.ts";
-import { lockNode, serviceOf } from "./selectors.ts";
+import { lockNode, serviceOf, STORAGE } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
@@ -60,6 +61,16 @@ export const noLostUpdate = defineInvariant<Updates>({
   ...invariantInfo.noLostUpdate,
   start: () => ({ reads: new Map(), last: null }),
   on: {
+    restart(updates, { node, id, data }, world) {
+      const { last } = updates;
+      if (last === null || !data.wiped || world.node(node).spec.kind !== STORAGE) return updates;
+      return violated({
+        eli5: "The count is gone, with every lamb that was in it.",
+        expert: `The storage restarted without its data, so every update up to ${named(last.client)}’s is lost.`,
+        nodes: [node],
+        events: [last.event, id],
+      });
+    },
     log: {
       read: ({ reads, last }, { client }, { id }) => ({
         reads: new Map(reads).set(client, id),
@@ -137,25 +148,17 @@ interface Locked {
   readonly granted: EventId;
 }
 
-function isHealthy(world: World): boolean {
-  const { status, slow, clock } = lockNode(world);
-  return (
-    status === "up" &&
-    slow === 0 &&
-    !world.holdTimers &&
-    Math.abs(clock.rate / TRUE_RATE - 1) <= MAX_CLOCK_DRIFT
-  );
-}
+const serviceFault = (world: World): string | null => nodeFault(world, lockNode(world).spec.id);
 
 /** While the service runs, nobody who holds the lock keeps others waiting for longer than a lease. */
-export const boundedWait = defineInvariant<Locked>({
+const leasesEnd = defineInvariant<Locked>({
   ...invariantInfo.boundedWait,
   start: () => ({ since: null, token: 0, granted: 0 }),
   on: { log: { granted: (state, _, { id }) => ({ ...state, granted: id }) } },
   step(state, _, world) {
     const { since, token, granted } = state;
     const { lease = null, waiting = [] } = serviceOf(world) ?? {};
-    if (lease === null || !isHealthy(world))
+    if (lease === null || serviceFault(world) !== null)
       return since === null ? state : { ...state, since: null };
     if (since === null || token !== lease.token)
       return { ...state, since: world.time, token: lease.token };
@@ -169,3 +172,5 @@ export const boundedWait = defineInvariant<Locked>({
     });
   },
 });
+
+export const boundedWait = checkedUnless(leasesEnd, serviceFault);

@@ -5,6 +5,7 @@ import {
   errorCount,
   metricValue,
   durationValue,
+  withoutEntry,
   type Annotation,
   type EventId,
   type Micros,
@@ -13,7 +14,7 @@ import {
 } from "#sdk";
 import { annotations, type logEvents } from "./text.ts";
 import type { Lease } from "./service-state.ts";
-import { believesItHoldsLock } from "./selectors.ts";
+import { believesItHoldsLock, STORAGE } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -48,14 +49,22 @@ function believing(tally: Tally, node: NodeId, there: boolean): Tally {
   return believers === tally.believers ? tally : { ...tally, believers };
 }
 
-function afterGrant(tally: Tally, lease: Lease, { id, time }: TraceEvent): Tally {
-  const since = tally.waiting.get(lease.client);
+function afterGrant(tally: Tally, lease: Lease, { id }: TraceEvent): Tally {
   const old = [...tally.believers].find((believer) => believer !== lease.client);
-  const longest = since === undefined ? tally.longest : Math.max(tally.longest ?? 0, time - since);
-  const waiting = new Map(tally.waiting);
-  waiting.delete(lease.client);
-  const annotation = old === undefined ? tally.annotation : annotateOutlived(old, lease, id);
-  return { ...tally, longest, waiting, annotation };
+  return old === undefined ? tally : { ...tally, annotation: annotateOutlived(old, lease, id) };
+}
+
+/** Ends a client's wait, when it gets the lock or crashes. */
+function endWait(tally: Tally, node: NodeId, time: Micros): Tally {
+  const since = tally.waiting.get(node);
+  if (since === undefined) return tally;
+  const longest = Math.max(tally.longest ?? 0, time - since);
+  return { ...tally, longest, waiting: withoutEntry(tally.waiting, node) };
+}
+
+/** Returns the longest wait, including those that haven't ended. */
+function longestWait({ longest, waiting }: Tally, now: Micros): Micros | null {
+  return waiting.size === 0 ? longest : Math.max(longest ?? 0, now - Math.min(...waiting.values()));
 }
 
 /** Lambs written and lost, writes refused, believers at this moment, and the longest wait for the lock. */
@@ -75,10 +84,13 @@ export const lockTally = defineMetric<Tally>({
       ...tally,
       waiting: new Map(tally.waiting).set(node, time),
     }),
-    crash: (tally, { node }) => believing(tally, node, false),
+    crash: (tally, { node, time }) => believing(endWait(tally, node, time), node, false),
+    restart: (tally, { node, data }, world) =>
+      data.wiped && world.node(node).spec.kind === STORAGE ? { ...tally, risen: 0 } : tally,
     stateName: (tally, { node, data }) => believing(tally, node, believesItHoldsLock(data.to)),
     log: {
       granted: afterGrant,
+      holds: (tally, _, { node, time }) => endWait(tally, node, time),
       wrote: (tally, { before, value = 0 }) => ({
         ...tally,
         taken: tally.taken + 1,
@@ -90,12 +102,15 @@ export const lockTally = defineMetric<Tally>({
       }),
     },
   },
-  read: ({ taken, risen, refused, longest, believers }) => [
-    metricValue("taken", "writes taken", taken),
-    errorCount("lost", "updates lost", taken - risen),
-    metricValue("refused", "writes refused", refused),
-    metricValue("believers", "believe to hold it", believers.size, badAbove(1)),
-    durationValue("wait", "longest wait", longest),
+  read: (tally, { time }) => [
+    metricValue("taken", "writes taken", tally.taken),
+    errorCount("lost", "updates lost", tally.taken - tally.risen),
+    metricValue("refused", "writes refused", tally.refused),
+    metricValue("believers", "believe to hold it", tally.believers.size, {
+      ...badAbove(1),
+      kind: "current",
+    }),
+    durationValue("wait", "longest wait", longestWait(tally, time)),
   ],
   annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
 });
