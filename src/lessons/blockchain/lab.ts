@@ -2,9 +2,9 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Five friends each keep a copy of a book of payments. They roll dice to see who writes the next page. Mallory wants to buy a cake and keep her coin, too.",
+    five: "Some friends each keep a copy of a book of payments. They roll dice to see who writes the next page. Mallory wants to buy a cake and keep her coin, too.",
     student:
-      "Five miners race to add [blocks](term:block) to a shared chain, with nobody in charge. Mallory pays the shop and secretly mines a competing branch to attempt a [double spend](term:double-spend).",
+      "Miners race to add [blocks](term:block) to a shared chain, with nobody in charge. Mallory pays the shop and secretly mines a competing branch to attempt a [double spend](term:double-spend).",
   },
   mainSetting: { rule: "longest-chain" },
   window: 5 * SECOND,

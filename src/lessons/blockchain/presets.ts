@@ -1,5 +1,6 @@
 /** What goes wrong with a chain, as lines of script for the present world. */
-import { later, type World } from "#sdk";
+import { later, nodeSelectors, type World } from "#sdk";
+import { MINER } from "../../protocols/nakamoto/selectors.ts";
 
 /** Two honest miners that no third one joins, and so many hops apart that both blocks are found before either is heard of. */
 const RIVAL_MINERS = ["m1", "m3"] as const;
@@ -18,11 +19,19 @@ export function isCut({ network }: World): boolean {
   return [...network.directions()].some(([from, to]) => network.link(from, to)!.cut);
 }
 
-/** Forty of a hundred honest parts of hash power on one side, sixty on the other. */
-export const SPLIT = "partition mallory m1 m5 | m2 m3 m4 shop";
+const minersIn = nodeSelectors(MINER).names;
 
-/** The shop hears the attacker and the two weakest miners: a quarter of the honest hash power. */
-export const ECLIPSE = "partition m1 m2 m3 | m4 m5 shop mallory";
+/** Separates the attacker and the first and last miners from the rest. Of five miners, those two have 40% of the power. */
+export function split(world: World): string {
+  const miners = minersIn(world);
+  return `partition mallory ${miners[0]} ${miners.at(-1)} | ${miners.slice(1, -1).join(" ")} shop`;
+}
+
+/** Leaves the shop with the attacker and the two weakest miners. Of five miners, those two have 25% of the power. */
+export function eclipse(world: World): string {
+  const miners = minersIn(world);
+  return `partition ${miners.slice(0, -2).join(" ")} | ${miners.slice(-2).join(" ")} shop mallory`;
+}
 
 /** For so long, then everybody hears everybody. */
 export function healAfter(world: World, line: string, seconds: number): readonly string[] {

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import type { Parameter, Rule } from "#sdk";
+import { integerRange, type Parameter, type Rule } from "#sdk";
 import { CONFIRMATIONS, LONGEST_CHAIN } from "../../protocols/nakamoto/lesson.ts";
 
 // What each rule is for, and what history knows it by.
@@ -37,19 +37,22 @@ export const parameters: readonly Parameter[] = [
   {
     id: "share",
     label: "Attacker’s hash power (q)",
-    help: "How much of all hash power the attacker has, from none to more than half.",
+    help: "How much of all hash power the attacker has.",
+    range: { min: "0%", max: "90%" },
     values: shares(10, 0, 5, 15, 20, 25, 30, 35, 40, 45, 51),
   },
   {
     id: "confirmations",
     label: "Confirmations (k)",
-    help: "How many blocks deep a payment must be buried before the shop delivers, 1 to 10; also the depth at which chains are compared.",
+    help: "How many blocks deep a payment must be buried before the shop delivers; also the depth at which chains are compared.",
+    range: integerRange(1, 100),
     values: [10, 1, 2, 3, 4, 5, 6, 8].map((k) => ({ value: String(k), label: String(k) })),
   },
   {
     id: "interval",
     label: "Block interval",
-    help: "The mean time between two blocks, by any miner: 0.25 s to 2 s here, 10 min in Bitcoin.",
+    help: "The mean time between two blocks, by any miner. In Bitcoin, it’s 10 minutes.",
+    range: { min: "100ms", max: "30s" },
     values: [
       { value: "500ms", label: "0.5 s" },
       { value: "250ms", label: "0.25 s" },
@@ -60,7 +63,8 @@ export const parameters: readonly Parameter[] = [
   {
     id: "delay",
     label: "Network delay",
-    help: "How long a block takes from a peer to its neighbour on the mean, 10 ms to 400 ms; two hops reach every miner.",
+    help: "How long a block takes from a peer to its neighbour on the mean. The miners form a ring.",
+    range: { min: "1ms", max: "5s" },
     atStart: true,
     values: [
       { value: "50ms", label: "50 ms" },
@@ -69,6 +73,15 @@ export const parameters: readonly Parameter[] = [
       { value: "200ms", label: "200 ms" },
       { value: "400ms", label: "400 ms" },
     ],
+  },
+  {
+    id: "miners",
+    label: "Honest miners",
+    help: "How many miners share the honest hash power. m1 has the most, and each of the others has a little less.",
+    values: ["5", "3", "9"].map((value) => ({ value, label: value })),
+    range: integerRange(3, 12),
+    atStart: true,
+    excludeFromSearch: true,
   },
 ];
 
@@ -82,7 +95,7 @@ export const presetTexts = {
   split: {
     label: "Partition for 4 s",
     key: "S",
-    help: "Miners with two fifths of the honest hash power, and those with three, do not hear each other for four seconds.",
+    help: "The strongest miner, the weakest, and the attacker are cut off from the rest for four seconds.",
   },
   eclipse: {
     label: "Cut off the shop for 8 s",

@@ -9,6 +9,10 @@ import {
   HOLDS,
   outOfModel,
   violated,
+  formatSeconds,
+  nodeFault,
+  notChecked,
+  notGuaranteed,
   type CheckResult,
   type EventId,
   type Latency,
@@ -21,18 +25,19 @@ import { branches, heightOf, spendingOf, type Chain } from "./chain.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { depthIn, intervalIn, isDeepEnough } from "./lesson.ts";
 import type { ShopContext } from "./shop.ts";
-import { chainIn, honestChains, isHonest, shops } from "./selectors.ts";
+import { chainIn, honestChains, isHonest, MINER, shops } from "./selectors.ts";
 
-const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
+const { defineMonitor } = defineChecks<typeof logEvents>();
 
 // ── Synchrony ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** What both promises take for granted: blocks reach everybody in time. */
+/** What both promises take for granted: all honest miners work, and blocks reach everybody in time. */
 interface Synchrony {
   /** How long the slowest link takes on the mean, as the run began. */
   readonly usual: Micros;
-  /** Whether they do not now, and since when they do again; null where they always have. */
-  readonly late: boolean;
+  /** The assumption that fails right now, or null. */
+  readonly fault: string | null;
+  /** When the last fault ended or the settings last changed. Null if neither has happened. */
   readonly since: Micros | null;
 }
 
@@ -57,20 +62,27 @@ function meanOf(latency: Latency): Micros {
   }
 }
 
-function isLate(world: World, usual: Micros): boolean {
+function faultIn(world: World, usual: Micros): string | null {
   const { network, nodes } = world;
-  return (
-    nodes.some(({ slow }) => slow > usual) ||
-    slowest(world) > 2 * usual ||
-    [...network.directions()].some(([from, to]) => {
-      const { cut, held, conditions } = network.link(from, to)!;
-      return cut || held || conditions.loss > MAX_LOST;
-    })
-  );
+  for (const { spec, slow, status } of nodes) {
+    if (slow > usual) return `${spec.id} is slow`;
+    // Without an honest miner, the attacker has more than its share of the hash power.
+    if (spec.kind === MINER && status !== "up") return nodeFault(world, spec.id);
+  }
+  for (const [from, to] of network.directions()) {
+    const { cut, held, conditions } = network.link(from, to)!;
+    const link = `the link from ${nodes[from]!.spec.id} to ${nodes[to]!.spec.id}`;
+    if (cut || held) return `${link} is ${cut ? "cut" : "on hold"}`;
+    if (conditions.loss > MAX_LOST)
+      return `${link} loses more than ${100 * MAX_LOST}% of its messages`;
+    if (meanOf(conditions.latency) > 2 * usual)
+      return `${link} is more than twice as slow as usual`;
+  }
+  return null;
 }
 
 function startWatching(world: World): Synchrony {
-  return { usual: slowest(world), late: false, since: null };
+  return { usual: slowest(world), fault: null, since: null };
 }
 
 /** Whether a hand has put other settings in force: what began under the old ones is not held against them. */
@@ -83,14 +95,17 @@ function changesSettings(event: TraceEvent): boolean {
 /** The same one while nothing has changed. Only hands change how long blocks travel. */
 function watched(before: Synchrony, { events }: StepView, world: World): Synchrony {
   if (!events.some(({ type }) => type === "intervention")) return before;
-  const late = isLate(world, before.usual);
-  return late === before.late && !events.some(changesSettings)
+  const fault = faultIn(world, before.usual);
+  return fault === before.fault && !events.some(changesSettings)
     ? before
-    : { ...before, late, since: late ? null : world.time };
+    : { ...before, fault, since: fault === null ? world.time : null };
 }
 
-function isSynchronous({ late, since }: Synchrony, { time, settings }: World): boolean {
-  return !late && (since === null || time - since >= INTERVALS * intervalIn(settings));
+/** Names the assumption that fails, or returns null if the guarantees apply. */
+function obstacleIn({ fault, since }: Synchrony, { time, settings }: World): string | null {
+  if (fault !== null || since === null) return fault;
+  const settled = since + INTERVALS * intervalIn(settings);
+  return time >= settled ? null : `the chains have until ${formatSeconds(settled)} to settle`;
 }
 
 // ── Common prefix ─────────────────────────────────────────────────────────────────────────────────────────────
@@ -102,30 +117,51 @@ function depthOfFork(one: Chain, other: Chain): number {
   return Math.min(a.length, b.length);
 }
 
+/** Finds two honest peers whose chains differ by more than their last k blocks. */
+function deepFork(step: StepView, world: World) {
+  const k = depthIn(world.settings);
+  const chains = honestChains(world);
+  for (const [i, one] of chains.entries())
+    for (const other of chains.slice(i + 1)) {
+      const depth = depthOfFork(one.chain, other.chain);
+      if (depth <= k) continue;
+      return {
+        ...verdicts.deepFork(
+          one.id,
+          other.id,
+          depth,
+          heightOf(one.chain),
+          heightOf(other.chain),
+          k,
+        ),
+        nodes: [one.id, other.id],
+        events: [firstEventId(step)],
+      };
+    }
+  return null;
+}
+
 /** But for their last k blocks, the chains of two honest peers are the beginning of one another. */
-export const commonPrefix = defineInvariant<Synchrony>({
+export const commonPrefix = defineMonitor<{
+  readonly synchrony: Synchrony;
+  readonly result: CheckResult;
+}>({
   ...invariantInfo.commonPrefix,
   guaranteed: isDeepEnough,
-  start: startWatching,
-  step(watching, step, world) {
+  start: (world) => ({ synchrony: startWatching(world), result: HOLDS }),
+  step(state, step, world) {
+    if (state.result.verdict === "violated" && state.result.guaranteed !== false) return state;
     const { node, before } = step;
-    const synchrony = watched(watching, step, world);
+    const synchrony = watched(state.synchrony, step, world);
     const chain = node && isHonest(node) ? chainIn(node.state) : null;
-    if (!chain || chain.tip === chainIn(before)?.tip || !isSynchronous(synchrony, world))
-      return synchrony;
-    const k = depthIn(world.settings);
-    for (const other of honestChains(world)) {
-      const depth = depthOfFork(chain, other.chain);
-      if (depth <= k) continue;
-      const { id } = node!.spec;
-      return violated({
-        ...verdicts.deepFork(id, other.id, depth, heightOf(chain), heightOf(other.chain), k),
-        nodes: [id, other.id],
-        events: [firstEventId(step)],
-      });
-    }
-    return synchrony;
+    const grew = chain !== null && chain.tip !== chainIn(before)?.tip;
+    if (!grew && synchrony === state.synchrony) return state;
+    const obstacle = obstacleIn(synchrony, world);
+    const fork = deepFork(step, world);
+    if (obstacle === null) return { synchrony, result: fork ? violated(fork).result : HOLDS };
+    return { synchrony, result: fork ? notGuaranteed(fork, obstacle) : notChecked(obstacle) };
   },
+  check: ({ result }) => result,
 });
 
 // ── Payments ──────────────────────────────────────────────────────────────────────────────────────────────────
@@ -198,8 +234,9 @@ export const paymentsStay = defineMonitor<Sold>({
 /** Why nothing was guaranteed for a payment; null where it was, or where the settings say that nothing is. */
 function outOfModelReason({ deep }: Accepted, synchrony: Synchrony, world: World): string | null {
   if (!isDeepEnough(world.settings)) return null;
-  if (!isSynchronous(synchrony, world))
-    return "But blocks did not reach everybody in time: a node that hears only a part of the miners compares the attacker with these. Nothing was guaranteed.";
+  const obstacle = obstacleIn(synchrony, world);
+  if (obstacle !== null)
+    return `But ${obstacle}, so the attacker may have raced only some of the honest miners. Nothing was guaranteed.`;
   return deep
     ? null
     : "But the settings by which the shop accepted it were not deep enough for a promise. Nothing was guaranteed.";

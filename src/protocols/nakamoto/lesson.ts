@@ -1,5 +1,5 @@
 /** What the settings of a lesson mean, and what may be promised under them. */
-import { MILLISECOND, parseDuration, ruleOn, type Micros, type Settings } from "#sdk";
+import { MILLISECOND, parseDuration, ruleOn, numberOf, type Micros, type Settings } from "#sdk";
 import { effectiveShare, forkProbability, rosenfeldProbability } from "./probabilities.ts";
 
 /** Off: a peer stays on the branch that it saw first, whatever others have. */
@@ -13,12 +13,14 @@ export const ONCE_IN = 10_000;
 /** Nothing is promised of what is buried less deep. */
 const LEAST_DEPTH = 8;
 
-/** Hops that a block needs at most from one honest miner to all others. */
-const HOPS = 2;
+/** Returns how many hops a block needs at most to go around the ring of honest miners. */
+function hopsIn({ parameters }: Settings): number {
+  return Math.floor(numberOf(parameters["miners"] ?? "5") / 2);
+}
 
 /** The attacker's share of all hash power, 0 to 1. */
 export function shareIn({ parameters }: Settings): number {
-  return Number((parameters["share"] ?? "0%").replace("%", "")) / 100;
+  return numberOf(parameters["share"] ?? "0%");
 }
 
 /** The mean time between two blocks of anybody. */
@@ -33,7 +35,7 @@ export function delayIn({ parameters }: Settings): Micros {
 
 /** The confirmations that the shop is told to wait for. */
 export function depthIn({ parameters }: Settings): number {
-  return Number(parameters["confirmations"]);
+  return numberOf(parameters["confirmations"]);
 }
 
 /** Those that it does wait for. */
@@ -50,7 +52,7 @@ export function followsMostWork(settings: Settings): boolean {
  * or by a fork that nobody wanted, which at each height needs another block within a delay of the first.
  */
 export function riskIn(settings: Settings): number {
-  const [interval, delay] = [intervalIn(settings), HOPS * delayIn(settings)];
+  const [interval, delay] = [intervalIn(settings), hopsIn(settings) * delayIn(settings)];
   const share = effectiveShare(shareIn(settings), interval, delay);
   const depth = depthIn(settings);
   return rosenfeldProbability(share, depth) + forkProbability(interval, delay, depth);

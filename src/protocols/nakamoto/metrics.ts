@@ -7,16 +7,28 @@ import {
   publishedSeries,
   SECOND,
   percentValue as shareOf,
+  anyFault,
+  computedValue,
+  faultInStep,
+  formulaNote,
+  nodeFault,
+  nodeSelectors,
   type MetricValue,
   type Micros,
   type Plot,
+  type World,
 } from "#sdk";
+import type { AttackerConfig } from "./attacker.ts";
 import { heightOf } from "./chain.ts";
 import { COUNTED, COUNTED_SHARE } from "./precomputed.ts";
-import { awaitedIn, intervalIn, shareIn } from "./lesson.ts";
+import { awaitedIn, delayIn, followsMostWork, intervalIn, shareIn } from "./lesson.ts";
 import type { logEvents } from "./text.ts";
-import { rosenfeldProbability, whitepaperProbability } from "./probabilities.ts";
-import { honestChains } from "./selectors.ts";
+import {
+  boundedDeficitProbability,
+  rosenfeldProbability,
+  whitepaperProbability,
+} from "./probabilities.ts";
+import { ATTACKER, honestChains, SHOP } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -35,10 +47,20 @@ interface Growing {
   readonly interval: Micros;
   readonly last: Micros;
   readonly gaps: readonly number[];
+  /** Why those times may not follow the Poisson process, or null. */
+  readonly fault: string | null;
 }
 
 /** The latest times between blocks that are remembered. */
 const GAPS = 300;
+
+/** Blocks come at the set rate only while every miner is working. The network doesn't matter. */
+function miningFault(world: World): string | null {
+  return world.nodes.reduce<string | null>(
+    (fault, { spec }) => fault ?? (spec.kind === SHOP ? null : nodeFault(world, spec.id)),
+    null,
+  );
+}
 
 /** A miner has found a block. */
 function timed(growing: Growing, _: unknown, { time }: { readonly time: Micros }): Growing {
@@ -58,13 +80,17 @@ export const chainMetric = defineMetric<Growing>({
     interval: intervalIn(settings),
     last: time,
     gaps: [],
+    fault: null,
   }),
   on: {
-    intervention(growing, { time }, { settings }) {
-      const interval = intervalIn(settings);
-      return interval === growing.interval
-        ? growing
-        : { ...growing, interval, last: time, gaps: [] };
+    intervention(before, event, world) {
+      const interval = intervalIn(world.settings);
+      const growing =
+        interval === before.interval
+          ? before
+          : { ...before, interval, last: event.time, gaps: [], fault: null };
+      const fault = growing.fault ?? faultInStep([event], world, miningFault);
+      return fault === growing.fault ? growing : { ...growing, fault };
     },
     log: {
       found: (growing, data, event) => ({
@@ -84,7 +110,8 @@ export const chainMetric = defineMetric<Growing>({
     if (events.length === 0) return growing;
     const chains = honestChains(world);
     const peers = chains.length;
-    const height = Math.max(0, ...chains.map(({ chain }) => heightOf(chain)));
+    // A block is still part of the chain while the peers that have it are down.
+    const height = Math.max(growing.height, ...chains.map(({ chain }) => heightOf(chain)));
     const tips = new Map<string, number>();
     for (const { chain } of chains) tips.set(chain.tip, (tips.get(chain.tip) ?? 0) + 1);
     const agreeing = Math.max(0, ...tips.values());
@@ -95,12 +122,13 @@ export const chainMetric = defineMetric<Growing>({
   read: ({ found, height, agreeing, peers, deepest }) => [
     metricValue("height", "blocks", height),
     shareOf("stale", "stale", Math.max(0, found - height), found),
-    metricValue("apart", "on another tip", peers - agreeing, {
-      tone: peers === agreeing ? "good" : "plain",
+    metricValue("apart", "on another tip", peers === 0 ? null : peers - agreeing, {
+      kind: "current",
+      tone: peers > 0 && peers === agreeing ? "good" : "plain",
     }),
     metricValue("deepest", "deepest reorganisation", deepest),
   ],
-  plots({ gaps, interval }) {
+  plots({ gaps, interval, fault }) {
     const mean = interval / SECOND;
     const end = 5 * mean;
     const within = gaps
@@ -117,9 +145,12 @@ export const chainMetric = defineMetric<Growing>({
         title: "Time between two blocks of anybody: how many come within so long",
         x: axis("seconds", { from: 0, to: end }),
         y: axis("share of blocks", { unit: "%", from: 0, to: 100 }),
+        ...(fault !== null && { note: formulaNote(fault) }),
         series: [
           measuredSeries("measured", "this run", "steps", within),
-          publishedSeries("exponential", "Poisson process", "line", poisson),
+          ...(fault === null
+            ? [publishedSeries("exponential", "Poisson process", "line", poisson)]
+            : []),
         ],
       },
     ];
@@ -151,6 +182,8 @@ interface Attacks {
   readonly attacks: readonly Attack[];
   /** By how many confirmations the shop waited for. */
   readonly tallies: Readonly<Record<number, Tally>>;
+  /** The first assumption of the published odds that failed while these attacks were counted, or null. */
+  readonly fault: string | null;
 }
 
 const NONE: Tally = { won: 0, lost: 0 };
@@ -189,18 +222,46 @@ const endedAs =
       outcome,
     );
 
-/** Up to so many confirmations the published odds are drawn. */
-const MAX_CONFIRMATIONS = 12;
+/** The published odds are drawn up to at least this many confirmations. */
+const PLOTTED_CONFIRMATIONS = 12;
 
 function asPercentage(probability: number): number {
   return Math.round(10_000 * probability) / 100;
 }
 
+/** The formulas subtract from 1, so they can't resolve probabilities below this one. */
+const RESOLUTION = 1e-12;
+
 /** What a paper says of an attack: a percentage, or the odds against it. */
-function publishedProbability(id: string, paper: string, probability: number): MetricValue {
-  return probability >= 0.01
-    ? metricValue(id, paper, asPercentage(probability), { unit: "%" })
-    : metricValue(id, `to 1: ${paper}`, Math.round((1 - probability) / probability));
+function publishedProbability(
+  id: string,
+  paper: string,
+  probability: number,
+  fault: string | null,
+): MetricValue {
+  if (probability >= 0.01 || fault !== null)
+    return computedValue(id, paper, asPercentage(probability), fault, { unit: "%" });
+  return probability < RESOLUTION
+    ? computedValue(id, paper, null, null, { note: "The chance is less than one in a trillion." })
+    : computedValue(id, `to 1: ${paper}`, Math.round((1 - probability) / probability), null);
+}
+
+/** The published odds assume that there are no faults, and that blocks travel in a small part of the block interval. */
+function raceFault(world: World): string | null {
+  const { settings } = world;
+  if (!followsMostWork(settings)) return "the longest chain rule is off";
+  const delay = intervalIn(settings) / 10;
+  if (delayIn(settings) > delay)
+    return "the network delay is more than a tenth of the block interval";
+  return anyFault(world, { maxDelay: 1.2 * delay + 1 });
+}
+
+/** The published odds are for an attacker that never gives up. This returns a clause if that changes them noticeably. */
+function patienceFault({ share, awaited }: Attacks, world: World): string | null {
+  const { maxDeficit } = nodeSelectors(ATTACKER).one(world).spec.config as AttackerConfig;
+  const difference =
+    rosenfeldProbability(share, awaited) - boundedDeficitProbability(share, awaited, maxDeficit);
+  return difference > 0.05 ? `this attacker gives up when it’s ${maxDeficit} blocks behind` : null;
 }
 
 /** Many runs' attacks beside the white paper's odds. */
@@ -228,17 +289,25 @@ const MEASURED_PROBABILITIES: Plot = {
 /** How often an attack wins, beside Nakamoto's and Rosenfeld's odds. */
 export const attackMetric = defineMetric<Attacks>({
   id: "attacks",
-  start: ({ settings }) => ({
-    share: shareIn(settings),
-    awaited: awaitedIn(settings),
+  start: (world) => ({
+    share: shareIn(world.settings),
+    awaited: awaitedIn(world.settings),
+    fault: raceFault(world),
     attacks: [],
     tallies: {},
   }),
   on: {
-    intervention(state, _, { settings }) {
+    intervention(state, event, world) {
+      const { settings } = world;
       const share = shareIn(settings);
       const awaited = awaitedIn(settings);
-      const next = share === state.share ? state : { ...state, share, attacks: [], tallies: {} };
+      const counted = share === state.share ? state : { ...state, share, attacks: [], tallies: {} };
+      // A fault that ends before the first attack affects nothing that is counted.
+      const fault =
+        counted.attacks.length === 0
+          ? raceFault(world)
+          : (counted.fault ?? faultInStep([event], world, raceFault));
+      const next = fault === counted.fault ? counted : { ...counted, fault };
       if (awaited === next.awaited) return next;
       // Turned while the shop waits, the new number holds for this payment, too.
       const attacks = next.attacks.map((attack) =>
@@ -252,7 +321,11 @@ export const attackMetric = defineMetric<Attacks>({
         const crashed = state.attacks.findLast(({ stage }) => stage !== "published");
         const { attacks, ...rest } = ended(state, crashed, "lost");
         const next: Attack = { coin, awaited: state.awaited, stage: "racing", outcome: null };
-        return { ...rest, attacks: [...attacks, next].slice(-REMEMBERED) };
+        const fault =
+          state.attacks.length === 0 && rest.fault !== null
+            ? `an assumption failed during the first attack (${rest.fault})`
+            : rest.fault;
+        return { ...rest, fault, attacks: [...attacks, next].slice(-REMEMBERED) };
       },
       delivered: (state, { coin }) =>
         state.attacks.some((attack) => attack.coin === coin && attack.stage === "racing")
@@ -264,7 +337,9 @@ export const attackMetric = defineMetric<Attacks>({
       reversed: endedAs("won"),
     },
   },
-  read({ tallies, awaited, share }) {
+  read(state, world) {
+    const { tallies, awaited, share } = state;
+    const fault = state.fault ?? patienceFault(state, world);
     const { won, lost } = tallies[awaited] ?? NONE;
     const all = won + lost;
     return [
@@ -276,25 +351,39 @@ export const attackMetric = defineMetric<Attacks>({
       ...(share === 0
         ? []
         : [
-            publishedProbability("rosenfeld", "Rosenfeld", rosenfeldProbability(share, awaited)),
-            publishedProbability("whitepaper", "whitepaper", whitepaperProbability(share, awaited)),
+            publishedProbability(
+              "rosenfeld",
+              "Rosenfeld",
+              rosenfeldProbability(share, awaited),
+              fault,
+            ),
+            publishedProbability(
+              "whitepaper",
+              "whitepaper",
+              whitepaperProbability(share, awaited),
+              fault,
+            ),
           ]),
     ];
   },
-  plots({ tallies, share }) {
+  plots(state, world) {
+    const { tallies, share, awaited } = state;
+    const fault = state.fault ?? patienceFault(state, world);
+    const last = Math.max(PLOTTED_CONFIRMATIONS, awaited, ...Object.keys(tallies).map(Number));
     const succeeded = Object.entries(tallies).map(
       ([z, { won, lost }]) => [Number(z), (100 * won) / (won + lost)] as const,
     );
     const probabilityBy = (f: (q: number, z: number) => number) =>
       Array.from(
-        { length: share === 0 ? 0 : MAX_CONFIRMATIONS + 1 },
+        { length: share === 0 || fault !== null ? 0 : last + 1 },
         (_, z) => [z, 100 * f(share, z)] as const,
       );
     return [
       {
         id: "odds",
-        title: `Attacks that succeed, by confirmations waited for (q = ${100 * share} %)`,
-        x: axis("confirmations z", { from: 0, to: MAX_CONFIRMATIONS }),
+        title: `Attacks that succeed, by confirmations waited for (q = ${asPercentage(share)} %)`,
+        x: axis("confirmations z", { from: 0, to: last }),
+        ...(fault !== null && { note: formulaNote(fault) }),
         y: axis("attacks that succeed", { unit: "%", from: 0, to: 100 }),
         series: [
           measuredSeries("measured", "this run", "points", succeeded),
