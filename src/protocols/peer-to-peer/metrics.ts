@@ -9,19 +9,23 @@ import {
   publishedSeries,
   SECOND,
   percentValue,
+  computedValue,
+  faultInStep,
+  formulaNote,
+  numberOf,
   type Micros,
   type NodeState,
   type TableCell,
   type World,
 } from "#sdk";
-import { has, isWhole } from "./bitfield.ts";
+import { countOf, has, isWhole } from "./bitfield.ts";
 import type { logEvents } from "./text.ts";
 import { PEER, SERVER, type NodeConfig, type SwarmNode } from "./state.ts";
 import { copyTimeOf, FEW_CHUNKS } from "./swarm.ts";
 
 const peers = nodeSelectors<SwarmNode>(PEER);
 const configOf = ({ spec }: NodeState): NodeConfig => spec.config as NodeConfig;
-const chunksOf = ({ settings }: World): number => Number(settings.parameters["chunks"]);
+const chunksOf = ({ settings }: World): number => numberOf(settings.parameters["chunks"]);
 
 export const chunkTable = figureMetric("chunks", (world) => {
   if (chunksOf(world) > FEW_CHUNKS || world.nodes.length > 11) return null;
@@ -52,7 +56,11 @@ interface Stored {
 }
 
 interface Progress extends Stored {
+  /** How many chunks were received from the server, and in all. These include chunks that a wiped disk has lost. */
   readonly fromServer: number;
+  readonly received: number;
+  /** Why the lower bound may not hold, or null. A crash or a cut only slows a download, so the bound survives those. */
+  readonly fault: string | null;
   /** How it stood about sixty times in a whole download. */
   readonly samples: readonly Stored[];
 }
@@ -64,7 +72,7 @@ const seconds = (time: Micros): number => Math.round((10 * time) / SECOND) / 10;
 
 /** The least time in which so many peers can get the file, if so many of them upload. With none, it is that of the server alone. */
 function boundOf(world: World, count: number, uploading: number): Micros {
-  const server = Number(world.settings.parameters["uplink"]);
+  const server = numberOf(world.settings.parameters["uplink"]);
   return copyTimeOf(chunksOf(world)) * Math.max(1 / server, count / (server + uploading));
 }
 
@@ -74,7 +82,7 @@ function summarize(state: Progress, world: World) {
   const riders = all.filter((node) => configOf(node).role === "free rider").length;
   const done = all.filter((node) => isWhole(peers.contextOrDisk(node).have ?? "0")).length;
   // Once peers have helped, the time of the server alone is no bound any more.
-  const helped = state.fromServer < state.sharers + state.riders;
+  const helped = state.fromServer < state.received;
   const uploading =
     helped || world.settings.parameters["sharing"] === "on" ? all.length - riders : 0;
   const took = done === all.length ? seconds(state.at) : null;
@@ -84,8 +92,40 @@ function summarize(state: Progress, world: World) {
 
 export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>({
   id: "time",
-  start: () => ({ at: 0, sharers: 0, riders: 0, fromServer: 0, samples: [] }),
+  start: () => ({
+    at: 0,
+    sharers: 0,
+    riders: 0,
+    fromServer: 0,
+    received: 0,
+    fault: null,
+    samples: [],
+  }),
   on: {
+    intervention(state, event, world) {
+      // Only a timer that fires early or a fast clock makes an upload faster than its uplink allows.
+      const mayHurry = ["fire", "drift"].includes(event.data.what.type);
+      return mayHurry
+        ? { ...state, fault: state.fault ?? faultInStep([event], world, () => null) }
+        : state;
+    },
+    restart(state, { data, time: at }, world) {
+      if (!data.wiped) return state;
+      const stored = (role: NodeConfig["role"]) =>
+        peers
+          .all(world)
+          .filter((node) => configOf(node).role === role)
+          .reduce((sum, node) => sum + countOf(peers.contextOrDisk(node).have ?? "0"), 0);
+      const [sharers, riders] = [stored("peer"), stored("free rider")];
+      if (sharers === state.sharers && riders === state.riders) return state;
+      return {
+        ...state,
+        at,
+        sharers,
+        riders,
+        samples: [...state.samples, { at, sharers, riders }],
+      };
+    },
     log: {
       stored(before, { from }, { node, time: at }, world) {
         const rides = configOf(world.node(node)).role === "free rider";
@@ -94,6 +134,8 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
         const step = Math.ceil(((world.nodes.length - 1) * chunksOf(world)) / 60);
         const due = (sharers + riders) % step === 0;
         return {
+          fault: before.fault,
+          received: before.received + 1,
           at,
           sharers,
           riders,
@@ -106,15 +148,10 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
   read(state, world) {
     const { done, took, bound } = summarize(state, world);
     return [
-      metricValue("done", "peers with the file", done),
-      percentValue(
-        "server",
-        "chunks from the server",
-        state.fromServer,
-        state.sharers + state.riders,
-      ),
+      metricValue("done", "peers with the file", done, { kind: "current" }),
+      percentValue("server", "chunks from the server", state.fromServer, state.received),
       metricValue("took", `${unitOf(world)} for all`, took),
-      metricValue("bound", "computed: at least", bound),
+      computedValue("bound", "computed: at least", bound, state.fault),
     ];
   },
   figure(state, world) {
@@ -125,8 +162,9 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
       title: `Until all ${count} peers have the file, in ${unitOf(world)}`,
       rows: [
         { label: "measured", cells: [{ text: time, tone: "leader" }] },
-        { label: "at least", cells: [{ text: bound.toFixed(1) }] },
+        { label: "at least", cells: [{ text: state.fault === null ? bound.toFixed(1) : "–" }] },
       ],
+      ...(state.fault !== null && { note: formulaNote(state.fault) }),
     };
   },
   plots(state, world) {
@@ -137,11 +175,14 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     const sizes = Array.from({ length: 41 }, (_, i) => 1 + (i * (1.2 * count - 1)) / 40);
     const top = Math.max(took ?? 0, seconds(boundOf(world, Math.min(count, 30), 0)));
     const bounds = (shared: number) =>
-      sizes.map((size) => [size, boundOf(world, size, shared * size) / SECOND] as const);
+      (state.fault === null ? sizes : []).map(
+        (size) => [size, boundOf(world, size, shared * size) / SECOND] as const,
+      );
     return [
       {
         id: "scaling",
         title: "Time until all have the file",
+        ...(state.fault !== null && { note: formulaNote(state.fault) }),
         x: axis("peers", { from: 0 }),
         y: axis(unitOf(world), { from: 0 }),
         series: [

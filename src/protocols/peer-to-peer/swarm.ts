@@ -4,6 +4,7 @@ import {
   LARGE_CLUSTER,
   MILLISECOND,
   SECOND,
+  numberOf,
   type Choices,
   type LessonScenario,
   type Micros,
@@ -27,9 +28,20 @@ const DISTANCES: Readonly<Record<number, readonly number[]>> = {
   300: [1, 3, 7, 20, 55, 149],
 };
 
+const NEIGHBORS_PER_SIDE = 6;
+
+/** For any other number of peers, the distances grow about cubically, up to half of the circle. */
+function distancesFor(count: number): readonly number[] {
+  const spare = Math.floor((count - 1) / 2) - NEIGHBORS_PER_SIDE;
+  return Array.from({ length: NEIGHBORS_PER_SIDE }, (_, i) => {
+    const part = i / (NEIGHBORS_PER_SIDE - 1);
+    return i + 1 + Math.round(spare * part * part * part);
+  });
+}
+
 function neighborsOf(index: number, peers: readonly NodeId[]): NodeId[] {
-  const distances = DISTANCES[peers.length];
-  if (!distances) return peers.filter((_, i) => i !== index);
+  if (peers.length <= 2 * NEIGHBORS_PER_SIDE) return peers.filter((_, i) => i !== index);
+  const distances = DISTANCES[peers.length] ?? distancesFor(peers.length);
   return distances.flatMap((by) => [peers[(index + by) % peers.length]!, peers.at(index - by)!]);
 }
 
@@ -46,19 +58,25 @@ function layoutOf(peers: readonly NodeId[]): Readonly<Record<NodeId, Position>> 
   return layout;
 }
 
+/** The share of free riders that each named value stands for. */
+const NAMED_SHARES: Readonly<Record<string, number>> = { none: 0, some: 0.25 };
+
 export function swarmOf(
   choices: Choices,
 ): Pick<LessonScenario, "nodes" | "layout" | "links" | "pace"> {
-  const chunks = Number(choices["chunks"]);
-  const peers = Array.from({ length: Number(choices["peers"]) }, (_, i) => `p${i + 1}`);
-  const uploadTime = copyTimeOf(chunks) / chunks;
+  const chunks = numberOf(choices["chunks"]);
+  const peers = Array.from({ length: numberOf(choices["peers"]) }, (_, i) => `p${i + 1}`);
+  const uploadTime = Math.ceil(copyTimeOf(chunks) / chunks);
   const node = (id: NodeId, kind: string, config: Omit<NodeConfig, "chunks">): NodeSpec => ({
     id,
     kind,
     behavior: swarmNode,
     config: { chunks, ...config },
   });
-  const isFreeRider = (index: number): boolean => choices["riders"] === "some" && index % 4 === 3;
+  const riders = NAMED_SHARES[choices["riders"]!] ?? numberOf(choices["riders"]);
+  // The small addition keeps a product such as 100 × 0.29 from being rounded down.
+  const ridersAmong = (count: number): number => Math.floor(count * riders + 1e-9);
+  const isFreeRider = (index: number): boolean => ridersAmong(index + 1) > ridersAmong(index);
   const small = chunks <= FEW_CHUNKS;
   const latency = { type: "fixed", value: (small ? 100 : 0.1) * MILLISECOND } as const;
   return {
@@ -66,7 +84,7 @@ export function swarmOf(
       node(SERVER, SERVER, {
         role: "server",
         neighbors: peers,
-        uploadTime: uploadTime / Number(choices["uplink"]),
+        uploadTime: Math.ceil(uploadTime / numberOf(choices["uplink"])),
       }),
       ...peers.map((id, index) =>
         node(id, PEER, {

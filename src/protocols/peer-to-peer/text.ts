@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { plural, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
+import { plural, integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
 import type { Choice } from "./choices.ts";
 import { RAREST_FIRST, TIT_FOR_TAT } from "./state.ts";
 
@@ -126,7 +126,8 @@ export const parameters: readonly Parameter[] = [
   {
     id: "peers",
     label: "Peers",
-    help: "How many want the file. From 30 on, each has twelve neighbours.",
+    help: "How many want the file. Each has up to twelve neighbors.",
+    range: integerRange(1, 300),
     atStart: true,
     values: [
       { value: "4", label: "4" },
@@ -137,7 +138,8 @@ export const parameters: readonly Parameter[] = [
   {
     id: "chunks",
     label: "File size",
-    help: "A peer uploads the small file in 8 s, and a large one in 60 s, which stand for an hour.",
+    help: "A peer uploads a file of up to 8 chunks at one chunk per second, and a larger one in 60 s, which stand for an hour.",
+    range: integerRange(1, 200, "chunks"),
     atStart: true,
     values: [
       { value: "8", label: "Small, 8 chunks" },
@@ -149,6 +151,7 @@ export const parameters: readonly Parameter[] = [
     id: "uplink",
     label: "Server upload speed",
     help: "How fast the server uploads, compared with one peer.",
+    range: { min: "0.5", max: "100", unit: "×" },
     atStart: true,
     values: [
       { value: "1", label: "1×" },
@@ -159,6 +162,7 @@ export const parameters: readonly Parameter[] = [
     id: "riders",
     label: "Free riders",
     help: "Peers that download and never upload.",
+    range: { min: "0%", max: "90%" },
     atStart: true,
     values: [
       { value: "none", label: "None" },
