@@ -197,10 +197,17 @@ export {
 } from "./metrics.ts";
 export { slidingWindow, totalsAt, withSample, type SlidingWindow } from "./sliding-window.ts";
 export { clientsServed } from "../checker/online/progress.ts";
-export { faultAtStart, faultWhileMeasuring, wipeFault } from "./past-fault.ts";
+export {
+  faultAtStart,
+  faultWhileMeasuring,
+  wipeFault,
+  faultInStep,
+  faultSince,
+  trackFault,
+  type LastFault,
+} from "./past-fault.ts";
 export { leaderFault } from "./leader-fault.ts";
 export { commonLatency, nodeSelectors, valuesByKey } from "./selectors.ts";
-export { faultSince, trackFault, type LastFault } from "./last-fault.ts";
 export {
   assuming,
   clocksAgree,
@@ -375,8 +382,6 @@ export {
   quorumFault,
   type LinkLimits,
 } from "../sim/active-fault.ts";
-export { healthyWhen } from "../sim/is-healthy.ts";
-export { faultInStep } from "./fault-in-step.ts";
 export { jsonLength } from "../sim/json-length.ts";
 export { LARGE_CLUSTER } from "../sim/large-cluster.ts";
 export { willLose } from "../sim/message-transport.ts";
