@@ -97,8 +97,8 @@ function argumentsOf(
         ),
       ),
     set: () =>
-      Object.entries(schema.parameters).flatMap(([id, values]) =>
-        values.filter((value) => value !== parameters[id]).map((value) => `${id} ${value}`),
+      Object.values(schema.parameters).flatMap(({ id, values }) =>
+        values.filter(({ value }) => value !== parameters[id]).map(({ value }) => `${id} ${value}`),
       ),
     rule: () => schema.rules.map((id) => `${id} ${rules[id] === false ? "on" : "off"}`),
     client: () => requestsOf(schema, nodes, examples),
