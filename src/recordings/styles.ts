@@ -138,6 +138,8 @@ function rendererOf(
   isClient: boolean,
 ): NodeRenderer {
   return {
+    body: isClient ? "user" : "database",
+    room: { role: true, status: 2 },
     tone: (mode) => styleOf(header, mode, isClient).tone,
     view(state) {
       const { mode, term, detail, lastOperation = "" } = state as RecordedNodeState;

@@ -257,6 +257,7 @@ export type {
   TreeBlock,
   Waterfall,
 } from "./view/figure.ts";
+export type { StoredRow, ThreadPool } from "./view/parts.ts";
 export type { Plot, Series } from "./view/plot.ts";
 export type { Position } from "./view/scenario-view.ts";
 export type {
@@ -271,6 +272,7 @@ export type {
   NodeView,
   Tone,
 } from "./view/view.ts";
+export { valueColor } from "./view/value-color.ts";
 export type { VisualMetric } from "./view/visual-metric.ts";
 export { numeral, plural } from "../sim/text/plural.ts";
 

@@ -36,6 +36,7 @@ const messages: MessageStyles<Vote> = {
   },
 };
 const renderer = createRenderer<{ term: number }, { term: number }>({
+  body: "server",
   stateStyles,
   logEvents: {},
   help: { term: "The latest term." },

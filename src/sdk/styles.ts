@@ -136,7 +136,7 @@ export function createMessageRenderer<M extends Message>(
  * Describes how to draw one kind of node. `stateStyles` is keyed by state name (`follower`, `up.leader`), and a
  * substate inherits its parent's style. `C` is the node's context, and `D` is what it has on disk.
  */
-export interface NodeStyle<C, D> {
+export interface NodeStyle<C, D> extends Pick<NodeRenderer, "body" | "room" | "answer"> {
   readonly stateStyles: Readonly<Record<string, StateStyle>>;
   readonly logEvents: LogEvents;
   readonly message: (message: Message) => MessageView;
@@ -155,13 +155,16 @@ export interface NodeStyle<C, D> {
 
 /** Creates the renderer for one kind of node from its style tables and view functions. */
 export function createRenderer<C, D = Disk>(style: NodeStyle<C, D>): NodeRenderer {
-  const { stateStyles, logEvents, message, help = {} } = style;
+  const { body, room, answer, stateStyles, logEvents, message, help = {} } = style;
   const styleOf = (stateName: string): StateStyle | undefined =>
     stateStyles[stateName] ??
     (stateName.includes(".") ? styleOf(stateName.slice(0, stateName.lastIndexOf("."))) : undefined);
   const withHelp = (fields: readonly Field[]): Field[] =>
     fields.map((field) => ({ ...(field.name in help && { help: help[field.name]! }), ...field }));
   return {
+    body,
+    ...(room && { room }),
+    ...(answer && { answer }),
     tone: (stateName) => styleOf(stateName)?.tone ?? "plain",
     view(state) {
       const { value, context } = state as Snapshot<C>;

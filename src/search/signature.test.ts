@@ -36,6 +36,7 @@ function cellsOf(log: string): Cell[] {
 }
 
 const renderer: NodeRenderer = {
+  body: "server",
   view: (state): NodeView => {
     const { isLeader = false, term, log } = state as Shown;
     return {

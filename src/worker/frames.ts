@@ -29,6 +29,7 @@ import type {
   StallsFrame,
   TraceRow,
 } from "./messages/frame.ts";
+import { OutcomeTracker } from "./outcomes.ts";
 import { Rows } from "./rows.ts";
 
 /** The maximum number of event log entries in one update to the page. If there are more, only the newest are sent. */
@@ -53,6 +54,7 @@ interface SentNode {
   readonly disk: unknown;
   readonly clock: unknown;
   readonly annotation: string | null;
+  readonly outcomes: NodeFrame["outcomes"];
   readonly slow: number;
   readonly traitor: string | null;
   readonly lies: NodeState["lies"];
@@ -62,6 +64,7 @@ interface SentNode {
 export class Frames {
   private number = 0;
   private readonly rows: Rows;
+  private readonly outcomes: OutcomeTracker;
   private nodes: (SentNode | undefined)[] = [];
   private packets = new Map<number, InFlightMessage>();
   private network: Network | null = null;
@@ -84,6 +87,7 @@ export class Frames {
     private readonly undoHistory: UndoHistory,
   ) {
     this.rows = new Rows(run.scenario);
+    this.outcomes = new OutcomeTracker(run.scenario);
   }
 
   /**
@@ -98,6 +102,7 @@ export class Frames {
       this.nodes = [];
       this.packets = new Map();
     }
+    this.outcomes.advance(run.trace, world.lastEvent, whole);
     const landed = whole ? [] : this.landings(world);
     const rows = this.newRows();
     const frame: Frame = {
@@ -138,8 +143,10 @@ export class Frames {
     const frames: NodeFrame[] = [];
     world.nodes.forEach((node, i) => {
       const sent = this.nodes[i];
+      const outcomes = this.outcomes.of(node.spec.id);
       const same =
         sent !== undefined &&
+        sent.outcomes === outcomes &&
         sent.state === node.state &&
         sent.status === node.status &&
         sent.disk === node.disk &&
@@ -153,8 +160,19 @@ export class Frames {
       if (same) return;
       const { state, status, disk, clock, annotation, slow, traitor, lies } = node;
       const timers = node.timers.slice();
-      this.nodes[i] = { state, status, disk, clock, annotation, slow, traitor, lies, timers };
-      frames.push(this.nodeFrame(node));
+      this.nodes[i] = {
+        state,
+        status,
+        disk,
+        clock,
+        annotation,
+        slow,
+        traitor,
+        lies,
+        timers,
+        outcomes,
+      };
+      frames.push({ ...this.nodeFrame(node), ...(outcomes && { outcomes }) });
     });
     return frames;
   }

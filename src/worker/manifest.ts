@@ -20,6 +20,9 @@ export function manifestOf(scenario: LessonScenario): Manifest {
       id,
       kind,
       place: scenario.layout[id] ?? { x: 0.5, y: 0.5 },
+      portrait: scenario.portrait?.[id],
+      body: scenario.renderers[kind]?.body,
+      room: scenario.renderers[kind]?.room,
     })),
     links: isLargeCluster(scenario.nodes) ? "all" : linksOf(scenario),
     parameters: scenario.parameters,
@@ -40,6 +43,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
     chances: Object.entries(scenario.renderers).flatMap(([kind, { randomTimers = {} }]) =>
       Object.entries(randomTimers).map(([timer, action]) => ({ kind, timer, action })),
     ),
+    ...(scenario.hashRing !== undefined && { hashRing: scenario.hashRing }),
     legend: scenario.legend,
     presets: scenario.presets.map((preset) => ({
       id: preset.id,

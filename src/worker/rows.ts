@@ -28,6 +28,7 @@ type RowDescription = Pick<TraceRow, "label" | "eli5" | "expert" | "weight"> &
       | "cut"
       | "control"
       | "glyph"
+      | "carries"
       | "tone"
       | "at"
       | "of"
@@ -155,7 +156,7 @@ export class Rows {
         };
       }
       case "drop": {
-        const { label, glyph, tone } = this.messageView(node, event.data.message);
+        const { label, glyph, tone, value } = this.messageView(node, event.data.message);
         const why = LOST[event.data.reason];
         const description = `${node}’s ${label} to ${event.peer ?? ""} was lost.`;
         return {
@@ -164,6 +165,7 @@ export class Rows {
           expert: `${description} ${why.expert}`,
           weight: "detail",
           glyph,
+          ...(value !== undefined && { carries: value }),
           tone,
           at: event.data.at,
         };

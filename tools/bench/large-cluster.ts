@@ -39,6 +39,7 @@ const member: Behavior<Member> = {
 };
 
 const renderer: NodeRenderer = {
+  body: "server",
   view: (state) => ({
     role: "member",
     tone: "follower",

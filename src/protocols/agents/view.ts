@@ -64,6 +64,7 @@ function captionOf({ state, results: { length }, work }: Task): string {
 
 export const renderers = {
   [MANAGER]: createRenderer<Manager>({
+    body: "user",
     stateStyles: managerStyles,
     logEvents,
     message,
@@ -74,6 +75,7 @@ export const renderers = {
     }),
   }),
   [AGENT]: createRenderer<Agent, Agent>({
+    body: "server",
     stateStyles: agentStyles,
     logEvents,
     message,

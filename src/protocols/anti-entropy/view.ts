@@ -86,6 +86,7 @@ export const renderers = {
   client: clientRenderer(message),
   [REPLICA]: {
     ...createRenderer<Replica, Stored>({
+      body: "database",
       stateStyles,
       logEvents,
       help,

@@ -41,6 +41,7 @@ const service = { role: "service", tone: "follower", shape: "square", legend: "s
 
 export const renderers = {
   client: createRenderer<ClientContext>({
+    body: "user",
     stateStyles: { idle: clientStyle, busy: clientStyle },
     logEvents,
     message,
@@ -51,12 +52,14 @@ export const renderers = {
     }),
   }),
   bot: createRenderer<Bot>({
+    body: "crowd",
     stateStyles: { idle: bot, sending: bot },
     logEvents,
     message,
     view: ({ sent }) => ({ caption: `${sent} sent`, fields: inMemory({ sent }) }),
   }),
   gateway: createRenderer<Gateway>({
+    body: "gateway",
     stateStyles: { stable: gateway, canary: { ...gateway, ring: "analysis" } },
     logEvents,
     message,
@@ -69,6 +72,7 @@ export const renderers = {
     }),
   }),
   service: createRenderer<QueueContext>({
+    body: "server",
     stateStyles: { idle: service, busy: service },
     logEvents,
     message,

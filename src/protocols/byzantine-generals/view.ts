@@ -65,6 +65,7 @@ const commanderStyles = {
 } satisfies Record<string, StateStyle>;
 
 const commanderRenderer = createRenderer<CommanderContext>({
+  body: "user",
   stateStyles: commanderStyles,
   logEvents,
   help,
@@ -108,6 +109,7 @@ const lieutenantStyles = {
 } satisfies Record<string, StateStyle>;
 
 const lieutenantRenderer = createRenderer<LieutenantContext>({
+  body: "user",
   stateStyles: lieutenantStyles,
   logEvents,
   help,

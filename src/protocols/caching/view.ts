@@ -68,6 +68,7 @@ const shared = { logEvents, help, message: createMessageRenderer(styles) };
 
 export const renderers = {
   client: createRenderer<WebServer>({
+    body: "server",
     ...shared,
     stateStyles: { idle: web, busy: web, "busy.loading": loading },
     view({ op, operation, queue, last }, stateName) {
@@ -78,6 +79,7 @@ export const renderers = {
     },
   }),
   cache: createRenderer<Cache>({
+    body: "cache",
     ...shared,
     stateStyles: { empty: cache, clean, dirty: { ...cache, role: "dirty" } },
     view({ copy, loader, last, voided, ...settings }) {
@@ -88,6 +90,7 @@ export const renderers = {
     },
   }),
   database: createRenderer<Database, Database>({
+    body: "database",
     ...shared,
     stateStyles: { idle: db, busy: db },
     view: ({ row, running }) => ({

@@ -65,6 +65,7 @@ function stored({ vector, chat = [], unstable = [] }: Partial<MemberDisk>) {
 }
 
 export const renderer = createRenderer<Member, MemberDisk>({
+  body: "server",
   stateStyles,
   logEvents,
   help,

@@ -96,6 +96,7 @@ function serverDisk({ replica = EMPTY, ...rest }: Partial<Stored>) {
 export const renderers = {
   client: clientRenderer(shared.message),
   [SERVER]: createRenderer<Server, Stored>({
+    body: "database",
     ...shared,
     stateStyles: serverStyles,
     view(server, stateName) {
@@ -111,6 +112,7 @@ export const renderers = {
     down: serverDisk,
   }),
   [MASTER]: createRenderer<Master, Decided>({
+    body: "server",
     ...shared,
     stateStyles: { watching: master, extending: master },
     view: (known) => ({
@@ -120,6 +122,7 @@ export const renderers = {
     down: (disk) => ({ fields: chainFields(disk) }),
   }),
   web: createRenderer<Web>({
+    body: "server",
     ...shared,
     stateStyles: { starting: web, reading: web },
     view: ({ epoch }) => ({ fields: inMemory({ epoch }) }),

@@ -58,6 +58,7 @@ const breaker = {
 } satisfies Record<string, StateStyle>;
 
 const callerRenderer = createRenderer<CallerContext, { readonly op: number }>({
+  body: "server",
   stateStyles: breaker,
   logEvents,
   help,
@@ -151,6 +152,7 @@ const overloaded: StateStyle = {
 };
 
 const serverRenderer = createRenderer<QueueContext, { readonly start: number }>({
+  body: "server",
   stateStyles: server,
   logEvents,
   help,

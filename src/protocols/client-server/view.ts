@@ -48,6 +48,7 @@ const serverStyles = {
 } satisfies Record<string, StateStyle>;
 
 const clientRenderer = createRenderer<Client, Pick<Client, "op">>({
+  body: "user",
   stateStyles: clientStyles,
   logEvents,
   help: { waiting: "Calls that have not ended.", "last call": "How it ended." },
@@ -70,6 +71,7 @@ const clientRenderer = createRenderer<Client, Pick<Client, "op">>({
 const SHOWN = 5;
 
 const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>({
+  body: "server",
   stateStyles: serverStyles,
   logEvents,
   message,

@@ -84,6 +84,7 @@ function viewOf(peer: Peer): Partial<NodeView> {
 }
 
 export const renderer = createRenderer<Peer, Durable>({
+  body: "server",
   stateStyles,
   logEvents,
   help,

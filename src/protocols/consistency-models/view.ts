@@ -81,6 +81,7 @@ function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
   };
   return {
     [REPLICA]: createRenderer<C, D>({
+      body: "database",
       stateStyles,
       logEvents,
       help,

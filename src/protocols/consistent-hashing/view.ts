@@ -134,6 +134,7 @@ const nodeStyles = {
 } satisfies Record<string, StateStyle>;
 
 const nodeRenderer = createRenderer<NodeContext, NodeContext>({
+  body: "database",
   stateStyles: nodeStyles,
   logEvents,
   help,
@@ -199,6 +200,7 @@ const serviceStyles = {
 } satisfies Record<string, StateStyle>;
 
 const membershipRenderer = createRenderer<MembershipContext, MembershipContext>({
+  body: "server",
   stateStyles: serviceStyles,
   logEvents,
   help,
@@ -224,6 +226,7 @@ const membershipRenderer = createRenderer<MembershipContext, MembershipContext>(
 // ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 const clientRenderer = createRenderer<ClientContext, ClientContext>({
+  body: "user",
   stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
   logEvents,
   help,

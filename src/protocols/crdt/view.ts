@@ -102,6 +102,7 @@ export function crdtRenderers(cast: ViewConfig): Readonly<Record<string, NodeRen
   const { schema } = cast;
   const message = createMessageRenderer(messagesOf(schema));
   const replica = createRenderer<ReplicaContext, ReplicaDisk>({
+    body: "database",
     stateStyles,
     logEvents,
     help,

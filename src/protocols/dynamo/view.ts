@@ -94,6 +94,7 @@ export function viewMessage(message: Message): MessageView {
 }
 
 export const replicaRenderer: NodeRenderer = {
+  body: "database",
   tone: (stateName) => (/reading|writing/.test(stateName) ? "leader" : "follower"),
   view: (state) => viewNode(state as Snapshot<DynamoContext>),
   down: (disk) => {

@@ -67,6 +67,7 @@ const later: StateStyle = {
 export const epidemicLegend = createLegend([stateStyles, { later }], messages);
 
 const renderer = createRenderer<EpidemicContext, EpidemicDisk>({
+  body: "server",
   stateStyles,
   logEvents,
   help,

@@ -97,6 +97,7 @@ const cellsOf = (events: readonly AccountEvent[], open: readonly AccountEvent[] 
   }));
 
 const handler = createRenderer<Handler>({
+  body: "server",
   ...shared,
   stateStyles: {
     idle: app,
@@ -120,6 +121,7 @@ const stored = ({ log = [], outbox = [], snapshot }: Partial<Stored>) => ({
 });
 
 const store = createRenderer<Store, Stored>({
+  body: "database",
   ...shared,
   stateStyles: { idle: log, relaying: { ...log, ring: "resend" } },
   view: (here) => ({
@@ -135,6 +137,7 @@ const queued = ({ events = [] }: Partial<Queue>) => ({
 });
 
 const queue = createRenderer<Queue, Queue>({
+  body: "broker",
   ...shared,
   stateStyles: { idle: broker, awaited: broker },
   view: queued,
@@ -145,6 +148,7 @@ const projected = ({ balance = 0, version = 0, offset = 0 }: Partial<Projected>)
   onDisk({ balance, version, offset });
 
 const projection = createRenderer<Projection, Projected>({
+  body: "database",
   ...shared,
   stateStyles: { idle: reader, applying: { ...reader, ring: "work" } },
   view: (here) => ({

@@ -52,6 +52,7 @@ const message = createMessageRenderer(styles);
 // ── The bank ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 export const bankRenderer = createRenderer<BankContext, BankDisk>({
+  body: "database",
   stateStyles: {
     serving: { role: "server", tone: "leader", shape: "hexagon" },
     writing: { role: "server", tone: "candidate", shape: "hexagon", ring: "diskWrite" },
@@ -146,6 +147,7 @@ const BADGES: Readonly<Record<Guarantee, Badge>> = {
 const client = { role: "client", tone: "plain", shape: "rounded" } satisfies StateStyle;
 
 export const payerRenderer = createRenderer<PayerContext, { op: number }>({
+  body: "user",
   stateStyles: { starting: client, idle: client, asking: { ...client, tone: "client" } },
   logEvents: payerLogEvents,
   help,

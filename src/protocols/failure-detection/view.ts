@@ -37,6 +37,7 @@ const FEW = 2;
 export const legend = createLegend([stateStyles], messages);
 
 export const renderer = createRenderer<Member>({
+  body: "server",
   stateStyles,
   logEvents,
   help: { suspects: "The peers that have been silent for longer than their timeout." },

@@ -179,6 +179,7 @@ function stateDetails(server: ServerContext, stateName: string): Partial<NodeVie
 }
 
 const serverRenderer = createRenderer<ServerContext, ServerContext>({
+  body: "server",
   stateStyles: serverStyles,
   logEvents,
   help,
@@ -223,6 +224,7 @@ function holdingsOf({ highest = 0, blocks = [], overwritten = [] }: Partial<Disk
 }
 
 const diskRenderer = createRenderer<DiskContext, DiskContext>({
+  body: "database",
   stateStyles: diskStyles,
   logEvents,
   help: diskHelp,

@@ -57,6 +57,7 @@ function stored({ balance = CAPITAL, parts = [], channels = {} }: Partial<BankDi
 }
 
 export const renderer = createRenderer<Bank, BankDisk>({
+  body: "database",
   stateStyles,
   logEvents,
   help,

@@ -147,6 +147,7 @@ function durableFields(
 }
 
 export const replicaRenderer = createRenderer<ReplicaContext, ReplicaDisk>({
+  body: "database",
   stateStyles: replicaStyles,
   logEvents,
   help,
@@ -176,6 +177,7 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaDisk>({
 const clientStyle = { role: "client", tone: "client", shape: "rounded", legend: "client" } as const;
 
 const client = createRenderer<ClientContext>({
+  body: "user",
   stateStyles: { idle: clientStyle, asking: clientStyle },
   logEvents,
   help,

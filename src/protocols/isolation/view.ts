@@ -85,6 +85,7 @@ const shared = { logEvents, help, message: createMessageRenderer(styles) };
 
 export const renderers = {
   database: createRenderer<Database, Store>({
+    body: "database",
     ...shared,
     stateStyles: { idle: storing, busy: storing },
     view(db) {
@@ -108,6 +109,7 @@ export const renderers = {
     }),
   }),
   client: createRenderer<Doctor>({
+    body: "user",
     ...shared,
     stateStyles: { idle: doctor, busy: doctor, waiting: doctor },
     view({ task, last, number }, stateName) {
@@ -118,6 +120,7 @@ export const renderers = {
     },
   }),
   tester: createRenderer<Tester>({
+    body: "user",
     ...shared,
     stateStyles: { asking: testing, done: testing },
     view: ({ results }) => ({

@@ -159,6 +159,7 @@ export const processLegend = createLegend([stateStyles], {
 });
 
 export const processRenderer = createRenderer<ProcessContext, ProcessDisk>({
+  body: "server",
   stateStyles,
   logEvents,
   help,

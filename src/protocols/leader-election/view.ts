@@ -53,6 +53,7 @@ const messages: MessageStyles<ElectionMessage> = {
 export const legend = createLegend([stateStyles], messages);
 
 export const renderer = createRenderer<Elector>({
+  body: "server",
   stateStyles,
   logEvents,
   help: { leader: "Whom it takes for the leader. A crash takes that away." },

@@ -98,6 +98,7 @@ function bookFields(durable: boolean, lastToken: number, lease: Lease | null): F
 }
 
 export const serviceRenderer = createRenderer<ServiceContext, ServiceDisk>({
+  body: "server",
   stateStyles: serviceStyles,
   logEvents,
   help,
@@ -158,6 +159,7 @@ function storageFields({ value, newest }: Pick<StorageContext, "value" | "newest
 }
 
 export const storageRenderer = createRenderer<StorageContext, StorageDisk>({
+  body: "database",
   stateStyles: storageStyles,
   logEvents,
   help,
@@ -233,6 +235,7 @@ function describeActivity(stateName: string, { read, last }: HolderContext): str
 const turnField = (op: number): Field[] => onDisk({ turn: op });
 
 export const holderRenderer = createRenderer<HolderContext, Pick<HolderContext, "op">>({
+  body: "server",
   stateStyles: holderStyles,
   logEvents,
   help,

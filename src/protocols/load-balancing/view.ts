@@ -54,6 +54,7 @@ const balancer = {
 } satisfies Record<string, StateStyle>;
 
 const balancerRenderer = createRenderer<BalancerContext>({
+  body: "balancer",
   stateStyles: balancer,
   logEvents,
   help,
@@ -126,6 +127,7 @@ const idle: StateStyle = {
 };
 
 const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>({
+  body: "server",
   stateStyles: { busy, idle },
   logEvents,
   help,
@@ -167,6 +169,7 @@ const clientPool = {
 } satisfies Record<string, StateStyle>;
 
 const clientPoolRenderer = createRenderer<ClientPoolContext, Pick<ClientPoolContext, "op">>({
+  body: "crowd",
   stateStyles: clientPool,
   logEvents,
   help,

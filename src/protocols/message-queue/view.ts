@@ -153,6 +153,7 @@ const full: StateStyle = {
 };
 
 const brokerRenderer = createRenderer<BrokerContext, BrokerDisk>({
+  body: "broker",
   stateStyles: broker,
   logEvents,
   help,
@@ -203,6 +204,7 @@ const worker = {
 } satisfies Record<string, StateStyle>;
 
 const workerRenderer = createRenderer<WorkerContext>({
+  body: "server",
   stateStyles: worker,
   logEvents,
   help,
@@ -246,6 +248,7 @@ const producer = {
 } satisfies Record<string, StateStyle>;
 
 const producerRenderer = createRenderer<ProducerContext, Pick<ProducerContext, "op">>({
+  body: "server",
   stateStyles: producer,
   logEvents,
   help,

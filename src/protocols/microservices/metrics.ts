@@ -14,6 +14,7 @@ import {
   totalsAt,
   trackFault,
   withSample,
+  valueColor,
   type Micros,
   type TableRow,
   type World,
@@ -249,10 +250,10 @@ export const threads = defineMetric<readonly (readonly Held[])[]>({
         .map(({ page, from, to }) => ({
           from: Math.max(from, start),
           to,
-          tone: page ? ("candidate" as const) : ("client" as const),
+          epoch: valueColor(page ? "page" : "order"),
         })),
     }));
-    const title = "Threads: orders are green, pages purple";
+    const title = "Threads: orders are blue, pages purple";
     const more = threadsOf(settings) > MAX_LINES && {
       below: `The first ${MAX_LINES} of ${threadsOf(settings)} threads`,
     };

@@ -63,6 +63,7 @@ function shown({ table = EMPTY, count = 0 }: Partial<Stored>) {
 export const renderers = {
   client: clientRenderer(message),
   [LEADER]: createRenderer<Leader, Stored>({
+    body: "database",
     stateStyles,
     logEvents,
     help,

@@ -111,6 +111,7 @@ const message = createMessageRenderer(messages);
 export const renderers = {
   client: clientRenderer(message),
   server: createRenderer<Server, Stored>({
+    body: "database",
     stateStyles,
     logEvents,
     help,

@@ -175,6 +175,7 @@ const minerStyles = {
 } satisfies Record<string, StateStyle>;
 
 const minerRenderer = createRenderer<PeerContext, PeerDisk>({
+  body: "server",
   stateStyles: minerStyles,
   logEvents,
   help,
@@ -200,6 +201,7 @@ const shopStyles = {
 } satisfies Record<string, StateStyle>;
 
 const shopRenderer = createRenderer<ShopContext, PeerDisk>({
+  body: "server",
   stateStyles: shopStyles,
   logEvents,
   help,
@@ -263,6 +265,7 @@ const attackerStyles = {
 } satisfies Record<string, StateStyle>;
 
 const attackerRenderer = createRenderer<AttackerContext, PeerDisk>({
+  body: "server",
   stateStyles: attackerStyles,
   logEvents,
   help,

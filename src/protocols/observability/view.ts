@@ -63,6 +63,7 @@ export const renderers = {
   client: clientRenderer(message),
   service: {
     ...createRenderer<Service>({
+      body: "server",
       stateStyles: { idle: service, serving: service },
       logEvents,
       message,
@@ -78,6 +79,7 @@ export const renderers = {
     randomTimers: { work: "finish its work" },
   },
   collector: createRenderer<Collector>({
+    body: "database",
     stateStyles: collectorStyles,
     logEvents,
     message,

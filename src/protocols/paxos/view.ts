@@ -113,6 +113,7 @@ function proposerCaption(stateName: string, proposer: ProposerContext): string {
 }
 
 const proposerRenderer = createRenderer<ProposerContext, Pick<ProposerContext, "number">>({
+  body: "server",
   stateStyles: proposerStyles,
   logEvents,
   help,
@@ -179,6 +180,7 @@ function acceptorHoldings(
 }
 
 const acceptorRenderer = createRenderer<AcceptorContext, AcceptorDisk>({
+  body: "database",
   stateStyles: acceptorStyles,
   logEvents,
   help,
@@ -232,6 +234,7 @@ function learnerCaption({ learned, contradicted, tallies, acceptors }: LearnerCo
 }
 
 const learnerRenderer = createRenderer<LearnerContext, LearnerDisk>({
+  body: "server",
   stateStyles: learnerStyles,
   logEvents,
   help,

@@ -161,6 +161,7 @@ function message(sent: Message): MessageView {
 
 export const renderers = {
   [REPLICA]: createRenderer<Replica, Durable>({
+    body: "database",
     stateStyles,
     logEvents,
     help,
@@ -179,6 +180,7 @@ export const renderers = {
     },
   }),
   client: createRenderer<Client>({
+    body: "user",
     stateStyles: { idle: clientStyle, busy: clientStyle },
     logEvents: {},
     help,

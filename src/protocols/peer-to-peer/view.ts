@@ -85,6 +85,7 @@ function stored({ have }: Partial<NodeDisk>) {
 
 function rendererAs({ legend: _, ...style }: StateStyle) {
   return createRenderer<SwarmNode, NodeDisk>({
+    body: "server",
     stateStyles: { idle: style, unchoking: style, uploading: { ...style, ring: "upload" } },
     logEvents,
     help,

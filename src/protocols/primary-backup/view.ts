@@ -167,6 +167,7 @@ function progressFields({ peers, progress }: ServerContext): Field[] {
 }
 
 const serverRenderer = createRenderer<ServerContext, ServerDisk>({
+  body: "database",
   stateStyles: serverStyles,
   logEvents,
   help,
@@ -226,6 +227,7 @@ function operatorHoldings({ epoch = 1, primary: chosen = null }: Partial<Operato
 }
 
 const operatorRenderer = createRenderer<OperatorContext, OperatorContext>({
+  body: "user",
   stateStyles: operatorStyles,
   logEvents,
   help: operatorHelp,

@@ -78,6 +78,7 @@ const stored = ({ logs = [], groups = {} }: Partial<Stored>) => ({
 });
 
 const broker = createRenderer<Broker, Stored>({
+  body: "broker",
   ...shared,
   view: (topic, stateName) => ({
     ...stored(topic),
@@ -87,6 +88,7 @@ const broker = createRenderer<Broker, Stored>({
 });
 
 const consumer = createRenderer<Consumer>({
+  body: "server",
   ...shared,
   view({ group, generation, claims, batch, join }, stateName) {
     const offsets = claims.map((it) => `P${it.partition}: ${it.offset}`).join(", ") || "none";
@@ -108,7 +110,7 @@ const consumer = createRenderer<Consumer>({
   },
 });
 
-const subscriber = createRenderer({ ...shared, view: () => ({}) });
+const subscriber = createRenderer({ body: "server", ...shared, view: () => ({}) });
 
 export const renderers = { client: clientRenderer(message), broker, consumer, subscriber };
 export const legend = createLegend([stateStyles], messages);

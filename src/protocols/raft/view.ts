@@ -102,6 +102,7 @@ export const raftLegend: readonly LegendEntry[] = [
 ];
 
 const style: NodeStyle<RaftContext, RaftDisk> = {
+  body: "database",
   stateStyles,
   logEvents,
   help,

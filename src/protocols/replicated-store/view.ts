@@ -19,6 +19,7 @@ import {
   type Row,
   type Siblings,
   type StateStyle,
+  type StoredRow,
   type Tag,
   type Tone,
   type VersionVector,
@@ -32,6 +33,13 @@ import type { Coordination, ReplicaContext, Request } from "./state.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
+/** Gives a message the color of the value that it carries, if it carries one. */
+const carrying = (value: unknown): Partial<MessageView> =>
+  value === null || value === undefined ? {} : { value: formatValue(value) };
+
+const carryingVersions = ({ versions }: { readonly versions: Siblings }) =>
+  carrying(versions[0]?.value);
+
 /** What an operation came to, on its way back: a circle, or a cross where it was not done. */
 const result = (tone: Tone): MessageStyle<Reply | ForwardReply> => ({
   glyph: "circle",
@@ -42,7 +50,8 @@ const result = (tone: Tone): MessageStyle<Reply | ForwardReply> => ({
       : outcome === "fail"
         ? "refused"
         : "outcome unknown",
-  varies: ({ result: { outcome } }) => (outcome === "ok" ? {} : { glyph: "cross" }),
+  varies: ({ result: { outcome, value } }) =>
+    outcome === "ok" ? carrying(value) : { glyph: "cross" },
 });
 
 const styles: MessageStyles<StoreMessage> = {
@@ -51,6 +60,7 @@ const styles: MessageStyles<StoreMessage> = {
     glyph: "diamond",
     tone: "client",
     label: ({ key, value }) => `Write ${key} ${formatValue(value)}`,
+    varies: ({ value }) => carrying(value),
   },
   Reply: result("client"),
   Query: { glyph: "ring", tone: "candidate", label: ({ key }) => `Query ${key}` },
@@ -58,17 +68,20 @@ const styles: MessageStyles<StoreMessage> = {
     glyph: "circle",
     tone: "follower",
     label: ({ versions }) => `has ${formatValues(versions)}`,
+    varies: carryingVersions,
   },
   Store: {
     glyph: "square",
     tone: "leader",
     label: ({ key, versions }) => `Store ${key}=${formatValues(versions)}`,
+    varies: carryingVersions,
   },
   StoreReply: { glyph: "circle", tone: "follower", label: "stored" },
   Replicate: {
     glyph: "square",
     tone: "leader",
     label: ({ key, versions }) => `Replicate ${key}=${formatValues(versions)}`,
+    varies: carryingVersions,
   },
   Ack: { glyph: "circle", tone: "follower", label: ({ key }) => `Ack ${key}` },
   Forward: {
@@ -76,6 +89,7 @@ const styles: MessageStyles<StoreMessage> = {
     tone: "client",
     label: ({ f, key, value }) =>
       f === "read" ? `Forward read ${key}` : `Forward ${key}=${formatValue(value)}`,
+    varies: ({ value }) => carrying(value),
   },
   ForwardReply: result("follower"),
   Heartbeat: { glyph: "bar", tone: "follower", label: "Heartbeat" },
@@ -173,6 +187,8 @@ function phaseStyle(
 }
 
 export const replicaRenderer = createRenderer<ReplicaContext, ReplicaContext>({
+  body: "database",
+  room: { rows: 2 },
   stateStyles: {
     starting: idle,
     CP: idle,
@@ -200,7 +216,8 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaContext>({
       badge: { text: mode, title: MODE_LEGENDS[mode] },
       ...phaseStyle(phase, context),
       // Only AP acknowledges before others have it; hints of an earlier AP say nothing of what came since.
-      cells: cellsOf(copies, mode === "AP" ? hints : {}),
+      ...contentsOf(copies, mode === "AP" ? hints : {}),
+      severity: phase === "refusing" ? "bad" : phase === "handingOff" ? "warning" : "plain",
     };
   },
   fields(context, stateName) {
@@ -216,7 +233,7 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaContext>({
     ];
   },
   down: (disk) => ({
-    cells: cellsOf(disk.copies ?? {}, disk.hints ?? {}),
+    ...contentsOf(disk.copies ?? {}, disk.hints ?? {}),
     fields: durableFields(disk),
   }),
 });
@@ -264,6 +281,22 @@ function describeVector(vector: VersionVector): string {
   return Object.entries(vector)
     .map(([writer, seen]) => `${writer}:${seen}`)
     .join(" ");
+}
+
+/** Returns a replica's data, as cells for the state table and as rows for the canvas. */
+function contentsOf(
+  copies: Copies,
+  hints: ReplicaContext["hints"],
+): Pick<NodeView, "cells" | "rows"> {
+  const cells = cellsOf(copies, hints);
+  const rows = cells.map(({ column, settled, title, conflict = false }): StoredRow => ({
+    key: column!,
+    value: formatValues(copies[column!]!),
+    pending: !settled,
+    conflict,
+    title,
+  }));
+  return { cells, rows };
 }
 
 /** One cell a key, coloured by its newest version, so that copies that differ differ in colour. */
@@ -317,6 +350,8 @@ function lastAnswer({ last }: StoreClientContext): string | undefined {
 const client: StateStyle = { role: "client", tone: "plain", shape: "rounded" };
 
 export const storeClientRenderer = createRenderer<StoreClientContext>({
+  body: "user",
+  room: {},
   stateStyles: { starting: client, idle: client, asking: { ...client, tone: "client" } },
   logEvents,
   help,

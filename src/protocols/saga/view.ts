@@ -61,6 +61,7 @@ const describeSaga = (saga: Saga): string =>
   isOpen(saga) ? `${saga.phase} step ${saga.step + 1}` : saga.phase;
 
 const orchestrator = createRenderer<Orchestrator, Pick<Orchestrator, "saga">>({
+  body: "server",
   stateStyles: orchestratorStyles,
   logEvents,
   message,
@@ -111,6 +112,7 @@ function stored({ booked = 0, trips = {} }: Partial<Stored>) {
 }
 
 const service = createRenderer<Service, Stored>({
+  body: "database",
   stateStyles: serviceStyles,
   logEvents,
   message,

@@ -60,6 +60,7 @@ const cellsOf = (settings: Settings, hits: readonly Hit[] = []): Cell[] =>
 export const renderers = {
   client: clientRenderer(message),
   [ROOT]: createRenderer<Root>({
+    body: "server",
     stateStyles: rootStyles,
     logEvents,
     help,
@@ -74,6 +75,7 @@ export const renderers = {
           },
   }),
   [LEAF]: createRenderer<Leaf>({
+    body: "database",
     stateStyles: leafStyles,
     logEvents,
     help,

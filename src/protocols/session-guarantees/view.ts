@@ -72,6 +72,7 @@ export const legend = createLegend([stateStyles, { client: clientStyle }], messa
 
 export const renderers = {
   [SERVER]: createRenderer<Server, ServerDisk>({
+    body: "database",
     stateStyles,
     logEvents,
     help: {

@@ -94,6 +94,7 @@ const directoryDisk = ({ version = 0, map = [] }: Partial<Directory>) => ({
 export const renderers = {
   client: clientRenderer(shared.message),
   [SHARD]: createRenderer<Shard, Stored>({
+    body: "database",
     ...shared,
     stateStyles: shardStyles,
     view(shard) {
@@ -108,6 +109,7 @@ export const renderers = {
     down: (disk) => shardDisk({ ...EMPTY, ...disk }),
   }),
   directory: createRenderer<Directory, Directory>({
+    body: "server",
     ...shared,
     stateStyles: { idle: dir, polling: dir, moving: dir },
     view: ({ move, ...rest }) => ({
@@ -117,6 +119,7 @@ export const renderers = {
     down: directoryDisk,
   }),
   web: createRenderer<Web>({
+    body: "server",
     ...shared,
     stateStyles: { routing: web, outdated: web },
     view: ({ version, batch }) => ({ fields: inMemory({ "map version": version, batch }) }),

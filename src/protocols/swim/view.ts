@@ -101,6 +101,7 @@ export const swimLegend = createLegend([stateStyles], {
 });
 
 export const memberRenderer = createRenderer<MemberContext, MemberDisk>({
+  body: "server",
   stateStyles,
   logEvents,
   help,

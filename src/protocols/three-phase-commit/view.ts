@@ -65,6 +65,7 @@ const coordinatorStyles = {
 };
 
 const coordinator = createRenderer<Coordinator, Pick<Coordinator, "preCommitted">>({
+  body: "server",
   stateStyles: coordinatorStyles,
   logEvents,
   message,
@@ -115,6 +116,7 @@ const participantStyles: Readonly<Record<string, StateStyle>> = {
 };
 
 const participant = createRenderer<Participant, Pick<Participant, "progress">>({
+  body: "database",
   stateStyles: participantStyles,
   logEvents,
   message,

@@ -52,6 +52,7 @@ export const legend = createLegend([stateStyles], messages);
 const nameOf = (number: number): string => (number === 0 ? "the plan" : `confirmation ${number}`);
 
 export const renderer = createRenderer<General>({
+  body: "user",
   stateStyles,
   logEvents,
   help: {

@@ -119,6 +119,7 @@ export const coordinatorStyle: NodeStyle<
   CoordinatorContext,
   { readonly log: readonly CoordinatorRecord[] }
 > = {
+  body: "server",
   stateStyles: coordinatorStyles,
   logEvents,
   help,
@@ -251,6 +252,7 @@ export const participantStyle: NodeStyle<
     readonly free: Readonly<Record<string, number>>;
   }
 > = {
+  body: "database",
   stateStyles: participantStyles,
   logEvents,
   help: participantHelp,

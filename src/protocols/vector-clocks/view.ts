@@ -33,6 +33,7 @@ function known({ vector = {}, recent = [] }: Partial<ProcessDisk>) {
 }
 
 export const renderer = createRenderer<Process, ProcessDisk>({
+  body: "server",
   stateStyles,
   logEvents,
   help,

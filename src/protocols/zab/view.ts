@@ -113,6 +113,7 @@ const client: NodeRenderer = {
 export const renderers = {
   client,
   server: createRenderer<Server, Stored>({
+    body: "database",
     stateStyles,
     logEvents,
     help,

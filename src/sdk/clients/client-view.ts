@@ -15,6 +15,8 @@ export const clientStyle = {
 /** Creates the renderer for a standard client. `message` renders the protocol's messages. */
 export function clientRenderer(message: (message: Message) => MessageView): NodeRenderer {
   return createRenderer<ClientContext>({
+    body: "user",
+    room: {},
     stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
     logEvents: {},
     message,

@@ -15,6 +15,10 @@ export interface ScenarioView {
    */
   readonly renderers: Readonly<Record<string, NodeRenderer>>;
   readonly layout: Readonly<Record<NodeId, Position>>;
+  /** The positions on a phone. If omitted, the canvas turns or repacks `layout`. */
+  readonly portrait?: Readonly<Record<NodeId, Position>>;
+  /** The ID of a metric whose figure is a hash ring. The canvas draws that ring and arranges its nodes around it. */
+  readonly hashRing?: string;
   readonly legend: readonly LegendEntry[];
   /** The initial playback speed, in simulated seconds per real second. */
   readonly pace: number;

@@ -4,10 +4,12 @@
  */
 import type { Message, NodeId } from "../../sim/behavior.ts";
 import type { Chart, ChartState } from "../../sim/chart.ts";
+import type { TraceData } from "../../sim/trace.ts";
+import type { Answer, Body, Parts, Room, Severity } from "./parts.ts";
 
 /** The family of colors used to draw a node with a given role. The theme's design tokens define the actual colors. */
 export type Tone = "leader" | "follower" | "candidate" | "crashed" | "traitor" | "client" | "plain";
-/** The shape used to draw a node with a given role, so that roles aren't distinguished by color alone. */
+/** The icon for a role in lists and legends. On the canvas, a node keeps its body, and `dashed` dashes its outline. */
 export type Shape = "circle" | "hexagon" | "dashed" | "square" | "diamond" | "rounded";
 /** The symbol for a message type. */
 export type Glyph =
@@ -36,7 +38,7 @@ export interface Field {
   readonly help?: string;
 }
 
-/** One log entry or stored value, drawn under the node. */
+/** One log entry or stored value. State tables list cells, and the canvas draws them if the node has room for them. */
 export interface Cell {
   readonly text: string;
   /** The cell's contents, such as `Oslo`. Shown after `text` if there is room. */
@@ -52,18 +54,20 @@ export interface Cell {
 }
 
 /** How a protocol displays a running node. The framework adds the node's clock, timers, disk, and status. */
-export interface NodeView {
+export interface NodeView extends Parts {
   /** The node's role, such as `leader`, `follower`, or `replica`. */
   readonly role: string;
   readonly tone: Tone;
   readonly shape: Shape;
   readonly isLeader?: boolean;
   readonly badge?: Badge;
-  /** One short line under the node: `2 votes, needs 3`. */
+  /** The status line under the node: `2 votes, needs 3`. A user says it in a speech bubble. */
   readonly caption?: string;
+  /** The tone of the status line. Defaults to `plain`. */
+  readonly severity?: Severity;
   readonly fields: readonly Field[];
   readonly cells: readonly Cell[];
-  /** The label of the timer whose countdown is drawn as a ring around the node. */
+  /** The label of the timer whose countdown is drawn as a ring at the node's corner. */
   readonly ring?: string;
   /**
    * The duration that a full countdown ring represents, in µs on the node's clock. Defaults to the timer's duration.
@@ -78,6 +82,8 @@ export interface MessageView {
   readonly tone: Tone;
   /** A short label, such as `AppendEntries +1`. */
   readonly label: string;
+  /** The value that the message carries, which gives it that value's color instead of its tone's. */
+  readonly value?: string;
   /** The label for the send event in a space-time diagram, such as the message's timestamp. */
   readonly mark?: string;
   /** Marks a control message, such as a snapshot marker. Its arrow is dashed in a space-time diagram. */
@@ -115,11 +121,18 @@ export interface LegendEntry {
   readonly tone: Tone;
   readonly shape?: Shape;
   readonly glyph?: Glyph;
+  /** Makes the entry explain this value's color. */
+  readonly value?: string;
   readonly isLeader?: boolean;
 }
 
 /** Describes how to display one kind of node, its messages, and its log events. */
 export interface NodeRenderer {
+  readonly body: Body;
+  /** The space to reserve for parts. If omitted, the node shows its role, cells, and status line. */
+  readonly room?: Room;
+  /** Overrides how the result of a request is shown at the user, for example to mark a fallback as degraded. */
+  answer?(result: TraceData["return"]): Partial<Answer>;
   /**
    * Returns the color family for a state name such as `up.leader`. Timelines use it to color the periods that a node
    * spent in that state.
@@ -137,7 +150,9 @@ export interface NodeRenderer {
    */
   summary?(state: unknown): Omit<NodeView, "fields">;
   /** Returns the view of a crashed node, based on what is on its disk. */
-  down(disk: Readonly<Record<string, unknown>>): Pick<NodeView, "cells" | "fields" | "badge">;
+  down(
+    disk: Readonly<Record<string, unknown>>,
+  ): Pick<NodeView, "cells" | "fields" | "badge"> & Parts;
   message(message: Message): MessageView;
   /** Describes a log event. Returns null if this kind of node has no log event with that name. */
   narrate(name: string, data: Readonly<Record<string, unknown>>, node: NodeId): Narration | null;

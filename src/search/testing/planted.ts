@@ -81,6 +81,7 @@ const receiver: Behavior<Receiving> = {
 };
 
 const renderer: NodeRenderer = {
+  body: "server",
   view: (state) => ({
     role: "node",
     tone: "plain",

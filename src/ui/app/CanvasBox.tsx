@@ -1,3 +1,5 @@
+import { lazy } from "react";
+import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { GestureHint } from "../features/lab/GestureHint.tsx";
 import { MainSetting } from "../features/lab/MainSetting.tsx";
 import { MetricCards } from "../features/lab/MetricCards.tsx";
@@ -12,9 +14,13 @@ import { CutToolBar } from "../features/controls/CutToolBar.tsx";
 import { MANY_LINKS } from "../canvas/link-paths.ts";
 import styles from "./App.module.css";
 import { LazyCanvasMenu } from "./LazyCanvasMenu.tsx";
-import { CanvasView } from "./CanvasView.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
 import { useRoomyCanvas } from "./use-roomy-canvas.ts";
+
+// The drawing code loads alongside the lesson, which it has to wait for anyway.
+const CanvasView = lazy(() =>
+  import("./CanvasView.tsx").then((file) => ({ default: file.CanvasView })),
+);
 
 /** The height that the controls in {@link LabOverlay} cover at the top and bottom of the canvas, in CSS pixels. */
 const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 74, bottom: 44 } };
@@ -44,7 +50,9 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
         {!isLab && !(presenter && compared) && <Metrics />}
         {recording && <RecordingTag recording={recording} />}
         {isLab && <LabOverlay legend={roomy} />}
-        <CanvasView insets={insets} />
+        <LazyBoundary fallback={<div className={styles.canvas} />}>
+          <CanvasView insets={insets} />
+        </LazyBoundary>
         <CutToolBar />
         {!isLab && legend && <Legend />}
         <Cover />

@@ -40,7 +40,7 @@ export function SideBySide({
           <div className={styles.canvasBox}>
             {!presenter && <MetricList metricValues={right.metricValues} />}
             <ComparisonCanvas comparisonRun={comparisonRun} />
-            {recording && <LegendList legend={comparisonRun.manifest?.legend ?? []} />}
+            {recording && <LegendList manifest={comparisonRun.manifest} />}
           </div>
           {presenter && !recording && <KeyMetrics run={right} />}
         </section>

@@ -29,7 +29,7 @@ export function droppedSince(
   const before = known.get(rows);
   if (before?.key === key) return before.lost;
   const lost = rows.all.flatMap(
-    ({ id, type, time, message, node, peer, glyph, tone, label, at }): DroppedMessage[] =>
+    ({ id, type, time, message, node, peer, glyph, tone, label, carries, at }): DroppedMessage[] =>
       type === "drop" && id <= event && time > since && at! < 1
         ? [
             {
@@ -37,7 +37,12 @@ export function droppedSince(
                 id: message,
                 from: node!,
                 to: peer!,
-                view: { glyph: glyph!, tone: tone!, label },
+                view: {
+                  glyph: glyph!,
+                  tone: tone!,
+                  label,
+                  ...(carries !== undefined && { value: carries }),
+                },
               },
               reason: null,
               at: at!,

@@ -43,7 +43,7 @@ function filterManifest(
   if (places === null) return manifest;
   const nodes = places.flatMap(({ id, x, y }) => {
     const card = manifest.nodes.find((node) => node.id === id);
-    return card ? [{ ...card, place: { x, y } }] : [];
+    return card ? [{ ...card, place: { x, y }, portrait: undefined }] : [];
   });
   const shown = new Set(nodes.map(({ id }) => id));
   const { links } = manifest;

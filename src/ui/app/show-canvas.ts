@@ -87,6 +87,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   // or message, or actions would apply to it.
   const highlighted = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
   const insets = shown.insets?.();
+  const ring = manifest.hashRing === undefined ? null : run.figures[manifest.hashRing];
   const actsDirectly = !inLesson && shown.live === lab.live && !manifest.recording;
   return {
     manifest,
@@ -96,6 +97,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     highlight: toHighlight(staged?.light ?? null),
     rings: staged?.rings ?? "all",
     ...canvasFigures(run, staged),
+    ...(ring?.type === "ring" && { hashRing: ring }),
     time: run.time,
     packets: run.packets,
     dropped:

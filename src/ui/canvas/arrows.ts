@@ -5,6 +5,7 @@
 import type { Arrow } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
+import { exitPoint, grow } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
 import { dimPalette, isDirectionHighlighted } from "./highlight.ts";
 import type { Scene } from "./scene.ts";
@@ -43,11 +44,12 @@ function drawArrow(
   const angle = Math.atan2(b.y - a.y, b.x - a.x);
   const [dx, dy] = [Math.cos(angle), Math.sin(angle)];
   const head = Math.max(7, layout.r * 0.42);
-  const [x, y] = [b.x - dx * (b.ring + 3) + dy * aside, b.y - dy * (b.ring + 3) - dx * aside];
+  const [start, end] = [exitPoint(a.solid, a, b), exitPoint(grow(b.solid, 3), b, a)];
+  const [x, y] = [end.x + dy * aside, end.y - dx * aside];
   ctx.strokeStyle = ctx.fillStyle = palette.tone[tone];
   ctx.lineWidth = Math.max(1.5, layout.r * 0.09);
   ctx.beginPath();
-  ctx.moveTo(a.x + dx * a.ring + dy * aside, a.y + dy * a.ring - dx * aside);
+  ctx.moveTo(start.x + dy * aside, start.y - dx * aside);
   ctx.lineTo(x - dx * head * 0.8, y - dy * head * 0.8);
   ctx.stroke();
   ctx.beginPath();

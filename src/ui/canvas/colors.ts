@@ -1,11 +1,29 @@
 /** Resolves the theme's CSS tokens to colors that a canvas can use. */
 import { interpolateRgb, rgb } from "d3";
-import type { PacketFrame, NodeFrame } from "../../worker/messages/frame.ts";
+import {
+  valueColor,
+  type Ink,
+  type PacketFrame,
+  type NodeFrame,
+} from "../../worker/messages/frame.ts";
 
 export type Tone = NodeFrame["view"]["tone"];
 export type Glyph = PacketFrame["view"]["glyph"];
 
 export interface Palette {
+  /** The background of the canvas. */
+  readonly paper: string;
+  readonly sunken: string;
+  /** The outline color of bodies. */
+  readonly edge: string;
+  readonly link: string;
+  readonly shadow: string;
+  readonly good: string;
+  readonly warning: string;
+  /** The skin and hair colors of each person, and the color of their eyes and mouth. */
+  readonly skin: readonly string[];
+  readonly hair: readonly string[];
+  readonly face: string;
   readonly surface: string;
   readonly raised: string;
   readonly line: string;
@@ -86,7 +104,18 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     faint: interpolateRgb(surface, fill)(strength),
     edge: fill,
   });
+  const paper = read("--paper");
   const palette: Palette = {
+    paper,
+    sunken: read("--sunken"),
+    edge: read("--edge"),
+    link: interpolateRgb(paper, ink3)(0.52),
+    shadow: interpolateRgb(paper, "#000")(dark ? 0.45 : 0.09),
+    good: read("--holds"),
+    warning: tone.leader,
+    skin: ["#f2c9a5", "#b9794f", "#e0a87c", "#9a6644"],
+    hair: ["#5a3825", "#2b2826", "#b5651d", "#34343d"],
+    face: "#222222",
     surface,
     raised: read("--raised"),
     line,
@@ -96,14 +125,16 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     ink3,
     act: read("--act"),
     broken,
-    brokenSoft: interpolateRgb(surface, broken)(dark ? 0.16 : 0.12),
+    brokenSoft: interpolateRgb(paper, broken)(dark ? 0.16 : 0.12),
     unknown: read("--unknown"),
     unknownSoft: interpolateRgb(surface, read("--unknown"))(dark ? 0.16 : 0.14),
     tone,
     body,
     hairline: interpolateRgb(line, ink3)(dark ? 0.28 : 0.3),
     dot: interpolateRgb(surface, ink3)(dark ? 0.2 : 0.24),
-    terms: Array.from({ length: 8 }, (_, i) => color(read(`--term-${i + 1}`), 0.18)),
+    terms: Array.from({ length: 8 }, (_, i) =>
+      color(dark ? read(`--term-${i + 1}`) : underWhite(read(`--term-${i + 1}`)), 0.18),
+    ),
     neutral: { ...color(interpolateRgb(surface, ink3)(dark ? 0.42 : 0.3), 0.35), edge: ink3 },
     text: family(element, "--font-text", "system-ui, sans-serif"),
     mono: family(element, "--font-mono", "ui-monospace, monospace"),
@@ -122,6 +153,23 @@ export function termColor(palette: Palette, epoch: number | undefined): TermColo
   return palette.terms[(((epoch - 1) % 8) + 8) % 8] ?? palette.neutral;
 }
 
+/** Returns the color of a value (a string) or of a term (a number). */
+export function inkColor(palette: Palette, ink: Ink | undefined): TermColor {
+  return termColor(palette, typeof ink === "string" ? valueColor(ink) : ink);
+}
+
+export function toneOf(frame: NodeFrame): Tone {
+  if (frame.status === "crashed") return "crashed";
+  return frame.traitor === null ? frame.view.tone : "traitor";
+}
+
+/** Returns the role to show for a node, which is `down` if it has crashed and `traitor` if it's Byzantine. */
+export function roleOf(frame: NodeFrame): string {
+  if (frame.status === "crashed") return "down";
+  // A Byzantine node doesn't follow the protocol, so ignore the role that it reports.
+  return frame.traitor === null ? frame.view.role : "traitor";
+}
+
 /** Returns the color in `inks` that has the highest WCAG contrast ratio against the background. */
 export function bestContrast(background: string, inks: readonly string[]): string {
   const under = luminance(background);
@@ -133,6 +181,13 @@ export function bestContrast(background: string, inks: readonly string[]): strin
     if (ratio > max) [best, max] = [ink, ratio];
   }
   return best;
+}
+
+/** Darkens a color just enough for white text on it to reach a contrast ratio of 4.7. */
+function underWhite(color: string): string {
+  let darker = rgb(color);
+  while (1.05 / (luminance(darker.formatRgb()) + 0.05) < 4.7) darker = darker.darker(0.05);
+  return darker.formatRgb();
 }
 
 function luminance(color: string): number {

@@ -1,9 +1,10 @@
-/** Draws a node of a large cluster as a small shape without text. Its color and fill show its state. */
+/** Draws a node of a crowded canvas as a dot without text. Its color and fill show its state. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
-import { circle, type DrawContext } from "./draw-context.ts";
-import type { Palette } from "./colors.ts";
+import { circle, polygon, type DrawContext } from "./draw-context.ts";
+import { roleOf, toneOf, type Palette } from "./colors.ts";
 import type { NodePosition } from "./layout.ts";
-import { outline, roleOf, toneOf } from "./nodes.ts";
+
+const CORNERS = { hexagon: 6, dashed: 3, square: 4, diamond: 4, rounded: 4 };
 
 export function drawCompactNode(
   ctx: DrawContext,
@@ -30,7 +31,17 @@ export function drawCompactNode(
   }
   const hollow = tone === "plain";
   ctx.beginPath();
-  outline(ctx, x, y, hollow ? r * 0.8 : r, frame.view.shape, position.client);
+  // Roles that share a color differ in shape.
+  if (frame.view.shape === "circle") circle(ctx, x, y, hollow ? r * 0.8 : r);
+  else
+    polygon(
+      ctx,
+      x,
+      y,
+      r * 1.15,
+      CORNERS[frame.view.shape],
+      frame.view.shape === "diamond" ? 0 : Math.PI / 4,
+    );
   ctx.fillStyle = hollow ? palette.body.plain : palette.tone[tone];
   ctx.fill();
   ctx.strokeStyle = frame.status === "paused" ? palette.unknown : palette.tone[tone];
@@ -39,9 +50,9 @@ export function drawCompactNode(
 }
 
 /** Returns the hover label for a node of a large cluster, such as `n417, infected`. */
-export function compactNodeLabel(frame: NodeFrame): string {
+export function compactNodeLabel(frame: NodeFrame, name: string): string {
   const role = roleOf(frame);
-  return role === "" ? frame.id : `${frame.id}, ${role}`;
+  return role === "" ? name : `${name}, ${role}`;
 }
 
 function cross(ctx: DrawContext, x: number, y: number, half: number): void {

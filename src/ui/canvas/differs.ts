@@ -10,12 +10,15 @@ export function differs(a: Scene, b: Scene): boolean {
     a.rings !== b.rings ||
     a.outlines !== b.outlines ||
     a.arrows !== b.arrows ||
+    a.hashRing !== b.hashRing ||
+    a.nameOf !== b.nameOf ||
+    a.quiet !== b.quiet ||
     a.network !== b.network ||
     !sameList(a.dropped, b.dropped) ||
     a.tool !== b.tool ||
     a.overTcp !== b.overTcp ||
     a.playing !== b.playing ||
-    a.speed <= 0.3 !== b.speed <= 0.3 ||
+    a.speed !== b.speed ||
     a.dark !== b.dark ||
     a.reducedMotion !== b.reducedMotion ||
     a.presenter !== b.presenter ||

@@ -44,6 +44,8 @@ export function drawDragPreview(
     y,
     dx: intent.heading.x,
     dy: intent.heading.y,
+    progress: 0,
+    duration: 0,
     traveled: 0,
     waits: null,
   });

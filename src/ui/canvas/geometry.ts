@@ -82,3 +82,58 @@ export function lengthOf(polyline: readonly Point[]): number {
 export function boxesOverlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
+
+export function boxAround({ x, y }: Point, width: number, height: number): Box {
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+export function centerOf({ x, y, width, height }: Box): Point {
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+/** Returns a box that is larger by `by` on every side. */
+export function grow({ x, y, width, height }: Box, by: number): Box {
+  return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by };
+}
+
+/** Returns the smallest box that contains all the boxes. */
+export function union(boxes: readonly Box[]): Box {
+  const x = Math.min(...boxes.map((box) => box.x));
+  const y = Math.min(...boxes.map((box) => box.y));
+  const right = Math.max(...boxes.map((box) => box.x + box.width));
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height));
+  return { x, y, width: right - x, height: bottom - y };
+}
+
+/** Converts a box from coordinates that have their own origin and scale. */
+export function placeBox({ x, y, width, height }: Box, origin: Point, scale: number): Box {
+  return {
+    x: origin.x + x * scale,
+    y: origin.y + y * scale,
+    width: width * scale,
+    height: height * scale,
+  };
+}
+
+/** Returns the distance from a point to a box, which is 0 inside the box. */
+export function distanceToBox(p: Point, { x, y, width, height }: Box): number {
+  return Math.hypot(Math.max(x - p.x, 0, p.x - x - width), Math.max(y - p.y, 0, p.y - y - height));
+}
+
+/** Returns where the ray from `inside` toward `target` leaves the box. */
+export function exitPoint(box: Box, inside: Point, target: Point): Point {
+  const [dx, dy] = [target.x - inside.x, target.y - inside.y];
+  const across = dx === 0 ? Infinity : (box.x + (dx > 0 ? box.width : 0) - inside.x) / dx;
+  const along = dy === 0 ? Infinity : (box.y + (dy > 0 ? box.height : 0) - inside.y) / dy;
+  const t = Math.min(across, along, 1);
+  return { x: inside.x + dx * t, y: inside.y + dy * t };
+}
+
+export interface Circle extends Point {
+  readonly r: number;
+}
+
+/** Returns the point that is the fraction `at` of the way around a circle, clockwise from the top. */
+export function pointOnCircle({ x, y, r }: Circle, at: number): Point {
+  return { x: x + r * Math.sin(at * 2 * Math.PI), y: y - r * Math.cos(at * 2 * Math.PI) };
+}

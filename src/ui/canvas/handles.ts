@@ -5,11 +5,12 @@
  */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { Point } from "./geometry.ts";
-import { distance } from "./geometry.ts";
+import { centerOf, distance, distanceToBox } from "./geometry.ts";
 import { sameTarget } from "./hits.ts";
 import { nodesNear } from "./layout.ts";
 import type { Mark } from "./messages.ts";
-import { roleOf } from "./nodes.ts";
+import { roleOf } from "./colors.ts";
+import { describeParts } from "./kit/describe.ts";
 import {
   distanceToPath,
   headingOn,
@@ -19,7 +20,7 @@ import {
   type PairState,
 } from "./link-paths.ts";
 import { pathOfTarget, type Plan } from "./plan.ts";
-import type { Scene, Target } from "./scene.ts";
+import { nameOf, type Scene, type Target } from "./scene.ts";
 import styles from "./canvas.module.css";
 
 export interface Handle {
@@ -49,19 +50,19 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
   for (const frame of plan.layout.largeCluster ? neighbors(scene, plan) : scene.nodes.values()) {
     const position = plan.layout.positions.get(frame.id);
     if (!position) continue;
-    const size = Math.max(MIN_TARGET_SIZE, position.ring * 2);
     const target: Target = { type: "node", id: frame.id };
     handles.push({
       target,
       name: [
-        nodeName(frame),
+        nodeName(frame, nameOf(scene, frame.id)),
         ...describeContents(frame),
+        ...describeParts(frame, (id) => nameOf(scene, id)),
         ...describeGroup(frame.id, scene.network),
       ].join(", "),
       mark: frame.id,
       at: position,
-      width: size,
-      height: size,
+      width: Math.max(MIN_TARGET_SIZE, position.box.width),
+      height: Math.max(MIN_TARGET_SIZE, position.box.height),
       angle: 0,
       pressed: sameTarget(scene.selected, target),
     });
@@ -96,7 +97,7 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
       target,
       name: messageName(mark),
       mark: String(mark.id),
-      at: mark,
+      at: mark.pill ? centerOf(mark.pill) : mark,
       width: MIN_TARGET_SIZE,
       height: MIN_TARGET_SIZE,
       angle: 0,
@@ -130,9 +131,15 @@ function neighbors(scene: Scene, { layout }: Plan): NodeFrame[] {
  * message's button covers.
  */
 function uncoveredPosition(path: LinkPath, marks: readonly Mark[]): number {
-  const near = marks.filter((mark) => distanceToPath(mark, path) < MIN_TARGET_SIZE);
+  const near = marks.filter(
+    (mark) => mark.pill !== undefined || distanceToPath(mark, path) < MIN_TARGET_SIZE,
+  );
   const free = (t: number): boolean =>
-    near.every((mark) => distance(mark, pointOn(path, t)) > MIN_TARGET_SIZE * 1.35);
+    near.every(
+      (mark) =>
+        distance(mark, pointOn(path, t)) > MIN_TARGET_SIZE * 1.35 &&
+        !(mark.pill && distanceToBox(pointOn(path, t), mark.pill) < MIN_TARGET_SIZE * 0.7),
+    );
   return (
     [0, 0.1, -0.1, 0.18, -0.18, 0.26, -0.26, 0.34, -0.34]
       .map((by) => path.anchor + by)
@@ -151,8 +158,8 @@ function messageName({ id, label, from, to, waits }: Mark): string {
 }
 
 /** Returns a node's accessible name, such as `Node n1, leader, term 3` or `Node n5, down`. */
-export function nodeName(frame: NodeFrame): string {
-  const parts = [`Node ${frame.id}`, roleOf(frame)];
+export function nodeName(frame: NodeFrame, name = frame.id): string {
+  const parts = [`Node ${name}`, roleOf(frame)];
   if (frame.status === "crashed") return parts.join(", ");
   if (frame.status === "paused") parts.push("paused");
   if (frame.slow > 0) parts.push("slow");
@@ -284,7 +291,7 @@ export class Handles {
   private add(key: string, handle: Handle): void {
     const button = document.createElement("button");
     button.type = "button";
-    button.className = `${styles["handle"]} ${handle.target.type === "link" ? "" : styles["round"]}`;
+    button.className = `${styles["handle"]} ${handle.target.type === "message" ? styles["round"] : ""}`;
     button.tabIndex = -1;
     button.dataset["key"] = key;
     button.dataset[handle.target.type] = handle.mark;

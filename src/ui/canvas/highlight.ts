@@ -14,7 +14,7 @@ export interface Highlight {
 }
 
 /** How far a dimmed color is blended into the background, from 0 to 1. */
-const DIM_AMOUNT = 0.74;
+const DIM_AMOUNT = 0.68;
 
 export function isNodeHighlighted(highlight: Highlight | null, node: string): boolean {
   return highlight === null || highlight.nodes.has(node);
@@ -43,15 +43,15 @@ const cache = new WeakMap<Palette, Palette>();
 export function dimPalette(palette: Palette): Palette {
   const known = cache.get(palette);
   if (known) return known;
-  const { surface } = palette;
+  const { paper } = palette;
   const fade = <T>(value: T): T =>
     typeof value === "string"
-      ? (interpolateRgb(value, surface)(DIM_AMOUNT) as T)
+      ? (interpolateRgb(value, paper)(DIM_AMOUNT) as T)
       : Array.isArray(value)
         ? (value.map(fade) as T)
         : (Object.fromEntries(Object.entries(value as object).map(([k, v]) => [k, fade(v)])) as T);
-  const { text, mono, surface: _, ...colors } = palette;
-  const faded: Palette = { ...fade(colors), surface, text, mono };
+  const { text, mono, paper: _, ...colors } = palette;
+  const faded: Palette = { ...fade(colors), paper, text, mono };
   cache.set(palette, faded);
   return faded;
 }

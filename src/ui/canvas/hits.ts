@@ -1,7 +1,6 @@
 /** Hit testing: finds the node, message, or link under the pointer. */
 import { quadtree } from "d3";
-import type { Point } from "./geometry.ts";
-import { distance } from "./geometry.ts";
+import { distanceToBox, grow, type Box, type Point } from "./geometry.ts";
 import type { Layout, NodePosition } from "./layout.ts";
 import { distanceToPath, type LinkPath } from "./link-paths.ts";
 import type { Target } from "./scene.ts";
@@ -9,6 +8,8 @@ import type { Target } from "./scene.ts";
 /** The center of a message that is in flight or fading out. */
 export interface HitPoint extends Point {
   readonly id: number;
+  /** The pill that the message is drawn as, if it has one. */
+  readonly pill?: Box;
 }
 
 /** Hit-test tolerances, in pixels. A finger needs more than a mouse. */
@@ -27,19 +28,21 @@ export function nearestHitPoint(
   hitPoints: readonly HitPoint[],
   reach: number,
 ): HitPoint | undefined {
-  return quadtree<HitPoint>(
-    [...hitPoints],
-    (hitPoint) => hitPoint.x,
-    (hitPoint) => hitPoint.y,
-  ).find(p.x, p.y, reach);
+  return (
+    quadtree<HitPoint>(
+      [...hitPoints],
+      (hitPoint) => hitPoint.x,
+      (hitPoint) => hitPoint.y,
+    ).find(p.x, p.y, reach) ?? hitPoints.find(({ pill }) => pill && distanceToBox(p, pill) === 0)
+  );
 }
 
-/** Returns the node nearest to a point, if the point is within `reach` pixels of the ring around that node. */
+/** Returns the node nearest to a point, if the point is within `reach` pixels of its body. */
 export function nearestNode(p: Point, layout: Layout, reach: number): NodePosition | undefined {
   let best: NodePosition | undefined;
   let min = reach;
   for (const position of layout.positions.values()) {
-    const away = distance(p, position) - position.ring;
+    const away = distanceToBox(p, position.box);
     if (away <= min) [best, min] = [position, away];
   }
   return best;
@@ -73,7 +76,8 @@ export function hit(
   reach: HitTolerance,
 ): Target | null {
   const node = nearestNode(p, things.layout, reach.node);
-  if (node && distance(p, node) < node.r * 0.85) return { type: "node", id: node.id };
+  if (node && distanceToBox(p, grow(node.box, -node.r * 0.2)) === 0)
+    return { type: "node", id: node.id };
   const hitPoint = nearestHitPoint(p, things.hitPoints, reach.hitPoint);
   if (hitPoint) return { type: "message", id: hitPoint.id };
   if (node) return { type: "node", id: node.id };

@@ -50,7 +50,8 @@ describe("a large cluster", () => {
       )
       .map(({ id }) => id);
     expect(near.toSorted()).toEqual(expected.toSorted());
-    expect(repaintBox(here, true).width).toBeLessThan(repaintBox(here).width / 3);
+    const body = layOut(nodes.slice(0, 1), 1_010, 450, false).positions.get("n1")!;
+    expect(repaintBox(here).width).toBeLessThan(repaintBox(body).width / 3);
   });
 
   it("creates the path between any two nodes on demand, keyed with the earlier node first", () => {

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
+import { boxesOverlap, grow, placeBox, union } from "./geometry.ts";
 import { linkName } from "./handles.ts";
-import { layOut, repaintBox, annotationSize } from "./layout.ts";
+import { layOut, repaintBox } from "./layout.ts";
 import { pathsOf, distanceToPath, scriptName, pairsOf, statesOf } from "./link-paths.ts";
 
 const ids = ["n1", "n2", "n3", "n4", "n5", "c1", "c2"];
@@ -64,7 +65,7 @@ describe("the layout", () => {
   });
 
   it("keeps nodes clear of the insets", () => {
-    const { positions } = layOut(around, 1010, 450, false, { top: 60, bottom: 40 });
+    const { positions } = layOut(around, 1010, 450, false, { insets: { top: 60, bottom: 40 } });
     for (const position of positions.values()) {
       expect(position.y - position.ring).toBeGreaterThanOrEqual(60);
       expect(position.y + position.ring).toBeLessThanOrEqual(410);
@@ -132,11 +133,65 @@ describe("links", () => {
 });
 
 describe("a node's repaint area", () => {
-  it.each([6, 11, 14, 30, 110])("includes the annotation above it at radius %d", (r) => {
-    for (const client of [true, false]) {
-      const position = { id: "c1", x: 200, y: 200, r, ring: r * 1.08, client };
-      const { gap, height } = annotationSize(position);
-      expect(repaintBox(position).y).toBeLessThan(position.y - position.ring - gap - height);
+  it.each([360, 700, 1280, 3816])(
+    "includes a user's speech bubble on a canvas %d wide",
+    (width) => {
+      const user = layOut(around, width, width * 0.6 + 250, true).positions.get("c1")!;
+      const bubble = placeBox(user.anatomy!.slots.bubble!, user, user.scale);
+      expect(union([repaintBox(user), bubble])).toEqual(union([repaintBox(user)]));
+    },
+  );
+});
+
+describe("footprints", () => {
+  const piled = around.map((node) => ({ ...node, place: { x: 0.5, y: 0.5 } }));
+
+  it.each([
+    [360, 420],
+    [1040, 360],
+    [1280, 720],
+  ])("never overlap on a canvas of %d × %d, even if the hints do", (width, height) => {
+    for (const nodes of [around, piled]) {
+      const { positions, dots } = layOut(nodes, width, height, false);
+      const boxes = [...positions.values()].map(({ footprint }) => grow(footprint, -1));
+      expect(dots).toBe(false);
+      expect(boxes.filter((a) => boxes.some((b) => a !== b && boxesOverlap(a, b)))).toEqual([]);
     }
+  });
+
+  it("make room for a long name", () => {
+    const { positions } = layOut(row().nodes, 1000, 400, false, {
+      nameOf: () => "Recommendations",
+    });
+    expect(positions.get("n1")!.box.width).toBeGreaterThan(170);
+  });
+
+  it("turn a row into a column on a phone, unless the scenario has a portrait layout", () => {
+    const xs = (nodes: Manifest["nodes"]) =>
+      new Set([...layOut(nodes, 360, 600, false).positions.values()].map(({ x }) => x)).size;
+    expect(xs(row().nodes)).toBe(1);
+    expect(
+      xs(row().nodes.map((node) => ({ ...node, portrait: { x: node.place.x, y: node.place.x } }))),
+    ).toBe(3);
+  });
+
+  it("stand in one column if they have tapes", () => {
+    const room = { tapes: { count: 1, entries: 6 } };
+    const { positions } = layOut(
+      row().nodes.map((node) => ({ ...node, room })),
+      1000,
+      500,
+      false,
+    );
+    expect(new Set([...positions.values()].map(({ x }) => x)).size).toBe(1);
+  });
+
+  it("shrink to dots with 100 nodes", () => {
+    const grid = Array.from({ length: 100 }, (_, i) => ({
+      id: `n${i}`,
+      kind: "server",
+      place: { x: (i % 10) / 9, y: Math.floor(i / 10) / 9 },
+    }));
+    expect(layOut(grid, 1280, 720, false).dots).toBe(true);
   });
 });

@@ -1,118 +1,321 @@
 /**
- * Positions and sizes the nodes. A lesson gives their positions as fractions of the canvas. Their size depends on the
- * free space, so that names are readable in a lecture hall and still fit on a phone.
+ * Positions and sizes the nodes. A lesson's positions are hints. The layout tries the most generous way to draw the
+ * nodes first, and settles for less detail only when their footprints can't be pulled apart.
  */
 import { quadtree, type Quadtree } from "d3";
-import { isLargeCluster, type Manifest } from "../../worker/messages/manifest.ts";
-import type { Box, Point } from "./geometry.ts";
+import { isLargeCluster, type NodeInfo } from "../../worker/messages/manifest.ts";
+import { fitInto, packRows, separate, type Item } from "./arrange.ts";
+import {
+  boxAround,
+  distance,
+  grow,
+  placeBox,
+  pointOnCircle,
+  type Box,
+  type Circle,
+  type Point,
+} from "./geometry.ts";
+import { anatomyOf, type Anatomy, type Detail } from "./kit/anatomy.ts";
 import type { Insets } from "./scene.ts";
 
 /** A node's position and size on the canvas, in CSS pixels before zooming. */
 export interface NodePosition extends Point {
   readonly id: string;
-  /** The body's radius. */
+  /** Half of the body's shorter side, or the radius of a dot. */
   readonly r: number;
-  /** The timer ring's radius; links and messages end here. */
+  /** Half of the body's longer side. */
   readonly ring: number;
+  /** The body, which is what the pointer hits. */
+  readonly box: Box;
+  /** The box at whose edge links end. */
+  readonly solid: Box;
+  /** The box that contains everything that the node can draw. No two footprints overlap. */
+  readonly footprint: Box;
+  /** Where the node's parts go, or null if it's drawn as a dot. */
+  readonly anatomy: Anatomy | null;
+  readonly scale: number;
   readonly client: boolean;
+  /** Which person a user looks like. */
+  readonly look: number;
+  /** Whether a user says its status line instead of the answer from the trace. */
+  readonly ownWords: boolean;
 }
 
 export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly insets: Insets;
-  /** The radius of a server's body. Every other size on the canvas is derived from it. */
+  /** The radius of a typical body. The sizes of icons and lines are derived from it. */
   readonly r: number;
-  /** Whether this is a large cluster, whose nodes are drawn as plain dots. */
+  /** The factor by which bodies and text are enlarged. It's never below 1. */
+  readonly scale: number;
+  /** Whether the nodes are drawn as dots. */
+  readonly dots: boolean;
+  /** Whether there are too many nodes to list their links or to give each one a button. */
   readonly largeCluster: boolean;
+  /** The hash ring, if there is one. */
+  readonly circle: Circle | null;
   readonly positions: ReadonlyMap<string, NodePosition>;
 }
 
-const RING = 1.22;
-const CLIENT = 0.66;
-const MIN_RADIUS = 7;
-/** The minimum radius in a large cluster, whose nodes have no text. */
-const MIN_COMPACT_RADIUS = 2.5;
-const NO_INSETS: Insets = { top: 0, bottom: 0 };
+export interface LayoutOptions {
+  readonly insets?: Insets | undefined;
+  /** Keeps the nodes near their hints instead of spreading them out to fill the canvas. */
+  readonly exact?: boolean | undefined;
+  readonly nameOf?: ((id: string) => string) | undefined;
+  /** Where nodes stand around a hash ring, as fractions of the circle. */
+  readonly seats?: ReadonlyMap<string, number> | undefined;
+}
 
-interface Area {
-  readonly width: number;
-  readonly height: number;
-  readonly insets: Insets;
+const NO_INSETS: Insets = { top: 0, bottom: 0 };
+/** With more nodes than this, they're always dots. */
+const MAX_BODIES = 48;
+/** A canvas narrower than this gets the phone's arrangement. */
+const NARROW = 560;
+const MARGIN = 6;
+const RADII: Readonly<Record<Detail, number>> = { full: 36, tight: 27, brief: 27, small: 20 };
+
+/** One way to draw the nodes. `gap` is the least space between two footprints. */
+interface Attempt {
+  readonly detail: Detail;
+  readonly scale: number;
+  readonly gap: number;
+}
+
+function attemptsFor(width: number, height: number, presenter: boolean): Attempt[] {
+  const largest = presenter
+    ? Math.min(width / 780, height / 400)
+    : Math.min(width / 900, height / 520, 1.25);
+  const enlarged: Attempt[] = [];
+  for (let scale = largest; scale > 1.04; scale /= 1.08)
+    enlarged.push({ detail: "full", scale, gap: 26 * scale });
+  return [
+    ...enlarged,
+    { detail: "full", scale: 1, gap: width < NARROW ? 30 : 20 },
+    ...(width < NARROW ? [] : [{ detail: "full", scale: 1, gap: 4 } as const]),
+    { detail: "tight", scale: 1, gap: 20 },
+    { detail: "tight", scale: 1, gap: 1 },
+    { detail: "brief", scale: 1, gap: 1 },
+    { detail: "small", scale: 1, gap: 1 },
+  ];
 }
 
 /** Lays out the nodes on a canvas of the given size, in CSS pixels. */
 export function layOut(
-  nodeInfos: Manifest["nodes"],
+  nodes: readonly NodeInfo[],
   width: number,
   height: number,
   presenter: boolean,
-  insets: Insets = NO_INSETS,
-  exact = false,
+  options: LayoutOptions = {},
 ): Layout {
-  const preferred =
-    Math.max(16, Math.min(width * 0.03 + 16, height * 0.09)) * (presenter ? 1.5 : 1);
-  const area = { width, height, insets };
-  const fill = !exact && (presenter || width < 560);
-  // Binary search for the largest node radius that fits. A larger radius needs wider margins, which in turn leave less
-  // room for the nodes.
-  const largeCluster = isLargeCluster(nodeInfos);
-  const smallest = largeCluster ? MIN_COMPACT_RADIUS : MIN_RADIUS;
-  let low = smallest;
-  let high = Math.max(smallest, Math.min(preferred, presenter ? Math.max(110, height * 0.1) : 74));
-  for (let round = 0; round < 12; round++) {
-    const middle = round === 0 ? high : (low + high) / 2;
-    if (maxRadius(nodeInfos, computePoints(nodeInfos, area, middle, fill), largeCluster) >= middle)
-      low = middle;
-    else high = middle;
-  }
-  const r = low;
-  const points = computePoints(nodeInfos, area, r, fill);
-  const positions = new Map<string, NodePosition>();
-  nodeInfos.forEach((info, i) => {
-    const point = points[i];
-    if (!point) return;
-    const client = info.kind === "client";
-    const own = client ? r * CLIENT : r;
-    positions.set(info.id, {
-      id: info.id,
-      // Rounding would make the rows of a large cluster look uneven.
-      x: largeCluster ? point.x : Math.round(point.x),
-      y: largeCluster ? point.y : Math.round(point.y),
-      r: own,
-      ring: client ? own * 1.08 : own * RING,
-      client,
+  const { exact = false, nameOf = (id) => id, seats } = options;
+  // On a phone, a lesson can't spare the margin that it keeps for the labels of outlines.
+  const insets = exact && width < NARROW ? NO_INSETS : (options.insets ?? NO_INSETS);
+  const area = grow(
+    { x: 0, y: insets.top, width, height: height - insets.top - insets.bottom },
+    width < NARROW ? -MARGIN : -2 * MARGIN,
+  );
+  const narrow = width < NARROW && height > width * 0.6;
+  const fill = narrow || (presenter && !exact);
+  const shared = { width, height, insets, largeCluster: isLargeCluster(nodes) };
+  const toCanvas = ({ x, y }: Point): Point => ({ x: x * width, y: y * height });
+  const attempts = nodes.length > MAX_BODIES ? [] : attemptsFor(width, height, presenter);
+  for (const { detail, scale, gap } of attempts) {
+    const anatomies = nodes.map((node) => anatomyOf(node, nameOf(node.id), detail));
+    const extents = anatomies.map(({ footprint }) => placeBox(footprint, { x: 0, y: 0 }, scale));
+    const itemsAt = (places: readonly Point[]): Item[] =>
+      fitInto(
+        places.map((place, i) => ({ hint: toCanvas(place), extent: extents[i]! })),
+        area,
+        fill,
+      );
+    const choices = placesFor(nodes, narrow).map((places) =>
+      stackTapes(itemsAt(places), anatomies, area, narrow),
+    );
+    const ring = seats && aroundRing(nodes, choices[0]!, seats, area, detail);
+    if (ring === null) continue;
+    const points = ring ? separate(ring.items, area, gap / 4) : closest(choices, area, gap, narrow);
+    if (!points) continue;
+    let users = 0;
+    const positions = nodes.map(({ id, kind, room }, i): NodePosition => {
+      const anatomy = anatomies[i]!;
+      const at = { x: Math.round(points[i]!.x), y: Math.round(points[i]!.y) };
+      const box = placeBox(anatomy.body, at, scale);
+      return {
+        id,
+        ...at,
+        r: Math.min(box.width, box.height) / 2,
+        ring: Math.max(box.width, box.height) / 2,
+        box,
+        solid: placeBox(anatomy.solid, at, scale),
+        footprint: placeBox(anatomy.footprint, at, scale),
+        anatomy,
+        scale,
+        client: kind === "client",
+        look: anatomy.kind === "user" ? users++ : 0,
+        ownWords: room === undefined,
+      };
     });
+    return {
+      ...shared,
+      r: RADII[detail] * scale,
+      scale,
+      dots: false,
+      circle: ring?.circle ?? null,
+      positions: byId(positions),
+    };
+  }
+  return {
+    ...shared,
+    ...layOutDots(nodes, area, toCanvas, fill),
+    scale: 1,
+    dots: true,
+    circle: null,
+  };
+}
+
+function byId(positions: readonly NodePosition[]): Map<string, NodePosition> {
+  return new Map(positions.map((position) => [position.id, position]));
+}
+
+/** Returns the sets of hints to try. A phone uses the scenario's portrait layout, or else also tries the layout turned. */
+function placesFor(nodes: readonly NodeInfo[], narrow: boolean): Point[][] {
+  const given = nodes.map(({ place }) => place);
+  if (!narrow) return [given];
+  if (nodes.every(({ portrait }) => portrait)) return [nodes.map(({ portrait }) => portrait!)];
+  return [given.map(({ x, y }) => ({ x: y, y: x })), given];
+}
+
+/** Returns the arrangement that moves the nodes least from their hints. On a phone, rows are the last resort. */
+function closest(
+  choices: readonly Item[][],
+  area: Box,
+  gap: number,
+  narrow: boolean,
+): Point[] | null {
+  const solved = choices.flatMap((items) => {
+    const points = separate(items, area, gap);
+    if (!points) return [];
+    return [
+      { points, moved: points.reduce((sum, point, i) => sum + distance(point, items[i]!.hint), 0) },
+    ];
   });
-  return { width, height, insets, r, largeCluster, positions };
+  // An arrangement that moves the nodes far no longer has the shape that the lesson intended.
+  const limit = choices[0]!.length * Math.max(area.width, area.height) * (narrow ? 0.1 : 0.06);
+  const [best] = solved.filter(({ moved }) => moved <= limit).toSorted((a, b) => a.moved - b.moved);
+  const pinned = choices[0]!.some((item) => item.pinned);
+  if (best || pinned) return (best ?? solved[0])?.points ?? null;
+  return narrow ? packRows(choices[0]!, area, gap) : null;
+}
+
+/** Pins the nodes that have a tape beside them in one column, so that their tapes line up. */
+function stackTapes(
+  items: Item[],
+  anatomies: readonly Anatomy[],
+  area: Box,
+  narrow: boolean,
+): Item[] {
+  const taped = items.filter(
+    (_, i) => anatomies[i]!.slots.tapes && anatomies[i]!.kind !== "broker",
+  );
+  if (taped.length < 2) return items;
+  const right = Math.max(...taped.map(({ extent }) => extent.x + extent.width));
+  const x = area.x + area.width - right - (narrow ? 0 : Math.max(0, (area.width - right) * 0.15));
+  // On a phone, the other nodes get a row above the column.
+  const others = items.filter((item) => !taped.includes(item));
+  const top = narrow ? Math.max(0, ...others.map(({ extent }) => extent.height + 2)) : 0;
+  const step = (area.height - top) / taped.length;
+  return items.map((item) => {
+    const row = taped.indexOf(item);
+    const { extent } = item;
+    if (row >= 0) {
+      const y = area.y + top + (row + 0.5) * step - extent.y - extent.height / 2;
+      return { extent, hint: { x, y }, pinned: true };
+    }
+    const share = (others.indexOf(item) + 0.5) / others.length;
+    const hint = narrow
+      ? { x: area.x + share * area.width - extent.x - extent.width / 2, y: area.y - extent.y }
+      : { x: area.x - extent.x + 20, y: area.y + share * area.height };
+    return { extent, hint };
+  });
 }
 
 /**
- * Returns the largest node radius at which the nodes don't crowd each other. It allows for the data and caption below
- * each node.
+ * Seats nodes just outside the largest ring that leaves room for them. The first other node goes in the middle, and the
+ * rest go in the corners. Returns null if the ring would be too small at this level of detail.
  */
-function maxRadius(
-  nodeInfos: Manifest["nodes"],
-  points: readonly Point[],
-  largeCluster: boolean,
-): number {
-  let room = Infinity;
-  if (largeCluster) return minDistance(points) / 2.6;
-  for (let i = 0; i < points.length; i++) {
-    for (let j = i + 1; j < points.length; j++) {
-      const a = points[i];
-      const b = points[j];
-      if (!a || !b) continue;
-      const upper = a.y <= b.y ? nodeInfos[i] : nodeInfos[j];
-      const clients =
-        Number(nodeInfos[i]?.kind === "client") + Number(nodeInfos[j]?.kind === "client");
-      const wide = [3, 2.5, 2][clients] ?? 3;
-      // Require extra vertical distance, because the upper node's data cells and caption are drawn below it.
-      const high = upper?.kind === "client" ? 2.6 - 0.4 * clients : 3.8 - 0.6 * clients;
-      room = Math.min(room, Math.max(Math.abs(a.x - b.x) / wide, Math.abs(a.y - b.y) / high));
+function aroundRing(
+  nodes: readonly NodeInfo[],
+  items: readonly Item[],
+  seats: ReadonlyMap<string, number>,
+  area: Box,
+  detail: Detail,
+): { circle: Circle; items: Item[] } | null {
+  const seated = items.filter((_, i) => seats.has(nodes[i]!.id));
+  const largest = (size: "width" | "height") =>
+    Math.max(0, ...seated.map(({ extent }) => extent[size]));
+  const r = Math.min(area.width / 2 - largest("width"), area.height / 2 - largest("height")) - 10;
+  if (r < (detail === "small" ? 40 : detail === "full" ? 150 : 120)) return null;
+  const circle = { x: area.x + area.width / 2, y: area.y + area.height / 2, r };
+  const middle = nodes.findIndex(
+    ({ id, kind }, i) => kind === "client" && !seats.has(id) && items[i]!.extent.width < r * 1.6,
+  );
+  let corner = 0;
+  const placed = items.map(({ extent }, i): Item => {
+    const centered = ({ x, y }: Point) => ({
+      x: x - extent.x - extent.width / 2,
+      y: y - extent.y - extent.height / 2,
+    });
+    const seat = seats.get(nodes[i]!.id);
+    if (i === middle) return { extent, hint: centered(circle), pinned: true };
+    if (seat === undefined) {
+      const [x, y] = [corner % 2, Math.floor(corner++ / 2) % 2];
+      return {
+        extent,
+        hint: centered({ x: area.x + x * area.width, y: area.y + y * area.height }),
+      };
     }
-  }
-  return room;
+    const unit = pointOnCircle({ x: 0, y: 0, r: 1 }, seat);
+    const reach = (Math.abs(unit.x) * extent.width + Math.abs(unit.y) * extent.height) / 2;
+    return { extent, hint: centered(pointOnCircle({ ...circle, r: r + 10 + reach }, seat)) };
+  });
+  return { circle, items: placed };
+}
+
+const DOT_RADIUS = { min: 2.5, max: 14 };
+
+function layOutDots(
+  nodes: readonly NodeInfo[],
+  area: Box,
+  toCanvas: (place: Point) => Point,
+  fill: boolean,
+): Pick<Layout, "r" | "positions"> {
+  const extent = boxAround({ x: 0, y: 0 }, 2 * DOT_RADIUS.max, 2 * DOT_RADIUS.max);
+  const points = fitInto(
+    nodes.map(({ place }) => ({ hint: toCanvas(place), extent })),
+    area,
+    fill,
+  ).map(({ hint }) => hint);
+  const r = Math.max(DOT_RADIUS.min, Math.min(DOT_RADIUS.max, minDistance(points) / 2.6));
+  const positions = nodes.map(({ id, kind }, i): NodePosition => {
+    const box = boxAround(points[i]!, r * 2.44, r * 2.44);
+    const client = kind === "client";
+    return {
+      id,
+      ...points[i]!,
+      r,
+      ring: r * 1.22,
+      box,
+      solid: box,
+      footprint: box,
+      anatomy: null,
+      scale: 1,
+      client,
+      look: 0,
+      ownWords: false,
+    };
+  });
+  return { r, positions: byId(positions) };
 }
 
 /** Returns the distance between the closest pair of points. */
@@ -129,43 +332,6 @@ function minDistance(points: readonly Point[]): number {
     tree.add(point);
   }
   return min;
-}
-
-function computePoints(
-  nodeInfos: Manifest["nodes"],
-  { width, height, insets }: Area,
-  r: number,
-  fill: boolean,
-): Point[] {
-  // When the nodes fill a wide canvas, leave room for the captions of the outermost ones.
-  const roomy = fill && width >= 560;
-  const side = Math.max(roomy ? 56 : 0, r * RING + Math.max(8, r * 0.35));
-  const top = insets.top + r * RING + Math.max(10, r * 0.5);
-  const bottom = insets.bottom + r * RING + Math.max(roomy ? 35 : 26, r * 1.15);
-  const xs = fit(
-    nodeInfos.map((info) => info.place.x * width),
-    side,
-    width - side,
-    fill,
-  );
-  const ys = fit(
-    nodeInfos.map((info) => info.place.y * height),
-    top,
-    height - bottom,
-    fill,
-  );
-  return nodeInfos.map((_, i) => ({ x: xs[i] ?? 0, y: ys[i] ?? 0 }));
-}
-
-/** Scales coordinates linearly so that they lie between `low` and `high`. With `fill`, they span that whole range. */
-function fit(values: readonly number[], low: number, high: number, fill: boolean): number[] {
-  if (high <= low) return values.map(() => (low + high) / 2);
-  const min = Math.min(...values);
-  const max = Math.max(...values);
-  if (max - min < 1) return values.map((value) => Math.max(low, Math.min(high, value)));
-  const from = fill ? low : Math.max(low, min);
-  const to = fill ? high : Math.min(high, max);
-  return values.map((value) => from + ((value - min) / (max - min)) * (to - from));
 }
 
 /** Caches a quadtree of node positions for each layout. */
@@ -195,52 +361,7 @@ export function nodesNear(layout: Layout, { x, y }: Point, half: number): NodePo
   return found;
 }
 
-/**
- * Returns the height of a node's annotation (a label such as `stale`) and its distance above the node's ring, in
- * pixels.
- */
-export function annotationSize({ r, client }: NodePosition): {
-  readonly gap: number;
-  readonly height: number;
-} {
-  return { gap: 3, height: 1.6 * Math.max(10.5, r * (client ? 0.42 : 0.28)) };
-}
-
-/** Returns the bounding box of everything drawn for a node, which is the area to repaint when the node changes. */
-export function repaintBox(position: NodePosition, largeCluster = false): Box {
-  if (largeCluster) {
-    const all = position.ring + 6;
-    return { x: position.x - all, y: position.y - all, width: all * 2, height: all * 2 };
-  }
-  const half = Math.max(position.r * 2.9, 74);
-  const annotation = annotationSize(position);
-  // Add one pixel for the label's border.
-  const top =
-    position.ring + Math.max(position.r * 0.6 + 10, annotation.gap + annotation.height + 1);
-  const bottom = position.ring + Math.max(position.r * 1.35, 40);
-  return { x: position.x - half, y: position.y - top, width: half * 2, height: top + bottom };
-}
-
-/** The decorations that take up space around a node. */
-export interface Decorations {
-  readonly cells: number;
-  readonly caption: boolean;
-  readonly isLeader: boolean;
-}
-
-/**
- * Returns the box that message labels should avoid: the node, the crown on a leader, and the data and caption below.
- */
-export function occupiedBox(position: NodePosition, decorations: Decorations): Box {
-  const { r, ring } = position;
-  const wide = Math.max(
-    ring,
-    decorations.caption ? Math.max(r * 1.6, 40) : 0,
-    Math.min(r * 1.8, decorations.cells * Math.max(r * 0.27, 8)),
-  );
-  const top = ring + (decorations.isLeader ? r * 0.42 : 0);
-  const under =
-    (decorations.cells > 0 ? Math.max(r * 0.68, 18) : 0) +
-    (decorations.caption ? Math.max(r * 0.45, 16) : 0);
-  return { x: position.x - wide, y: position.y - top, width: wide * 2, height: top + ring + under };
+/** Returns the area to repaint when a node changes. Its margin allows for outlines and shadows. */
+export function repaintBox({ footprint, scale }: NodePosition): Box {
+  return grow(footprint, 6 * scale);
 }

@@ -1,7 +1,14 @@
 /** Computes the pairs of linked nodes, the path between each pair on the canvas, and the state of each direction. */
 import type { Conditions, NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { distance, distanceToSegment, type Point } from "./geometry.ts";
+import {
+  distance,
+  distanceToBox,
+  distanceToSegment,
+  exitPoint,
+  grow,
+  type Point,
+} from "./geometry.ts";
 import type { Layout, NodePosition } from "./layout.ts";
 
 /** Two linked nodes. `a` comes before `b` in the lesson's node order. */
@@ -28,6 +35,8 @@ export interface LinkPath {
    * Where the link's icon and button go, as a fraction of its length. The spot is chosen to be away from other links.
    */
   readonly anchor: number;
+  /** Whether the link is one of the many in a mesh that fade while nothing is wrong with them. */
+  readonly faint?: boolean;
 }
 
 export interface PairState {
@@ -137,22 +146,85 @@ function spread(pairs: readonly Pair[], layout: Layout): readonly LinkPath[] {
   for (const pair of pairs) {
     const a = layout.positions.get(pair.a);
     const b = layout.positions.get(pair.b);
-    if (a && b) straight.push(pathOf(pair, a, b, few ? bend(a, b, positions) : 0));
+    if (a && b)
+      straight.push(
+        inColumn(a, b) ? arcOf(pair, a, b) : pathOf(pair, a, b, few ? bend(a, b, positions) : 0),
+      );
   }
   if (!few || straight.length > 120) return straight;
-  return straight.map((one) => anchored(one, straight, positions));
+  const linked = new Set(pairs.flatMap(({ a, b }) => [`${a}-${b}`, `${b}-${a}`]));
+  /**
+   * Returns whether a link is one of a mesh's long links. In a mesh, its ends have at least two servers as common
+   * neighbors, and it's long if one of those is closer to both ends.
+   */
+  const isShortcut = ({ pair }: LinkPath): boolean => {
+    const [a, b] = [layout.positions.get(pair.a)!, layout.positions.get(pair.b)!];
+    const shared = positions.filter(
+      ({ id, client }) => !client && linked.has(`${a.id}-${id}`) && linked.has(`${b.id}-${id}`),
+    );
+    return (
+      shared.length >= 2 &&
+      shared.some((via) => Math.max(distance(a, via), distance(b, via)) < distance(a, b))
+    );
+  };
+  return straight.map((one) => ({
+    ...anchored(one, straight, positions),
+    faint: layout.circle !== null || isShortcut(one),
+  }));
 }
 
-/** The gap between the end of a link and the timer ring around its node, in pixels. */
+/** Returns whether two nodes stand in the column of nodes that have tapes on their right. */
+function inColumn(a: NodePosition, b: NodePosition): boolean {
+  return (
+    a.x === b.x && [a, b].every(({ anatomy }) => anatomy?.slots.tapes && anatomy.kind !== "broker")
+  );
+}
+
+/** Returns a link between two nodes of a column. It curves to the left, away from their tapes. */
+function arcOf(pair: Pair, a: NodePosition, b: NodePosition): LinkPath {
+  const [from, to] = [a, b].map(({ box, y }) => ({ x: box.x, y })) as [Point, Point];
+  const reach = Math.min(from.x * 1.8, 50 + Math.abs(a.y - b.y) * 0.6);
+  const control = { x: from.x - reach, y: (a.y + b.y) / 2 };
+  return { pair, from, control, to, bent: true, length: Math.hypot(reach, a.y - b.y), anchor: 0.5 };
+}
+
+/** Returns where a link that heads toward `target` meets a node: through its queue, or else at its body's edge. */
+function portOf(node: NodePosition, target: Point): Point {
+  const { anatomy, solid } = node;
+  if (!anatomy) return toward(node, target, Math.min(node.ring + GAP, distance(node, target) - 1));
+  if (entersQueue(node, target)) return { x: node.box.x, y: node.y };
+  // A person's name is part of the solid box, but a link that leaves sideways or upward starts at the picture.
+  const side = exitPoint(node.box, node, target);
+  return side.y < node.box.y + node.box.height * 0.8 ? side : exitPoint(solid, node, target);
+}
+
+/** The gap between the end of a link and a node that is drawn as a dot, in pixels. */
 const GAP = 4;
 
+/** Returns whether a link that comes from a point reaches a node through its queue, which is on its left. */
+function entersQueue({ anatomy, x, scale }: NodePosition, from: Point): boolean {
+  return anatomy?.slots.queue !== undefined && from.x < x + anatomy.slots.queue.x * scale;
+}
+
+/** Returns a link that bends to run along the queue of one of its nodes, or null if it enters no queue. */
+function queuePathOf(pair: Pair, a: NodePosition, b: NodePosition): LinkPath | null {
+  const [sender, owner] = a.x < b.x ? [a, b] : [b, a];
+  const control = { x: sender.box.x + sender.box.width + (owner.x - sender.x) * 0.2, y: owner.y };
+  if (!entersQueue(owner, control)) return null;
+  const [from, to] = [portOf(a, control), portOf(b, control)];
+  return { pair, from, control, to, bent: true, length: distance(from, to), anchor: 0.5 };
+}
+
 function pathOf(pair: Pair, a: NodePosition, b: NodePosition, bulge: number): LinkPath {
+  const queued = bulge === 0 && queuePathOf(pair, a, b);
+  if (queued) return queued;
   const length = Math.max(1, distance(a, b));
   const nx = -(b.y - a.y) / length;
   const ny = (b.x - a.x) / length;
   const control = { x: (a.x + b.x) / 2 + nx * bulge * 2, y: (a.y + b.y) / 2 + ny * bulge * 2 };
-  const from = toward(a, control, Math.min(a.ring + GAP, length / 2 - 1));
-  const to = toward(b, control, Math.min(b.ring + GAP, length / 2 - 1));
+  const straight = bulge === 0 && a.anatomy !== null;
+  const from = portOf(a, straight ? portOf(b, a) : control);
+  const to = portOf(b, straight ? a : control);
   return {
     pair,
     from,
@@ -174,7 +246,7 @@ function toward(from: Point, to: Point, by: number): Point {
 
 /** Returns how far a link must curve, in pixels, to avoid passing through a third node. */
 function bend(a: NodePosition, b: NodePosition, positions: readonly NodePosition[]): number {
-  const size = Math.max(a.ring, b.ring);
+  const size = Math.max(a.r, b.r) * 1.2;
   const length = Math.max(1, distance(a, b));
   // Try curving up first, because a node's data is drawn below it. Longer links curve farther so that they don't
   // overlap shorter ones.
@@ -187,13 +259,9 @@ function bend(a: NodePosition, b: NodePosition, positions: readonly NodePosition
     };
     const free = positions.every((position) => {
       if (position.id === a.id || position.id === b.id) return true;
-      const room = position.ring * (bulge === 0 ? 1 : 1.06);
-      let last: Point = a;
-      for (let i = 1; i <= 8; i++) {
-        const next = curve(a, control, b, i / 8);
-        if (distanceToSegment(position, last, next) < room) return false;
-        last = next;
-      }
+      const body = grow(position.solid, 5);
+      for (let i = 1; i < 24; i++)
+        if (distanceToBox(curve(a, control, b, i / 24), body) === 0) return false;
       return true;
     });
     if (free) return bulge;
@@ -227,8 +295,7 @@ function anchored(
       if (other !== one) room = Math.min(room, distanceToPath(here, other));
     }
     for (const position of positions) {
-      if (position.id === one.pair.a || position.id === one.pair.b) continue;
-      room = Math.min(room, Math.max(0, distance(here, position) - position.ring));
+      room = Math.min(room, distanceToBox(here, position.footprint) * 1.5);
     }
     if (room > max + 1) [best, max] = [t, room];
   }

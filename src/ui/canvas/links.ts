@@ -1,8 +1,9 @@
-/** Draws links. Working links are hairlines, and faulty links stand out. */
+/** Draws links. The idle links of a mesh fade, and faulty links stand out. */
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import type { Box, Point } from "./geometry.ts";
+import { boxAround, boxesOverlap, union, type Box, type Point } from "./geometry.ts";
+import { MIN_FONT_SIZE, Pen } from "./kit/pen.ts";
 import { headingOn, isCut, pointOn, type LinkPath, type PairState } from "./link-paths.ts";
 
 /** Draws the links, batching those with the same style into one canvas path. */
@@ -15,7 +16,7 @@ export function drawLinks(
 ): void {
   const plain: LinkPath[] = [];
   const altered: LinkPath[] = [];
-  const clients: LinkPath[] = [];
+  const faint: LinkPath[] = [];
   const partitioned: LinkPath[] = [];
   const cutLinks: LinkPath[] = [];
   const stalled: LinkPath[] = [];
@@ -27,30 +28,48 @@ export function drawLinks(
       (state.partitioned ? partitioned : cutLinks).push(path);
     else if (state && (state.cutThere || state.cutBack)) halves.push({ path, state });
     else if (state && state.altered !== null) altered.push(path);
-    else (path.pair.client ? clients : plain).push(path);
+    else (path.faint ? faint : plain).push(path);
   }
-  const thin = Math.max(1, Math.min(2, r * 0.034));
+  const thin = Math.max(1, Math.min(2.4, r * 0.048));
   ctx.lineCap = "butt";
-  stroke(ctx, plain, palette.hairline, thin * (paths.length > 150 ? 0.6 : 1), []);
+  stroke(ctx, faint, palette.lineSoft, thin * 0.8, []);
+  stroke(
+    ctx,
+    plain,
+    paths.length > 40 ? palette.hairline : palette.link,
+    thin * (paths.length > 150 ? 0.6 : 1),
+    [],
+  );
   stroke(ctx, altered, palette.unknown, thin * 1.3, [9, 3.5]);
-  ctx.globalAlpha = clients.length > 8 ? 0.42 : 0.7;
-  stroke(ctx, clients, palette.tone.client, thin, [4, 4]);
-  ctx.globalAlpha = partitioned.length > 150 ? 0.22 : 0.6;
   ctx.lineCap = "round";
-  stroke(ctx, partitioned, palette.broken, thin, [0.5, 5.5]);
+  stroke(
+    ctx,
+    partitioned.filter((path) => path.faint),
+    palette.lineSoft,
+    thin,
+    [1, 7],
+  );
+  ctx.globalAlpha = partitioned.length > 150 ? 0.3 : 1;
+  stroke(
+    ctx,
+    partitioned.filter((path) => !path.faint),
+    palette.link,
+    thin,
+    [2, 7],
+  );
   ctx.globalAlpha = 1;
-  stroke(ctx, cutLinks, palette.broken, thin * 1.6, [0.5, 6]);
+  stroke(ctx, cutLinks, palette.ink3, thin, []);
   const single = stalled.filter(({ pair }) => !states.get(pair.key)!.partitioned);
   ctx.globalAlpha = stalled.length > 150 ? 0.22 : 0.8;
   stroke(ctx, stalled, palette.unknown, thin * 1.4, [0.5, 5.5]);
   ctx.globalAlpha = 1;
   if (single.length <= 60)
     for (const path of single) drawHourglass(ctx, palette, r, pointOn(path, path.anchor));
-  for (const path of [...plain, ...clients, ...altered]) drawDirection(ctx, palette, r, path);
+  for (const path of [...plain, ...faint, ...altered]) drawDirection(ctx, palette, r, path);
   for (const { path, state } of halves) drawHalf(ctx, palette, r, path, state);
   if (cutLinks.length <= 60)
     for (const path of cutLinks)
-      drawScissors(ctx, palette, r, pointOn(path, path.anchor), headingOn(path, path.anchor));
+      drawBreak(ctx, palette, r, pointOn(path, path.anchor), headingOn(path, path.anchor));
   for (const path of paths) {
     const state = states.get(path.pair.key);
     if (!state) continue;
@@ -84,12 +103,39 @@ export function trace(ctx: DrawContext, path: LinkPath): void {
   else ctx.lineTo(path.to.x, path.to.y);
 }
 
+/** The length of the pieces in which a link is tested against text, in pixels. */
+const PIECE = 10;
+
+/** Adds a link's curve to the current path, leaving out the pieces that would cross one of the boxes. */
+export function traceAround(ctx: DrawContext, path: LinkPath, boxes: readonly Box[]): void {
+  const bounds = union([path.from, path.control, path.to].map((point) => boxAround(point, 2, 2)));
+  const near = boxes.filter((box) => boxesOverlap(box, bounds));
+  const pieces = Math.ceil(path.length / PIECE);
+  let drawing = false;
+  for (let i = 0; i <= pieces; i++) {
+    const point = pointOn(path, i / pieces);
+    const free = !near.some((box) => isInside(point, box));
+    if (free && drawing) ctx.lineTo(point.x, point.y);
+    else if (free) ctx.moveTo(point.x, point.y);
+    drawing = free;
+  }
+}
+
+function isInside({ x, y }: Point, box: Box): boolean {
+  return (
+    x > box.x + 0.5 &&
+    x < box.x + box.width - 0.5 &&
+    y > box.y + 0.5 &&
+    y < box.y + box.height - 0.5
+  );
+}
+
 /** Draws an arrowhead at the receiving end of a one-way link. */
 function drawDirection(ctx: DrawContext, palette: Palette, r: number, path: LinkPath): void {
   const { pair } = path;
   if (pair.there === pair.back) return;
   const tip = pointOn(path, pair.there ? 1 : 0);
-  const color = pair.client ? palette.tone.client : palette.ink3;
+  const color = path.faint ? palette.hairline : palette.ink3;
   drawArrowhead(ctx, tip, heading(path, 1, pair.there), Math.max(8, r * 0.24), color, true);
 }
 
@@ -190,32 +236,18 @@ function drawArrowhead(
   }
 }
 
-/** Draws a scissors icon on a cut link. */
-function drawScissors(ctx: DrawContext, palette: Palette, r: number, p: Point, h: Point): void {
-  const size = Math.max(7, Math.min(14, r * 0.24));
-  ctx.save();
-  ctx.translate(p.x, p.y);
-  ctx.beginPath();
-  circle(ctx, 0, 0, size * 1.15);
-  ctx.fillStyle = palette.surface;
-  ctx.fill();
-  ctx.strokeStyle = palette.broken;
-  ctx.lineWidth = 1.2;
-  ctx.stroke();
-  // Rotate the scissors so that they look like they're cutting across the link.
-  ctx.rotate(Math.atan2(h.y, h.x) - Math.PI / 2);
-  ctx.beginPath();
-  const eye = size * 0.22;
-  ctx.moveTo(size * 0.66, -size * 0.42);
-  ctx.lineTo(-size * 0.34, size * 0.22);
-  ctx.moveTo(size * 0.66, size * 0.42);
-  ctx.lineTo(-size * 0.34, -size * 0.22);
-  circle(ctx, -size * 0.52, size * 0.34, eye);
-  circle(ctx, -size * 0.52, -size * 0.34, eye);
-  ctx.lineWidth = Math.max(1.2, size * 0.15);
-  ctx.lineCap = "round";
-  ctx.stroke();
-  ctx.restore();
+/** Draws the gap in a cut link, with two frayed ends and sparks. */
+function drawBreak(ctx: DrawContext, palette: Palette, r: number, p: Point, h: Point): void {
+  const pen = new Pen(ctx, palette);
+  pen.at(p, Math.max(0.6, r / 36), () => {
+    ctx.rotate(Math.atan2(h.y, h.x));
+    pen.rect({ x: -14, y: -4, width: 28, height: 8 }, 0, { fill: palette.paper });
+    pen.path("M-14 0 L-19 -8 M14 0 L19 8", { stroke: palette.ink3 });
+    pen.path("M-4 -10 L-7 -17 M4 -10 L7 -17 M-4 10 L-7 17 M4 10 L7 17", {
+      stroke: palette.broken,
+      width: 2.4,
+    });
+  });
 }
 
 /** Draws an hourglass icon on a stalled link, where messages wait. */
@@ -278,7 +310,7 @@ export function alteredLabel(
   path: LinkPath,
   text: string,
 ): { readonly box: Box; readonly font: string } {
-  const fontSize = Math.max(10, Math.min(15, r * 0.24));
+  const fontSize = Math.max(MIN_FONT_SIZE, Math.min(15, r * 0.24));
   const font = `450 ${fontSize}px ${palette.mono}`;
   ctx.font = font;
   const width = Math.ceil(ctx.measureText(text).width + fontSize);

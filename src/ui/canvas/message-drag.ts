@@ -1,6 +1,6 @@
 /** Computes what releasing a dragged message would do: move, deliver, drop, or duplicate it. */
 import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
-import { distance, type Point } from "./geometry.ts";
+import { distance, distanceToBox, type Point } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
 import { onLane, progressAt } from "./messages.ts";
 import { nearestOn, type LinkPath } from "./link-paths.ts";
@@ -82,7 +82,7 @@ export function dragIntentAt(
   const traveled = there ? near.t - taken.t : taken.t - near.t;
   const over = (node: string): boolean => {
     const position = layout.positions.get(node);
-    return position !== undefined && distance(at, position) <= position.ring;
+    return position !== undefined && distanceToBox(at, position.box) === 0;
   };
   const home = over(packet.from);
   const arrived = over(packet.to);
@@ -186,7 +186,7 @@ function placeDuplicateTarget(point: Point, path: LinkPath, layout: Layout): Poi
   const room = (p: Point): number => {
     const edge = Math.min(p.x, p.y, layout.width - p.x, layout.height - p.y) - DUPLICATE_RADIUS;
     const nodes = [...layout.positions.values()].map(
-      (position) => distance(p, position) - position.ring - DUPLICATE_RADIUS,
+      (position) => distanceToBox(p, position.box) - DUPLICATE_RADIUS,
     );
     return Math.min(edge, ...nodes);
   };

@@ -3,7 +3,10 @@ import type { PacketFrame } from "../../worker/messages/frame.ts";
 import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Glyph, Palette, Tone } from "./colors.ts";
 import { boxesOverlap, type Box, type Point } from "./geometry.ts";
+import { MIN_FONT_SIZE, Pen } from "./kit/pen.ts";
+import { drawEnvelope, drawStreaks, MAX_ENVELOPES, messageColor, MIN_STREAM } from "./kit/pills.ts";
 import { headingOn, pointOn, type LinkPath, type LinkPaths } from "./link-paths.ts";
+import type { Layout } from "./layout.ts";
 import { isStalled, positionsAtSenders } from "./stalled.ts";
 
 /** A message's position and appearance on the canvas. */
@@ -14,6 +17,15 @@ export interface Mark extends Point {
   readonly glyph: Glyph;
   readonly tone: Tone;
   readonly label: string;
+  readonly value?: string | undefined;
+  /** How far along its link the message is, from 0 to 1. */
+  readonly progress: number;
+  /** How long the message takes to cross its link, in simulated µs. */
+  readonly duration: number;
+  /** The box of the pill that shows the message's label, if there is room for one. */
+  readonly pill?: Box;
+  /** Set while the message passes behind text. */
+  readonly covered?: true;
   /** The direction of travel, as a unit vector. */
   readonly dx: number;
   readonly dy: number;
@@ -26,7 +38,7 @@ export interface Mark extends Point {
   readonly inFlood?: true;
 }
 
-/** With more messages than this on the canvas, the motion trails behind them aren't drawn. */
+/** With more messages than this on the canvas, they're all drawn as small symbols. */
 export const MANY_MESSAGES = 150;
 
 /**
@@ -119,7 +131,7 @@ function queuePositions(
     const { heading } = onLane(path, packet.from, 1, lane);
     // If the link approaches the receiver from below, start the queue farther away so that it doesn't cover the
     // receiver's data and caption.
-    const first = size * 2 + (heading.y < -0.4 ? (r * 0.62) / -heading.y : 0);
+    const first = size * 2 + (heading.y < -0.4 ? (r * 1.1) / -heading.y : 0);
     const inRow = Math.max(1, Math.floor((path.length * 0.9 - first) / step) + 1);
     for (let at = next.get(direction) ?? 0; ; at++) {
       const along = first + (at % inRow) * step;
@@ -173,6 +185,9 @@ export function positionMessages(
       glyph: packet.view.glyph,
       tone: packet.view.tone,
       label: packet.view.label,
+      value: packet.view.value,
+      progress,
+      duration: packet.arrives - packet.sent,
       x: at.x,
       y: at.y,
       dx: heading.x,
@@ -184,32 +199,58 @@ export function positionMessages(
   return size > DOT_SIZE && marks.length <= MANY_MESSAGES ? withFloods(marks) : marks;
 }
 
-/**
- * When at least this many messages travel the same way on one link, they're drawn as dots so that they don't overlap.
- */
-const FLOOD = 8;
-
 function withFloods(marks: readonly Mark[]): Mark[] {
   const laneOf = ({ from, to }: Mark) => `${from}>${to}`;
   const counts = new Map<string, number>();
   for (const mark of marks)
     if (mark.waits === null) counts.set(laneOf(mark), (counts.get(laneOf(mark)) ?? 0) + 1);
   return marks.map((mark) =>
-    mark.waits === null && counts.get(laneOf(mark))! >= FLOOD ? { ...mark, inFlood: true } : mark,
+    mark.waits === null && counts.get(laneOf(mark))! >= MIN_STREAM
+      ? { ...mark, inFlood: true }
+      : mark,
   );
 }
 
-/** Draws all messages. Those with the same shape and color are batched into one canvas call. */
+/** Returns whether there are few enough messages, between large enough nodes, to draw them as envelopes. */
+export function usesEnvelopes(marks: readonly Mark[], { dots }: Layout): boolean {
+  return (
+    !dots &&
+    marks.length <= MANY_MESSAGES &&
+    marks.filter(({ inFlood }) => !inFlood).length <= MAX_ENVELOPES
+  );
+}
+
+/** Draws messages as envelopes and pills, except for those in a stream. */
+export function drawFewMessages(
+  pen: Pen,
+  marks: readonly Mark[],
+  occupied: readonly Box[],
+  size: number,
+  scale: number,
+): void {
+  const single = marks.filter(({ inFlood }) => !inFlood);
+  drawStreaks(pen, single, occupied, scale);
+  drawMessages(
+    pen.ctx,
+    pen.palette,
+    marks.filter(({ inFlood }) => inFlood),
+    size,
+  );
+  for (const mark of single) drawEnvelope(pen, mark, scale);
+  drawWaits(pen.ctx, pen.palette, single, size);
+}
+
+/** Draws messages as small symbols. Those with the same shape and color are batched into one canvas call. */
 export function drawMessages(
   ctx: DrawContext,
   palette: Palette,
   marks: readonly Mark[],
   size: number,
 ): void {
-  if (marks.length <= MANY_MESSAGES && size > DOT_SIZE) drawTrails(ctx, palette, marks, size);
   const batches = new Map<string, Mark[]>();
   for (const mark of marks) {
-    const key = `${mark.glyph} ${mark.tone} ${mark.inFlood}`;
+    if (mark.covered) continue;
+    const key = `${mark.glyph} ${mark.value ?? mark.tone} ${mark.inFlood}`;
     const batch = batches.get(key);
     if (batch) batch.push(mark);
     else batches.set(key, [mark]);
@@ -225,13 +266,8 @@ export function drawMessages(
   drawWaits(ctx, palette, marks, size);
 }
 
-function paint(
-  ctx: DrawContext,
-  palette: Palette,
-  mark: Pick<Mark, "glyph" | "tone">,
-  size: number,
-): void {
-  const color = palette.tone[mark.tone];
+function paint(ctx: DrawContext, palette: Palette, mark: Mark, size: number): void {
+  const color = messageColor(palette, mark);
   if (mark.glyph === "ring" || mark.glyph === "cross") {
     ctx.strokeStyle = color;
     ctx.lineWidth = Math.max(1.4, size * 0.42);
@@ -314,52 +350,6 @@ export function glyph(
   }
 }
 
-/**
- * Draws a tapering trail behind each message. It uses a few solid segments instead of a gradient, so that trails of the
- * same color can be batched.
- */
-function drawTrails(
-  ctx: DrawContext,
-  palette: Palette,
-  marks: readonly Mark[],
-  size: number,
-): void {
-  const long = size * 5.2;
-  const parts = 6;
-  const tones = new Map<Tone, Mark[]>();
-  for (const mark of marks) {
-    if (mark.waits !== null || mark.inFlood || mark.traveled < 3) continue;
-    const same = tones.get(mark.tone);
-    if (same) same.push(mark);
-    else tones.set(mark.tone, [mark]);
-  }
-  for (const [tone, same] of tones) {
-    ctx.fillStyle = palette.tone[tone];
-    for (let part = 0; part < parts; part++) {
-      const near = part / parts;
-      const far = (part + 1) / parts;
-      ctx.globalAlpha = 0.55 * (1 - near) ** 1.6;
-      ctx.beginPath();
-      for (const { x, y, dx, dy, traveled } of same) {
-        const length = Math.min(long, traveled);
-        const wideNear = size * 0.34 * (1 - near * 0.75);
-        const wideFar = size * 0.34 * (1 - far * 0.75);
-        const nx = x - dx * length * near;
-        const ny = y - dy * length * near;
-        const fx = x - dx * length * far;
-        const fy = y - dy * length * far;
-        ctx.moveTo(nx - dy * wideNear, ny + dx * wideNear);
-        ctx.lineTo(fx - dy * wideFar, fy + dx * wideFar);
-        ctx.lineTo(fx + dy * wideFar, fy - dx * wideFar);
-        ctx.lineTo(nx + dy * wideNear, ny - dx * wideNear);
-        ctx.closePath();
-      }
-      ctx.fill();
-    }
-  }
-  ctx.globalAlpha = 1;
-}
-
 /** Draws rings around waiting messages: solid if they wait for the user, and dashed if they wait for a paused node. */
 function drawWaits(ctx: DrawContext, palette: Palette, marks: readonly Mark[], size: number): void {
   for (const waits of ["user", "node"] as const) {
@@ -368,7 +358,15 @@ function drawWaits(ctx: DrawContext, palette: Palette, marks: readonly Mark[], s
     for (const mark of marks) {
       if (mark.waits !== waits) continue;
       some = true;
-      circle(ctx, mark.x, mark.y, size * 1.75);
+      if (mark.pill)
+        ctx.roundRect(
+          mark.pill.x - 3,
+          mark.pill.y - 3,
+          mark.pill.width + 6,
+          mark.pill.height + 6,
+          mark.pill.height / 2 + 3,
+        );
+      else circle(ctx, mark.x, mark.y, size * 1.85);
     }
     if (!some) continue;
     ctx.strokeStyle = waits === "user" ? palette.act : palette.unknown;
@@ -399,12 +397,18 @@ export function fadeStep(ghost: Ghost): number {
   return Math.min(FADE_STEPS - 1, Math.floor(ghost.faded * FADE_STEPS));
 }
 
+/** Returns where the cross goes that marks a message as lost, which is just ahead of the message. */
+export function crossOf({ x, y, dx, dy }: Mark, size: number): Point {
+  return { x: x + dx * size * 2.5, y: y + dy * size * 2.5 };
+}
+
 /** Draws each dropped message with a cross at the point where it was lost. */
 export function drawGhosts(
   ctx: DrawContext,
   palette: Palette,
   ghosts: readonly Ghost[],
   size: number,
+  layout: Layout,
 ): void {
   const half = Math.max(4, size * 0.85);
   for (let step = 0; step < FADE_STEPS; step++) {
@@ -413,19 +417,15 @@ export function drawGhosts(
     const alpha = 1 - step / FADE_STEPS;
     ctx.globalAlpha = alpha;
     if (ghosts.length <= MANY_MESSAGES) {
-      drawTrailsAt(ctx, palette, same, size);
-      for (const { mark } of same) {
-        ctx.beginPath();
-        glyph(ctx, mark, size);
-        ctx.globalAlpha = alpha * 0.85;
-        paint(ctx, palette, mark, size);
-      }
+      const marks = same.map(({ mark }) => mark);
+      if (layout.dots) drawMessages(ctx, palette, marks, size);
+      else for (const mark of marks) drawEnvelope(new Pen(ctx, palette), mark, layout.scale);
     }
     ctx.globalAlpha = alpha;
     ctx.beginPath();
     for (const { mark } of same) {
-      const x = mark.x + mark.dx * size * 2.3;
-      const y = mark.y + mark.dy * size * 2.3;
+      if (mark.covered) continue;
+      const { x, y } = crossOf(mark, size);
       ctx.moveTo(x - half, y - half);
       ctx.lineTo(x + half, y + half);
       ctx.moveTo(x + half, y - half);
@@ -438,23 +438,6 @@ export function drawGhosts(
     ctx.lineCap = "butt";
   }
   ctx.globalAlpha = 1;
-}
-
-function drawTrailsAt(
-  ctx: DrawContext,
-  palette: Palette,
-  ghosts: readonly Ghost[],
-  size: number,
-): void {
-  const alpha = ctx.globalAlpha;
-  if (alpha > 0.5)
-    drawTrails(
-      ctx,
-      palette,
-      ghosts.map((ghost) => ghost.mark),
-      size,
-    );
-  ctx.globalAlpha = alpha;
 }
 
 /** A text label next to a point on the canvas. */
@@ -480,8 +463,8 @@ export function drawTags(
   bounds: { readonly width: number; readonly height: number; readonly r: number },
   size: number,
 ): void {
-  const fontSize = Math.max(10, Math.min(Math.max(18, bounds.r * 0.17), bounds.r * 0.27));
-  const font = `450 ${fontSize}px ${palette.mono}`;
+  const fontSize = Math.max(MIN_FONT_SIZE, bounds.r * 0.3);
+  const font = `500 ${fontSize}px ${palette.text}`;
   ctx.font = font;
   const ordered = [...tags].sort((a, b) => Number(b.required) - Number(a.required));
   for (const tag of ordered) {

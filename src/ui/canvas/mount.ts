@@ -8,6 +8,7 @@ import { listen, type Gestures } from "./gestures.ts";
 import { Handles, handlesOf } from "./handles.ts";
 import { Interactions, type InteractionHost } from "./interactions.ts";
 import { FINGER, hit, MOUSE, sameTarget } from "./hits.ts";
+import { MIN_FONT_SIZE } from "./kit/pen.ts";
 import { Painter } from "./painter.ts";
 import type { Zoom } from "./renderer.ts";
 import { headingOn, nearestOn, pointOn } from "./link-paths.ts";
@@ -27,8 +28,6 @@ const KEYS =
 
 const UP: Point = { x: 0, y: -1 };
 
-/** The smallest font size on the canvas, in px. */
-const MIN_FONT_SIZE = 10;
 /** The smallest font size that is readable from the back of a lecture hall, as a fraction of the screen's height. */
 const LEGIBLE = 0.025;
 
@@ -238,7 +237,11 @@ class MountedCanvas implements CanvasView, InteractionHost {
     const { plan, zoom } = this;
     const position = target?.type === "node" ? plan?.layout.positions.get(target.id) : undefined;
     if (position)
-      return { at: this.toRoot(position), gap: position.ring * zoom.k + 4, direction: UP };
+      return {
+        at: this.toRoot(position),
+        gap: (position.box.height / 2 + 4) * zoom.k,
+        direction: UP,
+      };
     const path = plan && pathOfTarget(plan, target);
     if (!path) return null;
     const { t } = nearestOn(path, pointer);

@@ -3,15 +3,11 @@ import { polygonHull } from "d3";
 import type { Outline } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import { boxesOverlap, type Box } from "./geometry.ts";
-import { occupiedBox, type Layout, type NodePosition } from "./layout.ts";
+import { boxesOverlap, grow, type Box } from "./geometry.ts";
+import type { Layout, NodePosition } from "./layout.ts";
 
-/**
- * The distance from a node's center to the outline around its group, in node radii. It's large enough to enclose the
- * data and caption under the node.
- */
-const AROUND = 2.05;
-const LOWER = 0.36;
+/** The radius of an outline's corners, in pixels. */
+const ROUND = 22;
 const CORNERS = 40;
 
 export function drawOutlines(
@@ -47,10 +43,11 @@ export function drawOutlines(
   )) {
     ctx.textAlign = "center";
     ctx.textBaseline = "bottom";
-    // Outline the text in the background color so that it's readable where another outline passes behind it.
-    ctx.strokeStyle = palette.surface;
-    ctx.lineWidth = height * 0.3;
-    ctx.strokeText(outline.label, x + width / 2, y + height);
+    // Clear the background, because a link or another outline may pass behind the text.
+    ctx.fillStyle = palette.paper;
+    ctx.beginPath();
+    ctx.roundRect(x, y - 2, width, height + 3, 5);
+    ctx.fill();
     ctx.fillStyle = colorOf(palette, outline);
     ctx.fillText(outline.label, x + width / 2, y + height);
   }
@@ -81,7 +78,7 @@ export function placeOutlineLabels(
     const others = [...layout.positions.values()].filter(
       (position) => !positions.includes(position),
     );
-    const taken = [...names, ...others.map((position) => occupiedBox(position, NO_DECORATIONS))];
+    const taken = [...names, ...others.map(({ footprint }) => footprint)];
     const position = labelAnchor(positions, outline, outlines);
     const width = ctx.measureText(outline.label).width + 12;
     const edge = hull(positions, grownBy(i));
@@ -90,24 +87,25 @@ export function placeOutlineLabels(
   return names;
 }
 
-/** An outline's label must avoid the nodes themselves, but it may overlap their data cells, captions, and crowns. */
-const NO_DECORATIONS = { cells: 0, caption: false, isLeader: false };
-
-const sizeOf = ({ r }: Layout): number => Math.max(12, r * 0.36);
+const sizeOf = ({ r }: Layout): number => Math.max(14, r * 0.4);
 /** Each outline is a little larger than the previous one, so outlines around the same nodes don't coincide. */
-const grownBy = (index: number): number => 1 + index * 0.07;
+const grownBy = (index: number): number => index * 6;
 
 function hull(
   positions: readonly NodePosition[],
   grown: number,
 ): readonly (readonly [number, number])[] {
-  const points = positions.flatMap(({ x, y, r }) =>
-    Array.from({ length: CORNERS }, (_, i): [number, number] => {
-      const angle = (i / CORNERS) * 2 * Math.PI;
-      const away = r * AROUND * grown;
-      return [x + away * Math.cos(angle), y + r * LOWER + away * Math.sin(angle)];
-    }),
-  );
+  const points = positions.flatMap(({ footprint, anatomy }) => {
+    const { x, y, width, height } = grow(footprint, anatomy ? 8 - ROUND : -footprint.width / 2);
+    return Array.from({ length: CORNERS }, (_, i): [number, number] => {
+      const angle = ((i + 0.5) / CORNERS) * 2 * Math.PI;
+      const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+      return [
+        x + (cos > 0 ? width : 0) + (ROUND + grown) * cos,
+        y + (sin > 0 ? height : 0) + (ROUND + grown) * sin,
+      ];
+    });
+  });
   return polygonHull(points) ?? points;
 }
 

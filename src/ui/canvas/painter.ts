@@ -3,18 +3,18 @@
  * the current time to keep the animation smooth.
  */
 import { timer, type Timer } from "d3";
-import { readPalette, type Palette } from "./colors.ts";
+import { readPalette, toneOf, type Palette } from "./colors.ts";
 import { differs } from "./differs.ts";
-import type { Point } from "./geometry.ts";
+import { distanceToBox, type Point } from "./geometry.ts";
 import { DropAnimations, ghostFingerprint } from "./ghosts.ts";
 import { glyphSize, positionMessages, type Ghost, type Mark } from "./messages.ts";
-import { toneOf } from "./nodes.ts";
+import { keySigns } from "./kit/hash-ring.ts";
+import { forgetTextWidths, type Sign } from "./kit/pen.ts";
 import { Renderer, type RenderFrame, type Zoom } from "./renderer.ts";
 import type { Plan } from "./plan.ts";
-import { remainingFraction, PULSE, ringTimer, shouldPulse, type Pulse } from "./rings.ts";
+import { PULSE, shouldPulse, type Pulse } from "./rings.ts";
 import type { Scene } from "./scene.ts";
 import { PixelRatio } from "./pixel-ratio.ts";
-import { signAt, type Sign } from "./signs.ts";
 
 /** How far the animation may run ahead of the last simulation update during playback, in wall-clock ms. */
 const MAX_EXTRAPOLATION = 60;
@@ -47,7 +47,7 @@ export class Painter {
   private drawnTime = -1;
   private drawnPulses = 0;
   private drawnGhosts = "";
-  private marks: Mark[] = [];
+  private marks: readonly Mark[] = [];
   private ghosts: Ghost[] = [];
   private pulses: Pulse[] = [];
   private readonly pixelRatio = new PixelRatio();
@@ -108,6 +108,7 @@ export class Painter {
 
   /** Discards the cached layers and redraws everything, for example after a font loads. */
   repaint(): void {
+    forgetTextWidths();
     this.renderer.invalidate();
     this.redraw();
   }
@@ -123,8 +124,20 @@ export class Painter {
     if (this.dirty && scene && plan) this.marks = this.marksAt(scene.time);
   }
 
-  /** Returns the message positions at a time in simulated µs. */
+  /** Returns the messages' positions and pills at a time in simulated µs. */
   marksAt(time: number): Mark[] {
+    const { scene, plan, palette } = this;
+    if (!scene || !plan || !palette) return [];
+    return this.renderer.withPills(this.positionsAt(time), {
+      scene,
+      plan,
+      palette,
+      time,
+      ghosts: this.dropAnimations.ghosts(scene, plan, performance.now()),
+    });
+  }
+
+  private positionsAt(time: number): Mark[] {
     const { scene, plan } = this;
     if (!scene || !plan) return [];
     const { layout, paths } = plan;
@@ -133,11 +146,15 @@ export class Painter {
     return positionMessages(scene.packets.values(), paths, time, layout.r, size, steps);
   }
 
-  /** Returns the node badge or data cell at a point, or null if there is none. */
+  /** Returns the part with a tooltip at a point, or null if there is none. */
   signAt(at: Point): Sign | null {
-    const { scene, plan, palette } = this;
-    if (!scene || !plan || !palette) return null;
-    return signAt(at, this.renderer.screen, palette, plan.layout, scene.nodes);
+    const ring = this.scene?.hashRing;
+    const circle = this.plan?.layout.circle;
+    const signs = [
+      ...this.renderer.nodes.signs(),
+      ...(ring && circle ? keySigns(ring, circle) : []),
+    ];
+    return signs.find((sign) => distanceToBox(at, sign) <= 1) ?? null;
   }
 
   async svg(): Promise<string> {
@@ -183,13 +200,7 @@ export class Painter {
     for (const packet of scene.packets.values()) if (packet.waits === null) return true;
     // A stalled link shows a countdown to its next retransmission.
     if (scene.network.stalls?.stuck.length) return true;
-    // Large clusters don't draw timer rings.
-    if (this.plan?.layout.largeCluster) return false;
-    for (const frame of scene.nodes.values()) {
-      const ring = ringTimer(frame);
-      if (ring && remainingFraction(ring, scene.time) > 0) return true;
-    }
-    return false;
+    return this.renderer.nodes.isMoving(scene);
   }
 
   private startLoop(): void {
@@ -216,7 +227,7 @@ export class Painter {
       // After a resize, Chromium makes an extra copy of the canvas in the next frame. Request that frame now, so that
       // the copy doesn't delay the response to the user's next tap.
       this.canvas.width !== pixels ||
-      (scene.playing && moving) ||
+      (scene.playing && this.isAnimating()) ||
       this.pulses.length > 0 ||
       ghosts.some((ghost) => ghost.fading) ||
       (changed && early);
@@ -247,22 +258,21 @@ export class Painter {
     if (!scene || !plan || !palette) return;
     const steps = scene.reducedMotion ? STEPS.messages : null;
     const time = this.timeAt(now, scene);
-    this.marks = this.marksAt(time);
     this.ghosts = this.dropAnimations.ghosts(scene, plan, now);
     this.renderer.resize(this.width, this.height, this.scaleAt(now, scene));
-    this.shown = {
+    this.shown = this.renderer.draw({
       scene,
       plan,
       palette,
       time,
       now,
-      marks: this.marks,
+      marks: this.positionsAt(time),
       ghosts: this.ghosts,
       pulses: this.pulses,
       ...this.previews(),
       steps,
-    };
-    this.renderer.draw(this.shown);
+    });
+    this.marks = this.shown.marks;
     this.drawnTime = time;
     this.drawnAt = now;
     this.drawnPulses = this.pulses.length;

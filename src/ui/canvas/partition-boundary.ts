@@ -4,7 +4,7 @@
  * scattered can get several separate regions.
  */
 import type { Box, Point } from "./geometry.ts";
-import { distance } from "./geometry.ts";
+import { boxAround, boxesOverlap, distance, distanceToBox } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
 
 interface Sample extends Point {
@@ -34,9 +34,12 @@ function samplesOf(groups: readonly (readonly string[])[], layout: Layout): Samp
       const position = layout.positions.get(id);
       if (!position) continue;
       centers.push({ x: position.x, y: position.y, group });
-      // Add an extra point below the node, so that the boundary also avoids the data drawn there.
-      if (!position.client && !layout.largeCluster)
-        below.push({ x: position.x, y: position.y + position.ring * 1.35, group });
+      if (layout.dots) continue;
+      // Add points near the corners of the footprint, so that the boundary avoids everything that the node draws.
+      const { x, y, width, height } = position.footprint;
+      for (const across of [0.2, 0.8])
+        for (const down of [0.2, 0.8])
+          below.push({ x: x + width * across, y: y + height * down, group });
     }
   });
   const free = below.filter((one) =>
@@ -221,8 +224,9 @@ export function findLabelPoint(lines: readonly (readonly Point[])[], layout: Lay
       if (p.x < inner.x || p.x > inner.x + inner.width) continue;
       if (p.y < inner.y || p.y > inner.y + inner.height) continue;
       let room = layout.r * 3;
-      for (const position of positions)
-        room = Math.min(room, distance(p, position) - position.ring);
+      for (const position of positions) room = Math.min(room, distanceToBox(p, position.footprint));
+      const label = boxAround(p, 84 * layout.scale, 26 * layout.scale);
+      if (positions.some(({ footprint }) => boxesOverlap(label, footprint))) continue;
       // Among points with enough room, prefer those just below the middle of the canvas.
       const score = room - Math.abs(p.y / layout.height - 0.58) * layout.r * 1.5;
       if (score > max) [best, max] = [p, score];

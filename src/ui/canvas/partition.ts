@@ -3,7 +3,8 @@ import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import { drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
 import { boundaryLines, findLabelPoint } from "./partition-boundary.ts";
-import { distance, type Point } from "./geometry.ts";
+import { boxAround, distance, type Box, type Point } from "./geometry.ts";
+import { MIN_FONT_SIZE } from "./kit/pen.ts";
 import type { Layout } from "./layout.ts";
 import { spline } from "./spline.ts";
 
@@ -23,7 +24,12 @@ export function computeBoundary(
   const lines = boundaryLines(partition, layout);
   return lines.length === 0
     ? null
-    : { lines, label: layout.largeCluster ? null : findLabelPoint(lines, layout) };
+    : { lines, label: layout.dots ? null : findLabelPoint(lines, layout) };
+}
+
+/** Returns a box that contains the boundary's label. */
+export function boundaryLabelBox(label: Point, { scale }: Layout): Box {
+  return boxAround(label, 84 * scale, 26 * scale);
 }
 
 export function drawBoundary(
@@ -34,21 +40,21 @@ export function drawBoundary(
   stalled: boolean,
 ): void {
   const color = stalled ? palette.unknown : palette.broken;
-  const wide = Math.max(9, Math.min(22, layout.r * 0.42));
+  const wide = Math.max(9, Math.min(26, layout.r * 0.66));
   ctx.beginPath();
   for (const points of boundary.lines) trace(ctx, points);
   ctx.lineJoin = "round";
-  ctx.lineCap = "butt";
+  ctx.lineCap = "round";
   ctx.strokeStyle = stalled ? palette.unknownSoft : palette.brokenSoft;
   ctx.lineWidth = wide;
   ctx.stroke();
   ctx.strokeStyle = color;
-  ctx.lineWidth = Math.max(1.5, layout.r * 0.042);
-  ctx.setLineDash([wide * 0.55, wide * 0.4]);
+  ctx.lineWidth = Math.max(1.5, layout.r * 0.07);
+  ctx.setLineDash([wide * 0.42, wide * 0.36]);
   ctx.stroke();
   ctx.setLineDash([]);
   if (!boundary.label || layout.width < 300) return;
-  const size = Math.max(10, Math.min(Math.max(19, layout.r * 0.17), layout.r * 0.28));
+  const size = MIN_FONT_SIZE * layout.scale;
   const font = `700 ${size}px ${palette.text}`;
   ctx.font = font;
   const label = stalled ? "stalled" : "partition";

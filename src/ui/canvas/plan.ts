@@ -3,6 +3,7 @@
  * once and reused for many frames.
  */
 import type { Manifest } from "../../worker/messages/manifest.ts";
+import { ringSeats } from "./kit/hash-ring.ts";
 import { layOut, type Layout } from "./layout.ts";
 import {
   pathsOf,
@@ -36,7 +37,9 @@ interface PlanInputs {
   readonly width: number;
   readonly height: number;
   readonly presenter: boolean;
+  /** The insets and the seats on the hash ring, as text that can be compared. */
   readonly insets: string;
+  readonly nameOf: Scene["nameOf"];
   readonly network: Scene["network"];
   readonly partition: string;
   readonly focus: string | null;
@@ -48,10 +51,11 @@ export class Planner {
   private plan: Plan | null = null;
 
   of(scene: Scene, width: number, height: number): Plan {
-    const { manifest, presenter, network } = scene;
+    const { manifest, presenter, network, nameOf, exact } = scene;
+    const seats = scene.hashRing && ringSeats(scene.hashRing);
     const partition = JSON.stringify(network.partition);
     const focus = scene.selected?.type === "node" ? scene.selected.id : null;
-    const insets = `${scene.insets?.top ?? 0} ${scene.insets?.bottom ?? 0}`;
+    const insets = `${scene.insets?.top ?? 0} ${scene.insets?.bottom ?? 0} ${[...(seats ?? [])].join()}`;
     const before = this.inputs;
     const old = this.plan;
     const sameShape =
@@ -61,13 +65,19 @@ export class Planner {
       before.width === width &&
       before.height === height &&
       before.presenter === presenter &&
+      before.nameOf === nameOf &&
       before.insets === insets;
-    this.inputs = { manifest, width, height, presenter, insets, network, partition, focus };
+    this.inputs = { manifest, width, height, presenter, insets, nameOf, network, partition, focus };
     if (sameShape && before.network === network && before.focus === focus) return old;
 
     const layout = sameShape
       ? old.layout
-      : layOut(manifest.nodes, width, height, presenter, scene.insets, scene.exact);
+      : layOut(manifest.nodes, width, height, presenter, {
+          insets: scene.insets,
+          exact,
+          nameOf,
+          seats,
+        });
     const largeCluster = manifest.links === "all";
     const sameNetwork = sameShape && before.network === network;
     const pairs =

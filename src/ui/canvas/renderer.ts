@@ -3,32 +3,41 @@
  * ground layer adds the static parts of the nodes. The top layer has everything that moves. The first two layers are
  * cached offscreen, and a change to a node repaints only that node's area.
  */
-import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import { boxesOverlap, type Box, type Point } from "./geometry.ts";
-import { nodesNear, repaintBox, occupiedBox, type Layout, type NodePosition } from "./layout.ts";
-import { alteredLabel, conditionsText, drawLinks, MAX_ALTERED_LABELS, trace } from "./links.ts";
+import { boxAround, boxesOverlap, type Box, type Point } from "./geometry.ts";
+import { nodesNear, repaintBox, type Layout } from "./layout.ts";
 import {
+  alteredLabel,
+  conditionsText,
+  drawLinks,
+  MAX_ALTERED_LABELS,
+  trace,
+  traceAround,
+} from "./links.ts";
+import {
+  crossOf,
+  drawFewMessages,
   drawGhosts,
   drawMessages,
   drawTags,
   glyphSize,
+  MANY_MESSAGES,
+  usesEnvelopes,
   type Ghost,
   type Mark,
   type Tag,
 } from "./messages.ts";
-import { drawCompactNode, compactNodeLabel } from "./compact-nodes.ts";
-import { drawNode } from "./nodes.ts";
+import { compactNodeLabel } from "./compact-nodes.ts";
+import { breakerBox, drawBreaker } from "./kit/breaker.ts";
+import { drawHashRing } from "./kit/hash-ring.ts";
+import { Pen } from "./kit/pen.ts";
+import { drawStreams, placePills } from "./kit/pills.ts";
 import { MANY_LINKS, pointOn, type LinkPath } from "./link-paths.ts";
-import { drawBoundary } from "./partition.ts";
+import { NodeLayer } from "./node-layer.ts";
+import { boundaryLabelBox, drawBoundary } from "./partition.ts";
 import type { CutTarget } from "./cut-target.ts";
-import {
-  dimPalette,
-  isNodeHighlighted,
-  isPairHighlighted,
-  isDirectionHighlighted,
-} from "./highlight.ts";
+import { dimPalette, isPairHighlighted, isDirectionHighlighted } from "./highlight.ts";
 import { drawArrows } from "./arrows.ts";
 import { drawOutlines, placeOutlineLabels } from "./outlines.ts";
 import { cutOrHeal } from "./gesture-lines.ts";
@@ -40,9 +49,9 @@ import {
   drawDragPreview,
   type DragPreview,
 } from "./drag-preview.ts";
-import { pathOfTarget, type Plan } from "./plan.ts";
-import { drawHalo, drawPulses, drawRings, type Pulse } from "./rings.ts";
-import type { Scene, Target } from "./scene.ts";
+import { pathBetween, pathOfTarget, type Plan } from "./plan.ts";
+import { drawPulses, traceHalo, type Pulse } from "./rings.ts";
+import { nameOf, type Scene, type Target } from "./scene.ts";
 import { isStalled, queueTags } from "./stalled.ts";
 
 /** The canvas's zoom transform: a scale `k` and a translation in CSS pixels. */
@@ -85,23 +94,26 @@ export interface RenderFrame {
   readonly steps: number | null;
 }
 
+type Surroundings = Pick<RenderFrame, "scene" | "plan" | "palette" | "time" | "ghosts">;
+
+/** A message shows its label during playback only if it's on screen for at least this long, in wall-clock µs. */
+const READING_TIME = 280_000;
+
 export class Renderer {
-  readonly screen: DrawContext;
+  readonly nodes = new NodeLayer();
+  private readonly screen: DrawContext;
   private readonly backdrop = layer();
   private readonly ground = layer();
+  /** How each changing node looked before its transition. The new look fades in over it. */
+  private readonly before = layer();
   private scale = 1;
   private width = 0;
   private height = 0;
   private zoom: Zoom = { k: 1, x: 0, y: 0 };
   private stale = true;
-  private drawnPlan: Plan | null = null;
-  private drawnPalette: Palette | null = null;
-  private readonly drawnNodes = new Map<string, NodeFrame>();
-  private drawnHighlighted: readonly string[] = [];
-  private drawnHighlight: Scene["highlight"] = null;
-  private drawnOutlines: Scene["outlines"] = [];
-  private drawnRings: Scene["rings"] = "all";
-  private drawnArrows: Scene["arrows"] = [];
+  private drawn: Pick<RenderFrame, "scene" | "plan" | "palette"> | null = null;
+  /** The labels and switches on links, which messages avoid. */
+  private labels: readonly Box[] = [];
   private draws = 0;
 
   constructor(private readonly canvas: HTMLCanvasElement) {
@@ -113,7 +125,7 @@ export class Renderer {
     this.width = width;
     this.height = height;
     this.scale = scale;
-    for (const one of [this.canvas, this.backdrop.canvas, this.ground.canvas]) {
+    for (const one of [this.canvas, this.backdrop.canvas, this.ground.canvas, this.before.canvas]) {
       one.width = Math.round(width * scale);
       one.height = Math.round(height * scale);
     }
@@ -130,29 +142,73 @@ export class Renderer {
     this.stale = true;
   }
 
-  draw(renderFrame: RenderFrame): void {
-    this.refresh(renderFrame);
+  /** Draws a frame, and returns it with the pills that its messages got. */
+  draw(bare: RenderFrame): RenderFrame {
+    this.refresh(bare);
+    const renderFrame = { ...bare, marks: this.withPills(bare.marks, bare) };
     const { screen } = this;
     screen.setTransform(1, 0, 0, 1, 0, 0);
     screen.drawImage(this.ground.canvas, 0, 0);
+    for (const { id, progress } of this.nodes.fades(bare.time)) {
+      screen.globalAlpha = 1 - progress;
+      copy(this.before.canvas, screen, this.pixelsOf(id, bare.plan));
+    }
+    screen.globalAlpha = 1;
     this.toWorld(screen);
-    drawDynamicLayer(screen, renderFrame);
+    drawDynamicLayer(screen, renderFrame, this.nodes, this.occupied(bare));
     this.draws += 1;
     // Tests read this count to check that an idle canvas doesn't redraw.
     this.canvas.dataset["draws"] = String(this.draws);
+    return renderFrame;
+  }
+
+  /** Decides which messages are drawn as pills, and where, given the nodes as they were last drawn. */
+  withPills(marks: readonly Mark[], around: Surroundings): Mark[] {
+    const { scene, plan, palette, ghosts } = around;
+    const { layout } = plan;
+    if (marks.length === 0 || layout.dots || marks.length > MANY_MESSAGES) return [...marks];
+    const few = usesEnvelopes(marks, layout) && scene.quiet !== true;
+    const size = glyphSize(layout.r, marks.length);
+    const lost = ghosts
+      .slice(0, MANY_MESSAGES)
+      .flatMap(({ mark }) =>
+        [mark, crossOf(mark, size)].map((at) => boxAround(at, size * 2.6, size * 2.2)),
+      );
+    const wants = (mark: Mark): boolean =>
+      few &&
+      !mark.inFlood &&
+      !isStalled(mark) &&
+      isDirectionHighlighted(scene.highlight, mark.from, mark.to) &&
+      (!scene.playing || mark.waits !== null || mark.duration / scene.speed >= READING_TIME);
+    return placePills(
+      new Pen(this.screen, palette),
+      marks,
+      { text: this.occupied(around), lost },
+      layout,
+      wants,
+    );
+  }
+
+  /** Returns the boxes that messages must not cover. */
+  private occupied({ scene, plan }: Surroundings): Box[] {
+    if (plan.layout.dots) return [];
+    return [
+      ...this.nodes.occupied(),
+      ...this.labels,
+      ...breakersOf(scene, plan).map(({ box }) => box),
+    ];
   }
 
   /** Paints a whole frame into another context, at one unit per CSS pixel. This is used for SVG export. */
   paintWith(drawContext: DrawContext, renderFrame: RenderFrame): void {
     const { zoom } = this;
     const toWorld = (): void => drawContext.setTransform(zoom.k, 0, 0, zoom.k, zoom.x, zoom.y);
-    drawContext.fillStyle = renderFrame.palette.surface;
+    drawContext.fillStyle = renderFrame.palette.paper;
     drawContext.fillRect(0, 0, this.width, this.height);
     toWorld();
     this.drawBackdrop(drawContext, renderFrame);
-    for (const frame of renderFrame.scene.nodes.values())
-      drawSceneNode(drawContext, frame, renderFrame);
-    drawDynamicLayer(drawContext, renderFrame);
+    for (const id of renderFrame.scene.nodes.keys()) this.nodes.paint(drawContext, id, renderFrame);
+    drawDynamicLayer(drawContext, renderFrame, this.nodes, this.occupied(renderFrame));
   }
 
   private toWorld(ctx: DrawContext): void {
@@ -162,57 +218,37 @@ export class Renderer {
 
   private refresh(renderFrame: RenderFrame): void {
     const { scene, plan, palette } = renderFrame;
-    const before = this.drawnPlan;
+    const { drawn } = this;
     const everything =
       this.stale ||
-      before === null ||
-      this.drawnPalette !== palette ||
-      this.drawnHighlight !== scene.highlight ||
-      this.drawnOutlines !== scene.outlines ||
-      this.drawnRings !== scene.rings ||
-      this.drawnArrows !== scene.arrows ||
-      before.layout !== plan.layout ||
-      before.states !== plan.states ||
-      before.boundary !== plan.boundary ||
-      before.shown !== plan.shown;
+      drawn === null ||
+      drawn.palette !== palette ||
+      CACHED.some((key) => drawn.scene[key] !== scene[key]) ||
+      !sameRing(drawn.scene.hashRing, scene.hashRing) ||
+      drawn.plan.layout !== plan.layout ||
+      drawn.plan.states !== plan.states ||
+      drawn.plan.boundary !== plan.boundary ||
+      drawn.plan.shown !== plan.shown;
+    const { changed, fading } = this.nodes.update(renderFrame, everything);
     if (everything) {
       this.paintBackdrop(renderFrame);
       this.ground.ctx.setTransform(1, 0, 0, 1, 0, 0);
       this.ground.ctx.drawImage(this.backdrop.canvas, 0, 0);
       this.toWorld(this.ground.ctx);
-      for (const frame of scene.nodes.values()) this.paintNode(frame, renderFrame);
-      this.drawnNodes.clear();
+      for (const id of scene.nodes.keys()) this.nodes.paint(this.ground.ctx, id, renderFrame);
+      this.labels = labelBoxes(this.backdrop.ctx, renderFrame);
     } else {
-      const changed: string[] = [];
-      for (const frame of scene.nodes.values()) {
-        if (this.drawnNodes.get(frame.id) === frame) continue;
-        const was = this.drawnNodes.get(frame.id);
-        if (was && looksSame(was, frame)) continue;
-        changed.push(frame.id);
-      }
-      for (const id of this.drawnNodes.keys()) if (!scene.nodes.has(id)) changed.push(id);
-      if (this.drawnHighlighted !== scene.highlighted)
-        for (const id of [...this.drawnHighlighted, ...scene.highlighted])
-          if (this.drawnHighlighted.includes(id) !== scene.highlighted.includes(id))
-            changed.push(id);
+      for (const id of fading) copy(this.ground.canvas, this.before.ctx, this.pixelsOf(id, plan));
       for (const id of changed) this.repaint(id, renderFrame);
-      for (const id of this.drawnNodes.keys()) if (!scene.nodes.has(id)) this.drawnNodes.delete(id);
     }
-    for (const frame of scene.nodes.values()) this.drawnNodes.set(frame.id, frame);
-    this.drawnHighlighted = scene.highlighted;
-    this.drawnHighlight = scene.highlight;
-    this.drawnOutlines = scene.outlines;
-    this.drawnRings = scene.rings;
-    this.drawnArrows = scene.arrows;
-    this.drawnPlan = plan;
-    this.drawnPalette = palette;
+    this.drawn = renderFrame;
     this.stale = false;
   }
 
   private paintBackdrop(renderFrame: RenderFrame): void {
     const { ctx } = this.backdrop;
     ctx.setTransform(1, 0, 0, 1, 0, 0);
-    ctx.fillStyle = renderFrame.palette.surface;
+    ctx.fillStyle = renderFrame.palette.paper;
     ctx.fillRect(0, 0, ctx.canvas.width, ctx.canvas.height);
     this.toWorld(ctx);
     this.drawBackdrop(ctx, renderFrame);
@@ -232,78 +268,62 @@ export class Renderer {
       drawLinks(ctx, dimPalette(palette), plan.layout.r, rest, plan.states);
     }
     drawLinks(ctx, palette, plan.layout.r, highlighted, plan.states);
+    if (scene.hashRing) drawHashRing(new Pen(ctx, palette), scene.hashRing, plan.layout);
     drawArrows(ctx, palette, plan.layout, scene);
     drawOutlines(ctx, palette, plan.layout, outlines);
     if (plan.boundary)
       drawBoundary(ctx, palette, plan.layout, { lines: [], label: plan.boundary.label }, stalled);
   }
 
-  private paintNode(frame: NodeFrame, renderFrame: RenderFrame): void {
-    drawSceneNode(this.ground.ctx, frame, renderFrame);
+  /** Returns a node's area in the pixels of the cached layers. */
+  private pixelsOf(id: string, { layout }: Plan): Box {
+    const { scale, zoom, canvas } = this;
+    const own = layout.positions.get(id);
+    const box = own ? repaintBox(own) : { x: 0, y: 0, width: 0, height: 0 };
+    const x = Math.max(0, Math.floor((box.x * zoom.k + zoom.x) * scale));
+    const y = Math.max(0, Math.floor((box.y * zoom.k + zoom.y) * scale));
+    const right = Math.min(
+      canvas.width,
+      Math.ceil(((box.x + box.width) * zoom.k + zoom.x) * scale),
+    );
+    const low = Math.min(
+      canvas.height,
+      Math.ceil(((box.y + box.height) * zoom.k + zoom.y) * scale),
+    );
+    return { x, y, width: right - x, height: low - y };
   }
 
   /** Repaints one node's area of the cached image: first the background, and then every node that overlaps the area. */
   private repaint(id: string, renderFrame: RenderFrame): void {
-    const { largeCluster, positions } = renderFrame.plan.layout;
-    const own = positions.get(id);
+    const { layout } = renderFrame.plan;
+    const own = layout.positions.get(id);
     if (!own) return;
-    const box = repaintBox(own, largeCluster);
+    const pixels = this.pixelsOf(id, renderFrame.plan);
     const { ctx } = this.ground;
-    const { scale, zoom } = this;
-    const x = Math.max(0, Math.floor((box.x * zoom.k + zoom.x) * scale));
-    const y = Math.max(0, Math.floor((box.y * zoom.k + zoom.y) * scale));
-    const right = Math.min(
-      ctx.canvas.width,
-      Math.ceil(((box.x + box.width) * zoom.k + zoom.x) * scale),
-    );
-    const low = Math.min(
-      ctx.canvas.height,
-      Math.ceil(((box.y + box.height) * zoom.k + zoom.y) * scale),
-    );
-    const width = right - x;
-    const height = low - y;
-    if (width <= 0 || height <= 0) return;
     ctx.save();
     ctx.setTransform(1, 0, 0, 1, 0, 0);
     ctx.beginPath();
-    ctx.rect(x, y, width, height);
+    ctx.rect(pixels.x, pixels.y, Math.max(0, pixels.width), Math.max(0, pixels.height));
     ctx.clip();
-    ctx.drawImage(this.backdrop.canvas, x, y, width, height, x, y, width, height);
+    copy(this.backdrop.canvas, ctx, pixels);
     this.toWorld(ctx);
-    for (const frame of largeCluster ? near(own, renderFrame) : renderFrame.scene.nodes.values()) {
-      const position = positions.get(frame.id);
-      if (position && boxesOverlap(repaintBox(position, largeCluster), box))
-        this.paintNode(frame, renderFrame);
-    }
+    const box = repaintBox(own);
+    for (const other of layout.dots ? nodesNear(layout, own, box.width) : layout.positions.values())
+      if (boxesOverlap(repaintBox(other), box)) this.nodes.paint(ctx, other.id, renderFrame);
     ctx.restore();
   }
 }
 
-/** Returns the nodes that are close enough to `own` to need repainting along with it. Used for large clusters. */
-function near(own: NodePosition, { plan, scene }: RenderFrame): NodeFrame[] {
-  const within = (own.ring + 6) * 2;
-  return nodesNear(plan.layout, own, within).flatMap(({ id }) => scene.nodes.get(id) ?? []);
+/** The parts of a scene that the cached layers show. */
+const CACHED = ["highlight", "outlines", "rings", "arrows", "quiet"] as const;
+
+function sameRing(a: Scene["hashRing"], b: Scene["hashRing"]): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b);
 }
 
-/**
- * Returns whether two snapshots of a node look the same in the cached image. That image doesn't show timers or clocks.
- */
-function looksSame(a: NodeFrame, b: NodeFrame): boolean {
-  if (a.status !== b.status || a.annotation !== b.annotation) return false;
-  if (a.slow > 0 !== b.slow > 0 || a.traitor !== b.traitor) return false;
-  if (a.view === b.view) return true;
-  const fingerprint = ({ view }: NodeFrame): string =>
-    JSON.stringify([
-      view.role,
-      view.tone,
-      view.shape,
-      view.isLeader,
-      view.badge,
-      view.caption,
-      view.cells.slice(-9),
-      view.cells.length > 8,
-    ]);
-  return fingerprint(a) === fingerprint(b);
+/** Copies an area of one layer to the same place in another. */
+function copy(from: HTMLCanvasElement, to: DrawContext, { x, y, width, height }: Box): void {
+  if (width > 0 && height > 0) to.drawImage(from, x, y, width, height, x, y, width, height);
 }
 
 function layer(): { readonly canvas: HTMLCanvasElement; readonly ctx: DrawContext } {
@@ -317,23 +337,6 @@ function drawContextOf(canvas: HTMLCanvasElement): DrawContext {
   return ctx;
 }
 
-function isRinged({ rings }: Scene, node: string): boolean {
-  return rings === "all" || rings.includes(node);
-}
-
-function drawSceneNode(
-  ctx: DrawContext,
-  frame: NodeFrame,
-  { plan, palette, scene }: RenderFrame,
-): void {
-  const position = plan.layout.positions.get(frame.id);
-  if (!position) return;
-  const inViolation = scene.highlighted.length > 0 && scene.highlighted.includes(frame.id);
-  const own = isNodeHighlighted(scene.highlight, frame.id) ? palette : dimPalette(palette);
-  if (plan.layout.largeCluster) return drawCompactNode(ctx, own, position, frame, inViolation);
-  drawNode(ctx, own, position, frame, { inViolation, ringed: isRinged(scene, frame.id) });
-}
-
 const DOTS = 24;
 
 function drawDots(ctx: DrawContext, palette: Palette, width: number, height: number): void {
@@ -342,100 +345,112 @@ function drawDots(ctx: DrawContext, palette: Palette, width: number, height: num
     for (let x = DOTS / 2; x < width; x += DOTS) ctx.fillRect(x - 0.6, y - 0.6, 1.2, 1.2);
 }
 
-function drawDynamicLayer(ctx: DrawContext, renderFrame: RenderFrame): void {
-  const { scene, plan, palette, marks, ghosts } = renderFrame;
+function drawDynamicLayer(
+  ctx: DrawContext,
+  renderFrame: RenderFrame,
+  nodes: NodeLayer,
+  occupied: readonly Box[],
+): void {
+  const { scene, plan, palette, marks } = renderFrame;
   const { layout } = plan;
   const size = glyphSize(layout.r, marks.length);
-  if (scene.pointed?.type === "node") drawHiddenLinks(ctx, renderFrame, scene.pointed.id);
-  for (const target of [scene.pointed, scene.selected]) drawLinkHighlight(ctx, renderFrame, target);
-  if (!layout.largeCluster) drawTimers(ctx, renderFrame);
+  const pen = new Pen(ctx, palette);
+  drawWokenLinks(ctx, renderFrame, occupied);
+  for (const target of [scene.pointed, scene.selected])
+    drawLinkHighlight(ctx, renderFrame, target, occupied);
+  if (!layout.dots)
+    drawStreams(
+      pen,
+      marks.length > MANY_MESSAGES ? marks : marks.filter(({ inFlood }) => inFlood),
+      plan,
+      occupied,
+    );
+  for (const { path, box, state } of breakersOf(scene, plan)) drawBreaker(pen, path, box, state);
+  nodes.drawDials(ctx, renderFrame);
   drawPulses(ctx, palette, layout, renderFrame.pulses, renderFrame.now);
   drawNodeHighlight(ctx, renderFrame, scene.pointed, false);
   drawNodeHighlight(ctx, renderFrame, scene.selected, true);
-  const [highlighted, rest] = [true, false].map((wanted) =>
-    marks.filter(({ from, to }) => isDirectionHighlighted(scene.highlight, from, to) === wanted),
-  ) as [Mark[], Mark[]];
-  drawMessages(ctx, dimPalette(palette), rest, size);
-  drawMessages(ctx, palette, highlighted, size);
-  drawGhosts(ctx, palette, ghosts, size);
+  const envelopes = usesEnvelopes(marks, layout);
+  for (const lit of scene.highlight === null ? [true] : [false, true]) {
+    const own = marks.filter(
+      ({ from, to }) => isDirectionHighlighted(scene.highlight, from, to) === lit,
+    );
+    const colors = lit ? palette : dimPalette(palette);
+    if (envelopes) drawFewMessages(new Pen(ctx, colors), own, occupied, size, layout.scale);
+    else drawMessages(ctx, colors, own, size);
+  }
+  const ghosts = renderFrame.ghosts.map((ghost) => {
+    const boxes = [ghost.mark, crossOf(ghost.mark, size)].map((at) =>
+      boxAround(at, size * 2, size * 1.6),
+    );
+    const covered = occupied.some((other) => boxes.some((box) => boxesOverlap(box, other)));
+    return covered ? { ...ghost, mark: { ...ghost.mark, covered } } : ghost;
+  });
+  drawGhosts(ctx, palette, ghosts, size, layout);
   if (renderFrame.cutTarget) drawCutPreview(ctx, palette, layout.r, renderFrame.cutTarget);
   if (renderFrame.dragPreview) drawDragPreview(ctx, palette, layout.r, renderFrame.dragPreview);
   const tags = collectTags(renderFrame);
-  if (tags.length > 0) {
-    const taken = occupiedBoxes(ctx, renderFrame, size);
-    drawTags(ctx, palette, tags, taken, layout, size);
-  }
+  if (tags.length > 0)
+    drawTags(ctx, palette, tags, [...occupied, ...movingBoxes(renderFrame, size)], layout, size);
   if (renderFrame.stroke) drawStroke(ctx, palette, layout, renderFrame.stroke);
 }
 
-function drawTimers(ctx: DrawContext, { scene, plan, palette, time, steps }: RenderFrame): void {
-  const { highlight, playing } = scene;
-  const nodes = new Map([...scene.nodes].filter(([id]) => isRinged(scene, id)));
-  const groups =
-    highlight === null
-      ? [{ colors: palette, nodes }]
-      : [true, false].map((wanted) => ({
-          colors: wanted ? palette : dimPalette(palette),
-          nodes: new Map([...nodes].filter(([id]) => isNodeHighlighted(highlight, id) === wanted)),
-        }));
-  for (const { colors, nodes: own } of groups)
-    drawRings(ctx, colors, plan.layout, own, time, steps === null ? null : 12, playing);
+function breakersOf(scene: Scene, plan: Plan) {
+  return [...(plan.layout.dots ? [] : scene.nodes.values())].flatMap(
+    ({ id, view: { breaker } }) => {
+      const path = breaker && pathBetween(plan, id, breaker.to);
+      return path
+        ? [{ path, box: breakerBox(path, id, plan.layout.scale), state: breaker.state }]
+        : [];
+    },
+  );
 }
 
-/** Returns the boxes that message labels should not cover. */
-function occupiedBoxes(ctx: DrawContext, renderFrame: RenderFrame, size: number): Box[] {
-  const { scene, plan, marks, ghosts, dragPreview, palette } = renderFrame;
-  const taken: Box[] = [];
-  const { r } = plan.layout;
+/** Returns the boxes of the labels in the backdrop. */
+function labelBoxes(ctx: DrawContext, { scene, plan, palette }: RenderFrame): Box[] {
+  const { layout, boundary } = plan;
   const altered = plan.shown.flatMap((path) => {
     const text = plan.states.get(path.pair.key)?.altered ?? null;
     return text === null ? [] : [{ path, text }];
   });
-  for (const { path, text } of altered.length <= MAX_ALTERED_LABELS ? altered : [])
-    taken.push(alteredLabel(ctx, palette, r, path, text).box);
-  for (const position of plan.layout.largeCluster ? [] : plan.layout.positions.values()) {
-    const view = scene.nodes.get(position.id)?.view;
-    taken.push(
-      occupiedBox(position, {
-        cells: view?.cells.length ?? 0,
-        caption: (view?.caption ?? "") !== "",
-        isLeader: view?.isLeader === true,
-      }),
-    );
-  }
-  taken.push(...placeOutlineLabels(ctx, palette, plan.layout, scene.outlines));
-  const square = (p: Point, half: number): Box => ({
-    x: p.x - half,
-    y: p.y - half,
-    width: half * 2,
-    height: half * 2,
-  });
-  if (plan.boundary?.label) taken.push(square(plan.boundary.label, plan.layout.r * 0.6));
-  if (renderFrame.cutTarget)
-    taken.push(square(cutPreviewPoint(renderFrame.cutTarget), Math.max(14, r * 0.5)));
-  if (dragPreview) {
-    taken.push(square(dragPreview.dragState.duplicateTarget, DUPLICATE_RADIUS));
-    taken.push(square(dragPreview.intent.at, size * 2));
-  }
-  for (const mark of marks) taken.push(square(mark, size));
-  for (const { mark } of ghosts) {
-    taken.push(square(mark, size));
-    taken.push(
-      square({ x: mark.x + mark.dx * size * 2.3, y: mark.y + mark.dy * size * 2.3 }, size),
-    );
-  }
-  return taken;
+  return [
+    ...(altered.length <= MAX_ALTERED_LABELS ? altered : []).map(
+      ({ path, text }) => alteredLabel(ctx, palette, layout.r, path, text).box,
+    ),
+    ...placeOutlineLabels(ctx, palette, layout, scene.outlines),
+    ...(boundary?.label ? [boundaryLabelBox(boundary.label, layout)] : []),
+  ];
+}
+
+/** Returns the boxes of the messages and previews, which tags should not cover. */
+function movingBoxes(
+  { plan, marks, ghosts, dragPreview, cutTarget }: RenderFrame,
+  size: number,
+): Box[] {
+  const square = (p: Point, half: number): Box => boxAround(p, half * 2, half * 2);
+  return [
+    ...(cutTarget ? [square(cutPreviewPoint(cutTarget), Math.max(14, plan.layout.r * 0.5))] : []),
+    ...(dragPreview
+      ? [
+          square(dragPreview.dragState.duplicateTarget, DUPLICATE_RADIUS),
+          square(dragPreview.intent.at, size * 2),
+        ]
+      : []),
+    ...marks.map((mark) => mark.pill ?? square(mark, size * 1.2)),
+    ...ghosts.flatMap(({ mark }) => [square(mark, size), square(crossOf(mark, size), size)]),
+  ];
 }
 
 function drawLinkHighlight(
   ctx: DrawContext,
   { scene, plan, palette }: RenderFrame,
   target: Target | null,
+  occupied: readonly Box[],
 ): void {
   const path = pathOfTarget(plan, target);
   if (!path) return;
   ctx.beginPath();
-  trace(ctx, path);
+  traceAround(ctx, path, occupied);
   ctx.globalAlpha = target === scene.selected ? 0.9 : 0.6;
   ctx.strokeStyle = scene.tool === "cut" ? palette.broken : palette.act;
   ctx.lineWidth = Math.max(2, plan.layout.r * 0.06);
@@ -443,34 +458,49 @@ function drawLinkHighlight(
   ctx.globalAlpha = 1;
 }
 
-/** Draws the hovered node's links when there are too many links to draw them all. */
-function drawHiddenLinks(ctx: DrawContext, { plan, palette }: RenderFrame, id: string): void {
-  if (plan.paths.listed.length <= MANY_LINKS) return;
+/** With more messages than this, the faded links that carry them stay faded. */
+const MAX_WAKING = 12;
+
+/** Brings back the faded or hidden links of the hovered node, and the faded links that carry a message. */
+function drawWokenLinks(
+  ctx: DrawContext,
+  { scene, plan, palette, marks }: RenderFrame,
+  occupied: readonly Box[],
+): void {
+  const hidden = plan.paths.listed.length > MANY_LINKS;
+  const id = scene.pointed?.type === "node" ? scene.pointed.id : null;
+  const hovered =
+    id === null ? [] : plan.paths.listed.filter(({ pair }) => pair.a === id || pair.b === id);
+  const used = (hidden || marks.length > MAX_WAKING ? [] : marks)
+    .filter(({ from, to }) => isDirectionHighlighted(scene.highlight, from, to))
+    .flatMap(({ from, to }) => pathBetween(plan, from, to) ?? []);
+  const woken = [...new Set([...hovered, ...used])].filter(
+    ({ faint, pair }) => hidden || (faint === true && !plan.states.has(pair.key)),
+  );
+  if (woken.length === 0) return;
   ctx.beginPath();
-  for (const path of plan.paths.listed)
-    if (path.pair.a === id || path.pair.b === id) trace(ctx, path);
+  for (const path of woken) traceAround(ctx, path, occupied);
   ctx.strokeStyle = palette.hairline;
-  ctx.lineWidth = 1;
+  ctx.lineWidth = hidden ? 1 : 1.6;
   ctx.stroke();
 }
 
 function drawNodeHighlight(
   ctx: DrawContext,
-  { scene, plan, palette }: RenderFrame,
+  { plan, palette }: RenderFrame,
   target: Target | null,
   selected: boolean,
 ): void {
   const position = target?.type === "node" ? plan.layout.positions.get(target.id) : undefined;
   if (!position) return;
-  drawHalo(ctx, position, scene.nodes.get(position.id));
+  traceHalo(ctx, position, 5);
   ctx.strokeStyle = selected ? palette.act : palette.ink3;
-  ctx.lineWidth = selected ? Math.max(2, position.r * 0.06) : 1.25;
+  ctx.lineWidth = selected ? 2.5 : 1.25;
   ctx.stroke();
 }
 
 /**
- * Returns the text labels to draw. Hovered and selected items always get a label. Other messages get one only when
- * playback is slow or paused.
+ * Returns the text labels to draw. Hovered and selected items always get a label, unless a pill already shows it.
  */
 function collectTags({
   scene,
@@ -496,37 +526,44 @@ function collectTags({
   const chosen = new Set<number>();
   for (const target of [scene.pointed, scene.selected])
     if (target?.type === "message") chosen.add(target.id);
-  const readable = (!scene.playing || scene.speed <= 0.3) && marks.length <= 60;
   const isOnHighlightedLink = ({ from, to }: Mark) =>
     isDirectionHighlighted(scene.highlight, from, to);
-  const tags = plan.layout.largeCluster
+  const tags = plan.layout.dots
     ? []
     : queueTags(marks.filter(isOnHighlightedLink), scene.packets.values(), scene.network, time);
   for (const mark of marks) {
+    // A paused message that has no room for a pill gets a tag wherever one fits.
+    const readable =
+      !scene.playing &&
+      !scene.quiet &&
+      !plan.layout.dots &&
+      marks.length <= 12 &&
+      !mark.inFlood &&
+      !isStalled(mark) &&
+      isOnHighlightedLink(mark);
     const required = chosen.has(mark.id);
-    if (required || (readable && !mark.inFlood && !isStalled(mark) && isOnHighlightedLink(mark)))
+    if (!mark.pill && (required || readable))
       tags.push({ x: mark.x, y: mark.y, text: mark.label, required });
   }
   const size = glyphSize(plan.layout.r, marks.length);
   for (const { mark, reason } of ghosts) {
-    if (reason !== null && !chosen.has(mark.id)) continue;
+    if ((reason !== null || scene.quiet) && !chosen.has(mark.id)) continue;
     const text = reason === null ? mark.label : `${mark.label}: ${DROP_REASONS[reason] ?? reason}`;
     tags.push({
-      x: mark.x + mark.dx * size * 2.3,
-      y: mark.y + mark.dy * size * 2.3,
+      ...crossOf(mark, size),
       text,
       required: chosen.has(mark.id),
     });
   }
   for (const target of [scene.pointed, scene.selected]) {
     const compactNode =
-      plan.layout.largeCluster && target?.type === "node" ? scene.nodes.get(target.id) : undefined;
+      plan.layout.dots && target?.type === "node" ? scene.nodes.get(target.id) : undefined;
     const position = compactNode && plan.layout.positions.get(compactNode.id);
     if (position)
       tags.push({
         x: position.x,
         y: position.y,
-        text: compactNodeLabel(compactNode),
+        text: compactNodeLabel(compactNode, nameOf(scene, compactNode.id)),
         required: true,
       });
     const path = pathOfTarget(plan, target);

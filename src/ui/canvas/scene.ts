@@ -1,6 +1,6 @@
 import type { Caption, PacketFrame, NetworkFrame, NodeFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import type { Arrow, Outline } from "../../worker/messages/frame.ts";
+import type { Arrow, Outline, Ring } from "../../worker/messages/frame.ts";
 import type { Point } from "./geometry.ts";
 import type { Highlight } from "./highlight.ts";
 
@@ -23,7 +23,7 @@ export type Tool = "direct" | "point" | "cut" | "partition";
 /** A dropped message, which briefly fades out at the point where it was lost. */
 export interface DroppedMessage {
   readonly packet: Pick<PacketFrame, "id" | "from" | "to"> & {
-    readonly view: Pick<PacketFrame["view"], "glyph" | "tone" | "label">;
+    readonly view: Pick<PacketFrame["view"], "glyph" | "tone" | "label" | "value">;
   };
   /**
    * Why the message was dropped, or null if its label already says why. If null, it doesn't fade while the run is
@@ -62,7 +62,7 @@ export interface Scene {
   /** Whether cuts and partitions delay messages until the link heals, as with TCP, instead of dropping them. */
   readonly overTcp?: boolean;
   /**
-   * The playback speed, in simulated seconds per real second. Message labels appear when playback is slow or paused.
+   * The playback speed, in simulated seconds per real second. A message shows its label if it moves slowly enough to read.
    */
   readonly speed: number;
   readonly playing: boolean;
@@ -78,10 +78,21 @@ export interface Scene {
   readonly rings: "all" | readonly string[];
   readonly outlines: readonly Outline[];
   readonly arrows: readonly Arrow[];
+  /** The hash ring that the nodes stand around, if the scenario has one. */
+  readonly hashRing?: Ring | undefined;
+  /** Returns a node's display name. Defaults to its ID. Passing a different function lays the nodes out again. */
+  readonly nameOf?: (id: string) => string;
+  /** Whether to hide message labels and status lines, as a young child's level does. */
+  readonly quiet?: boolean;
   /** Whether to use the node positions exactly as given, instead of spreading the nodes out to fill the canvas. */
   readonly exact?: boolean;
   /** The height of the overlays (metrics, legend) at the top and bottom edges, in CSS pixels. Nodes stay clear of them. */
   readonly insets?: Insets;
+}
+
+/** Returns a node's label on the canvas. */
+export function nameOf(scene: Pick<Scene, "nameOf">, id: string): string {
+  return scene.nameOf?.(id) ?? id;
 }
 
 /** The callbacks for user input on the canvas. Interventions are passed as script lines, such as `cut n1>n2`. */

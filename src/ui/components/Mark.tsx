@@ -1,3 +1,4 @@
+import { valueColor } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import styles from "./Mark.module.css";
 
@@ -10,6 +11,7 @@ interface MarkProps {
   readonly tone: Tone;
   readonly shape?: Shape | undefined;
   readonly glyph?: Glyph | undefined;
+  readonly value?: string | undefined;
   readonly isLeader?: boolean | undefined;
 }
 
@@ -25,8 +27,15 @@ const GLYPHS: Readonly<Record<Glyph, string>> = {
 };
 
 /** An inline icon that shows how the canvas draws a node's role or a type of message. */
-export function Mark({ tone, shape, glyph, isLeader }: MarkProps) {
-  const color = `var(--${tone === "plain" ? "ink-3" : tone})`;
+export function Mark({
+  tone,
+  shape,
+  value,
+  glyph = value === undefined ? undefined : "square",
+  isLeader,
+}: MarkProps) {
+  const token = value === undefined ? tone : `term-${valueColor(value)}`;
+  const color = `var(--${token === "plain" ? "ink-3" : token})`;
   return (
     <svg className={styles.mark} viewBox="0 0 16 16" style={{ color }} aria-hidden="true">
       {glyph ? <path d={GLYPHS[glyph]} fill="currentColor" /> : outline(shape ?? "circle", tone)}

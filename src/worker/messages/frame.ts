@@ -7,6 +7,7 @@ import type { Settings } from "../../sim/settings.ts";
 import type { Lie } from "../../sim/byzantine.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { DropReason, EventId, TraceEventType } from "../../sim/trace.ts";
+import type { Answer, Service } from "../../sdk/view/parts.ts";
 import type { Glyph, MessageView, NodeView, Tone } from "../../sdk/view/view.ts";
 
 export type {
@@ -24,6 +25,17 @@ export type {
   Ring,
   Waterfall,
 } from "../../sdk/view/figure.ts";
+export type {
+  Body,
+  Countdown,
+  Ink,
+  Parts,
+  Room,
+  Service,
+  Severity,
+  Tape,
+} from "../../sdk/view/parts.ts";
+export { valueColor } from "../../sdk/view/value-color.ts";
 export type { AttemptStatus } from "../../sdk/teaching/attempt.ts";
 
 /**
@@ -73,6 +85,13 @@ export interface Frame {
   readonly followed?: AttemptStatus;
 }
 
+/** How a node's requests have turned out. */
+export interface Outcomes {
+  readonly latest: Answer;
+  /** The most recent outcomes, oldest first. */
+  readonly recent: readonly Service[];
+}
+
 export interface NodeFrame {
   readonly id: NodeId;
   readonly status: "up" | "paused" | "crashed";
@@ -82,6 +101,8 @@ export interface NodeFrame {
   readonly timers: readonly TimerFrame[];
   /** A one-word annotation of the node's last operation, such as `stale`. */
   readonly annotation: string | null;
+  /** Omitted until one of the node's requests has ended. */
+  readonly outcomes?: Outcomes;
   /** When each of this node's unanswered requests began, in simulated µs. Omitted if there are none. */
   readonly waitingSince?: readonly Micros[];
   /** The node's processing time per event, in simulated µs. It's 0 unless the node has been slowed down. */
@@ -242,6 +263,8 @@ export interface TraceRow {
   readonly weight: "turn" | "event" | "detail";
   /** For message events: the shape to draw the message with. */
   readonly glyph?: Glyph;
+  /** The value that a dropped message carried, which gives it its color. */
+  readonly carries?: string;
   readonly tone?: Tone;
   /** For dropped messages: where on the link the message was lost, from 0 (sender) to 1 (recipient). */
   readonly at?: number;

@@ -1,6 +1,7 @@
 import type { NodeId } from "../../sim/behavior.ts";
 import type { TopicInfo } from "../../sim/byzantine.ts";
 import type { RecordingFacts } from "../../sdk/recorded.ts";
+import type { Body, Room } from "../../sdk/view/parts.ts";
 import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { OperationSpec } from "../../sim/scenario.ts";
 import type { Parameter, Rule } from "../../sim/settings.ts";
@@ -45,6 +46,8 @@ export interface Manifest {
     readonly timer: string;
     readonly action: string;
   }[];
+  /** The ID of the metric whose hash ring the canvas draws. */
+  readonly hashRing?: string;
   readonly legend: readonly LegendEntry[];
   readonly presets: readonly PresetInfo[];
   /** The lab's guide, which defines its opening screen and explanations. Omitted for recordings of real systems. */
@@ -84,6 +87,11 @@ export interface NodeInfo {
   readonly id: NodeId;
   readonly kind: string;
   readonly place: Position;
+  /** The position on a phone, if the scenario gives one. */
+  readonly portrait?: Position | undefined;
+  /** Defaults to a user for the kind `client`, and to a server for other kinds. */
+  readonly body?: Body | undefined;
+  readonly room?: Room | undefined;
 }
 
 export interface PresetInfo {

@@ -3,27 +3,30 @@ import { usePage } from "../../components/lab-context.ts";
 import { Mark } from "../../components/Mark.tsx";
 import styles from "./Overlays.module.css";
 
-/** Explains the lesson's node shapes and message glyphs. */
+const MAX_ENTRIES = 5;
+/** With more nodes than this, the canvas may have no room to write their roles. */
+const MANY_NODES = 24;
+
+/** Explains the colors that the canvas doesn't label. */
 export function Legend() {
-  return <LegendList legend={usePage((page) => page.manifest?.legend) ?? []} />;
+  return <LegendList manifest={usePage((page) => page.manifest)} />;
 }
 
-export function LegendList({ legend }: Pick<Manifest, "legend">) {
+/** Bodies and messages carry their own labels, so only the colors of values, and of roles among many nodes, remain. */
+export function LegendList({ manifest }: { readonly manifest: Manifest | null | undefined }) {
+  const crowded = (manifest?.nodes.length ?? 0) > MANY_NODES;
+  const legend = (manifest?.legend ?? [])
+    .filter(({ value, glyph }) => value !== undefined || (crowded && glyph === undefined))
+    .slice(0, MAX_ENTRIES);
   if (legend.length === 0) return null;
-  const roles = legend.filter((entry) => entry.glyph === undefined);
-  const messages = legend.filter((entry) => entry.glyph !== undefined);
   return (
     <ul aria-label="Legend" className={styles.legend}>
-      {[...roles, ...(roles.length > 0 ? [null] : []), ...messages].map((entry) =>
-        entry === null ? (
-          <li key="between" aria-hidden="true" className={styles.separator} />
-        ) : (
-          <li key={entry.label}>
-            <Mark {...entry} />
-            {entry.label}
-          </li>
-        ),
-      )}
+      {legend.map((entry) => (
+        <li key={entry.label}>
+          <Mark {...entry} />
+          {entry.label}
+        </li>
+      ))}
     </ul>
   );
 }

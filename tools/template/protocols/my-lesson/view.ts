@@ -41,6 +41,7 @@ const messages: MessageStyles<Bulletin> = {
 export const legend = createLegend([stateStyles], messages);
 
 export const renderer = createRenderer<Station, Pick<Station, "number">>({
+  body: "server",
   stateStyles,
   logEvents,
   help,

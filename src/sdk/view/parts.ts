@@ -1,0 +1,144 @@
+/**
+ * The parts of the drawing kit, as plain data. A protocol's view says what a node is and what it holds, and the canvas
+ * draws it. docs/drawing.md has an example of each part.
+ */
+import type { NodeId } from "../../sim/behavior.ts";
+import type { Micros } from "../../sim/time.ts";
+
+/** The kind of thing that a node is. Its role and state are marks on the body, never a different body. */
+export type Body =
+  | "user"
+  | "crowd"
+  | "server"
+  | "database"
+  | "cache"
+  | "balancer"
+  | "gateway"
+  | "edge"
+  | "broker";
+
+/** How a piece of text should be read. Only a failure is `bad`, which is red. */
+export type Severity = "plain" | "good" | "warning" | "bad";
+
+/** Selects a color. A string is a value such as `Oslo` (see `valueColor`), and a number is a term or epoch. */
+export type Ink = string | number;
+
+/**
+ * The space that a kind of node reserves for its parts. The layout uses only this, so nodes don't move when their
+ * contents change. A part that has no room isn't drawn.
+ */
+export interface Room {
+  /** Writes the node's role under its name. */
+  readonly role?: true;
+  /** The number of lines for `NodeView.cells`. */
+  readonly cells?: number;
+  readonly rows?: number;
+  /** The usual number of threads. More threads are drawn smaller. */
+  readonly threads?: number;
+  /** The number of waiting items that fills the queue's lane, which sets the scale. */
+  readonly queue?: number;
+  /** The number of tapes, the entries shown on each, and whether they have readers. */
+  readonly tapes?: { readonly count: number; readonly entries: number; readonly readers?: true };
+  readonly bucket?: true;
+  readonly lock?: true;
+  readonly clock?: true;
+  readonly ranges?: true;
+  readonly certificate?: true;
+  readonly tickets?: true;
+  /** The name of a crowd to draw in front of a node that generates its own requests. Its outcomes land there. */
+  readonly crowd?: string;
+  /** The number of lines for the status text (`NodeView.caption`). Defaults to 1. */
+  readonly status?: 0 | 1 | 2;
+}
+
+/** Time that is running out: a running timer's label, or a deadline and full duration in µs on the node's clock. */
+export type Countdown = string | { readonly until: Micros; readonly span: Micros };
+
+/** A stored value, drawn as `key = value` in the value's color. */
+export interface StoredRow {
+  readonly key?: string;
+  readonly value: string;
+  /** Marks a value that isn't confirmed or committed yet. */
+  readonly pending?: boolean;
+  readonly conflict?: boolean;
+  readonly expires?: Countdown;
+  /** The tooltip. */
+  readonly title?: string;
+}
+
+/** A pool of threads. */
+export interface ThreadPool {
+  readonly size: number;
+  /** What holds each busy thread. */
+  readonly busy: readonly Ink[];
+}
+
+export interface WaitingLine {
+  readonly length: number;
+  /** The first items, starting at the front. If there are fewer than `length`, the colors repeat. */
+  readonly items: readonly Ink[];
+}
+
+export interface TapeEntry {
+  readonly text: string;
+  readonly ink: Ink;
+  /** A `pending` entry could still be lost, a `consumed` one is done with, and a `conflict` will be overwritten. */
+  readonly state?: "pending" | "consumed" | "conflict";
+  readonly title?: string;
+}
+
+/** A log. Tapes line up by index, both within a node and across nodes. */
+export interface Tape {
+  readonly label?: string;
+  /** The index of `entries[0]`. */
+  readonly first: number;
+  readonly entries: readonly TapeEntry[];
+  /** Each reader's `offset` is the index that it reads next. The kit computes the lag. */
+  readonly readers?: readonly {
+    readonly name: string;
+    readonly offset: number;
+    readonly failed?: boolean;
+  }[];
+}
+
+/** What a node holds right now. */
+export interface Parts {
+  readonly rows?: readonly StoredRow[];
+  /** The thread pools. A bulkhead is drawn between two pools. */
+  readonly threads?: readonly ThreadPool[];
+  readonly queue?: WaitingLine;
+  readonly tapes?: readonly Tape[];
+  /** A switch in the link to node `to`. It needs no room. */
+  readonly breaker?: { readonly to: NodeId; readonly state: "closed" | "open" | "half-open" };
+  readonly bucket?: { readonly tokens: number; readonly size: number };
+  /** A padlock, which is open if it has no holder. */
+  readonly lock?: {
+    readonly holder: NodeId | null;
+    readonly token?: number;
+    readonly lease?: Countdown;
+  };
+  /** Key ranges. `heat` is each range's load from 0 to 1, where 1 means overloaded. */
+  readonly ranges?: readonly { readonly label: string; readonly heat: number }[];
+  readonly certificate?: {
+    readonly value: string;
+    readonly signers: readonly NodeId[];
+    readonly needed: number;
+  };
+  readonly tickets?: readonly { readonly text: string; readonly severity?: Severity }[];
+  /** The name of the region that an `edge` sits in. */
+  readonly region?: string;
+  readonly overloaded?: boolean;
+  /** What a Byzantine node claims, such as `Rome`. Defaults to the lies that the user has told it to send. */
+  readonly lie?: string;
+}
+
+/** How a request turned out for the user. `degraded` covers stale data and fallbacks. */
+export type Service = "served" | "degraded" | "failed";
+
+/** A request's result, as the user would say it. */
+export interface Answer {
+  readonly service: Service;
+  readonly text: string;
+  /** A second line, such as `stale`. */
+  readonly note?: string;
+}

@@ -1,0 +1,110 @@
+/** Turns position hints into positions at which no two footprints overlap. Lengths are in CSS pixels. */
+import type { Box, Point } from "./geometry.ts";
+
+export interface Item {
+  /** The position that the node would like to have. */
+  readonly hint: Point;
+  /** The node's footprint, relative to its position. */
+  readonly extent: Box;
+  /** Keeps the node at its hint, so that the others make way. */
+  readonly pinned?: boolean;
+}
+
+const ROUNDS = 80;
+
+/** Scales the hints along each axis until every footprint is inside `area`. With `fill`, they also span the area. */
+export function fitInto(items: readonly Item[], area: Box, fill: boolean): Item[] {
+  const [xs, ys] = (["x", "y"] as const).map((axis) => {
+    const size = axis === "x" ? "width" : "height";
+    const values = items.map(({ hint }) => hint[axis]);
+    const [min, max] = [Math.min(...values), Math.max(...values)];
+    if (fill && items.length === 1)
+      return items.map(({ extent }) => area[axis] + (area[size] - extent[size]) / 2 - extent[axis]);
+    if (max - min < 1) return values;
+    const outermost = (value: number) =>
+      items.filter(({ hint }) => Math.abs(hint[axis] - value) < 1);
+    const low = area[axis] + Math.max(...outermost(min).map(({ extent }) => -extent[axis]));
+    const high =
+      area[axis] +
+      area[size] -
+      Math.max(...outermost(max).map(({ extent }) => extent[axis] + extent[size]));
+    const [from, to] = fill ? [low, high] : [Math.max(low, min), Math.min(high, max)];
+    return values.map((value) => from + ((value - min) / (max - min)) * Math.max(0, to - from));
+  });
+  return items.map((item, i) => ({ ...item, hint: { x: xs![i]!, y: ys![i]! } }));
+}
+
+/** Pushes overlapping items apart until they are `gap` apart and inside `area`. Returns null if that fails. */
+export function separate(items: readonly Item[], area: Box, gap: number): Point[] | null {
+  if (items.some(({ extent }) => extent.width > area.width || extent.height > area.height))
+    return null;
+  const boxes = items.map(({ hint, extent, pinned = false }) => ({
+    ...extent,
+    x: hint.x + extent.x,
+    y: hint.y + extent.y,
+    pinned,
+  }));
+  for (let round = 0; round < ROUNDS; round++) {
+    for (const box of boxes) {
+      box.x = Math.max(area.x, Math.min(area.x + area.width - box.width, box.x));
+      box.y = Math.max(area.y, Math.min(area.y + area.height - box.height, box.y));
+    }
+    let moved = false;
+    for (const [i, a] of boxes.entries()) {
+      for (let j = i + 1; j < boxes.length; j++) {
+        const b = boxes[j]!;
+        const dx = b.x + b.width / 2 - a.x - a.width / 2;
+        const dy = b.y + b.height / 2 - a.y - a.height / 2;
+        const both = a.pinned && b.pinned;
+        const overX = (a.width + b.width) / 2 + (both ? 0 : gap) - Math.abs(dx);
+        const overY = (a.height + b.height) / 2 + (both ? 0 : gap) - Math.abs(dy);
+        if (overX <= 0.5 || overY <= 0.5) continue;
+        if (both) return null;
+        moved = true;
+        // A pair that is still stuck after many rounds tries the axis with more room instead of the shorter way out.
+        const stuck = round > ROUNDS / 3 && round % 8 === 0;
+        const axis = (stuck ? area.width > area.height * 1.3 : overX < overY) ? "x" : "y";
+        const push =
+          axis === "x" ? (overX + 1) * (dx < 0 ? -1 : 1) : (overY + 1) * (dy < 0 ? -1 : 1);
+        const share = a.pinned ? 0 : b.pinned ? 1 : 0.5;
+        a[axis] -= push * share;
+        b[axis] += push * (1 - share);
+      }
+    }
+    if (!moved)
+      return boxes.map(({ x, y }, i) => ({ x: x - items[i]!.extent.x, y: y - items[i]!.extent.y }));
+  }
+  return null;
+}
+
+/**
+ * Packs the items into rows, from the highest hint to the lowest, and spreads the rows over `area`. Returns null if
+ * they don't fit.
+ */
+export function packRows(items: readonly Item[], area: Box, gap: number): Point[] | null {
+  const widthOf = (row: readonly Item[]) => row.reduce((sum, { extent }) => sum + extent.width, 0);
+  const above = (row: readonly Item[]) => Math.max(...row.map(({ extent }) => -extent.y));
+  const heightOf = (row: readonly Item[]) =>
+    above(row) + Math.max(...row.map(({ extent }) => extent.y + extent.height));
+  const rows: Item[][] = [];
+  for (const item of items.toSorted((a, b) => a.hint.y - b.hint.y)) {
+    if (item.extent.width > area.width) return null;
+    const row = rows.at(-1);
+    if (row && widthOf(row) + row.length * gap + item.extent.width <= area.width) row.push(item);
+    else rows.push([item]);
+  }
+  const spare = area.height - rows.reduce((sum, row) => sum + heightOf(row), 0);
+  if (spare < (rows.length - 1) * gap) return null;
+  const points = new Map<Item, Point>();
+  let y = area.y + (rows.length === 1 ? spare / 2 : 0);
+  for (const row of rows) {
+    const space = (area.width - widthOf(row)) / row.length;
+    let x = area.x + space / 2;
+    for (const item of row.toSorted((a, b) => a.hint.x - b.hint.x)) {
+      points.set(item, { x: x - item.extent.x, y: y + above(row) });
+      x += item.extent.width + space;
+    }
+    y += heightOf(row) + spare / (rows.length - 1);
+  }
+  return items.map((item) => points.get(item)!);
+}

@@ -1,0 +1,50 @@
+/** Describes a node's parts in words, for screen readers. */
+import type { NodeFrame } from "../../../worker/messages/frame.ts";
+import { lieOf } from "./draw-node.ts";
+import { describeThreads, rowText } from "./insides.ts";
+import { describeCertificate, describeLock } from "./props.ts";
+import { endOf, readerText } from "./tapes.ts";
+
+export function describeParts(frame: NodeFrame, nameOf: (id: string) => string): string[] {
+  const { view, outcomes } = frame;
+  const {
+    rows,
+    threads,
+    queue,
+    tapes = [],
+    breaker,
+    bucket,
+    lock,
+    ranges = [],
+    certificate,
+    tickets,
+  } = view;
+  const lie = lieOf(frame);
+  const count = (service: string) => outcomes?.recent.filter((one) => one === service).length;
+  return [
+    view.region && `in ${view.region}`,
+    view.overloaded && "overloaded",
+    // Cells describe the same data as rows, and the label already lists them.
+    view.cells.length === 0 &&
+      rows?.length &&
+      `holds ${rows.map((row) => `${rowText(row)}${row.pending ? " (pending)" : ""}`).join("; ")}`,
+    threads && describeThreads(threads),
+    queue?.length && `${queue.length} waiting`,
+    ...tapes.flatMap((tape) => [
+      `log ${tape.label ?? ""} ${tape.entries.length === 0 ? "is empty" : `ends at ${endOf(tape) - 1}`}`.replace(
+        "  ",
+        " ",
+      ),
+      ...(tape.readers ?? []).map((reader) => `reader ${readerText(tape, reader)}`),
+    ]),
+    breaker && `circuit breaker ${breaker.state}`,
+    bucket && `${Math.floor(bucket.tokens)} of ${bucket.size} tokens`,
+    lock && describeLock(lock, nameOf),
+    ...ranges.map(({ label, heat }) => `${label} at ${Math.round(heat * 100)}% load`),
+    certificate && describeCertificate(certificate),
+    tickets?.length && `tickets ${tickets.map(({ text }) => text).join("; ")}`,
+    lie !== null && `says ${lie}`,
+    outcomes &&
+      `recent requests: ${count("served")} served; ${count("degraded")} degraded; ${count("failed")} failed`,
+  ].filter((part) => typeof part === "string");
+}

@@ -1,0 +1,62 @@
+/** Draws the parts of a node that move with time: countdown rings and the hands of its clock. */
+import type { Countdown, NodeFrame } from "../../../worker/messages/frame.ts";
+import type { Dial, Pen } from "./pen.ts";
+import { localTime } from "./props.ts";
+
+/**
+ * Returns how much of a countdown is left at a simulated time, from 1 to 0. `whole` is the duration of a full ring, in
+ * µs, if that's longer than the timer.
+ */
+function remaining(countdown: Countdown, frame: NodeFrame, time: number, whole = 0): number {
+  const share = (left: number, span: number) =>
+    span <= 0 ? 0 : Math.max(0, Math.min(1, left / span));
+  if (typeof countdown !== "string")
+    return share(countdown.until - localTime(frame.clock, time), countdown.span);
+  const timer = frame.timers.find(({ label }) => label === countdown);
+  return timer ? share(timer.due - time, Math.max(whole, timer.due - timer.set)) : 0;
+}
+
+/** Returns whether a dial will look different after more time has passed. */
+export function isTurning({ shows }: Dial, frame: NodeFrame, time: number): boolean {
+  return shows === "clock" || remaining(shows.countdown, frame, time) > 0;
+}
+
+/** Draws a dial in its node's coordinates. If `steps` is set, a ring empties in that many jumps. */
+export function drawDial(
+  pen: Pen,
+  dial: Dial,
+  frame: NodeFrame,
+  time: number,
+  steps: number | null,
+): void {
+  const { x, y, r, color, shows } = dial;
+  if (shows === "clock") return drawHands(pen, dial, localTime(frame.clock, time), time);
+  const left = remaining(shows.countdown, frame, time, shows.span);
+  const fraction = steps === null ? left : Math.ceil(left * steps) / steps;
+  if (fraction <= 0.004) return;
+  pen.ctx.beginPath();
+  pen.ctx.arc(x, y, r, -Math.PI / 2, (fraction * 1.999 - 0.5) * Math.PI);
+  pen.paint({ stroke: color, width: 3.4, dash: frame.status === "paused" ? [3, 3] : undefined });
+}
+
+/** Draws a hand for the node's time over a gray one for the true time. A turn takes a minute. */
+function drawHands(pen: Pen, { x, y, r, color }: Dial, local: number, time: number): void {
+  const { ctx, palette } = pen;
+  const skew = (local - time) / 1_000_000;
+  const off = Math.abs(skew) >= 0.001;
+  for (const [micros, stroke] of [
+    [time, palette.hairline],
+    [local, off ? palette.warning : color],
+  ] as const) {
+    const angle = (micros / 30_000_000) * Math.PI;
+    ctx.beginPath();
+    ctx.moveTo(x, y);
+    ctx.lineTo(x + Math.sin(angle) * (r - 7), y - Math.cos(angle) * (r - 7));
+    pen.paint({ stroke, width: 2.8 });
+  }
+  pen.disc(x, y, 2.6, { fill: color });
+  if (!off) return;
+  const size = Math.abs(skew);
+  const amount = size < 1 ? `${Math.round(size * 1_000)} ms` : `${Number(size.toFixed(1))} s`;
+  pen.text(`${skew > 0 ? "+" : "−"}${amount}`, x, y + r + 12, { color: palette.warning });
+}

@@ -1,0 +1,111 @@
+/** Draws the marks that show a node's state: crown, horns, badge, timer ring, and the signs for faults. */
+import type { NodeFrame } from "../../../worker/messages/frame.ts";
+import { termColor } from "../colors.ts";
+import { boxAround, grow, type Point } from "../geometry.ts";
+import type { Anatomy } from "./anatomy.ts";
+import type { Pen } from "./pen.ts";
+
+const CROWN = "M-14 0 L-17 -15 L-8 -8 L0 -19 L8 -8 L17 -15 L14 0 Z";
+
+/** Draws the marks that go behind the body. */
+export function drawBackMarks(
+  pen: Pen,
+  { body, kind }: Anatomy,
+  frame: NodeFrame,
+  inViolation: boolean,
+): void {
+  const { broken, brokenSoft, tone } = pen.palette;
+  if (inViolation) pen.rect(grow(body, 5), 14, { fill: brokenSoft, stroke: broken });
+  if (frame.traitor === null || frame.status === "crashed") return;
+  const spread = kind === "user" ? body.width * 0.2 : Math.max(8, body.width / 2 - 26);
+  for (const side of [-1, 1]) {
+    const horn = `M${-6 * side} 2 Q${10 * side} -6 ${9 * side} -21 Q${24 * side} -4 ${10 * side} 12 Z`;
+    pen.at({ x: side * spread, y: body.y + 5 }, kind === "user" ? body.width / 80 : 1, () =>
+      pen.path(horn, { fill: tone.traitor }),
+    );
+  }
+}
+
+export function drawMarks(
+  pen: Pen,
+  anatomy: Anatomy,
+  frame: NodeFrame,
+  { inViolation, ringed, color }: { inViolation: boolean; ringed: boolean; color: string },
+): void {
+  const { palette } = pen;
+  const { body, detail } = anatomy;
+  const { view, status } = frame;
+  const crowned = view.isLeader === true && status !== "crashed";
+  if (crowned) {
+    const paint = {
+      fill: pen.tint(palette.terms[1]!.fill, 0.65),
+      stroke: palette.warning,
+      width: 1.6,
+    };
+    pen.at({ x: 0, y: body.y - 1 }, detail === "full" ? 0.95 : 0.7, () => pen.path(CROWN, paint));
+  }
+  drawBadge(pen, anatomy, frame, ringed && view.ring !== undefined ? color : null, crowned);
+  const corner = { x: body.x + 2, y: body.y - 4 };
+  if (status === "crashed") {
+    pen.disc(corner.x, corner.y, 11, { fill: palette.broken, stroke: palette.paper, width: 2.5 });
+    pen.cross(corner.x, corner.y, 4, palette.surface);
+  } else if (status === "paused") drawSign(pen, corner, "M-3 -4 L-3 4 M3 -4 L3 4", 2.6);
+  else if (frame.slow > 0) drawSign(pen, corner, "M-4 -5 L4 -5 L-4 5 L4 5 Z M-1 4 L1 4", 1.7);
+  if (!inViolation) return;
+  const at = { x: body.x - 5, y: body.y + body.height - 10 };
+  pen.disc(at.x, at.y, 9, { fill: palette.broken });
+  pen.text("!", at.x, at.y, { weight: 800, color: palette.surface });
+}
+
+function drawSign(pen: Pen, at: Point, icon: string, width: number): void {
+  const { surface, warning } = pen.palette;
+  pen.disc(at.x, at.y, 10, { fill: surface, stroke: warning });
+  pen.at(at, 1, () => pen.path(icon, { stroke: warning, width }));
+}
+
+/** Draws the badge at the top right corner. The timer ring goes around a short badge and next to a long one. */
+function drawBadge(
+  pen: Pen,
+  { body, kind, detail }: Anatomy,
+  { view, status }: NodeFrame,
+  ring: string | null,
+  crowned: boolean,
+): void {
+  const { palette } = pen;
+  const { badge } = view;
+  // On a small body, the corner is moved out so that the ring stays clear of the name.
+  const out = kind === "user" ? 8 : detail === "small" ? 7 : detail === "full" ? 0 : -2;
+  const corner = {
+    x: body.x + body.width - 1 + out,
+    y: body.y + (kind === "user" ? 8 : kind === "database" && detail === "full" ? 2 : -4),
+  };
+  const round = !badge || pen.measure(badge.text) <= 18;
+  if (ring !== null) {
+    const r = badge && round ? 14 : 8;
+    pen.disc(corner.x, corner.y, r + 3, { fill: palette.paper });
+    pen.dials.push({
+      ...corner,
+      r,
+      color: ring,
+      shows: { countdown: view.ring!, span: view.ringSpan },
+    });
+  }
+  if (!badge) return;
+  const right = corner.x + (ring === null ? 10 : -13);
+  const max = Math.max(30, right - (crowned ? 17 : body.x + 15));
+  const width = Math.min(max, pen.measure(badge.text) + 12);
+  const box = round
+    ? boxAround(corner, 22, 22)
+    : kind === "user"
+      ? { x: body.width / 2 - 8, y: body.y - 7, width: Math.min(width, 48), height: 19 }
+      : { x: right - width, y: body.y - 16, width, height: 19 };
+  const color = termColor(palette, badge.epoch);
+  const down = status === "crashed";
+  pen.rect(box, 11, { fill: down ? color.faint : color.fill, stroke: palette.paper, width: 1.5 });
+  pen.sign(box, badge.title);
+  pen.text(badge.text, box.x + box.width / 2, box.y + box.height / 2, {
+    color: down ? palette.ink2 : color.ink,
+    max: box.width - 3,
+  });
+  pen.plates.push(box);
+}

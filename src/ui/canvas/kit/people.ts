@@ -1,0 +1,156 @@
+/** Draws users and crowds, with their moods, their speech bubbles, and the outcomes of their requests. */
+import type { NodeFrame, Service, Severity } from "../../../worker/messages/frame.ts";
+import { circle } from "../draw-context.ts";
+import { centerOf, type Box } from "../geometry.ts";
+import { LINE_HEIGHT } from "./anatomy.ts";
+import type { Pen } from "./pen.ts";
+
+export type Mood = "happy" | "neutral" | "sad";
+
+const MOUTHS: Readonly<Record<Mood, string>> = {
+  happy: "M-7 -14 Q0 -7 7 -14",
+  neutral: "M-5 -11 L5 -11",
+  sad: "M-7 -9 Q0 -16 7 -9",
+};
+const LONG_HAIR = "M-21 -24 Q-29 0 -27 12 L27 12 Q29 0 21 -24 Z";
+const SHIRT = "M-29 32 L-29 26 Q-29 7 -8 5 Q0 13 8 5 Q29 7 29 26 L29 32 Z";
+const BANGS = "M-21 -22 C-21 -50 21 -50 21 -22 Q6 -24 -3 -35 Q-9 -25 -21 -22 Z";
+const SHORT_HAIR = "M-21 -25 C-20 -51 20 -51 21 -25 Q15 -34 0 -34 Q-15 -34 -21 -25 Z";
+/** The index in `Palette.terms` of each person's shirt color. */
+const SHIRTS = [7, 5, 0, 1];
+
+/** Returns the mood after the latest outcomes. A crowd's mood follows more of them than one user's does. */
+export function moodOf({ outcomes, status }: NodeFrame, crowd: boolean): Mood {
+  if (!outcomes || status === "crashed") return "neutral";
+  if (!crowd) return outcomes.latest.service === "served" ? "happy" : "sad";
+  const { recent } = outcomes;
+  const share = (service: Service) =>
+    recent.filter((one) => one === service).length / recent.length;
+  if (share("failed") >= 0.3) return "sad";
+  return share("failed") >= 0.1 || share("served") < 0.3 ? "neutral" : "happy";
+}
+
+function drawBust(pen: Pen, look: number, mood: Mood, shirt?: string): void {
+  const { edge, skin, hair, face, terms } = pen.palette;
+  const i = look % skin.length;
+  const long = i % 2 === 0;
+  if (long) pen.path(LONG_HAIR, { fill: hair[i], stroke: edge });
+  pen.rect({ x: -7, y: -6, width: 14, height: 18 }, 0, { fill: skin[i] });
+  pen.path(SHIRT, { fill: pen.tint(shirt ?? terms[SHIRTS[i]!]!.fill, 0.7), stroke: edge });
+  pen.disc(0, -22, 21, { fill: skin[i], stroke: edge });
+  pen.path(long ? BANGS : SHORT_HAIR, { fill: hair[i], stroke: edge });
+  for (const x of [-7, 7]) pen.disc(x, -21, 2.2, { fill: face });
+  pen.path(MOUTHS[mood], { stroke: face });
+}
+
+/** Draws a user around the origin. `look` selects the person, and `shirt` overrides the color of the shirt. */
+export function drawUser(pen: Pen, look: number, mood: Mood, phone: boolean, shirt?: string): void {
+  const { shadow, surface, edge } = pen.palette;
+  pen.oval(0, 38, 34, 5, { fill: shadow });
+  pen.at({ x: 0, y: 5 }, 1, () => {
+    drawBust(pen, look, mood, shirt);
+    if (!phone) return;
+    pen.rect({ x: 17, y: 2, width: 16, height: 27 }, 4, { fill: surface, stroke: edge });
+    pen.path("M23 24 L27 24", { stroke: edge, width: 1.6 });
+  });
+}
+
+export function drawCrowd(pen: Pen, mood: Mood): void {
+  pen.oval(0, 31, 52, 5, { fill: pen.palette.shadow });
+  pen.at({ x: -30, y: -1 }, 0.72, () => drawBust(pen, 1, mood));
+  pen.at({ x: 30, y: -1 }, 0.72, () => drawBust(pen, 3, mood));
+  pen.at({ x: 0, y: 5 }, 0.84, () => drawBust(pen, 2, mood));
+}
+
+/** Fills a box with the latest outcomes, oldest first: a dot if served, a ring if degraded, and a cross if failed. */
+export function drawOutcomes(pen: Pen, box: Box, recent: readonly Service[]): void {
+  const step = box.width >= 140 || box.height < 24 ? 14 : 11;
+  const columns = Math.floor(box.width / step);
+  const shown = recent.slice(-columns * Math.floor(box.height / step));
+  if (shown.length === 0) return;
+  const width = Math.min(columns, shown.length) * step;
+  const left = box.x + (box.width - width) / 2;
+  pen.plate({ x: left, y: box.y + 1, width, height: Math.ceil(shown.length / columns) * step });
+  const { ctx, palette } = pen;
+  const r = step * 0.29;
+  for (const service of new Set(shown)) {
+    ctx.beginPath();
+    shown.forEach((one, i) => {
+      if (one !== service) return;
+      const x = left + ((i % columns) + 0.5) * step;
+      const y = box.y + 1 + (Math.floor(i / columns) + 0.5) * step;
+      if (one !== "failed") return circle(ctx, x, y, one === "served" ? r + 0.8 : r);
+      for (const side of [-r, r]) {
+        ctx.moveTo(x - side, y - r);
+        ctx.lineTo(x + side, y + r);
+      }
+    });
+    const stroke = service === "failed" ? palette.broken : palette.warning;
+    pen.paint(service === "served" ? { fill: palette.good } : { stroke, width: 2.2 });
+  }
+  pen.sign(
+    box,
+    "The latest requests. A dot was served, a ring was stale or degraded, and a cross failed.",
+  );
+}
+
+export interface Speech {
+  readonly text: string;
+  readonly note?: string | undefined;
+  readonly severity: Severity;
+}
+
+const SEVERITIES = { served: "good", degraded: "warning", failed: "bad" } as const;
+
+/**
+ * Returns what a user says: the status line while waiting, and the latest answer afterward. With `ownWords`, the status
+ * line also replaces the answer's text.
+ */
+export function speechOf(frame: NodeFrame, ownWords: boolean): Speech | null {
+  const { view, outcomes, waitingSince, annotation } = frame;
+  const caption = view.caption || null;
+  if (frame.status === "crashed") return null;
+  if (!outcomes || (waitingSince && caption !== null)) {
+    const severity = view.severity ?? "plain";
+    return caption === null ? null : { text: caption, note: annotation ?? undefined, severity };
+  }
+  const { text, note, service } = outcomes.latest;
+  const severity = SEVERITIES[service];
+  return ownWords && caption !== null
+    ? { text: caption, note: annotation ?? undefined, severity }
+    : { text, note, severity };
+}
+
+/** Draws a speech bubble inside `slot`. Its tail points down, or to the left if the bubble is `beside` the user. */
+export function drawBubble(pen: Pen, slot: Box, speech: Speech, beside: boolean): void {
+  const { palette } = pen;
+  const plain = speech.severity === "plain";
+  const color = plain ? palette.edge : pen.colorOf(speech.severity);
+  const max = slot.width - 12;
+  const size = !beside && pen.measure(speech.text, { size: 15 }) <= max - 6 ? 15 : 13;
+  const style = { size, max, color: plain ? palette.ink : color };
+  const lines = pen
+    .wrap(speech.text, speech.note === undefined ? 2 : 1, style)
+    .map((text) => ({ text, style: { ...style, weight: 680 } }));
+  if (speech.note !== undefined)
+    lines.push({ text: speech.note, style: { size: 13, max, color: palette.ink, weight: 500 } });
+  const width = Math.min(
+    slot.width,
+    Math.max(44, ...lines.map((line) => pen.measure(line.text, line.style) + 22)),
+  );
+  const height = Math.min(slot.height, lines.length * LINE_HEIGHT + 14);
+  const box = beside
+    ? { x: slot.x, y: slot.y + (slot.height - height) / 2, width, height }
+    : { x: -width / 2, y: slot.y + slot.height - height, width, height };
+  const fill = plain ? palette.surface : pen.tint(color, 0.11);
+  const { x, y } = centerOf(box);
+  pen.rect(box, 9, { fill, stroke: color });
+  pen.at(beside ? { x: box.x, y } : { x, y: box.y + height }, 1, () => {
+    pen.path(beside ? "M1.5 -6 L-7 0 L1.5 6" : "M-8 -1.5 L0 8 L8 -1.5", { fill });
+    pen.path(beside ? "M0 -5 L-7 0 L0 5" : "M-7 0 L0 8 L7 0", { stroke: color });
+  });
+  lines.forEach((line, i) =>
+    pen.text(line.text, x, y + (i - (lines.length - 1) / 2) * LINE_HEIGHT, line.style),
+  );
+  pen.plates.push(box);
+}

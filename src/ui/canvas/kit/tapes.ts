@@ -1,0 +1,131 @@
+/** Draws logs as tapes. All tapes on the canvas show the same range of indexes, so equal entries line up. */
+import type { NodeFrame, Tape } from "../../../worker/messages/frame.ts";
+import { grow, type Box } from "../geometry.ts";
+import { entrySize, TAPE_INDEX_HEIGHT, TAPE_LABEL_WIDTH, type Anatomy } from "./anatomy.ts";
+import { drawConflict } from "./insides.ts";
+import { DASHED, type Pen } from "./pen.ts";
+
+/** The indexes that the tapes on the canvas cover. `end` is one past the last index. */
+export interface TapeRange {
+  readonly first: number;
+  readonly end: number;
+}
+
+/** The entries that are sliding in: those at or after each tape's previous end. `progress` goes from 0 to 1. */
+export interface Slide {
+  readonly ends: readonly number[];
+  readonly progress: number;
+}
+
+export function endOf({ first, entries }: Tape): number {
+  return first + entries.length;
+}
+
+export function tapeRangeOf(nodes: Iterable<NodeFrame>): TapeRange {
+  let [first, end] = [Infinity, 0];
+  for (const { view } of nodes) {
+    if (!view.tapes) continue;
+    for (const tape of view.tapes)
+      [first, end] = [Math.min(first, tape.first), Math.max(end, endOf(tape))];
+  }
+  return { first, end };
+}
+
+export function drawTapes(
+  pen: Pen,
+  { slots, kind, detail, room }: Anatomy,
+  tapes: readonly Tape[],
+  { range, slide, down }: { range: TapeRange; slide: Slide | undefined; down: boolean },
+): void {
+  const { palette, ctx } = pen;
+  const slot = slots.tapes!;
+  const inside = kind === "broker";
+  const size = entrySize(kind, detail);
+  const left = slot.x + (inside ? TAPE_LABEL_WIDTH : 0);
+  const top = slot.y + (inside ? 3 : TAPE_INDEX_HEIGHT);
+  const count = Math.floor((slot.x + slot.width - left) / size.width);
+  const from = Math.max(range.first, range.end - count);
+  const step = (slot.height - (inside ? 0 : TAPE_INDEX_HEIGHT)) / room.tapes!.count;
+  const quiet = { weight: 500, color: palette.ink3, max: size.width - 2 };
+  if (!inside) pen.plate(slot);
+  tapes.slice(0, room.tapes!.count).forEach((tape, row) => {
+    const y = top + row * step;
+    const boxAt = (index: number): Box => ({
+      x: left + (index - from) * size.width,
+      y,
+      width: size.width - 3,
+      height: size.height,
+    });
+    if (inside && tape.label !== undefined)
+      pen.text(tape.label, slot.x + 12, y + size.height / 2, {
+        color: palette.ink2,
+        max: TAPE_LABEL_WIDTH,
+      });
+    const behind = endOf(tape) <= from && from > range.first;
+    if (behind) {
+      const text = tape.entries.length === 0 ? "empty" : `‹ ends at ${endOf(tape) - 1}`;
+      pen.text(text, left, y + size.height / 2, { align: "left", color: palette.warning });
+    }
+    for (let index = from; index < from + count && !behind; index++) {
+      const entry = tape.entries[index - tape.first];
+      const box = boxAt(index);
+      if (!entry) {
+        pen.rect(grow(box, -1), 5, { stroke: palette.line, width: 1, dash: DASHED });
+        continue;
+      }
+      if (!inside && row === 0) pen.text(String(index), box.x + box.width / 2, y - 9, quiet);
+      const entering = slide && index >= (slide.ends[row] ?? Infinity) ? 1 - slide.progress : 0;
+      const pending = entry.state === "pending" || entry.state === "conflict";
+      ctx.globalAlpha = 1 - entering;
+      pen.chip({ ...box, x: box.x + entering * 14 }, entry.text, entry.ink, {
+        pending,
+        faded: down || entry.state === "consumed",
+      });
+      ctx.globalAlpha = 1;
+      if (entry.state === "conflict") drawConflict(pen, box);
+      pen.sign(box, entry.title ?? `Entry ${index}: ${entry.text}`);
+    }
+    if (room.tapes!.readers)
+      drawReaders(
+        pen,
+        tape,
+        { x: left, y: y + size.height + 2, width: count * size.width, height: 0 },
+        (index) => boxAt(index).x + size.width / 2 - 1.5,
+      );
+  });
+}
+
+/** Returns a reader's name with its lag, such as `Billing · lag 8`. A reader on the last entry has no lag to report. */
+export function readerText(
+  tape: Tape,
+  { name, offset, failed }: NonNullable<Tape["readers"]>[number],
+): string {
+  const lag = endOf(tape) - offset;
+  return `${name}${failed ? " down" : ""}${lag > 1 ? ` · lag ${lag}` : ""}`;
+}
+
+/** Draws a flag under each reader's offset. Flags that would overlap move apart, and their pointers stay in place. */
+function drawReaders(pen: Pen, tape: Tape, line: Box, xOf: (index: number) => number): void {
+  const { palette } = pen;
+  const readers = (tape.readers ?? []).toSorted((a, b) => a.offset - b.offset);
+  const right = line.x + line.width;
+  const widths = readers.map((reader) =>
+    Math.min(line.width / readers.length - 3, pen.measure(readerText(tape, reader)) + 14),
+  );
+  let free = line.x;
+  readers.forEach((reader, i) => {
+    const width = widths[i]!;
+    const needed = widths.slice(i).reduce((sum, one) => sum + one + 3, 0);
+    const tip = Math.max(line.x + 7, Math.min(right - 10, xOf(reader.offset)));
+    const x = Math.max(free, Math.min(right - needed, tip - width / 2));
+    free = x + width + 3;
+    const fill = reader.failed ? palette.broken : palette.terms[i % 2 === 0 ? 7 : 5]!.fill;
+    const base = Math.max(x + 10, Math.min(x + width - 10, tip));
+    pen.path(`M${tip} ${line.y} L${base - 6} ${line.y + 8} L${base + 6} ${line.y + 8} Z`, { fill });
+    pen.rect({ x, y: line.y + 7, width, height: 19 }, 6, { fill });
+    pen.text(readerText(tape, reader), x + width / 2, line.y + 16.5, {
+      color: palette.surface,
+      max: width - 4,
+    });
+  });
+}

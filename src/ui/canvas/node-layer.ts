@@ -1,0 +1,177 @@
+/** Keeps track of how each node was last drawn, which nodes need repainting, and which are in a transition. */
+import type { NodeFrame } from "../../worker/messages/frame.ts";
+import type { Palette } from "./colors.ts";
+import { drawCompactNode } from "./compact-nodes.ts";
+import type { DrawContext } from "./draw-context.ts";
+import type { Box } from "./geometry.ts";
+import { dimPalette, isNodeHighlighted } from "./highlight.ts";
+import { drawDial, isTurning } from "./kit/dials.ts";
+import { drawNode, type DrawnNode } from "./kit/draw-node.ts";
+import { ringColor } from "./kit/hash-ring.ts";
+import { Pen, type Sign } from "./kit/pen.ts";
+import { endOf, tapeRangeOf, type TapeRange } from "./kit/tapes.ts";
+import type { RenderFrame } from "./renderer.ts";
+import { nameOf, type Scene } from "./scene.ts";
+
+/** How long a transition takes on screen, in µs. Multiplying by the playback speed gives its simulated duration. */
+const TRANSITION = 200_000;
+/** With reduced motion, a countdown ring empties in this many jumps. */
+const RING_STEPS = 12;
+
+interface Transition {
+  /** When the change was first drawn, and how long it takes, in simulated µs. */
+  readonly began: number;
+  readonly duration: number;
+  /** Where the node's tapes ended before. If set, new entries slide in. Otherwise, the new look fades in. */
+  readonly ends: readonly number[] | null;
+}
+
+export class NodeLayer {
+  private readonly seen = new Map<string, { frame: NodeFrame; look: string }>();
+  private readonly drawn = new Map<string, DrawnNode>();
+  private readonly transitions = new Map<string, Transition>();
+  private range: TapeRange = { first: 0, end: 0 };
+  private highlighted: readonly string[] = [];
+
+  /**
+   * Takes note of the next frame. Returns the nodes to repaint, and those of them whose old look is needed for a fade.
+   * A paused or scrubbed run has no transitions, so that it always shows the state at the playhead.
+   */
+  update(
+    { scene, plan, time }: RenderFrame,
+    everything: boolean,
+  ): { changed: Set<string>; fading: string[] } {
+    const { dots } = plan.layout;
+    const animated = scene.playing && !scene.reducedMotion && !dots && !everything;
+    const changed = new Set<string>();
+    const fading: string[] = [];
+    if (everything) for (const known of [this.seen, this.drawn]) known.clear();
+    for (const [id, transition] of this.transitions) {
+      if (transition.ends) changed.add(id);
+      if (!animated || time < transition.began || progressOf(transition, time) >= 1)
+        this.transitions.delete(id);
+    }
+    const range = dots ? this.range : tapeRangeOf(scene.nodes.values());
+    const shifted = range.first !== this.range.first || range.end !== this.range.end;
+    for (const [id, frame] of scene.nodes) {
+      const before = this.seen.get(id);
+      if (shifted && frame.view.tapes) changed.add(id);
+      if (before?.frame === frame) continue;
+      const look = lookOf(frame, dots);
+      this.seen.set(id, { frame, look });
+      if (before?.look === look) continue;
+      changed.add(id);
+      // A node that changes again during a transition finishes that one, so that a busy node never lags behind.
+      if (!animated || !before || this.transitions.has(id)) continue;
+      const ends = before.frame.view.tapes?.map(endOf);
+      const slides = ends && frame.view.tapes?.some((tape, i) => endOf(tape) > (ends[i] ?? 0));
+      this.transitions.set(id, {
+        began: time,
+        duration: TRANSITION * scene.speed,
+        ends: slides ? ends : null,
+      });
+      if (!slides) fading.push(id);
+    }
+    for (const id of this.seen.size > scene.nodes.size ? this.seen.keys() : []) {
+      if (scene.nodes.has(id)) continue;
+      changed.add(id);
+      for (const known of [this.seen, this.drawn]) known.delete(id);
+    }
+    for (const id of [...this.highlighted, ...scene.highlighted])
+      if (this.highlighted.includes(id) !== scene.highlighted.includes(id)) changed.add(id);
+    this.highlighted = scene.highlighted;
+    this.range = range;
+    return { changed, fading };
+  }
+
+  paint(ctx: DrawContext, id: string, { scene, plan, palette, time }: RenderFrame): void {
+    const position = plan.layout.positions.get(id);
+    const frame = scene.nodes.get(id);
+    if (!position || !frame) return;
+    const inViolation = scene.highlighted.includes(id);
+    const colors = paletteOf(scene, palette, id);
+    if (!position.anatomy) return drawCompactNode(ctx, colors, position, frame, inViolation);
+    const transition = this.transitions.get(id);
+    const drawn = drawNode(ctx, colors, position, frame, {
+      inViolation,
+      ringed: scene.rings === "all" || scene.rings.includes(id),
+      quiet: scene.quiet === true,
+      nameOf: (other) => nameOf(scene, other),
+      range: this.range,
+      slide: transition?.ends
+        ? { ends: transition.ends, progress: progressOf(transition, time) }
+        : undefined,
+      color: scene.hashRing && ringColor(colors, scene.hashRing, id),
+    });
+    this.drawn.set(id, drawn);
+  }
+
+  drawDials(ctx: DrawContext, { scene, plan, palette, time, steps }: RenderFrame): void {
+    for (const [id, { dials }] of this.drawn) {
+      const position = plan.layout.positions.get(id);
+      const frame = scene.nodes.get(id);
+      if (dials.length === 0 || !position || !frame) continue;
+      const pen = new Pen(ctx, paletteOf(scene, palette, id));
+      pen.at(position, position.scale, () => {
+        for (const dial of dials)
+          drawDial(pen, dial, frame, time, steps === null ? null : RING_STEPS);
+      });
+    }
+  }
+
+  /** Returns the nodes whose new look is fading in, with their progress from 0 to 1. */
+  fades(time: number): { id: string; progress: number }[] {
+    return [...this.transitions].flatMap(([id, transition]) =>
+      transition.ends ? [] : [{ id, progress: progressOf(transition, time) }],
+    );
+  }
+
+  /** Returns whether the passage of time alone changes how a node looks. */
+  isMoving({ nodes, time }: Scene): boolean {
+    if (this.transitions.size > 0) return true;
+    for (const [id, { dials }] of this.drawn) {
+      const frame = nodes.get(id);
+      if (frame && dials.some((dial) => isTurning(dial, frame, time))) return true;
+    }
+    return false;
+  }
+
+  occupied(): Box[] {
+    return [...this.drawn.values()].flatMap(({ occupied }) => occupied);
+  }
+
+  signs(): Sign[] {
+    return [...this.drawn.values()].flatMap(({ signs }) => signs);
+  }
+}
+
+function paletteOf({ highlight }: Scene, palette: Palette, id: string): Palette {
+  return isNodeHighlighted(highlight, id) ? palette : dimPalette(palette);
+}
+
+/** Returns how far a transition has come at a simulated time, from 0 to 1. It starts fast and ends slowly. */
+function progressOf({ began, duration }: Transition, time: number): number {
+  return 1 - (1 - Math.max(0, Math.min(1, (time - began) / duration))) ** 2;
+}
+
+/** The number of cells, counted from the end, that can affect how a node looks. */
+const VISIBLE = 24;
+
+/** Returns text that is equal for two frames of a node if they look the same, apart from their dials. */
+function lookOf(
+  { view, status, slow, traitor, annotation, lies, outcomes, waitingSince }: NodeFrame,
+  dot: boolean,
+): string {
+  if (dot) return `${status} ${traitor} ${view.tone} ${view.shape}`;
+  const shown = { ...view, fields: null, cells: view.cells.slice(-VISIBLE) };
+  return JSON.stringify([
+    shown,
+    status,
+    slow > 0,
+    traitor,
+    annotation,
+    lies,
+    outcomes,
+    waitingSince !== undefined,
+  ]);
+}
