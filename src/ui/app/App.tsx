@@ -29,6 +29,9 @@ const SceneLayout = lazy(() =>
 const CheckPage = lazy(() =>
   import("./CheckPage.tsx").then((file) => ({ default: file.CheckPage })),
 );
+const KitPage = lazy(() =>
+  import("./pages/kit/KitPage.tsx").then((file) => ({ default: file.KitPage })),
+);
 const HomePage = lazy(() =>
   import("./pages/HomePage.tsx").then((file) => ({ default: file.HomePage })),
 );
@@ -82,6 +85,7 @@ function Layout() {
         <LazyBoundary>
           {route.type === "home" && <HomePage />}
           {route.type === "check" && <CheckPage />}
+          {route.type === "kit" && <KitPage />}
           {route.type === "glossary" && <GlossaryPage term={route.term} />}
           {route.type === "reference" && <ReferencePage {...route} />}
           {route.type === "sheet" && <TeachingNotesPage lesson={route.lesson} />}
@@ -154,6 +158,7 @@ function useAddress(): void {
 
 function titleOf({ route, lessonMeta }: Page): string | null {
   if (route.type === "check") return "Consistency checker";
+  if (route.type === "kit") return "Drawing kit";
   if (route.type === "glossary") return "Glossary";
   if (route.type === "sheet") {
     return `Teaching notes: ${findLesson(route.lesson)?.title ?? "unknown lesson"}`;

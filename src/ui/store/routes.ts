@@ -3,6 +3,8 @@ import { scenesLoader } from "../../lessons/catalog/lesson-scenes.ts";
 /** The path of the consistency checker: `#/check`. */
 export const CHECK = "check";
 
+/** The path of the drawing kit's gallery: `#/kit`. */
+const KIT = "kit";
 /** The path of the glossary, `#/glossary`, and of a single term, `#/glossary/quorum`. */
 export const GLOSSARY = "glossary";
 /** The path of a lesson's teaching notes: `#/cap/sheet`. */
@@ -23,6 +25,7 @@ export type Route =
   | { readonly type: "scenes"; readonly lesson: string; readonly at: string | null }
   | { readonly type: "home" }
   | { readonly type: "check" }
+  | { readonly type: "kit" }
   | { readonly type: "glossary"; readonly term: string | null }
   | { readonly type: "sheet"; readonly lesson: string }
   | { readonly type: "reference"; readonly lesson: string; readonly section: string | null };
@@ -33,6 +36,7 @@ export function toRoute(address: Address): Route {
   if (embed || lab || address.recording !== null) return { type: "lesson" };
   if (lesson === null) return { type: run === null && seed === null ? "home" : "lesson" };
   if (lesson === CHECK) return { type: "check" };
+  if (lesson === KIT) return { type: "kit" };
   const [first = "", second = null, ...more] = lesson.split("/");
   if (first === GLOSSARY && more.length === 0) return { type: "glossary", term: second };
   if (second === SHEET && more.length === 0) return { type: "sheet", lesson: first };
