@@ -123,7 +123,7 @@ export interface NodeSummary {
   readonly id: NodeId;
   /** The node's role, such as `leader`. Empty while the node is down. */
   readonly role: string;
-  /** The text that the canvas shows for the node: cells in brackets, caption, badge, and `crashed` or `paused`. */
+  /** The text that the canvas shows for the node: cells in brackets, queue, caption, badge, and `crashed` or `paused`. */
   readonly shown: string;
   /** The node's inspector rows, as `name: value`. */
   readonly fields: readonly string[];
@@ -161,6 +161,7 @@ function summarizeNode(node: NodeState, now: Micros, scenario: LessonScenario): 
   const { cells, badge, fields } = up ?? renderer.down(node.disk);
   const shown = [
     cells.map(({ text }) => `[${text}]`).join(" "),
+    up?.queue?.length ? `${up.queue.length} waiting` : undefined,
     up?.caption,
     badge?.text,
     node.status === "up" ? undefined : node.status,

@@ -23,7 +23,7 @@ const CanvasView = lazy(() =>
 );
 
 /** The height that the controls in {@link LabOverlay} cover at the top and bottom of the canvas, in CSS pixels. */
-const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 74, bottom: 44 } };
+const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 82, bottom: 44 } };
 
 /** The canvas and its overlays. */
 export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {

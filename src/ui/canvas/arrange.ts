@@ -11,6 +11,7 @@ export interface Item {
 }
 
 const ROUNDS = 80;
+const MAX_ROWS = 10;
 
 /** Scales the hints along each axis until every footprint is inside `area`. With `fill`, they also span the area. */
 export function fitInto(items: readonly Item[], area: Box, fill: boolean): Item[] {
@@ -20,7 +21,6 @@ export function fitInto(items: readonly Item[], area: Box, fill: boolean): Item[
     const [min, max] = [Math.min(...values), Math.max(...values)];
     if (fill && items.length === 1)
       return items.map(({ extent }) => area[axis] + (area[size] - extent[size]) / 2 - extent[axis]);
-    if (max - min < 1) return values;
     const outermost = (value: number) =>
       items.filter(({ hint }) => Math.abs(hint[axis] - value) < 1);
     const low = area[axis] + Math.max(...outermost(min).map(({ extent }) => -extent[axis]));
@@ -28,6 +28,7 @@ export function fitInto(items: readonly Item[], area: Box, fill: boolean): Item[
       area[axis] +
       area[size] -
       Math.max(...outermost(max).map(({ extent }) => extent[axis] + extent[size]));
+    if (max - min < 1) return values.map((value) => Math.max(low, Math.min(high, value)));
     const [from, to] = fill ? [low, high] : [Math.max(low, min), Math.min(high, max)];
     return values.map((value) => from + ((value - min) / (max - min)) * Math.max(0, to - from));
   });
@@ -86,15 +87,14 @@ export function packRows(items: readonly Item[], area: Box, gap: number): Point[
   const above = (row: readonly Item[]) => Math.max(...row.map(({ extent }) => -extent.y));
   const heightOf = (row: readonly Item[]) =>
     above(row) + Math.max(...row.map(({ extent }) => extent.y + extent.height));
-  const rows: Item[][] = [];
-  for (const item of items.toSorted((a, b) => a.hint.y - b.hint.y)) {
-    if (item.extent.width > area.width) return null;
-    const row = rows.at(-1);
-    if (row && widthOf(row) + row.length * gap + item.extent.width <= area.width) row.push(item);
-    else rows.push([item]);
-  }
-  const spare = area.height - rows.reduce((sum, row) => sum + heightOf(row), 0);
-  if (spare < (rows.length - 1) * gap) return null;
+  const spareOf = (rows: readonly Item[][]) =>
+    area.height - rows.reduce((sum, row) => sum + heightOf(row), 0);
+  const rows = splitsOf(
+    items.toSorted((a, b) => a.hint.y - b.hint.y),
+    (row) => widthOf(row) + (row.length - 1) * gap <= area.width,
+  ).findLast((split) => spareOf(split) >= (split.length - 1) * gap);
+  if (!rows) return null;
+  const spare = spareOf(rows);
   const points = new Map<Item, Point>();
   let y = area.y + (rows.length === 1 ? spare / 2 : 0);
   for (const row of rows) {
@@ -107,4 +107,31 @@ export function packRows(items: readonly Item[], area: Box, gap: number): Point[
     y += heightOf(row) + spare / (rows.length - 1);
   }
   return items.map((item) => points.get(item)!);
+}
+
+/**
+ * Returns the best way to split sorted items into one row, two rows, and so on, where there is one. The best split
+ * keeps items together whose hints are at similar heights.
+ */
+function splitsOf(sorted: readonly Item[], fits: (row: Item[]) => boolean): Item[][][] {
+  type Split = { readonly rows: Item[][]; readonly cost: number } | undefined;
+  const splits: Item[][][] = [];
+  // `best[end]` is the best split of the first `end` items into the current number of rows.
+  let best: Split[] = [{ rows: [], cost: 0 }];
+  for (let count = 1; count <= Math.min(MAX_ROWS, sorted.length); count++) {
+    const next: Split[] = [];
+    best.forEach((before, start) => {
+      for (let end = start + 1; before && end <= sorted.length; end++) {
+        const row = sorted.slice(start, end);
+        if (!fits(row)) break;
+        const cost = before.cost + (row.at(-1)!.hint.y - row[0]!.hint.y) ** 2;
+        if (cost < (next[end]?.cost ?? Infinity)) next[end] = { rows: [...before.rows, row], cost };
+      }
+    });
+    best = next;
+    const whole = best[sorted.length];
+    if (whole) splits.push(whole.rows);
+    if (whole?.cost === 0) break;
+  }
+  return splits;
 }

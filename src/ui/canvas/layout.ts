@@ -72,7 +72,7 @@ const NO_INSETS: Insets = { top: 0, bottom: 0 };
 const MAX_BODIES = 48;
 /** A canvas narrower than this gets the phone's arrangement. */
 const NARROW = 560;
-const MARGIN = 6;
+const MARGIN = 4;
 const RADII: Readonly<Record<Detail, number>> = { full: 36, tight: 27, brief: 27, small: 20 };
 
 /** One way to draw the nodes. `gap` is the least space between two footprints. */
@@ -80,6 +80,8 @@ interface Attempt {
   readonly detail: Detail;
   readonly scale: number;
   readonly gap: number;
+  /** Whether nodes may end up far from their hints. On a phone, they always may. */
+  readonly free?: boolean;
 }
 
 function attemptsFor(width: number, height: number, presenter: boolean): Attempt[] {
@@ -91,12 +93,15 @@ function attemptsFor(width: number, height: number, presenter: boolean): Attempt
     enlarged.push({ detail: "full", scale, gap: 26 * scale });
   return [
     ...enlarged,
-    { detail: "full", scale: 1, gap: width < NARROW ? 30 : 20 },
+    { detail: "full", scale: 1, gap: width < NARROW ? 48 : 20 },
     ...(width < NARROW ? [] : [{ detail: "full", scale: 1, gap: 4 } as const]),
     { detail: "tight", scale: 1, gap: 20 },
     { detail: "tight", scale: 1, gap: 1 },
-    { detail: "brief", scale: 1, gap: 1 },
-    { detail: "small", scale: 1, gap: 1 },
+    ...(width < NARROW
+      ? []
+      : (["full", "tight"] as const).map((detail) => ({ detail, scale: 1, gap: 20, free: true }))),
+    { detail: "brief", scale: 1, gap: 1, free: true },
+    { detail: "small", scale: 1, gap: 1, free: true },
   ];
 }
 
@@ -113,14 +118,14 @@ export function layOut(
   const insets = exact && width < NARROW ? NO_INSETS : (options.insets ?? NO_INSETS);
   const area = grow(
     { x: 0, y: insets.top, width, height: height - insets.top - insets.bottom },
-    width < NARROW ? -MARGIN : -2 * MARGIN,
+    width < NARROW ? -MARGIN : -3 * MARGIN,
   );
   const narrow = width < NARROW && height > width * 0.6;
   const fill = narrow || (presenter && !exact);
   const shared = { width, height, insets, largeCluster: isLargeCluster(nodes) };
   const toCanvas = ({ x, y }: Point): Point => ({ x: x * width, y: y * height });
   const attempts = nodes.length > MAX_BODIES ? [] : attemptsFor(width, height, presenter);
-  for (const { detail, scale, gap } of attempts) {
+  for (const { detail, scale, gap, free = false } of attempts) {
     const anatomies = nodes.map((node) => anatomyOf(node, nameOf(node.id), detail));
     const extents = anatomies.map(({ footprint }) => placeBox(footprint, { x: 0, y: 0 }, scale));
     const itemsAt = (places: readonly Point[]): Item[] =>
@@ -130,11 +135,13 @@ export function layOut(
         fill,
       );
     const choices = placesFor(nodes, narrow).map((places) =>
-      stackTapes(itemsAt(places), anatomies, area, narrow),
+      stackTapes(itemsAt(places), anatomies, area, narrow && detail !== "small"),
     );
     const ring = seats && aroundRing(nodes, choices[0]!, seats, area, detail);
     if (ring === null) continue;
-    const points = ring ? separate(ring.items, area, gap / 4) : closest(choices, area, gap, narrow);
+    const points = ring
+      ? separate(ring.items, area, gap / 4)
+      : closest(choices, area, gap, narrow || free);
     if (!points) continue;
     let users = 0;
     const positions = nodes.map(({ id, kind, room }, i): NodePosition => {
@@ -186,12 +193,12 @@ function placesFor(nodes: readonly NodeInfo[], narrow: boolean): Point[][] {
   return [given.map(({ x, y }) => ({ x: y, y: x })), given];
 }
 
-/** Returns the arrangement that moves the nodes least from their hints. On a phone, rows are the last resort. */
+/** Returns the arrangement that moves the nodes least from their hints. If they are `free`, rows are the last resort. */
 function closest(
   choices: readonly Item[][],
   area: Box,
   gap: number,
-  narrow: boolean,
+  free: boolean,
 ): Point[] | null {
   const solved = choices.flatMap((items) => {
     const points = separate(items, area, gap);
@@ -201,11 +208,11 @@ function closest(
     ];
   });
   // An arrangement that moves the nodes far no longer has the shape that the lesson intended.
-  const limit = choices[0]!.length * Math.max(area.width, area.height) * (narrow ? 0.1 : 0.06);
+  const limit = choices[0]!.length * Math.max(area.width, area.height) * 0.06;
   const [best] = solved.filter(({ moved }) => moved <= limit).toSorted((a, b) => a.moved - b.moved);
   const pinned = choices[0]!.some((item) => item.pinned);
   if (best || pinned) return (best ?? solved[0])?.points ?? null;
-  return narrow ? packRows(choices[0]!, area, gap) : null;
+  return free ? packRows(choices[0]!, area, gap) : null;
 }
 
 /** Pins the nodes that have a tape beside them in one column, so that their tapes line up. */
@@ -220,7 +227,11 @@ function stackTapes(
   );
   if (taped.length < 2) return items;
   const right = Math.max(...taped.map(({ extent }) => extent.x + extent.width));
-  const x = area.x + area.width - right - (narrow ? 0 : Math.max(0, (area.width - right) * 0.15));
+  const x =
+    area.x +
+    area.width -
+    right -
+    (area.width < NARROW ? 0 : Math.max(0, (area.width - right) * 0.15));
   // On a phone, the other nodes get a row above the column.
   const others = items.filter((item) => !taped.includes(item));
   const top = narrow ? Math.max(0, ...others.map(({ extent }) => extent.height + 2)) : 0;
@@ -235,7 +246,7 @@ function stackTapes(
     const share = (others.indexOf(item) + 0.5) / others.length;
     const hint = narrow
       ? { x: area.x + share * area.width - extent.x - extent.width / 2, y: area.y - extent.y }
-      : { x: area.x - extent.x + 20, y: area.y + share * area.height };
+      : { x: area.x - extent.x, y: area.y + share * area.height };
     return { extent, hint };
   });
 }

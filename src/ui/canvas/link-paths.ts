@@ -209,8 +209,10 @@ function entersQueue({ anatomy, x, scale }: NodePosition, from: Point): boolean 
 /** Returns a link that bends to run along the queue of one of its nodes, or null if it enters no queue. */
 function queuePathOf(pair: Pair, a: NodePosition, b: NodePosition): LinkPath | null {
   const [sender, owner] = a.x < b.x ? [a, b] : [b, a];
-  const control = { x: sender.box.x + sender.box.width + (owner.x - sender.x) * 0.2, y: owner.y };
-  if (!entersQueue(owner, control)) return null;
+  const start = sender.box.x + sender.box.width;
+  if (!entersQueue(owner, { x: start, y: sender.y })) return null;
+  const back = owner.x + owner.anatomy!.slots.queue!.x * owner.scale;
+  const control = { x: start + (back - start) * 0.3, y: owner.y };
   const [from, to] = [portOf(a, control), portOf(b, control)];
   return { pair, from, control, to, bent: true, length: distance(from, to), anchor: 0.5 };
 }

@@ -460,7 +460,7 @@ export function drawTags(
   palette: Palette,
   tags: readonly Tag[],
   taken: Box[],
-  bounds: { readonly width: number; readonly height: number; readonly r: number },
+  bounds: Layout,
   size: number,
 ): void {
   const fontSize = Math.max(MIN_FONT_SIZE, bounds.r * 0.3);
@@ -497,7 +497,7 @@ export function drawTags(
     const inside = boxes.filter(
       (box) =>
         box.x >= 2 &&
-        box.y >= 2 &&
+        box.y >= Math.max(2, bounds.insets.top - 8) &&
         box.x + width <= bounds.width - 2 &&
         box.y + height <= bounds.height - 2,
     );

@@ -54,7 +54,7 @@ export function headerHeight(kind: Body, detail: Detail): number {
 
 /** Returns the size of one entry of a tape, including the gap after it. */
 export function entrySize(kind: Body, detail: Detail): { width: number; height: number } {
-  if (detail !== "full") return { width: kind === "broker" ? 28 : 38, height: 24 };
+  if (detail !== "full") return { width: kind === "broker" ? 28 : 44, height: 24 };
   return { width: kind === "broker" ? 38 : 52, height: 32 };
 }
 
@@ -77,24 +77,28 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
   const client = info.kind === "client";
   const kind = info.body ?? (client ? "user" : "server");
   const full = detail === "full";
-  const room: Room =
-    detail === "small" ? { status: 0 } : (info.room ?? defaultRoom(kind, client, detail));
+  // A log beside a node is the point of the picture, so it's the one part that is never dropped.
+  const least: Room = {
+    status: 0,
+    ...(info.room?.tapes && kind !== "broker" && { tapes: info.room.tapes }),
+  };
+  const room = detail === "small" ? least : (info.room ?? defaultRoom(kind, client, detail));
   const slots: Partial<Record<Slot, Box>> = {};
   const contents = contentsOf(kind, room, detail);
   const nameWidth = estimateWidth(name, nameSize(detail));
   const figure = FIGURE_SIZES[kind];
   const body = figure
     ? boxAround({ x: 0, y: 0 }, figure[0] * figureScale(detail), figure[1] * figureScale(detail))
-    : containerOf(kind, detail, nameWidth, contents);
+    : containerOf(kind, detail, nameWidth, contents, room.tapes !== undefined);
 
   let y = figure ? body.height / 2 + 3 : body.y + headerHeight(kind, detail) + (full ? 6 : 3);
   const stack = (slot: Slot, width: number, height: number): void => {
     slots[slot] = { x: -width / 2, y, width, height };
     y += height;
   };
-  if (figure) stack("name", nameWidth + 6, full ? 20 : 16);
+  if (figure) stack("name", nameWidth + 6, full ? 20 : 14);
   for (const { slot, width, height } of contents)
-    stack(slot, figure ? width : body.width - (full ? 18 : 10), height);
+    stack(slot, figure ? width - 8 : body.width - (full ? 18 : 10), height);
   if (!figure) y = body.height / 2 + (kind === "cache" ? 10 : 6);
 
   if (kind === "edge" && detail !== "small")
@@ -107,9 +111,9 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
   if (kind === "user" && detail !== "small") {
     slots.bubble = full
       ? { x: -76, y: body.y - (client ? 56 : 68), width: 152, height: 46 }
-      : { x: body.width / 2 + (client ? 10 : 24), y: body.y, width: 118, height: 38 };
+      : { x: body.width / 2 + 10, y: body.y, width: 118, height: 38 };
     if (full) stack("outcomes", 112, client ? 20 : 0);
-    else if (client) slots.outcomes = { ...slots.bubble, y: body.y + 41, height: 20 };
+    else if (client) slots.outcomes = { ...slots.bubble, y: body.y + 41, height: 18 };
   } else if (kind === "crowd" && client && detail !== "small") {
     stack("outcomes", full ? 140 : 110, full ? 60 : 26);
   } else if (client && room.crowd === undefined && detail !== "small") stack("outcomes", 100, 15);
@@ -123,14 +127,15 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
   placeBeside(slots, kind, room, body, detail);
 
   // The margin holds the crown, the badge, and the other marks.
-  const side = full ? 16 : 9;
+  const [side, above, below] = full ? [16, 19, 4] : [9, 15, 0];
   const marks = {
     x: body.x - side,
-    y: body.y - 19,
-    width: body.width + 2 * side,
-    height: body.height + 23,
+    y: body.y - above,
+    width: body.width + side + (detail === "small" ? 21 : side),
+    height: body.height + above + below,
   };
-  const own = kind === "user" && client && !full ? grow(body, 4) : marks;
+  const own =
+    kind === "user" && client && slots.bubble && !full ? { ...body, x: body.x - 6 } : marks;
   return {
     kind,
     name,
@@ -165,7 +170,7 @@ function contentsOf(kind: Body, room: Room, detail: Detail): Content[] {
     contents.push({
       slot: "rows",
       width: kind === "cache" ? width + 22 : width - 8,
-      height: room.rows * (full ? 28 : 21),
+      height: room.rows * (full ? 28 : 20),
     });
   if (room.threads) {
     const step = full ? 25 : 19;
@@ -195,6 +200,7 @@ function containerOf(
   detail: Detail,
   nameWidth: number,
   contents: readonly Content[],
+  beside: boolean,
 ): Box {
   const full = detail === "full";
   const aroundName = kind === "database" ? 24 : detail === "small" ? 14 : full ? 42 : 30;
@@ -204,8 +210,8 @@ function containerOf(
     ...contents.map((content) => content.width + (full ? 18 : 10)),
   );
   const inside = contents.reduce((sum, { height }) => sum + height, 0);
-  const padding = (full ? 11 : 5) + (kind === "database" ? (full ? 7 : 5) : 0);
-  const empty = detail === "small" ? 6 : 16;
+  const padding = (full ? 11 : 5) + (kind === "database" ? (full ? 7 : 4) : 0);
+  const empty = detail === "small" || (beside && !full) ? 2 : 16;
   return boxAround({ x: 0, y: 0 }, width, headerHeight(kind, detail) + (inside || empty) + padding);
 }
 

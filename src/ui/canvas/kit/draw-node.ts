@@ -222,8 +222,14 @@ function drawInsides(
   if (slots.tapes && view.tapes) drawTapes(pen, anatomy, view.tapes, { range, slide, down });
   if (!slots.outcomes?.height) return;
   // A user that holds something, such as a version, shows it in place of the outcomes.
-  if (kind === "user" && hasCells && !slots.cells) drawCells(pen, slots.outcomes, view.cells, down);
-  else drawOutcomes(pen, slots.outcomes, frame.outcomes?.recent ?? []);
+  const taken = kind === "user" && anatomy.detail !== "full" && (view.badge || view.ring) ? 46 : 0;
+  const free = {
+    ...slots.outcomes,
+    x: slots.outcomes.x + taken,
+    width: slots.outcomes.width - taken,
+  };
+  if (kind === "user" && hasCells && !slots.cells) drawCells(pen, free, view.cells, down);
+  else drawOutcomes(pen, free, frame.outcomes?.recent ?? []);
 }
 
 /** Returns what a Byzantine node claims, or null if it isn't known to lie. */

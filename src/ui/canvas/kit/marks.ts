@@ -45,7 +45,7 @@ export function drawMarks(
     pen.at({ x: 0, y: body.y - 1 }, detail === "full" ? 0.95 : 0.7, () => pen.path(CROWN, paint));
   }
   drawBadge(pen, anatomy, frame, ringed && view.ring !== undefined ? color : null, crowned);
-  const corner = { x: body.x + 2, y: body.y - 4 };
+  const corner = { x: body.x + 2, y: body.y + (anatomy.kind === "user" ? 6 : -4) };
   if (status === "crashed") {
     pen.disc(corner.x, corner.y, 11, { fill: palette.broken, stroke: palette.paper, width: 2.5 });
     pen.cross(corner.x, corner.y, 4, palette.surface);
@@ -66,7 +66,7 @@ function drawSign(pen: Pen, at: Point, icon: string, width: number): void {
 /** Draws the badge at the top right corner. The timer ring goes around a short badge and next to a long one. */
 function drawBadge(
   pen: Pen,
-  { body, kind, detail }: Anatomy,
+  { body, kind, detail, slots }: Anatomy,
   { view, status }: NodeFrame,
   ring: string | null,
   crowned: boolean,
@@ -74,11 +74,16 @@ function drawBadge(
   const { palette } = pen;
   const { badge } = view;
   // On a small body, the corner is moved out so that the ring stays clear of the name.
-  const out = kind === "user" ? 8 : detail === "small" ? 7 : detail === "full" ? 0 : -2;
-  const corner = {
-    x: body.x + body.width - 1 + out,
-    y: body.y + (kind === "user" ? 8 : kind === "database" && detail === "full" ? 2 : -4),
-  };
+  const out =
+    kind === "user" && detail === "full" ? 8 : detail === "small" ? 7 : detail === "full" ? 0 : -2;
+  // If a user's bubble takes the corner, the badge goes under the bubble.
+  const displaced = slots.bubble !== undefined && detail !== "full";
+  const corner = displaced
+    ? { x: Math.max(body.width, slots.name!.width) / 2 + 20, y: body.y + 52 }
+    : {
+        x: body.x + body.width - 1 + out,
+        y: body.y + (kind === "user" ? 8 : kind === "database" && detail === "full" ? 2 : -4),
+      };
   const round = !badge || pen.measure(badge.text) <= 18;
   if (ring !== null) {
     const r = badge && round ? 14 : 8;
@@ -97,7 +102,12 @@ function drawBadge(
   const box = round
     ? boxAround(corner, 22, 22)
     : kind === "user"
-      ? { x: body.width / 2 - 8, y: body.y - 7, width: Math.min(width, 48), height: 19 }
+      ? {
+          x: corner.x - 13,
+          y: corner.y - (displaced ? 10 : 15),
+          width: Math.min(width, 48),
+          height: 19,
+        }
       : { x: right - width, y: body.y - 16, width, height: 19 };
   const color = termColor(palette, badge.epoch);
   const down = status === "crashed";
