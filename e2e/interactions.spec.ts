@@ -22,7 +22,7 @@ test.describe("canvas interactions", () => {
   test("a message arrives before its duplicate when dragged forward, and after it when dragged back", async () => {
     const id = await first();
     const usual = await lab.arrivalOf(id);
-    expect(await lab.drag(id, await lab.pointNearMessage(id, 50, 0))).toMatch(`move m${id} `);
+    expect(await lab.drag(id, await lab.pointNearMessage(id, 25, 0))).toMatch(`move m${id} `);
     await expect.poll(async () => lab.script()).toMatch(new RegExp(`at 9.3s +move m${id} \\d+%`));
     const sooner = await lab.arrivalOf(id);
     expect(sooner).toBeLessThan(usual);
@@ -34,7 +34,7 @@ test.describe("canvas interactions", () => {
     await lab.goTo((sooner + usual) / 2);
     expect(await lab.messages()).toContain(id);
     await lab.goTo(9.3);
-    expect(await lab.drag(id, await lab.pointNearMessage(id, -40, 0))).toMatch(`move m${id} `);
+    expect(await lab.drag(id, await lab.pointNearMessage(id, -25, 0))).toMatch(`move m${id} `);
     await expect.poll(async () => lab.arrivalOf(id)).toBeGreaterThan(usual);
   });
 

@@ -157,8 +157,8 @@ export class Lab {
     const name = (await this.message(id).getAttribute("aria-label")) ?? "";
     const [, to = ""] = / to (\w+)/.exec(name) ?? [];
     const here = await this.centerOf(this.message(id));
-    const { x, y, width } = await boxOf(this.node(to));
-    const middle = { x: x + width / 2, y: y + width / 2 };
+    const { x, y, width, height } = await boxOf(this.node(to));
+    const middle = { x: x + width / 2, y: y + height / 2 };
     const distance = Math.hypot(middle.x - here.x, middle.y - here.y) - width / 2;
     return await this.pointNearMessage(id, distance - pixels, 0);
   }

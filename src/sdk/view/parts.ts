@@ -73,13 +73,13 @@ export interface ThreadPool {
   readonly busy: readonly Ink[];
 }
 
-export interface WaitingLine {
+interface WaitingLine {
   readonly length: number;
   /** The first items, starting at the front. If there are fewer than `length`, the colors repeat. */
   readonly items: readonly Ink[];
 }
 
-export interface TapeEntry {
+interface TapeEntry {
   readonly text: string;
   readonly ink: Ink;
   /** A `pending` entry could still be lost, a `consumed` one is done with, and a `conflict` will be overwritten. */

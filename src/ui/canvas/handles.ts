@@ -97,7 +97,8 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
       target,
       name: messageName(mark),
       mark: String(mark.id),
-      at: mark.pill ? centerOf(mark.pill) : mark,
+      // A waiting message can lose its pill when another arrives, so its button stays where the envelope would be.
+      at: mark.pill && mark.waits === null ? centerOf(mark.pill) : mark,
       width: MIN_TARGET_SIZE,
       height: MIN_TARGET_SIZE,
       angle: 0,

@@ -90,7 +90,7 @@ function attemptsFor(width: number, height: number, presenter: boolean): Attempt
     : Math.min(width / 900, height / 520, 1.25);
   const enlarged: Attempt[] = [];
   for (let scale = largest; scale > 1.04; scale /= 1.08)
-    enlarged.push({ detail: "full", scale, gap: 26 * scale });
+    enlarged.push({ detail: "full", scale, gap: (presenter ? 26 : 44) * scale });
   return [
     ...enlarged,
     { detail: "full", scale: 1, gap: width < NARROW ? 48 : 20 },

@@ -48,6 +48,9 @@ export function drawBoundary(
   ctx.strokeStyle = stalled ? palette.unknownSoft : palette.brokenSoft;
   ctx.lineWidth = wide;
   ctx.stroke();
+  // Trace the line again, because the context used for SVG export keeps only the last stroke of a path.
+  ctx.beginPath();
+  for (const points of boundary.lines) trace(ctx, points);
   ctx.strokeStyle = color;
   ctx.lineWidth = Math.max(1.5, layout.r * 0.07);
   ctx.setLineDash([wide * 0.42, wide * 0.36]);

@@ -380,6 +380,7 @@ function drawDynamicLayer(
     else drawMessages(ctx, colors, own, size);
   }
   const ghosts = renderFrame.ghosts.map((ghost) => {
+    if (layout.dots) return ghost;
     const boxes = [ghost.mark, crossOf(ghost.mark, size)].map((at) =>
       boxAround(at, size * 2, size * 1.6),
     );

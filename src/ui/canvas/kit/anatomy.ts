@@ -31,10 +31,10 @@ export const LINE_HEIGHT = 16;
 export const TAPE_LABEL_WIDTH = 30;
 /** The height of the line of index numbers above a tape beside a node. */
 export const TAPE_INDEX_HEIGHT = 16;
-export const READER_HEIGHT = 28;
+const READER_HEIGHT = 28;
 
 /** The size of each body that is a picture with its name below, instead of a container with its name inside. */
-export const FIGURE_SIZES: Partial<Record<Body, readonly [number, number]>> = {
+const FIGURE_SIZES: Partial<Record<Body, readonly [number, number]>> = {
   user: [66, 76],
   crowd: [104, 66],
   balancer: [68, 68],

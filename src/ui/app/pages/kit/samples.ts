@@ -112,10 +112,9 @@ const bodies: Sample[] = [
   {
     title: "Long name",
     text: "the body grows to fit",
+    scene: { nameOf: () => "Recommendations" },
     span: [2, 1],
-    nodes: [
-      server("Recommendations", 1, ["page"], { caption: "100× slower", severity: "warning" }),
-    ],
+    nodes: [server("recs", 1, ["page"], { caption: "100× slower", severity: "warning" })],
   },
   {
     title: "Cells",
