@@ -85,12 +85,12 @@ test.describe("touch interactions", () => {
     await sheet.getByRole("button", { name: "Close" }).tap();
     await expect(sheet).toBeHidden();
     const box = (await lab.canvas.boundingBox())!;
-    const y = ((await lab.centerOf(lab.node("n1"))).y + (await lab.centerOf(lab.node("n2"))).y) / 2;
-    await draw(
-      { x: box.x + 6, y },
-      { x: box.x + box.width / 2, y },
-      { x: box.x + box.width - 6, y },
-    );
+    const [n1, n2] = [await lab.centerOf(lab.node("n1")), await lab.centerOf(lab.node("n2"))];
+    const middle = { x: (n1.x + n2.x) / 2, y: (n1.y + n2.y) / 2 };
+    // The line passes between the two nodes, whether they are side by side or one above the other.
+    if (Math.abs(n1.x - n2.x) > Math.abs(n1.y - n2.y))
+      await draw({ ...middle, y: box.y + 88 }, middle, { ...middle, y: box.y + box.height - 6 });
+    else await draw({ ...middle, x: box.x + 6 }, middle, { ...middle, x: box.x + box.width - 6 });
     await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut/);
     await expect.poll(async () => lab.script()).toMatch(/partition [^|\n]+\|[^|\n]+\|/);
   });

@@ -32,7 +32,7 @@ test("crash, cut, partition, switch the mode, and switch the level, without scro
   await lab.link("n2", "n4").tap();
   await expect(lab.button("Undo cut n2-n4")).toBeVisible();
   const [n2, n3] = [await lab.centerOf(lab.node("n2")), await lab.centerOf(lab.node("n3"))];
-  await swipe([{ x: (n2.x + n3.x) / 2, y: n3.y - 20 }], { x: 0, y: 230 });
+  await swipe([{ x: 16, y: (n2.y + n3.y) / 2 }], { x: 380, y: 0 });
   await expect(lab.button("Undo partition n1 n2 c1 | n3 n4 n5 c2")).toBeVisible();
   await page.getByRole("radio", { name: "AP available" }).tap();
   await expect(lab.button("Undo set mode AP")).toBeVisible();

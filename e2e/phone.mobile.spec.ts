@@ -48,19 +48,18 @@ test("a partition can be drawn with a finger @fast", async ({ page }) => {
   await lab.goTo(3);
   const box = async (id: string) => (await lab.node(id).boundingBox())!;
   const [n1, n2, n3, n4] = [await box("n1"), await box("n2"), await box("n3"), await box("n4")];
-  const x = (Math.max(n1.x + n1.width, n2.x + n2.width) + Math.min(n3.x, n4.x)) / 2;
+  const y = (Math.max(n1.y + n1.height, n2.y + n2.height) + Math.min(n3.y, n4.y)) / 2;
   const stage = (await page.locator("canvas").first().boundingBox())!;
   const finger = await page.context().newCDPSession(page);
-  const touch = async (type: "touchStart" | "touchMove" | "touchEnd", y?: number) =>
+  const touch = async (type: "touchStart" | "touchMove" | "touchEnd", x?: number) =>
     finger.send("Input.dispatchTouchEvent", {
       type,
-      touchPoints: y === undefined ? [] : [{ x, y }],
+      touchPoints: x === undefined ? [] : [{ x, y }],
     });
-  // Start the drag at the bottom, because the control for the lab's main setting covers the canvas's top edge.
-  await touch("touchStart", stage.y + stage.height - 4);
+  await touch("touchStart", stage.x + stage.width - 4);
   for (let share = 0.9; share > 0.05; share -= 0.1)
-    await touch("touchMove", stage.y + stage.height * share);
-  await touch("touchMove", stage.y + 4);
+    await touch("touchMove", stage.x + stage.width * share);
+  await touch("touchMove", stage.x + 4);
   await touch("touchEnd");
   await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut/);
   await expect(lab.link("n1", "n2")).not.toHaveAccessibleName(/cut/);

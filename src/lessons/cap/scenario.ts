@@ -113,6 +113,17 @@ function layoutOf(replicas: readonly NodeId[]): Readonly<Record<NodeId, Position
   return { ...Object.fromEntries(positions), c1: { x: 0.07, y: 0.56 }, c2: { x: 0.93, y: 0.56 } };
 }
 
+/** On a phone, the same two sides are above and below each other. */
+const portrait: Readonly<Record<NodeId, Position>> = {
+  c1: { x: 0.5, y: 0 },
+  n1: { x: 0.25, y: 0.28 },
+  n2: { x: 0.75, y: 0.28 },
+  n3: { x: 0, y: 0.68 },
+  n5: { x: 0.5, y: 0.68 },
+  n4: { x: 1, y: 0.68 },
+  c2: { x: 0.5, y: 1 },
+};
+
 /** CP stores a write at a majority and leaves it there. AP spreads only what is written under AP. */
 const modeUnchanged: Assumption = (violations, event) =>
   event.type === "intervention" &&
@@ -264,6 +275,7 @@ export const scenario = lesson({
   operations: dataOperations,
   keys: ["x", "y"],
   renderers: { replica: view.replicaRenderer, client: view.storeClientRenderer },
+  portrait,
   legend: view.storeLegend,
   lab,
   recovery: 12 * SECOND,

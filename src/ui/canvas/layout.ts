@@ -80,7 +80,7 @@ interface Attempt {
   readonly detail: Detail;
   readonly scale: number;
   readonly gap: number;
-  /** Whether nodes may end up far from their hints. On a phone, they always may. */
+  /** Whether nodes may end up far from their hints. */
   readonly free?: boolean;
 }
 
@@ -93,10 +93,10 @@ function attemptsFor(width: number, height: number, presenter: boolean): Attempt
     enlarged.push({ detail: "full", scale, gap: (presenter ? 26 : 44) * scale });
   return [
     ...enlarged,
-    { detail: "full", scale: 1, gap: width < NARROW ? 48 : 20 },
+    { detail: "full", scale: 1, gap: width < NARROW ? 48 : 20, free: width < NARROW },
     ...(width < NARROW ? [] : [{ detail: "full", scale: 1, gap: 4 } as const]),
     { detail: "tight", scale: 1, gap: 20 },
-    { detail: "tight", scale: 1, gap: 1 },
+    { detail: "tight", scale: 1, gap: 1, free: width < NARROW },
     ...(width < NARROW
       ? []
       : (["full", "tight"] as const).map((detail) => ({ detail, scale: 1, gap: 20, free: true }))),
@@ -139,9 +139,7 @@ export function layOut(
     );
     const ring = seats && aroundRing(nodes, choices[0]!, seats, area, detail);
     if (ring === null) continue;
-    const points = ring
-      ? separate(ring.items, area, gap / 4)
-      : closest(choices, area, gap, narrow || free);
+    const points = ring ? separate(ring.items, area, gap / 4) : closest(choices, area, gap, free);
     if (!points) continue;
     let users = 0;
     const positions = nodes.map(({ id, kind, room }, i): NodePosition => {
