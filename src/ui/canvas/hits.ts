@@ -63,8 +63,8 @@ export function nearestPath(
 }
 
 /**
- * Returns the item at a point. If several match, the order of priority is: the inside of a node, a message, the edge of
- * a node, and a link.
+ * Returns the item at a point. If several match, the order of priority is: the inside of a node, a message, and then the
+ * nearer of a node and a link.
  */
 export function hit(
   p: Point,
@@ -80,8 +80,10 @@ export function hit(
     return { type: "node", id: node.id };
   const hitPoint = nearestHitPoint(p, things.hitPoints, reach.hitPoint);
   if (hitPoint) return { type: "message", id: hitPoint.id };
-  if (node) return { type: "node", id: node.id };
   const path = nearestPath(p, things.paths, reach.link);
+  // A link between two close bodies must stay reachable, so the nearer of the two wins.
+  if (node && (!path || distanceToBox(p, node.box) <= distanceToPath(p, path)))
+    return { type: "node", id: node.id };
   return path ? { type: "link", from: path.pair.a, to: path.pair.b } : null;
 }
 
