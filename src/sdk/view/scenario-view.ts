@@ -17,6 +17,16 @@ export interface ScenarioView {
   readonly layout: Readonly<Record<NodeId, Position>>;
   /** The positions on a phone. If omitted, the canvas turns or repacks `layout`. */
   readonly portrait?: Readonly<Record<NodeId, Position>>;
+  /**
+   * The names that the page shows in place of node IDs, such as `{ c1: "Alice", n1: "Web 1" }`. Scripts, links, and
+   * claims keep the IDs. Entries for nodes that the scenario lacks are ignored.
+   */
+  readonly names?: Readonly<Record<NodeId, string>>;
+  /**
+   * The names at the “Like I’m five” level, which fall back to `names`. A key that isn't a node ID renames that word
+   * on the canvas, as in `{ n1: "Owl", partition: "wall" }`.
+   */
+  readonly childNames?: Readonly<Record<string, string>>;
   /** The ID of a metric whose figure is a hash ring. The canvas draws that ring and arranges its nodes around it. */
   readonly hashRing?: string;
   readonly legend: readonly LegendEntry[];
