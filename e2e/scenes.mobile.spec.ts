@@ -45,7 +45,7 @@ test("in landscape, the answers appear next to the canvas", async ({ page }) => 
 });
 
 test("a tap on “Next” doesn't carry over to another page", async ({ page }) => {
-  await page.goto("./#/cap");
+  await page.goto("./#/cap?scene=1.1");
   const reader = new Reader(page);
   await expect(page.locator("[data-node]").first()).toBeAttached();
   await page.evaluate(() =>

@@ -16,7 +16,7 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
     const reader = new Reader(page);
     const opening = beats[0]![0]!;
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto(`./#/${lesson}`);
+    await page.goto(`./#/${lesson}?scene=1.1`);
     const stands = await reader.waitForBeat(opening);
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await reader.button("Replay slowly").click();

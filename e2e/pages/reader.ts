@@ -25,6 +25,10 @@ export class Reader {
     return this.page.getByRole("button", { name });
   }
 
+  async setLevel(name: string): Promise<void> {
+    await this.page.getByRole("banner").getByText(name, { exact: true }).last().click();
+  }
+
   /** Waits for the lesson step (beat) with this caption to finish playing. Returns the simulation's time and hash. */
   async waitForBeat(caption: string): Promise<Pick<PageState, "time" | "hash">> {
     await expect(this.caption).toHaveText(caption);
@@ -34,11 +38,11 @@ export class Reader {
     return { time, hash };
   }
 
-  /** Returns the sorted IDs of the nodes on the canvas. */
+  /** Returns the sorted IDs of the nodes on the canvas. A node that is in two runs is listed once. */
   async nodeIds(): Promise<string[]> {
     const ids = await this.page
       .locator("[data-node]")
       .evaluateAll((all) => all.map((one) => (one as HTMLElement).dataset["node"]!));
-    return ids.toSorted();
+    return [...new Set(ids)].toSorted();
   }
 }

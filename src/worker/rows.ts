@@ -129,7 +129,18 @@ export class Rows {
   row(event: TraceEvent): TraceRow {
     const { id, time, node, peer, message, cause } = event;
     const kind = isInitial(event) ? "initial" : event.type;
-    return { id, time, type: kind, node, peer, message, cause, ...this.describe(event) };
+    const row: TraceRow = {
+      id,
+      time,
+      type: kind,
+      node,
+      peer,
+      message,
+      cause,
+      ...this.describe(event),
+    };
+    const carries = event.type === "send" || event.type === "deliver";
+    return carries ? { ...row, messageType: event.data.message.type } : row;
   }
 
   private describe(event: TraceEvent): RowDescription {

@@ -14,55 +14,53 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
-import rehypeStringify from "rehype-stringify";
-import remarkGfm from "remark-gfm";
-import remarkMath from "remark-math";
-import remarkParse from "remark-parse";
-import remarkRehype from "remark-rehype";
-import { unified } from "unified";
 import type { Plugin } from "vite";
 import type {
-  Answer,
   Beat,
   ExamQuestion,
-  Html,
   LessonScene,
   Highlight,
   Hint,
   Move,
-  Question,
-  Level,
   SceneLesson,
   ScenePart,
   SceneNodePosition,
   SceneRun,
+  Slider,
   Stop,
   TaskEvent,
   Exercise,
 } from "../../src/sdk/teaching/scenes.ts";
 import { parseDuration, formatDuration, type Micros } from "../../src/sim/time.ts";
-import { rehypeMath } from "./math.ts";
-
-/** The fields of a Markdown (mdast) node that this parser uses. */
-interface Node {
-  readonly type: string;
-  readonly depth?: number;
-  readonly value?: string;
-  readonly ordered?: boolean | null;
-  readonly checked?: boolean | null;
-  readonly children?: readonly Node[];
-  readonly position?: { readonly start: { readonly line: number } };
-}
-
-/** An error in a lesson file, with its line number. */
-export class LessonError extends Error {
-  constructor(
-    readonly line: number,
-    readonly what: string,
-  ) {
-    super(`line ${line}: ${what}`);
-  }
-}
+import { childTrack } from "./lesson-child.ts";
+import {
+  applyDirectives,
+  duration,
+  hasLabel,
+  LessonError,
+  lineOf,
+  markdown,
+  number,
+  parseDirectives,
+  renderHtml,
+  renderParagraph,
+  runNamed,
+  splitSections,
+  textOf,
+  type Node,
+  type ReadRun,
+  type Section,
+} from "./lesson-markdown.ts";
+import { OPENING, parseOpening } from "./lesson-opening.ts";
+import { parsePseudocode, PSEUDOCODE } from "./lesson-pseudocode.ts";
+import {
+  EXERCISE_PREFIX,
+  parseBeatText,
+  parseQuestion,
+  REMEMBER,
+  SOLVED_LABEL,
+} from "./lesson-text.ts";
+import { parseSlider, secondRunDirectives } from "./lesson-two-runs.ts";
 
 /** A scene's default playback speed, in simulated seconds per wall second. A 0.1 s network hop takes one second. */
 const DEFAULT_PACE = 0.1;
@@ -71,71 +69,6 @@ const DEFAULT_PACE = 0.1;
  * per real second.
  */
 const FAST_PACE = 1;
-
-const markdown = unified().use(remarkParse).use(remarkGfm).use(remarkMath);
-const html = unified()
-  .use(remarkRehype)
-  .use(linkTerms as never)
-  .use(displayFormulas as never)
-  .use(rehypeMath as never)
-  .use(rehypeStringify);
-
-/**
- * Converts two kinds of Markdown links. `[quorum](term:quorum)` becomes a glossary term, which the page shows with a
- * popover. `[read quorum](tone:read)` becomes text in the same color as the thing that it names on the canvas.
- */
-function linkTerms() {
-  const walk = (node: {
-    tagName?: string;
-    properties?: Record<string, unknown>;
-    children?: unknown[];
-  }): void => {
-    const href = node.properties?.["href"];
-    if (typeof href === "string" && href.startsWith("term:"))
-      Object.assign(node, {
-        tagName: "span",
-        properties: { "data-term": href.slice("term:".length) },
-      });
-    if (typeof href === "string" && href.startsWith("tone:"))
-      Object.assign(node, {
-        tagName: "strong",
-        properties: { "data-tone": href.slice("tone:".length) },
-      });
-    for (const child of node.children ?? []) walk(child as typeof node);
-  };
-  return walk;
-}
-
-/** Renders a formula that is alone in its paragraph as display math, even if it's written with the inline syntax. */
-function displayFormulas() {
-  interface Part {
-    readonly tagName?: string;
-    readonly properties?: Record<string, unknown>;
-    readonly children?: readonly Part[];
-  }
-  const walk = ({ tagName, children = [] }: Part): void => {
-    const [only, ...more] = children;
-    const names = only?.properties?.["className"];
-    if (
-      tagName === "p" &&
-      more.length === 0 &&
-      Array.isArray(names) &&
-      names.includes("math-inline")
-    )
-      only!.properties!["className"] = ["language-math", "math-display"];
-    else for (const child of children) walk(child);
-  };
-  return walk;
-}
-
-function renderHtml(children: readonly Node[]): Html {
-  const tree = html.runSync({ type: "root", children } as never);
-  // Use a nonbreaking space between a number and its unit.
-  return html
-    .stringify(tree as never)
-    .trim()
-    .replaceAll(/(?<=\d) (?=%|m?s\b)/g, "\u00A0");
-}
 
 /**
  * Rewrites links such as `[both](run:5-split?beside=set:mode:AP)` to open that run in the lab, keeping the query
@@ -151,88 +84,6 @@ function linkRuns(node: Node & { url?: string }, readRun: ReadRun): void {
     node.url = `#/${lesson}?run=${packed}${query ? `&${query}` : ""}`;
   }
   for (const child of node.children ?? []) linkRuns(child, readRun);
-}
-
-function textOf(node: Node): string {
-  return node.value ?? (node.children ?? []).map(textOf).join("");
-}
-
-const lineOf = (node: Node): number => node.position?.start.line ?? 0;
-
-/** A heading and its content, up to the next heading of the same depth. */
-interface Section {
-  readonly heading: Node;
-  readonly title: string;
-  readonly directives: readonly Directive[];
-  readonly body: readonly Node[];
-}
-
-interface Directive {
-  readonly word: string;
-  readonly rest: string;
-  readonly line: number;
-}
-
-function splitSections(nodes: readonly Node[], depth: number): readonly Section[] {
-  const starts = nodes.flatMap((node, i) =>
-    node.type === "heading" && node.depth === depth ? [i] : [],
-  );
-  return starts.map((start, i) => {
-    const heading = nodes[start]!;
-    const inner = nodes.slice(start + 1, starts[i + 1] ?? nodes.length);
-    const hasDirectives = inner[0] !== undefined && isDirectiveLine(inner[0]);
-    return {
-      heading,
-      title: textOf(heading),
-      directives: hasDirectives ? parseDirectives(inner[0]!) : [],
-      body: inner.slice(hasDirectives ? 1 : 0),
-    };
-  });
-}
-
-function isDirectiveLine({ type, children = [] }: Node): boolean {
-  return (
-    type === "paragraph" &&
-    children.some((child) => child.type === "inlineCode") &&
-    children.every((child) => child.type === "inlineCode" || textOf(child).trim() === "")
-  );
-}
-
-function parseDirectives(paragraph: Node): readonly Directive[] {
-  return paragraph
-    .children!.filter(({ type }) => type === "inlineCode")
-    .map((code) => {
-      const [word = "", ...rest] = code.value!.trim().split(/\s+/);
-      return { word, rest: rest.join(" "), line: lineOf(code) };
-    });
-}
-
-/** Calls the handler for each of a section's directives. Throws a `LessonError` if a directive has no handler. */
-function applyDirectives(
-  { directives }: Pick<Section, "directives">,
-  handlers: Readonly<Record<string, (rest: string, line: number) => void>>,
-): void {
-  for (const { word, rest, line } of directives) {
-    const handler = Object.hasOwn(handlers, word) ? handlers[word] : undefined;
-    if (!handler) {
-      const list = Object.keys(handlers).join(", ");
-      throw new LessonError(line, `“${word}” isn’t a valid directive here; use one of: ${list}`);
-    }
-    handler(rest, line);
-  }
-}
-
-function duration(text: string, line: number): number {
-  const value = parseDuration(text);
-  if (value === null) throw new LessonError(line, `“${text}” isn’t a time; write it like 1.45s`);
-  return value;
-}
-
-function number(text: string, line: number): number {
-  const value = Number(text);
-  if (text === "" || !Number.isFinite(value))
-    throw new LessonError(line, `“${text}” isn’t a number`);
-  return value;
 }
 
 /** Parses node positions such as `n1 20 40, n2 50 20`, given as percentages of the canvas width and height. */
@@ -281,41 +132,17 @@ function parseHighlight(text: string, line: number): Highlight {
   };
 }
 
-const LEVEL_LABELS: Readonly<Record<string, Level>> = {
-  "Student:": "student",
-  "Like I’m five:": "five",
-  "Like I'm five:": "five",
-  "Expert:": "expert",
-};
-
-/**
- * Splits the text of a lesson step (beat) by explanation level. A label such as `**Expert:**` applies to its own
- * paragraph and the following ones, up to the next label.
- */
-function textsByLevel(body: readonly Node[]): Beat["texts"] {
-  const found = new Map<Level, Node[]>();
-  let level: Level = "student";
-  for (const node of body) {
-    const [first, next, ...more] = node.type === "paragraph" ? node.children! : [];
-    const label = first?.type === "strong" ? LEVEL_LABELS[textOf(first)] : undefined;
-    let own = node;
-    if (label) {
-      level = label;
-      const start = next && { ...next, ...(next.value && { value: next.value.trimStart() }) };
-      own = { ...node, children: start ? [start, ...more] : [] };
-    }
-    found.set(level, [...(found.get(level) ?? []), own]);
-  }
-  return Object.fromEntries([...found].map(([name, nodes]) => [name, renderHtml(nodes)]));
-}
-
 function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
   let run: SceneRun | null = null;
   const moves: Move[] = [];
   let light: Highlight | null = null;
   let figures: readonly string[] | null = null;
   let shows: { readonly shows?: string | null } = {};
+  const sliders: Slider[] = [];
+  const second = secondRunDirectives(runs);
   applyDirectives(section, {
+    ...second.handlers,
+    slider: (rest, line) => void sliders.push(parseSlider(rest, line)),
     run: (name, line) => void (run = { script: runNamed(name, line, runs), opens }),
     opens: (rest, line) => {
       if (!run)
@@ -324,7 +151,7 @@ function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
     },
     to: (rest, line) => void moves.push({ to: stop(rest, line), pace: null }),
     fast: (rest, line) => {
-      const [, pace = FAST_PACE, end] = /^(?:(\d+) )?to (.+)$/.exec(rest) ?? [];
+      const [, pace = FAST_PACE, end] = /^(?:(\d+(?:\.\d+)?) )?to (.+)$/.exec(rest) ?? [];
       if (end === undefined)
         throw new LessonError(line, "write it like: fast to 3.3s, or fast 4 to 40s");
       moves.push({ to: stop(end, line), pace: Number(pace) });
@@ -340,60 +167,32 @@ function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
       shows = { shows: rest === "stage" ? null : rest };
     },
   });
-  return {
+  const line = lineOf(section.heading);
+  const beside = second.finish(line);
+  if (beside && !run) throw new LessonError(line, "in a beat, “beside” needs a “run” as well");
+  const beat: Beat = {
     type: "beat",
-    caption: section.title,
-    run,
+    ...parseBeatText(section),
+    run: beside ? { ...run!, beside } : run,
     moves,
     light,
     figures,
     ...shows,
-    texts: textsByLevel(section.body),
+    ...(sliders.length > 0 && { sliders }),
   };
+  if (beat.sliders) checkToy(beat, line);
+  return beat;
 }
 
-function parseQuestion(section: Section): Question {
-  applyDirectives(section, {});
-  const list = section.body.find(({ type }) => type === "list");
-  const answers = (list?.children ?? []).map(parseAnswer);
-  const line = lineOf(section.heading);
-  if (answers.length < 2) throw new LessonError(line, "a question needs at least two answers");
-  if (answers.filter(({ right }) => right).length !== 1)
-    throw new LessonError(line, "exactly one answer must be correct; mark it with [x]");
-  const text = renderHtml(section.body.filter((node) => node !== list));
-  const ask = section.title.replace(/^\?\s*/, "");
-  return { type: "question", ask, text, answers: shuffleAnswers(answers, ask) };
+/** @throws LessonError if a beat with sliders can't be played in a loop under every setting. */
+function checkToy({ sliders = [], run, moves: [move, ...more] }: Beat, line: number): void {
+  if (sliders.length > 2) throw new LessonError(line, "a toy has one or two sliders");
+  if (!run) throw new LessonError(line, "a toy needs its own “run”");
+  if (!move || more.length > 0 || !("to" in move && "at" in move.to && move.to.at > run.opens))
+    throw new LessonError(line, "a toy plays to one fixed time after it opens, such as: to 5s");
+  if (!run.beside && sliders.some(({ runs }) => runs !== "both"))
+    throw new LessonError(line, "“top” and “bottom” need a second run; add “beside”");
 }
-
-/**
- * Authors write the correct answer first, so this picks a position for it. The position depends on the question and is
- * the same in every build.
- */
-function shuffleAnswers(answers: readonly Answer[], question: string): readonly Answer[] {
-  const wrong = answers.filter(({ right }) => !right);
-  const index = question.length % answers.length;
-  return wrong.toSpliced(
-    index,
-    0,
-    answers.find(({ right }) => right)!,
-  );
-}
-
-/** Parses an answer and its feedback, such as `- [x] *Oslo.* Yes. Both have it.` */
-function parseAnswer(item: Node): Answer {
-  const [paragraph, ...more] = item.children ?? [];
-  const [answer, next, ...rest] = paragraph?.children ?? [];
-  if (typeof item.checked !== "boolean" || answer?.type !== "emphasis" || !next)
-    throw new LessonError(lineOf(item), "write an answer like: - [x] *Oslo.* Yes, because …");
-  const reply = { ...next, ...(next.value && { value: next.value.trimStart() }) };
-  return {
-    text: textOf(answer),
-    right: item.checked,
-    reply: renderHtml([{ type: "paragraph", children: [reply, ...rest] }, ...more]),
-  };
-}
-
-const EXERCISE_PREFIX = "Your turn: ";
 
 /**
  * Returns an exercise's default end time, which is shortly after its script ends. `until` and `ends` override it.
@@ -487,18 +286,6 @@ function parseHints(list: Node | undefined): readonly Hint[] {
   return hints;
 }
 
-/** Renders inline nodes as a paragraph, without the first `skip` characters and any leading space. */
-function renderParagraph([first, ...rest]: readonly Node[], skip = 0): Html {
-  const start = first?.value ? { ...first, value: first.value.slice(skip).trimStart() } : first;
-  return renderHtml([{ type: "paragraph", children: start ? [start, ...rest] : [] }]);
-}
-
-const SOLVED_LABEL = "Solved:";
-
-function isSolvedParagraph({ type, children: [label] = [] }: Node): boolean {
-  return type === "paragraph" && label?.type === "strong" && textOf(label) === SOLVED_LABEL;
-}
-
 /**
  * Parses an exercise's task, hints, and explanation. If a paragraph starts with `**Solved:**`, the heading is the task.
  * Otherwise, the heading is only a title, and the first paragraph is the task.
@@ -507,7 +294,7 @@ function parseExerciseText({
   heading,
   body,
 }: Section): Pick<Exercise, "task" | "titleIsTask" | "hints" | "done"> {
-  const titleIsTask = body.some(isSolvedParagraph);
+  const titleIsTask = body.some((node) => hasLabel(node, SOLVED_LABEL));
   const afterTask = body.slice(titleIsTask ? 0 : 1);
   const list = afterTask[0]?.ordered ? afterTask[0] : undefined;
   const hints = parseHints(list);
@@ -517,7 +304,7 @@ function parseExerciseText({
       lineOf(heading),
       `an exercise needs a paragraph that starts with **${SOLVED_LABEL}** and says what it shows`,
     );
-  if (titleIsTask && !isSolvedParagraph(done))
+  if (titleIsTask && !hasLabel(done, SOLVED_LABEL))
     throw new LessonError(
       lineOf(done),
       `only a numbered list of hints can come before **${SOLVED_LABEL}**; the heading states the task`,
@@ -589,15 +376,6 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   };
 }
 
-/** Returns the named run's script without its comments, or null if there's no such run. */
-export type ReadRun = (name: string) => string | null;
-
-function runNamed(name: string, line: number, readRun: ReadRun): string {
-  const script = readRun(name);
-  if (script === null) throw new LessonError(line, `there is no run “runs/${name}.txt”`);
-  return script;
-}
-
 function parseScene(section: Section, readRun: ReadRun): LessonScene {
   const line = lineOf(section.heading);
   let script = "";
@@ -609,7 +387,11 @@ function parseScene(section: Section, readRun: ReadRun): LessonScene {
     figures: [] as readonly string[],
     shows: null as string | null,
   };
+  let phone: Pick<LessonScene, "phoneStage"> = {};
+  const second = secondRunDirectives(readRun);
   applyDirectives(section, {
+    ...second.handlers,
+    "stage-phone": (rest, at) => void (phone = { phoneStage: parsePositions(rest, at) }),
     run: (name, at) => void (script = runNamed(name, at, readRun)),
     opens: (rest, at) => void (scene = { ...scene, opens: duration(rest, at) }),
     pace: (rest, at) => void (scene = { ...scene, pace: number(rest, at) }),
@@ -629,12 +411,32 @@ function parseScene(section: Section, readRun: ReadRun): LessonScene {
     else
       parts.push(part.title.startsWith("?") ? parseQuestion(part) : parseBeat(part, run, readRun));
   if (parts.length === 0) throw new LessonError(line, "the scene has no beats");
-  return { title: section.title, script, ...scene, parts, turn };
+  if (parts.slice(0, -1).some((part) => part.type === "beat" && part.sliders))
+    throw new LessonError(line, "a toy must be the last beat of its scene");
+  if (phone.phoneStage && listIds(phone.phoneStage) !== listIds(scene.stage ?? []))
+    throw new LessonError(line, "“stage-phone” must list the same nodes as “stage”");
+  const beside = second.finish(line);
+  return {
+    title: section.title,
+    script,
+    ...scene,
+    ...phone,
+    ...(beside && { beside }),
+    parts,
+    turn,
+  };
 }
 
-const REMEMBER = "Remember this";
+function listIds(positions: readonly SceneNodePosition[]): string {
+  return positions
+    .map(({ id }) => id)
+    .toSorted()
+    .join(" ");
+}
+
 const EXAM = "Exam questions";
 const LECTURE = "For the lecture";
+const NOT_SCENES = [OPENING, REMEMBER, EXAM, LECTURE, PSEUDOCODE];
 
 /** Parses the practice questions. A bold paragraph is a question, and everything up to the next one is its answer. */
 function parseExam({ body }: Section): readonly ExamQuestion[] {
@@ -682,18 +484,29 @@ function parsePlayList(
 function readLesson(text: string, readRun: ReadRun): SceneLesson {
   const { children } = markdown.parse(text) as Node as { readonly children: readonly Node[] };
   for (const child of children) linkRuns(child, readRun);
-  const [whole] = splitSections(children, 1);
-  if (!whole) throw new LessonError(1, "a lesson must begin with its title: # Quorums");
+  const [source] = splitSections(children, 1);
+  if (!source) throw new LessonError(1, "a lesson must begin with its title: # Quorums");
+  const hasCard = splitSections(source.body, 2).some(({ title }) => title === OPENING);
+  if (!hasCard) return studentTrack(source, readRun);
+  const body = source.body.filter(({ type }) => type !== "blockquote");
+  const student = studentTrack({ ...source, body }, readRun);
+  const scenes = splitSections(source.body, 2).filter(({ title }) => !NOT_SCENES.includes(title));
+  return { ...student, child: childTrack(student, source, scenes) };
+}
+
+/** Parses the lesson for students and experts. `whole` is the section under the lesson's title. */
+function studentTrack(whole: Section, readRun: ReadRun): SceneLesson {
   const sections = splitSections(whole.body, 2);
   const named = (title: string): Section | undefined =>
     sections.find((section) => section.title === title);
-  const others = [REMEMBER, EXAM, LECTURE];
-  const [remember, exam, lecture] = others.map(named);
+  const [opening, remember, exam, lecture, pseudocode] = NOT_SCENES.map(named);
+  if (opening && opening !== sections[0])
+    throw new LessonError(lineOf(opening.heading), `“${OPENING}” must come before the first scene`);
   if (!remember || !exam)
     throw new LessonError(lineOf(whole.heading), `“${REMEMBER}” or “${EXAM}” is missing`);
   const start = whole.body.findIndex((node) => node.type === "heading");
   const scenes = sections
-    .filter(({ title }) => !others.includes(title))
+    .filter(({ title }) => !NOT_SCENES.includes(title))
     .map((section) => parseScene(section, readRun));
   return {
     title: whole.title,
@@ -703,6 +516,8 @@ function readLesson(text: string, readRun: ReadRun): SceneLesson {
     exam: parseExam(exam),
     lecture: lecture ? renderHtml(lecture.body) : null,
     playList: parsePlayList(lecture, scenes),
+    ...(opening && { opening: parseOpening(opening, whole.body.slice(0, start), "student") }),
+    ...(pseudocode && { pseudocode: parsePseudocode(pseudocode) }),
   };
 }
 

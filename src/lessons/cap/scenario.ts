@@ -14,6 +14,7 @@ import {
   disksSurvive,
   formatSeconds,
   nodeGroup,
+  numberOf,
   latencies,
   lesson,
   linearizable,
@@ -27,7 +28,6 @@ import {
   DEFAULT_FAULTS,
   isolate,
   majority,
-  numberOf,
   scaleByWorkload,
   type Assumption,
   type NodeId,
@@ -184,12 +184,13 @@ function presetsOf(replicas: readonly NodeId[]) {
   );
 }
 
-function variantOf({ servers = "5" }: Choices) {
+function variantOf({ servers = "5", delay = "120ms" }: Choices) {
   const replicas = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
   const layout = layoutOf(replicas);
   const modes = ["CP", "AP", "CA"];
   return {
     nodes: nodesOf(replicas),
+    links: linksWith(numberOf(delay)),
     layout,
     presets: presetsOf(replicas),
     metrics: [
@@ -242,12 +243,17 @@ function servedWithin({ parameters: { servers, mode, workload } }: Settings): nu
   return (unusable + 1) * (client.timeout + scaleByWorkload(client.thinkHigh, workload));
 }
 
+/** Returns links on which a message between replicas takes `delay` simulated µs, give or take a third. */
+function linksWith(delay: number) {
+  const spread = Math.round(delay / 3);
+  return serviceLinks([delay - spread, delay + spread], [5 * MILLISECOND, 15 * MILLISECOND]);
+}
+
 export const scenario = lesson({
   id: "cap",
   version: 2,
   ...variantOf({}),
   variant: variantOf,
-  links: serviceLinks([80 * MILLISECOND, 160 * MILLISECOND], [5 * MILLISECOND, 15 * MILLISECOND]),
   parameters,
   rules,
   monitors: [

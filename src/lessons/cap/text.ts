@@ -85,6 +85,18 @@ export const parameters: readonly Parameter[] = [
       },
     ],
   },
+  {
+    id: "delay",
+    label: "Delay between replicas",
+    help: "The average time that a message takes from one replica to another.",
+    values: [
+      { value: "120ms", label: "120 ms" },
+      { value: "30ms", label: "30 ms" },
+    ],
+    range: { min: "15ms", max: "150ms" },
+    atStart: true,
+    excludeFromSearch: true,
+  },
   workloadParameter,
   {
     id: "servers",

@@ -6,10 +6,11 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { SECOND, type Intervention, type LessonScenario } from "#sdk";
 import { readLessonFile } from "../../../tools/vite/lessons.ts";
+import { readMetricValues } from "../../sdk/view/read-metrics.ts";
 import { Run } from "../../sim/run.ts";
 import { parseActions, parseScript } from "../../sim/script.ts";
 import { Attempt } from "../../sdk/teaching/attempt.ts";
-import { FIGURES, type SceneLesson, type Task } from "../../sdk/teaching/scenes.ts";
+import { FIGURES, type SceneLesson, type SceneRun, type Task } from "../../sdk/teaching/scenes.ts";
 import { findStopTimes, splitIntoSegments, type StopEvent } from "../../sdk/teaching/stops.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenarioNamedIn } from "./load-scenario.ts";
@@ -42,9 +43,27 @@ function eventsOf(run: Run<LessonScenario>): readonly StopEvent[] {
   });
 }
 
-async function play(script: string): Promise<Run<LessonScenario>> {
+/** Returns the pseudocode tags of all the events in a run. */
+function tagsOf(run: Run<LessonScenario>): readonly string[] {
+  return run.events(1, run.world.lastEvent).flatMap((event) => {
+    if (event.type === "send") return `send ${event.data.message.type}`;
+    if (event.type === "deliver") return `receive ${event.data.message.type}`;
+    return event.type === "log" ? `log ${event.data.name}` : [];
+  });
+}
+
+function scriptsOf({ script, beside }: SceneRun): readonly string[] {
+  return beside ? [script, beside.script] : [script];
+}
+
+/** Plays a script to its end. `parameters` replace the script's initial values. */
+async function play(
+  script: string,
+  parameters: Readonly<Record<string, string>> = {},
+): Promise<Run<LessonScenario>> {
   const scenario = await scenarioNamedIn(script);
-  const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
+  const parsed = parseScript(script, scriptSchemaOf(scenario));
+  const run = new Run(scenario, { ...parsed, parameters: { ...parsed.parameters, ...parameters } });
   run.seek(run.script.until ?? TIMEOUT);
   return run;
 }
@@ -56,6 +75,33 @@ export function testScenes(scenario: LessonScenario): void {
     expect(lesson.exam.length).toBeGreaterThanOrEqual(3);
     for (const { answer } of lesson.exam) expect(answer).not.toBe("");
   });
+
+  const { opening, child, pseudocode } = lesson;
+  if (opening)
+    test("the opening card names only nodes that the first scene shows", async () => {
+      const { stage, script } = lesson.scenes[0]!;
+      const shown = (stage ?? (await play(script)).scenario.nodes).map(({ id }) => id);
+      const named = [...opening.cast, ...child!.opening!.cast].flatMap(({ nodes }) => nodes);
+      expect(named.filter((id) => !shown.includes(id))).toEqual([]);
+    });
+  if (child)
+    test("the child's captions fit under the canvas and end with punctuation", () => {
+      for (const part of child.scenes.flatMap(({ parts }) => parts)) {
+        if (part.type !== "beat" || part.skipped) continue;
+        expect(part.caption.length, part.caption).toBeLessThanOrEqual(MAX_CAPTION_LENGTH);
+        expect(part.caption).toMatch(/[.?!”]$/);
+      }
+    });
+  if (pseudocode)
+    test("every tag in the pseudocode occurs in one of the lesson's runs", async () => {
+      const scripts = lesson.scenes.flatMap(splitIntoSegments).flatMap(scriptsOf);
+      const runs = await Promise.all([...new Set(scripts)].map((script) => play(script)));
+      const occurring = new Set(
+        runs.filter((run) => run.scenario.id === scenario.id).flatMap(tagsOf),
+      );
+      const unknown = pseudocode.flatMap(({ tags }) => tags).filter((tag) => !occurring.has(tag));
+      expect(unknown, `the runs have: ${[...occurring].toSorted().join(", ")}`).toEqual([]);
+    });
 
   describe.each(lesson.scenes.map((scene) => [scene.title, scene] as const))("%s", (_, scene) => {
     const { stage, rings, turn, figures, shows } = scene;
@@ -92,6 +138,44 @@ export function testScenes(scenario: LessonScenario): void {
         }
       },
     );
+
+    test.each(runs.filter(([, { beside }]) => beside))(
+      "from part %i on, both runs have something to report for every result",
+      async (_first, segment) => {
+        for (const run of await Promise.all(scriptsOf(segment).map((script) => play(script)))) {
+          const nodes = run.scenario.nodes.map(({ id }) => id);
+          expect(nodes).toEqual(expect.arrayContaining((stage ?? []).map(({ id }) => id)));
+          const returns = run
+            .events(1, run.world.lastEvent)
+            .flatMap((event) =>
+              event.type === "return" && event.time >= segment.opens ? [event] : [],
+            );
+          for (const { type, of } of segment.beside!.results) {
+            if (type === "metric")
+              expect(readMetricValues(run.scenario, run.world).map(({ id }) => id)).toContain(of);
+            else if (type === "count")
+              expect(
+                returns.map(({ data }) => data.operation.f).filter((f) => f.startsWith(of)),
+              ).not.toEqual([]);
+            else expect(returns.map(({ node }) => node)).toContain(of);
+          }
+        }
+      },
+    );
+
+    const toy = scene.parts.at(-1);
+    if (toy?.type === "beat" && toy.sliders)
+      test.each(toy.sliders)("the toy's slider $parameter changes what happens", async (slider) => {
+        const [top, bottom] = scriptsOf(toy.run!);
+        const script = slider.runs === "bottom" ? bottom! : top!;
+        const { parameters } = (await play(script)).scenario;
+        const range = parameters.find(({ id }) => id === slider.parameter)?.range;
+        expect(range, `“${slider.parameter}” must be a parameter with a range`).toBeDefined();
+        const [low, high] = await Promise.all(
+          [range!.min, range!.max].map((value) => play(script, { [slider.parameter]: value })),
+        );
+        expect(eventsOf(low!)).not.toEqual(eventsOf(high!));
+      });
 
     // The remaining tests apply only to scenes with an exercise.
     if (turn === null) return;

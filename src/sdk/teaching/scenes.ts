@@ -44,6 +44,34 @@ export interface SceneLesson {
    * Without a plan, this lists every step.
    */
   readonly playList: readonly string[];
+  /** The card that comes before the first scene. A lesson that has one also has a `child` track. */
+  readonly opening?: Opening;
+  /**
+   * The lesson as it's told at the “Like I’m five” level. It has the same scenes and parts at the same indexes, so a
+   * position means the same in both. The ones that the story leaves out are marked `skipped`.
+   */
+  readonly child?: SceneLesson;
+  readonly pseudocode?: readonly PseudocodeLine[];
+}
+
+/** The “Before you start” card. */
+export interface Opening {
+  /** The lesson's question as plain text, which is shown where the caption goes. */
+  readonly caption: string;
+  /** The time that reading and watching take, without the exercises. */
+  readonly minutes: number;
+  readonly problem: Html;
+  /** Who takes part. `nodes` is empty for something that isn't a node, such as a stored value. */
+  readonly cast: readonly { readonly nodes: readonly NodeId[]; readonly text: Html }[];
+  /** What the reader needs to know already. It can be empty in the child's track. */
+  readonly knowFirst: Html;
+}
+
+export interface PseudocodeLine {
+  /** The line with its indentation. */
+  readonly text: string;
+  /** The events that mean that this line is executing: `send TYPE`, `receive TYPE`, or `log NAME`. */
+  readonly tags: readonly string[];
 }
 
 export interface ExamQuestion {
@@ -57,10 +85,44 @@ export interface SceneRun {
   readonly script: string;
   /** The time at which playback starts, in simulated µs. */
   readonly opens: Micros;
+  /** A second run, which plays below this one on the same clock. */
+  readonly beside?: SecondRun;
+}
+
+export interface SecondRun {
+  readonly script: string;
+  /** The titles of the top run and the bottom run. */
+  readonly titles: readonly string[];
+  /** The measurements to show next to each title. */
+  readonly results: readonly ResultSource[];
+}
+
+/** Says what a result chip measures. */
+export interface ResultSource {
+  readonly label: string;
+  /**
+   * `metric` reads the metric value whose ID is `of`. `outcome` and `wait` describe the latest request of the client
+   * `of`. `count` counts the finished requests whose operation starts with `of`, which may be empty.
+   */
+  readonly type: "metric" | "outcome" | "wait" | "count";
+  readonly of: string;
+}
+
+/** A slider that sets a numeric parameter for a whole run. */
+export interface Slider {
+  readonly parameter: string;
+  /** With two runs, the one that the slider changes. */
+  readonly runs: "top" | "bottom" | "both";
+  /** Replaces the parameter's own label. */
+  readonly label?: string;
 }
 
 export interface LessonScene extends SceneRun {
   readonly title: string;
+  /** Set in the child's track if the story leaves this scene out. */
+  readonly skipped?: true;
+  /** The positions of the same nodes as `stage`, for a phone. */
+  readonly phoneStage?: readonly SceneNodePosition[];
   /** The playback speed in simulated seconds per real second, unless a step (beat) of the scene overrides it. */
   readonly pace: number;
   /**
@@ -92,6 +154,12 @@ export interface Beat {
   readonly type: "beat";
   /** What just happened, in one or two short sentences. */
   readonly caption: string;
+  /** Where to look. It's on the screen before and during the motion. */
+  readonly watch?: string;
+  /** Makes this step a toy, which plays in a loop while the learner moves these sliders. */
+  readonly sliders?: readonly Slider[];
+  /** Set in the child's track if the story leaves this step out. */
+  readonly skipped?: true;
   /** The simulation run that the scene switches to at this step, or null to continue the current run. */
   readonly run: SceneRun | null;
   readonly moves: readonly Move[];
@@ -147,6 +215,8 @@ export interface Highlight {
 export interface Question {
   readonly type: "question";
   readonly ask: string;
+  /** Set in the child's track if the story leaves this question out. */
+  readonly skipped?: true;
   /** Extra background that the learner needs in order to answer the question. */
   readonly text: Html;
   readonly answers: readonly Answer[];

@@ -27,11 +27,13 @@ export interface SceneSegment extends SceneRun {
  * Splits a scene into segments that each use one simulation run. A new segment starts at each step (beat) that switches
  * to another run.
  */
-export function splitIntoSegments({ script, opens, parts }: LessonScene): readonly SceneSegment[] {
-  const found: { script: string; opens: number; first: number; parts: ScenePart[] }[] = [];
+export function splitIntoSegments(scene: LessonScene): readonly SceneSegment[] {
+  const { script, opens, beside, parts } = scene;
+  const initial = { script, opens, ...(beside && { beside }) };
+  const found: (SceneRun & { first: number; parts: ScenePart[] })[] = [];
   for (const [first, part] of parts.entries()) {
     const run = part.type === "beat" ? part.run : null;
-    if (run || first === 0) found.push({ ...(run ?? { script, opens }), first, parts: [] });
+    if (run || first === 0) found.push({ ...(run ?? initial), first, parts: [] });
     found.at(-1)!.parts.push(part);
   }
   return found;

@@ -55,6 +55,12 @@ const HistoryView = lazy(() =>
   import("../features/checker/HistoryView.tsx").then((file) => ({ default: file.HistoryView })),
 );
 
+const PseudocodeView = lazy(() =>
+  import("../features/pseudocode/PseudocodeView.tsx").then((file) => ({
+    default: file.PseudocodeView,
+  })),
+);
+
 const Plots = lazy(() =>
   import("../features/plots/Plots.tsx").then((file) => ({ default: file.Plots })),
 );
@@ -106,6 +112,7 @@ export function DrawerContent({ tab }: { readonly tab: DrawerTab }) {
       {tab === "plots" && <Plots />}
       {tab === "state" && <StateTables />}
       {tab === "chart" && <Statechart />}
+      {tab === "pseudocode" && <PseudocodeView />}
       {tab === "sequence" && <Sequence />}
     </LazyBoundary>
   );

@@ -3,6 +3,7 @@ import type { Scene } from "../canvas/scene.ts";
 import type { SceneView } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
+import { PHONE } from "./use-media.ts";
 
 type FilteredScene = Pick<Scene, "manifest" | "nodes" | "network">;
 
@@ -11,17 +12,21 @@ type FilteredScene = Pick<Scene, "manifest" | "nodes" | "network">;
  */
 export class SceneFilter {
   #ways: SceneView["ways"] | null = null;
+  #places: SceneView["places"] = null;
   #from: { readonly manifest: Manifest; readonly run: Pick<Run, "nodes" | "network"> } | null =
     null;
   #filtered: FilteredScene | null = null;
 
-  of({ places, ways }: SceneView, manifest: Manifest, { nodes, network }: Run): FilteredScene {
+  of(view: SceneView, manifest: Manifest, { nodes, network }: Run): FilteredScene {
+    const { phonePlaces, ways } = view;
+    const places = phonePlaces && window.matchMedia(PHONE).matches ? phonePlaces : view.places;
     const before = this.#from;
-    const same = this.#ways === ways && before?.manifest === manifest;
+    const same = this.#ways === ways && this.#places === places && before?.manifest === manifest;
     if (same && before.run.nodes === nodes && before.run.network === network)
       return this.#filtered!;
     const old = same ? this.#filtered : null;
     this.#ways = ways;
+    this.#places = places;
     this.#from = { manifest, run: { nodes, network } };
     const shown = new Set((places ?? manifest.nodes).map(({ id }) => id));
     return (this.#filtered = {

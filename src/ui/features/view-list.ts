@@ -1,6 +1,7 @@
 import type { DrawerTab } from "../store/slices/panels.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { usePage } from "../components/lab-context.ts";
+import { usePseudocode } from "./pseudocode/use-pseudocode.ts";
 
 interface View {
   readonly id: DrawerTab;
@@ -26,7 +27,10 @@ export function viewsFor(manifest: Manifest | null): readonly View[] {
  * run, the event log is selected instead.
  */
 export function useViews(): { readonly views: readonly View[]; readonly chosen: DrawerTab } {
-  const views = viewsFor(usePage((page) => page.manifest));
+  const views: readonly View[] = [
+    ...viewsFor(usePage((page) => page.manifest)),
+    ...(usePseudocode() ? [{ id: "pseudocode", label: "Pseudocode" } as const] : []),
+  ];
   const drawer = usePage((page) => page.drawer);
   return { views, chosen: views.some(({ id }) => id === drawer) ? drawer : "events" };
 }

@@ -75,6 +75,8 @@ export interface Lab {
   /** Registers a canvas's image for export. Returns a function that unregisters it. */
   registerCanvasImage(canvasImage: CanvasImage): () => void;
   makeChecker(): WorkerLike;
+  /** Creates a worker for an additional simulation. */
+  makeWorker(): WorkerLike;
   /** Creates an independent lab whose run doesn't affect the URL. */
   another(): Lab;
   /** The number of cores available for a counterexample search, and a factory for its workers. */
@@ -169,6 +171,7 @@ export function createLab(environment: Environment): Lab {
       };
     },
     makeChecker: environment.makeChecker,
+    makeWorker: environment.makeWorker,
     another: () => createLab({ ...environment, showAddress: () => undefined }),
     searchers: { cores: environment.cores, make: environment.makeSearcher },
   };

@@ -8,6 +8,7 @@ import {
   scenesLoader,
   type LessonScene,
   type SceneLesson,
+  type Slider,
   type ScenePart,
 } from "../../lessons/catalog/lesson-scenes.ts";
 import type { AttemptStatus } from "../../worker/messages/frame.ts";
@@ -18,13 +19,24 @@ import {
 } from "../../worker/messages/stops.ts";
 import { linkToScene } from "./routes.ts";
 import type { Attempts } from "./attempts.ts";
+import { ComparisonRun } from "./comparison-run.ts";
+import { ExerciseStarter } from "./exercise-starter.ts";
+import type { WorkerLike } from "./port.ts";
 import type { Interventions } from "./interventions.ts";
 import type { RunLoader } from "./load-run.ts";
 import { readPresentation, withPresentation } from "./presentation.ts";
 import { progress } from "./progress.ts";
 import { formatRejection } from "./rejection.ts";
 import type { Run } from "./run.ts";
-import { beatAt, formatPosition, positionOf, stepFrom, type Position } from "./scene-positions.ts";
+import {
+  beatAt,
+  firstPosition,
+  formatPosition,
+  nearestPosition,
+  positionOf,
+  stepFrom,
+  type Position,
+} from "./scene-positions.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
 import type { NavigationSlice } from "./slices/navigation.ts";
 import type { NotificationsSlice } from "./slices/notifications.ts";
@@ -33,15 +45,30 @@ import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { ToolActions, ToolsSlice } from "./slices/tools.ts";
 import type { PlaybackSlice } from "./slices/playback.ts";
+import type { Playback } from "./playback.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 
 /** How long playback pauses when a lesson step contains a `halt` instruction, in wall ms. */
 const HALT_DURATION = 900;
+/** How long the Watch line is on the screen before the motion starts, in wall ms. */
+const WATCH_LEAD = 1_500;
+/** How long a toy shows its result before it starts over, in wall ms. */
+const TOY_REST = 3_000;
 const SLOWER = 0.5;
+
+const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 export interface LessonPlayerState extends Position {
   readonly id: string | null;
+  /** The lesson as it's told at the learner's level. */
   readonly lesson: SceneLesson | null;
+  /** The run that plays below the main run, or null if the scene shows only one. */
+  readonly second: { readonly run: ComparisonRun; readonly opens: number } | null;
+  /** The toy on the screen, with the slider values that the learner has chosen by parameter ID. */
+  readonly toy: {
+    readonly values: Readonly<Record<string, string>>;
+    readonly paused: boolean;
+  } | null;
   /** Whether the simulation is playing the current step (beat) of the lesson. */
   readonly moving: boolean;
   /** Whether the run has reached the state that the caption describes. */
@@ -99,6 +126,8 @@ export interface LessonPlayerDependencies {
   readonly page: StoreApi<State>;
   readonly live: StoreApi<Run>;
   readonly attempts: Attempts;
+  readonly playback: Playback;
+  makeWorker(): WorkerLike;
   readonly interventions: Pick<Interventions, "tryIntervene">;
   readonly loader: Pick<RunLoader, "open" | "address">;
   readonly tools: Pick<ToolActions, "setTool">;
@@ -112,6 +141,8 @@ export class LessonPlayer {
   readonly state: StoreApi<LessonPlayerState> = createStore<LessonPlayerState>(() => ({
     id: null,
     lesson: null,
+    second: null,
+    toy: null,
     scene: 0,
     part: 0,
     moving: false,
@@ -121,7 +152,12 @@ export class LessonPlayer {
     playList: false,
     captions: {},
   }));
+  /** The lesson with both of its tracks, or null while no lesson is on the screen. */
+  #source: SceneLesson | null = null;
   #open: OpenRun | null = null;
+  /** The time to return to while a slider's change is being simulated, in simulated µs. */
+  #toyTime: number | null = null;
+  readonly #starter: ExerciseStarter;
   /**
    * A counter that increases whenever the learner navigates. Asynchronous playback stops if the counter has changed
    * since it began.
@@ -129,14 +165,43 @@ export class LessonPlayer {
   #generation = 0;
 
   constructor(private readonly lab: LessonPlayerDependencies) {
+    this.#starter = new ExerciseStarter(() => lab.playbackControls.play());
+    lab.playback.store.subscribe(({ phase }) => phase === "playing" && this.#starter.cancel());
+    lab.page.subscribe((page, before) => {
+      if (page.level !== before.level) this.#switchTrack();
+      if (page.selected !== before.selected) this.#starter.postpone();
+    });
     lab.attempts.onFollowed((status) => {
       const { exercise: own } = this.state.getState();
+      if (status.type === "task" && status.actions > (own?.status?.actions ?? 0))
+        this.#starter.moved();
+      if (status.type === "task" && status.rejected) this.#starter.cancel();
       if (status.type === "task" && own) this.state.setState({ exercise: { ...own, status } });
       const { id, scene, exercise } = this.state.getState();
       if (id !== null && exercise?.status?.met)
         progress.done({ lesson: id, what: "turn", id: String(scene + 1) });
     });
-    lab.live.subscribe(({ time }) => this.#setPace(time));
+    lab.live.subscribe(({ time }) => {
+      this.#setPace(time);
+      if (this.#toyTime === null) void this.state.getState().second?.run.follow(time);
+    });
+  }
+
+  #trackOf(source: SceneLesson): SceneLesson {
+    return (this.lab.page.getState().level === "five" && source.child) || source;
+  }
+
+  /** Switches between the student's and the child's track, and moves to the nearest part that the new track has. */
+  #switchTrack(): void {
+    const state = this.state.getState();
+    const lesson = this.#source && this.#trackOf(this.#source);
+    if (!lesson || lesson === state.lesson) return;
+    const position = nearestPosition(lesson, { scene: state.scene, part: state.part });
+    const moves = position.scene !== state.scene || position.part !== state.part;
+    const endsExercise = state.exercise !== null && !lesson.scenes[state.scene]?.turn;
+    this.state.setState({ lesson, answer: null });
+    if (state.exercise && !endsExercise) this.state.setState(position);
+    else if (moves || endsExercise) void this.#moveTo(position, "end");
   }
 
   /** Opens a lesson at a position such as `2.3`, or at the beginning if `at` is null. */
@@ -144,10 +209,12 @@ export class LessonPlayer {
     const fetch = scenesLoader(id);
     if (!fetch) return;
     const { present, level, playList, captions } = readPresentation(this.lab.loader.address);
-    const lesson = await fetch();
+    const source = await fetch();
     const known = this.state.getState().id === id;
     const { left } = this.lab.page.getState();
     this.lab.page.setState({ left: null, ...(level && { level }) });
+    this.#source = source;
+    const lesson = this.#trackOf(source);
     // Keep the lecturer's playlist and captions across a visit to the lab.
     this.state.setState({
       id,
@@ -157,7 +224,7 @@ export class LessonPlayer {
     // When the learner returns from the lab, jump to the end of the step that they left instead of replaying it.
     if (known && left?.lesson === id && left.at === at) return this.restore();
     const position = positionOf(lesson, at ?? "");
-    await this.#moveTo(position ?? { scene: 0, part: 0 }, "play");
+    await this.#moveTo(position ?? firstPosition(lesson), "play");
   }
 
   /** Returns the URL hash of the current position. A lecturer's link also includes the presentation settings. */
@@ -166,7 +233,9 @@ export class LessonPlayer {
     if (id === null || !lesson) return this.lab.loader.address;
     const hash = linkToScene(
       id,
-      scene + part === 0 ? null : formatPosition(lesson, { scene, part }),
+      scene === firstPosition(lesson).scene && part === 0
+        ? null
+        : formatPosition(lesson, { scene, part }),
     );
     if (audience === "class") return hash;
     const { presenter: present, level } = this.lab.page.getState();
@@ -183,14 +252,25 @@ export class LessonPlayer {
   get caption(): string {
     const { lesson, scene, part, captions } = this.state.getState();
     const parts = lesson?.scenes[scene]?.parts.slice(0, part + 1);
-    if (!parts) return "Lesson complete";
+    if (!parts) return (scene < 0 && lesson?.opening?.caption) || "Lesson complete";
     const own = this.lab.page.getState().presenter ? captions[this.beat!] : undefined;
-    return own ?? parts.findLast((entry) => entry.type === "beat")?.caption ?? "";
+    const beats = parts.filter((entry) => entry.type === "beat");
+    return own ?? beats.findLast(({ skipped }) => !skipped)?.caption ?? "";
   }
 
   get part(): ScenePart | null {
     const { lesson, scene, part } = this.state.getState();
     return lesson?.scenes[scene]?.parts[part] ?? null;
+  }
+
+  /** The second run that the current part shows, with its titles and results. At the summary, it's the last part's. */
+  get beside(): SceneSegment["beside"] {
+    const { lesson, scene, part } = this.state.getState();
+    const current = lesson?.scenes[Math.max(0, scene)];
+    const shown = current ?? lesson?.scenes.findLast(({ skipped }) => !skipped);
+    return (
+      shown && splitIntoSegments(shown).findLast(({ first }) => !current || first <= part)?.beside
+    );
   }
 
   /** The tools that the current exercise allows, or null outside an exercise. */
@@ -209,8 +289,14 @@ export class LessonPlayer {
     const here = this.part;
     if (moving) return this.#moveTo({ scene, part }, "end");
     if (here?.type === "question" && answer === null) return this.reveal();
-    if (part === lesson.scenes[scene]!.parts.length - 1) this.#finish(scene);
+    if (this.atEndOfScene) this.#finish(scene);
     return this.#step(1);
+  }
+
+  /** Whether the current part is the last one of its scene at the learner's level. */
+  get atEndOfScene(): boolean {
+    const { lesson, scene, part } = this.state.getState();
+    return part === lesson?.scenes[scene]?.parts.findLastIndex(({ skipped }) => !skipped);
   }
 
   async #step(by: 1 | -1): Promise<void> {
@@ -225,8 +311,9 @@ export class LessonPlayer {
     const { id, lesson } = this.state.getState();
     if (id === null || !lesson) return;
     progress.done({ lesson: id, what: "scene", id: String(scene + 1) });
-    const seen = progress.of(id, "scene").length;
-    if (seen >= lesson.scenes.length) progress.done({ lesson: id, what: "lesson", id });
+    const seen = new Set(progress.of(id, "scene").map((entry) => entry.id));
+    if (lesson.scenes.every(({ skipped }, i) => skipped || seen.has(String(i + 1))))
+      progress.done({ lesson: id, what: "lesson", id });
   }
 
   back(): Promise<void> {
@@ -239,13 +326,91 @@ export class LessonPlayer {
     const { parts = [] } = lesson?.scenes[scene] ?? {};
     for (let i = part; i >= 0; i--) {
       const current = parts[i];
-      if (current?.type === "beat" && current.moves.length > 0)
+      if (current?.type === "beat" && current.moves.length > 0 && !current.skipped)
         return this.#moveTo({ scene, part: i }, "slower");
     }
   }
 
   goTo(scene: number): Promise<void> {
     return this.#moveTo({ scene, part: 0 }, "play");
+  }
+
+  /** Highlights these nodes on the opening card. An empty list shows all nodes normally. */
+  introduce(nodes: readonly string[]): void {
+    const { staged } = this.lab.page.getState();
+    if (!staged || this.state.getState().scene >= 0) return;
+    const light = nodes.length > 0 ? { nodes, ways: [], only: true } : null;
+    this.lab.page.setState({ staged: { ...staged, light } });
+  }
+
+  /**
+   * Sets one of the toy's sliders. The runs are simulated again from the start with the new value, so this also works
+   * for a parameter that can't change during a run. Playback continues from the same time.
+   */
+  async setSlider(parameter: string, value: string): Promise<void> {
+    const { toy } = this.state.getState();
+    const { part, lab } = this;
+    if (!toy || part?.type !== "beat" || !part.run) return;
+    const generation = ++this.#generation;
+    const values = { ...toy.values, [parameter]: value };
+    const changesFor = (other: Slider["runs"]) => ({
+      parameters: Object.fromEntries(
+        Object.entries(values).filter(([id]) =>
+          part.sliders?.some((slider) => slider.parameter === id && slider.runs !== other),
+        ),
+      ),
+    });
+    const { script, beside } = part.run;
+    const time = (this.#toyTime ??= lab.live.getState().time);
+    this.state.setState({ toy: { ...toy, values } });
+    this.#open = null;
+    const [rejection, failure] = await Promise.all([
+      lab.loader.open({ script, quiet: true, changes: changesFor("bottom") }),
+      beside && this.state.getState().second?.run.open(beside.script, changesFor("top"), time),
+    ]);
+    if (generation !== this.#generation) return;
+    const notice = rejection ? formatRejection(rejection) : failure;
+    if (notice) lab.page.setState({ notice });
+    await lab.playbackControls.seek(time);
+    if (generation !== this.#generation) return;
+    this.#toyTime = null;
+    void this.#loopToy();
+  }
+
+  /** Pauses or resumes the toy. */
+  toggleToy(): void {
+    const { toy } = this.state.getState();
+    if (!toy) return;
+    this.state.setState({ toy: { ...toy, paused: !toy.paused } });
+    if (this.#toyTime !== null) return;
+    this.#generation++;
+    if (toy.paused) void this.#loopToy(0);
+    else this.lab.playbackControls.pause();
+  }
+
+  /** Plays the toy over and over. `firstRest` is how long to wait if it's already at its end, in wall ms. */
+  async #loopToy(firstRest = TOY_REST): Promise<void> {
+    const generation = this.#generation;
+    const { lesson, scene } = this.state.getState();
+    const { part, lab } = this;
+    if (part?.type !== "beat" || !part.run) return;
+    const [move] = part.moves;
+    if (!move || !("to" in move && "at" in move.to)) return;
+    const runs = (): boolean =>
+      generation === this.#generation && this.state.getState().toy?.paused === false;
+    for (let rest = firstRest; runs(); rest = TOY_REST) {
+      if (lab.live.getState().time >= move.to.at) {
+        await wait(rest);
+        if (runs()) await lab.playbackControls.seek(part.run.opens);
+      }
+      if (!runs()) return;
+      const arrived = await lab.playbackControls.playTo(
+        move.to.at,
+        move.pace ?? lesson!.scenes[scene]!.pace,
+      );
+      // Something else paused the run, such as a press on the canvas.
+      if (!arrived && runs()) return this.toggleToy();
+    }
   }
 
   choose(option: number): void {
@@ -272,7 +437,7 @@ export class LessonPlayer {
     await this.#moveTo({ scene, part }, "end");
   }
 
-  /** Starts the scene's exercise with the run paused. */
+  /** Opens the scene's exercise. Its run then starts by itself, as {@link ExerciseStarter} describes. */
   async startExercise(): Promise<void> {
     const { lab } = this;
     const { lesson, scene } = this.state.getState();
@@ -281,6 +446,9 @@ export class LessonPlayer {
     if (!task || !staged) return;
     this.#generation++;
     this.#open = null;
+    this.#starter.cancel();
+    this.#closeSecond();
+    this.state.setState({ toy: null });
     lab.playbackControls.pause();
     lab.page.setState({ selected: null });
     const rejection = await lab.loader.open({ script: task.script, quiet: true });
@@ -307,6 +475,14 @@ export class LessonPlayer {
     const attempt = (this.state.getState().exercise?.attempt ?? 0) + 1;
     const began = lab.live.getState().time;
     this.state.setState({ exercise: { status: null, attempt, began }, moving: false });
+    this.#armStarter();
+  }
+
+  #armStarter(): void {
+    const { lesson, scene, exercise } = this.state.getState();
+    const task = exercise && lesson?.scenes[scene]?.turn;
+    if (task && !this.lab.page.getState().reducedMotion)
+      this.#starter.arm(task, this.lab.live.getState().time);
   }
 
   /** Sets an exercise's speed: slow while there is something to do or watch, and faster afterward. */
@@ -336,6 +512,7 @@ export class LessonPlayer {
       return this.startExercise();
     this.lab.playbackControls.pause();
     await this.lab.playbackControls.seek(Math.max(exercise.began, lastAction - REWIND_MARGIN));
+    this.#armStarter();
   }
 
   /** Plays or pauses the exercise, or rewinds it if its time is up or the attempt was rejected. */
@@ -358,31 +535,61 @@ export class LessonPlayer {
   /** Stops playback and ends any exercise in progress. */
   leave(): void {
     this.#generation++;
+    this.#source = null;
+    this.#starter.cancel();
+    this.#closeSecond();
     this.#open = null;
     this.lab.playbackControls.pause();
     if (this.state.getState().exercise) void this.lab.attempts.follow(null);
-    this.state.setState({ moving: false, exercise: null });
+    this.state.setState({ moving: false, exercise: null, toy: null });
   }
 
-  async #moveTo(position: Position, how: "play" | "slower" | "end"): Promise<void> {
+  async #moveTo(wanted: Position, how: "play" | "slower" | "end"): Promise<void> {
     const generation = ++this.#generation;
-    const { lesson } = this.state.getState();
-    const scene = lesson?.scenes[position.scene];
+    const { lesson, toy } = this.state.getState();
+    if (!lesson) return;
+    const position = nearestPosition(lesson, wanted);
+    const scene = lesson.scenes[position.scene];
+    this.#starter.cancel();
+    this.#toyTime = null;
+    if (toy) this.lab.playbackControls.pause();
     if (this.state.getState().exercise) await this.lab.attempts.follow(null);
     this.lab.tools.setTool("point");
     this.state.setState({
       ...position,
       answer: null,
       exercise: null,
+      toy: null,
       moving: false,
       settled: false,
     });
     if (generation !== this.#generation) return;
-    const last = lesson?.scenes.at(-1);
+    const last = lesson.scenes.findLast(({ skipped }) => !skipped);
     if (scene) await this.#play(scene, position.part, how);
+    else if (position.scene < 0) await this.#showCast(lesson.scenes[0]!);
     // If a link led straight to the end of the lesson, no run is open yet. Show the end of the last scene.
     else if (last && !this.#open) await this.#play(last, last.parts.length - 1, "end");
-    if (generation === this.#generation) this.state.setState({ moving: false, settled: true });
+    if (generation !== this.#generation) return;
+    const { part } = this;
+    const paused = this.lab.page.getState().reducedMotion;
+    const isToy = part?.type === "beat" && part.sliders !== undefined;
+    this.state.setState({
+      moving: false,
+      settled: true,
+      toy: isToy ? { values: {}, paused } : null,
+    });
+    if (isToy) void this.#loopToy();
+  }
+
+  /** Shows the first scene before anything has happened, as the picture for the opening card. */
+  async #showCast(scene: LessonScene): Promise<void> {
+    const generation = this.#generation;
+    const { beside: _beside, ...single } = scene;
+    const run = await this.#openRun(single, 0);
+    if (run === null || generation !== this.#generation) return;
+    this.lab.playbackControls.pause();
+    this.#show({ ...scene, parts: [], figures: [], shows: null }, 0, run, run.segment.opens);
+    await this.lab.playbackControls.seek(run.segment.opens);
   }
 
   async #play(scene: LessonScene, index: number, how: "play" | "slower" | "end"): Promise<void> {
@@ -398,12 +605,17 @@ export class LessonPlayer {
     const since = stops.slice(0, Math.max(0, played)).flat().at(-1) ?? segment.opens;
     this.#show(scene, index, run, since);
     const plays = how !== "end" && own.length > 0 && !this.lab.page.getState().reducedMotion;
+    // The previous step may still be playing if the learner skipped the rest of it.
+    this.lab.playbackControls.pause();
     await this.lab.playbackControls.seek(plays ? before : (own.at(-1) ?? before));
     if (!plays || part.type !== "beat" || generation !== this.#generation) return;
     this.state.setState({ moving: true });
+    if (part.watch !== undefined) await wait(WATCH_LEAD);
+    // A toy starts its loop once this step has settled.
+    if (part.sliders || generation !== this.#generation) return;
     let at = 0;
     for (const move of part.moves) {
-      if ("halt" in move) await new Promise((resolve) => setTimeout(resolve, HALT_DURATION));
+      if ("halt" in move) await wait(HALT_DURATION);
       else {
         const pace = (move.pace ?? scene.pace) * (how === "slower" ? SLOWER : 1);
         const arrived = await this.lab.playbackControls.playTo(own[at++]!, pace);
@@ -419,7 +631,7 @@ export class LessonPlayer {
    * step before it.
    */
   #show(
-    { stage, parts, figures, shows, rings }: LessonScene,
+    { stage, phoneStage, parts, figures, shows, rings }: LessonScene,
     part: number,
     run: OpenRun,
     since: number,
@@ -429,6 +641,7 @@ export class LessonPlayer {
     this.lab.page.setState({
       staged: {
         places: stage,
+        phonePlaces: phoneStage,
         ways: run.ways,
         span: { from: opens, to: run.stops.flat().at(-1) ?? opens + 1 },
         since,
@@ -461,13 +674,38 @@ export class LessonPlayer {
       return null;
     }
     const rows = lab.live.getState().rows.all;
-    const sent = rows.filter(({ type }) => type === "send");
+    const stops = findStopTimes(segment, rows);
+    const otherRows = await this.#openSecond(segment, stops.flat().at(-1) ?? segment.opens);
+    if (generation !== this.#generation) return null;
+    const sent = [...rows, ...otherRows].filter(({ type }) => type === "send");
     return (this.#open = {
       scene,
       segment,
-      stops: findStopTimes(segment, rows),
+      stops,
       ways: new Set(sent.map(({ node, peer }) => `${node}>${peer}`)),
     });
+  }
+
+  /** Opens a segment's second run, if it has one, and returns that run's events up to `end`, in simulated µs. */
+  async #openSecond({ beside, opens }: SceneSegment, end: number): Promise<Run["rows"]["all"]> {
+    if (!beside) {
+      this.#closeSecond();
+      return [];
+    }
+    const fail = (why: string): void =>
+      this.lab.page.setState({ notice: `Couldn’t show the second run: ${why}` });
+    const run =
+      this.state.getState().second?.run ??
+      new ComparisonRun(this.lab.makeWorker(), () => performance.now(), fail);
+    this.state.setState({ second: { run, opens } });
+    const why = await run.open(beside.script, {}, end);
+    if (why !== null && this.state.getState().second?.run === run) fail(why);
+    return run.live.getState().rows.all;
+  }
+
+  #closeSecond(): void {
+    this.state.getState().second?.run.close();
+    this.state.setState({ second: null });
   }
 }
 

@@ -2,7 +2,7 @@
 import type { SceneLesson } from "../../lessons/catalog/lesson-scenes.ts";
 
 export interface Position {
-  /** The 0-based scene index. The index after the last scene is the lesson's closing summary. */
+  /** The 0-based scene index. -1 is the opening card, and the index after the last scene is the closing summary. */
   readonly scene: number;
   readonly part: number;
 }
@@ -12,6 +12,7 @@ export interface Position {
  * step, and `end` follows the last scene.
  */
 export function formatPosition({ scenes }: SceneLesson, { scene, part }: Position): string {
+  if (scene === CARD.scene) return START;
   const parts = scenes[scene]?.parts;
   if (!parts) return END;
   const before = parts.slice(0, part + 1);
@@ -21,15 +22,57 @@ export function formatPosition({ scenes }: SceneLesson, { scene, part }: Positio
 }
 
 const QUESTION = "q";
+const START = "start";
 const END = "end";
+const CARD: Position = { scene: -1, part: 0 };
+
+/** Returns the position at which a lesson starts: its opening card if it has one, or else its first step. */
+export function firstPosition({ opening }: SceneLesson): Position {
+  return opening ? CARD : { scene: 0, part: 0 };
+}
+
+/** Returns every position that the lesson visits, in order, from the opening card to the summary. */
+function allPositions({ opening, scenes }: SceneLesson): readonly Position[] {
+  const visited = scenes.flatMap(({ parts }, scene) =>
+    parts.flatMap(({ skipped }, part) => (skipped ? [] : [{ scene, part }])),
+  );
+  return [...(opening ? [CARD] : []), ...visited, { scene: scenes.length, part: 0 }];
+}
 
 /**
- * Returns the step (beat) whose caption is shown at a position, or null at the end of the lesson. For example, the
+ * Returns the position itself, unless the child's track skips it. In that case, returns the nearest part that isn't
+ * skipped, preferring one in the same scene and then the earlier one.
+ */
+export function nearestPosition(lesson: SceneLesson, from: Position): Position {
+  const { scenes } = lesson;
+  if (!scenes[from.scene]?.parts[from.part]?.skipped) return from;
+  const indexOf = ({ scene, part }: Position): number =>
+    scenes.slice(0, scene).reduce((sum, { parts }) => sum + parts.length, part);
+  const distance = (to: Position): number => Math.abs(indexOf(to) - indexOf(from));
+  const visited = allPositions(lesson).filter(({ scene }) => scenes[scene]);
+  const sameScene = visited.filter(({ scene }) => scene === from.scene);
+  return (
+    (sameScene.length > 0 ? sameScene : visited).toSorted((a, b) => distance(a) - distance(b))[0] ??
+    CARD
+  );
+}
+
+/** Returns a scene's 1-based number among the scenes that aren't skipped, and how many of those there are. */
+export function countScenes(
+  { scenes }: SceneLesson,
+  scene: number,
+): { readonly number: number; readonly total: number } {
+  const told = scenes.filter(({ skipped }) => !skipped);
+  return { number: told.indexOf(scenes[scene]!) + 1, total: told.length };
+}
+
+/**
+ * Returns the step (beat) whose caption is shown at a position, or null outside the scenes. For example, the
  * question `2.3q` shows the caption of `2.3`.
  */
 export function beatAt(lesson: SceneLesson, position: Position): string | null {
   const text = formatPosition(lesson, position);
-  return text === END ? null : text.replaceAll(QUESTION, "");
+  return text === END || text === START ? null : text.replaceAll(QUESTION, "");
 }
 
 /**
@@ -42,13 +85,13 @@ export function stepFrom(
   by: 1 | -1,
   playList: boolean,
 ): Position | null {
-  const all = lesson.scenes.flatMap(({ parts }, scene) =>
-    parts.map((_, part) => ({ scene, part })),
+  const shown = allPositions(lesson).filter(
+    (item) =>
+      !playList ||
+      item.scene === lesson.scenes.length ||
+      lesson.playList.includes(beatAt(lesson, item)!),
   );
-  const shown = playList
-    ? all.filter((item) => lesson.playList.includes(beatAt(lesson, item)!))
-    : all;
-  const beyond = [...shown, { scene: lesson.scenes.length, part: 0 }].filter(
+  const beyond = shown.filter(
     ({ scene, part }) => Math.sign(scene - from.scene || part - from.part) === by,
   );
   return beyond.at(by === 1 ? 0 : -1) ?? null;

@@ -268,6 +268,8 @@ export interface TraceRow {
   readonly tone?: Tone;
   /** For dropped messages: where on the link the message was lost, from 0 (sender) to 1 (recipient). */
   readonly at?: number;
+  /** For `send` and `deliver` events: the protocol's message type. */
+  readonly messageType?: string;
   /** For duplicates: the message that was copied. */
   readonly of?: MessageId;
   /** For state changes: the paths of the old and new states. `from` is empty when the node boots. */

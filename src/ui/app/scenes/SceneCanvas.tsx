@@ -3,6 +3,9 @@ import { useStore } from "zustand";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { ShownFigure } from "../../features/scenes/figures/Figures.tsx";
 import { NodePeek } from "../../features/scenes/NodePeek.tsx";
+import { RunTitle } from "../../features/scenes/RunTitle.tsx";
+import twoRuns from "../../features/scenes/TwoRuns.module.css";
+import { ComparisonCanvas } from "../ComparisonCanvas.tsx";
 import { actionsFor } from "../../store/menu-actions.ts";
 import type { Lab } from "../../store/lab.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
@@ -19,6 +22,7 @@ export function SceneCanvas() {
   const lab = useLab();
   // During an exercise, the node details must not cover the canvas, so they appear beside it.
   const turn = useStore(getLessonPlayer(lab).state, (player) => player.exercise !== null);
+  const second = useStore(getLessonPlayer(lab).state, (player) => player.second);
   // The canvas is hidden when a figure replaces it.
   const hidden = usePage((page) => (page.staged?.shows ?? null) !== null);
   const container = useRef<HTMLDivElement>(null);
@@ -55,7 +59,16 @@ export function SceneCanvas() {
   }, [lab]);
   return (
     <>
-      <div ref={container} className={styles.canvas} inert={hidden} />
+      <div className={twoRuns.run}>
+        {second && !hidden && <RunTitle second={second} which="top" />}
+        <div ref={container} className={styles.canvas} inert={hidden} />
+      </div>
+      {second && !hidden && (
+        <div className={twoRuns.run}>
+          <RunTitle second={second} which="bottom" />
+          <ComparisonCanvas comparisonRun={second.run} />
+        </div>
+      )}
       <ShownFigure />
       {!turn && <NodePeek acts />}
       <LazyCanvasMenu />
@@ -82,7 +95,16 @@ function press(lab: Lab, target: Target | null, at: { readonly x: number; readon
       tools.some((tool) => line.startsWith(tool.split(" ")[0]!)),
   );
   const [first, ...more] = actions;
-  if (!first) lab.page.setState({ selected: target });
+  const offered = manifest.operations.filter(
+    ({ f }) => tools.includes("client") || tools.includes(`client ${f}`),
+  );
+  const isClient =
+    target.type === "node" &&
+    manifest.nodes.some(({ id, kind }) => id === target.id && kind === "client");
+  // If there is only one request to send, clicking a client sends it. Otherwise, the click picks the client in the form.
+  if (!first && isClient && offered.length === 1 && offered[0]!.arguments.length === 0)
+    void lab.interventions.tryIntervene(`client ${target.id} ${offered[0]!.f}`);
+  else if (!first) lab.page.setState({ selected: target });
   // Clicking a link runs its first action without a menu, because that action applies to both directions.
   else if (more.length === 0 || target.type === "link")
     void lab.interventions.tryIntervene(first.line);

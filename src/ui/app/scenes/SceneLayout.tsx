@@ -2,6 +2,8 @@ import { useEffect, useState } from "react";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Notice } from "../../features/overlays/Notice.tsx";
 import { Toaster } from "../../features/overlays/Toaster.tsx";
+import { KeyFigure } from "../../features/scenes/figures/Figures.tsx";
+import { Stacked } from "../../features/scenes/figures/stacked.ts";
 import { SceneCaption } from "../../features/scenes/SceneCaption.tsx";
 import { SceneHeader } from "../../features/scenes/SceneHeader.tsx";
 import { ScenePane } from "../../features/scenes/ScenePane.tsx";
@@ -9,8 +11,12 @@ import styles from "../../features/scenes/Scenes.module.css";
 import type { Route } from "../../store/routes.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { useLecture } from "../presenter/use-lecture.tsx";
+import { useMedia } from "../use-media.ts";
 import { listenToSceneKeys } from "./keys.ts";
 import { SceneCanvas } from "./SceneCanvas.tsx";
+
+/** The media query for the layout that puts the text below the canvas. */
+const STACKED = "(max-width: 760px) and (max-aspect-ratio: 4 / 3)";
 
 interface SceneLayoutProps {
   readonly route: Extract<Route, { type: "scenes" }>;
@@ -23,6 +29,7 @@ interface SceneLayoutProps {
 export function SceneLayout({ route }: SceneLayoutProps) {
   const lab = useLab();
   const presenter = usePage((page) => page.presenter);
+  const stacked = useMedia(STACKED);
   const title = usePage((page) => page.lessonMeta?.title);
   const lecture = useLecture({
     pagedown: { down: () => void getLessonPlayer(lab).next() },
@@ -73,7 +80,10 @@ export function SceneLayout({ route }: SceneLayoutProps) {
           </div>
           <SceneCaption lecture={presenter ? lecture.buttons : null} />
         </main>
-        <ScenePane brief={presenter && !lecture.explained} />
+        <Stacked value={stacked}>
+          <KeyFigure />
+          <ScenePane brief={presenter && !lecture.explained} />
+        </Stacked>
       </div>
       {lecture.layers}
     </div>

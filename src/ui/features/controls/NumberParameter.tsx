@@ -1,5 +1,5 @@
 import type { Manifest } from "../../../worker/messages/manifest.ts";
-import { formatInRange, numberOf, stepOf } from "../../../worker/messages/parameters.ts";
+import { numberOf, sliderScale } from "../../../worker/messages/parameters.ts";
 import { Button } from "../../components/Button.tsx";
 import { Amount } from "../inspect/Amount.tsx";
 import styles from "./Controls.module.css";
@@ -15,16 +15,12 @@ interface NumberParameterProps {
 
 /** A slider and a text field for a numeric parameter, with a button for each of its named values, such as “never.” */
 export function NumberParameter({ parameter, range, value, onChange }: NumberParameterProps) {
-  const [min, max, step] = [numberOf(range.min), numberOf(range.max), stepOf(range)];
+  const [min, max] = [numberOf(range.min), numberOf(range.max)];
   const named = parameter.values.filter((choice) => {
     const number = numberOf(choice.value);
     return !(number >= min && number <= max);
   });
-  // The slider's stops are round numbers even if the range's ends aren't, so its first and last stops are clamped.
-  const write = (stop: number): string =>
-    formatInRange(Math.min(max, Math.max(min, stop * step)), range);
-  const [first, last] = [Math.floor(min / step + 1e-9), Math.ceil(max / step - 1e-9)];
-  const position = Math.round(numberOf(value) / step);
+  const { first, last, write, positionOf } = sliderScale(range);
   return (
     <div className={styles.number}>
       <Amount
@@ -35,7 +31,7 @@ export function NumberParameter({ parameter, range, value, onChange }: NumberPar
         min={first}
         max={last}
         step={1}
-        value={Number.isNaN(position) ? first : position}
+        value={positionOf(value)}
         write={write}
       />
       {named.length > 0 && (

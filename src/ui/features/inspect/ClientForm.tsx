@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useEffect, useId, useState } from "react";
 import { clientLine, type ClientRequest } from "../../store/scripts.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
@@ -9,44 +9,60 @@ interface ClientFormProps {
   /** The operations to offer, or null for all of them. */
   readonly only?: readonly string[] | null;
   /**
-   * Suggested requests. The form starts with the first one, and fills in the next each time the user sends a request.
+   * Set in an exercise, where the form starts blank so that it doesn't give away the answer. It lists what the learner
+   * couldn't otherwise enter: more keys, values that the task doesn't spell out, and the servers to send through.
    */
-  readonly suggests?: readonly ClientRequest[];
+  readonly exercise?: Readonly<Record<"keys" | "values" | "servers", readonly string[]>>;
 }
 
-const NOTHING: readonly ClientRequest[] = [];
-
-/** A form that sends a request from a client. */
-export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientFormProps) {
+/** A form that sends a request from a client. Selecting a client on the canvas also selects it here. */
+export function ClientForm({ clients, only = null, exercise }: ClientFormProps) {
   const lab = useLab();
+  const list = useId();
   const all = usePage((page) => page.manifest?.operations) ?? [];
   const operations = only === null ? all : all.filter(({ f }) => only.includes(f));
-  const keys = usePage((page) => page.manifest?.keys) ?? [];
-  const [first, ...later] = suggests;
-  const [next, setNext] = useState(later);
+  const usualKeys = usePage((page) => page.manifest?.keys) ?? [];
+  const keys = exercise
+    ? [...new Set([...usualKeys, ...exercise.keys])].filter((key) => key !== "").toSorted()
+    : usualKeys;
+  const initial = (choices: readonly string[]): string =>
+    exercise && choices.length > 1 ? "" : (choices[0] ?? "");
   const [request, setRequest] = useState<ClientRequest>({
-    client: clients[0] ?? "",
-    f: operations[0]?.f ?? "",
+    client: initial(clients),
+    f: initial(operations.map(({ f }) => f)),
     via: null,
-    ...first,
-    key: first?.key || (keys[0] ?? ""),
-    value: first?.value || "1",
+    key: initial(keys),
+    value: exercise ? "" : "1",
   });
   const set = (change: Partial<ClientRequest>): void => setRequest({ ...request, ...change });
-  const operation = operations.find((candidate) => candidate.f === request.f) ?? operations[0];
-  if (!operation)
+  useEffect(
+    () =>
+      lab.page.subscribe(({ selected }, before) => {
+        if (
+          selected !== before.selected &&
+          selected?.type === "node" &&
+          clients.includes(selected.id)
+        )
+          setRequest((old) => ({ ...old, client: selected.id }));
+      }),
+    [lab, clients],
+  );
+  if (operations.length === 0)
     return <p className={styles.quiet}>Clients in this lesson send their own requests.</p>;
-  const takes = (name: "key" | "value"): boolean => operation.arguments.includes(name);
+  const operation =
+    operations.find(({ f }) => f === request.f) ?? (exercise ? undefined : operations[0]);
+  const takes = (name: "key" | "value"): boolean => operation?.arguments.includes(name) ?? false;
   const send = async (): Promise<void> => {
     const value = request.value.trim();
-    if (!(await lab.interventions.tryIntervene(clientLine({ ...request, value }, operation))))
+    if (
+      !operation ||
+      !(await lab.interventions.tryIntervene(clientLine({ ...request, value }, operation)))
+    )
       return;
-    const [suggested, ...rest] = next;
-    setNext(rest);
-    if (suggested) setRequest(suggested);
     // Increment the value, because a run is easier to follow when each write is different.
-    else if (takes("value") && /^\d+$/.test(value)) set({ value: String(+value + 1) });
+    if (takes("value") && /^\d+$/.test(value)) set({ value: String(+value + 1) });
   };
+  const blank = (value: string) => value === "" && <option value="">Choose…</option>;
   return (
     <form
       className={styles.form}
@@ -58,7 +74,12 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
       {clients.length > 1 && (
         <label>
           <span>Client</span>
-          <select value={request.client} onChange={(event) => set({ client: event.target.value })}>
+          <select
+            required
+            value={request.client}
+            onChange={(event) => set({ client: event.target.value })}
+          >
+            {blank(request.client)}
             {clients.map((client) => (
               <option key={client}>{client}</option>
             ))}
@@ -67,7 +88,12 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
       )}
       <label>
         <span>Operation</span>
-        <select value={operation.f} onChange={(event) => set({ f: event.target.value })}>
+        <select
+          required
+          value={operation?.f ?? ""}
+          onChange={(event) => set({ f: event.target.value })}
+        >
+          {blank(operation?.f ?? "")}
           {operations.map((option) => (
             <option key={option.f} value={option.f}>
               {option.label}
@@ -78,7 +104,12 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
       {takes("key") && (
         <label>
           <span>Key</span>
-          <select value={request.key} onChange={(event) => set({ key: event.target.value })}>
+          <select
+            required
+            value={request.key}
+            onChange={(event) => set({ key: event.target.value })}
+          >
+            {blank(request.key)}
             {keys.map((key) => (
               <option key={key}>{key}</option>
             ))}
@@ -91,6 +122,7 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
           <input
             required
             size={6}
+            list={exercise?.values.length ? list : undefined}
             pattern="[^\s;#]+"
             title="One word, without spaces"
             value={request.value}
@@ -98,7 +130,27 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
           />
         </label>
       )}
-      {request.via !== null && <span>via {request.via}</span>}
+      {exercise && (
+        <datalist id={list}>
+          {[...new Set(exercise.values)].toSorted().map((value) => (
+            <option key={value}>{value}</option>
+          ))}
+        </datalist>
+      )}
+      {exercise && exercise.servers.length > 0 && (
+        <label>
+          <span>Send to</span>
+          <select
+            value={request.via ?? ""}
+            onChange={(event) => set({ via: event.target.value || null })}
+          >
+            <option value="">Any server</option>
+            {exercise.servers.map((server) => (
+              <option key={server}>{server}</option>
+            ))}
+          </select>
+        </label>
+      )}
       <Button variant="act" type="submit">
         Send
       </Button>

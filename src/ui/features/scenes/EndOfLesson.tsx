@@ -8,10 +8,13 @@ import { usePage } from "../../components/lab-context.ts";
 import { OnRealSystem } from "../recording/OnRealSystem.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
+import { Pseudocode } from "../pseudocode/Pseudocode.tsx";
+import { useIsChildTrack } from "./use-lesson-player.ts";
 
 /** The end of a lesson: key takeaways, practice questions, and links to what comes next. */
 export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
   const id = usePage((page) => page.lesson);
+  const child = useIsChildTrack();
   const done = useStore(progress.list);
   const next = id === null ? null : lessonAfter(lessons, done, id);
   return (
@@ -19,8 +22,14 @@ export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
       <p className={styles.where}>{lesson.title}</p>
       <h2>Key takeaways</h2>
       <Text html={lesson.remember} />
-      {id !== null && <OnRealSystem lesson={id} />}
-      <h2>Practice questions</h2>
+      {lesson.pseudocode && (
+        <>
+          <h2>Pseudocode</h2>
+          <Pseudocode lines={lesson.pseudocode} />
+        </>
+      )}
+      {id !== null && !child && <OnRealSystem lesson={id} />}
+      {lesson.exam.length > 0 && <h2>Practice questions</h2>}
       {lesson.exam.map(({ question, answer }) => (
         <details key={question} className={styles.exam}>
           <summary>
@@ -29,7 +38,7 @@ export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
           <Text html={answer} />
         </details>
       ))}
-      {id !== null && (
+      {id !== null && !child && (
         <p>
           <a className={styles.further} href={linkToReference(id)}>
             Deep dive

@@ -11,7 +11,7 @@ import { Parameters } from "../controls/Parameters.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
-import { useLessonPlayer } from "./use-lesson-player.ts";
+import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 import { clickWord } from "./click-word.ts";
 
 const Dials = lazy(() => import("./Dials.tsx").then((file) => ({ default: file.Dials })));
@@ -42,6 +42,29 @@ const INSTRUCTIONS: Readonly<Record<string, string>> = {
   slow: "Click a node to slow it down.",
 };
 
+/** The child's version of each instruction. */
+const CHILD_INSTRUCTIONS: typeof INSTRUCTIONS = {
+  cut: "Click a line to snip it.",
+  stall: "Click a line to make its messages wait.",
+  "stall |": "Draw a wall that makes messages wait.",
+  heal: "Click a snipped line to fix it.",
+  crash: "Click someone to put them to sleep.",
+  restart: "Click someone who’s asleep to wake them up.",
+  pause: "Click someone to freeze them.",
+  resume: "Click someone who’s frozen to unfreeze them.",
+  partition: "Draw a wall across the picture.",
+  fire: "Click someone to ring their alarm clock.",
+  "fire to": "Click someone, then pick who they talk to.",
+  deliver: "Click a message to make it arrive now.",
+  drop: "Click a message to make it disappear.",
+  duplicate: "Click a message to copy it.",
+  traitor: "Click someone to make them tell lies.",
+  latency: "Click a line to make it slower or faster.",
+  clock: "Click someone to change their clock.",
+  drift: "Click someone to make their clock run fast or slow.",
+  slow: "Click someone to slow them down.",
+};
+
 /** Shows an exercise: its task, and the tools that the learner needs to solve it. */
 export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
   const player = useLessonPlayer();
@@ -69,10 +92,11 @@ export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
   return (
     <section className={styles.exercise} aria-label="Your turn">
       <p className={styles.where}>
-        Your turn <Clock />
+        Your turn{!exercise.titleIsTask && `: ${exercise.title}`} <Clock />
       </p>
-      <h2>{exercise.title}</h2>
-      {!exercise.titleIsTask && <Text html={exercise.task} />}
+      <div role="heading" aria-level={2} className={styles.task} data-long={!exercise.titleIsTask}>
+        <Text html={exercise.task} />
+      </div>
       {met === null && <Tools key={state.attempt} exercise={exercise} />}
       <div role="status">
         {met !== null && (
@@ -96,11 +120,13 @@ function Clock() {
   );
 }
 
-function Tools({ exercise: { tools, solution } }: { readonly exercise: Exercise }) {
+function Tools({ exercise: { tools, solution, task } }: { readonly exercise: Exercise }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const places = usePage((page) => page.staged?.places);
   const rules = useRun((run) => run.settings.rules);
+  const child = useIsChildTrack();
+  const instructions = child ? CHILD_INSTRUCTIONS : INSTRUCTIONS;
   const box = useRef<HTMLDivElement>(null);
   const usesCanvas = tools.some((tool) => tool.split(" ")[0]! in INSTRUCTIONS);
   // Move the focus so that the next Tab press reaches the first tool.
@@ -114,10 +140,12 @@ function Tools({ exercise: { tools, solution } }: { readonly exercise: Exercise 
   const operations = named("client");
   const shown = new Set((places ?? manifest.nodes).map(({ id }) => id));
   const clients = manifest.nodes.filter(({ id, kind }) => kind === "client" && shown.has(id));
+  const requests = clientRequests(solution, manifest.operations);
+  const servers = manifest.nodes.filter(({ id, kind }) => kind !== "client" && shown.has(id));
   const hints = tools.flatMap((tool) => {
     const trigger = manifest.chances.find(({ timer }) => tool === `fire ${timer}`);
-    if (trigger) return `Click a node to have it ${trigger.action}.`;
-    return INSTRUCTIONS[tool] ?? INSTRUCTIONS[tool.split(" ")[0]!] ?? [];
+    if (trigger && !child) return `Click a node to have it ${trigger.action}.`;
+    return instructions[tool] ?? instructions[tool.split(" ")[0]!] ?? [];
   });
   return (
     <div ref={box} tabIndex={-1} role="group" aria-label="Tools" className={styles.tools}>
@@ -143,7 +171,11 @@ function Tools({ exercise: { tools, solution } }: { readonly exercise: Exercise 
         <ClientForm
           clients={clients.map(({ id }) => id)}
           only={operations.length > 0 ? operations : null}
-          suggests={clientRequests(solution, manifest.operations)}
+          exercise={{
+            keys: requests.map(({ key }) => key),
+            values: requests.map(({ value }) => value).filter((value) => !task.includes(value)),
+            servers: requests.some(({ via }) => via !== null) ? servers.map(({ id }) => id) : [],
+          }}
         />
       )}
       {tools.some((tool) => tool.split(" ")[0] === "lie") && (
@@ -152,10 +184,14 @@ function Tools({ exercise: { tools, solution } }: { readonly exercise: Exercise 
         </LazyBoundary>
       )}
       {tools.includes("heal") && (
-        <Button onClick={() => void lab.interventions.tryIntervene("heal")}>Heal all links</Button>
+        <Button onClick={() => void lab.interventions.tryIntervene("heal")}>
+          {child ? "Fix every line" : "Heal all links"}
+        </Button>
       )}
       {(tools.includes("partition") || tools.includes("stall |")) && (
-        <Button onClick={() => lab.overlays.setOverlay("partition")}>Pick nodes…</Button>
+        <Button onClick={() => lab.overlays.setOverlay("partition")}>
+          {child ? "Pick sides…" : "Pick nodes…"}
+        </Button>
       )}
       {hints.length > 0 && <p>{hints.join(" ").replaceAll("Click", clickWord())}</p>}
       <LazyBoundary>

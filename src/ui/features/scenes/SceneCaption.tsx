@@ -1,9 +1,10 @@
 import { ChevronLeft, Pause, Play, RotateCcw } from "lucide-react";
 import { useEffect, type ReactNode } from "react";
 import { useStore } from "zustand";
-import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
+import { useLab, usePage, usePhase, useRun } from "../../components/lab-context.ts";
+import { firstPosition } from "../../store/scene-positions.ts";
 import styles from "./SceneCaption.module.css";
-import { useLessonPlayer } from "./use-lesson-player.ts";
+import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 import { clickWord } from "./click-word.ts";
 import { Text } from "./Text.tsx";
 
@@ -16,13 +17,15 @@ interface SceneCaptionProps {
 export function SceneCaption({ lecture }: SceneCaptionProps) {
   const { taps } = useLab();
   const player = useLessonPlayer();
-  const { lesson, scene, part, settled, answer, exercise } = useStore(player.state);
+  const { lesson, scene, part, settled, answer, exercise, toy } = useStore(player.state);
   const parts = lesson?.scenes[scene]?.parts;
   if (!lesson) return null;
   if (exercise) return <ExerciseControls />;
   const here = parts?.[part];
   const awaitsAnswer = here?.type === "question" && answer === null;
-  const finished = !parts;
+  const finished = scene >= lesson.scenes.length;
+  const first = firstPosition(lesson);
+  const watch = !settled && here?.type === "beat" ? here.watch : undefined;
   const step = (way: "next" | "back") => (): void => {
     const { hash } = location;
     // Let the browser paint the pressed button before moving through the lesson. Don't move if the learner has
@@ -36,26 +39,44 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
       <p className="hidden" role="status">
         {awaitsAnswer ? `Question: ${here.ask}` : ""}
       </p>
-      <p className={styles.caption} role="status" aria-busy={!settled}>
-        {player.caption}
-      </p>
+      <div className={styles.lines}>
+        <p className={styles.watch} aria-live="polite">
+          {watch && (
+            <span>
+              <strong>Watch:</strong> {watch}
+            </span>
+          )}
+        </p>
+        <p className={styles.caption} role="status" aria-busy={!settled}>
+          {player.caption}
+        </p>
+      </div>
       <div className={styles.steps}>
         <button
           type="button"
           className={styles.back}
-          disabled={scene === 0 && part === 0}
+          disabled={scene === first.scene && part === 0}
           onClick={step("back")}
         >
           <ChevronLeft aria-hidden="true" />
           Back
         </button>
-        {!finished && (
+        {toy && (
+          <button type="button" className={styles.again} onClick={() => player.toggleToy()}>
+            {toy.paused ? "Play" : "Pause"}
+          </button>
+        )}
+        {parts && !toy && (
           <button type="button" className={styles.again} onClick={() => void player.again()}>
             Replay slowly
           </button>
         )}
         {finished ? (
-          <button type="button" className={styles.again} onClick={() => void player.goTo(0)}>
+          <button
+            type="button"
+            className={styles.again}
+            onClick={() => void player.goTo(first.scene)}
+          >
             Restart lesson
           </button>
         ) : awaitsAnswer ? (
@@ -64,7 +85,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           </button>
         ) : (
           <button type="button" className={styles.next} onClick={next}>
-            Next <kbd aria-hidden="true">space</kbd>
+            {scene < 0 ? "Start" : "Next"} <kbd aria-hidden="true">space</kbd>
           </button>
         )}
         {lecture !== null && (
@@ -83,7 +104,8 @@ function ExerciseControls() {
   const player = useLessonPlayer();
   const status = useStore(player.state, ({ exercise }) => exercise?.status ?? null);
   const ends = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.ends);
-  const task = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.task);
+  const reducedMotion = usePage((page) => page.reducedMotion);
+  const child = useIsChildTrack();
   const hints = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.hints);
   const began = useStore(player.state, ({ exercise }) => exercise?.began ?? 0);
   const late = useRun((run) => ends !== undefined && run.time > ends);
@@ -103,15 +125,16 @@ function ExerciseControls() {
         ? "That didn’t work. Try again."
         : "Make your move before time runs out. Try again."
       : playing
-        ? "Running. You can act at any time."
-        : `Make your move, then ${clickWord().toLowerCase()} Play.`;
+        ? child
+          ? "Here we go!"
+          : "Running. You can act at any time."
+        : reducedMotion
+          ? `Make your move, then ${clickWord().toLowerCase()} Play.`
+          : child
+            ? "Go ahead and try!"
+            : "Make your move. The run starts by itself.";
   return (
     <div className={styles.under}>
-      {!met && !failed && task !== undefined && (
-        <div className={styles.task}>
-          <Text html={task} />
-        </div>
-      )}
       <div
         className={hint ? styles.hint : met || failed ? styles.caption : styles.prompt}
         role="status"

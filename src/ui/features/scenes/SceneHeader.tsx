@@ -2,6 +2,7 @@ import { ChevronDown } from "lucide-react";
 import { useId } from "react";
 import { useStore } from "zustand";
 import { doneIn, progress } from "../../store/progress.ts";
+import { countScenes } from "../../store/scene-positions.ts";
 import { Logo } from "../header/Logo.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { LEVEL_LABELS, LevelSwitch } from "../explain/LevelSwitch.tsx";
@@ -53,15 +54,17 @@ function SceneBars() {
   const done = new Set(doneIn(list, id, "scene").map((entry) => entry.id));
   return (
     <ol className={styles.bars} aria-label="Scenes">
-      {lesson.scenes.map(({ title, parts }, i) => {
+      {lesson.scenes.map(({ title, parts, skipped }, i) => {
+        if (skipped) return null;
+        const { number } = countScenes(lesson, i);
         const fraction = i < scene ? 1 : i > scene ? 0 : (part + 1) / parts.length;
         const finished = done.has(String(i + 1));
         return (
           <li key={title}>
             <button
               type="button"
-              title={`${i + 1}. ${title}`}
-              aria-label={`Scene ${i + 1}: ${title}${finished ? ", finished" : ""}`}
+              title={`${number}. ${title}`}
+              aria-label={`Scene ${number}: ${title}${finished ? ", finished" : ""}`}
               aria-current={i === scene ? "step" : undefined}
               data-done={finished}
               onClick={() => void player.goTo(i)}

@@ -1,6 +1,7 @@
+import { Check, X } from "lucide-react";
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import type { Beat, Question } from "../../../lessons/catalog/lesson-scenes.ts";
+import type { Question, SceneLesson, ScenePart } from "../../../lessons/catalog/lesson-scenes.ts";
 import { linkToReference } from "../../store/routes.ts";
 import { EndOfLesson } from "./EndOfLesson.tsx";
 import { Figures } from "./figures/Figures.tsx";
@@ -10,7 +11,10 @@ import { Text } from "./Text.tsx";
 import { ExerciseCard } from "./ExerciseCard.tsx";
 import { useFit } from "./use-fit.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
-import type { Level } from "../../../worker/messages/level.ts";
+import { countScenes } from "../../store/scene-positions.ts";
+import { BeatText, EarlierText } from "./EarlierText.tsx";
+import { OpeningCard } from "./OpeningCard.tsx";
+import { Toy } from "./Toy.tsx";
 import { usePage } from "../../components/lab-context.ts";
 
 interface ScenePaneProps {
@@ -18,58 +22,103 @@ interface ScenePaneProps {
   readonly brief: boolean;
 }
 
-/** The pane beside the canvas. It shows the explanation at the learner's level, a question, or an exercise. */
+/**
+ * The pane beside the canvas. It shows the explanation at the learner's level, a question, or an exercise. The lesson's
+ * earlier text is above that, in the same scrolling column.
+ */
 export function ScenePane({ brief }: ScenePaneProps) {
   const player = useLessonPlayer();
-  const { id, lesson, scene, part, exercise, settled } = useStore(player.state);
+  const { lesson, scene, part, exercise } = useStore(player.state);
   const level = usePage((page) => page.level);
+  const presenter = usePage((page) => page.presenter);
   const pane = useRef<HTMLElement>(null);
+  const current = useRef<HTMLDivElement>(null);
+  const exercising = exercise !== null;
   useEffect(() => {
-    pane.current?.scrollTo(0, 0);
-  }, [scene, part]);
+    const [box, text] = [pane.current, current.current];
+    if (!box || !text) return;
+    const scroll = (): void =>
+      box.scrollTo(0, text.offsetTop - Number.parseFloat(getComputedStyle(box).paddingTop));
+    scroll();
+    // Keep the current text in view when the pane or the earlier text changes size.
+    const observer = new ResizeObserver(scroll);
+    observer.observe(box);
+    if (text.previousElementSibling) observer.observe(text.previousElementSibling);
+    return () => observer.disconnect();
+  }, [lesson, scene, part, level, exercising]);
   useFit(pane, brief && lesson !== null);
-  const currentScene = lesson?.scenes[scene];
-  const currentPart = currentScene?.parts[part];
   if (!lesson) return <aside className={styles.pane} />;
-  if (!currentScene || !currentPart)
-    return (
-      <aside ref={pane} className={styles.pane} aria-label="Explanation">
-        {brief ? (
+  const here = lesson.scenes[scene]?.parts[part];
+  const beat = !exercise && here?.type === "beat" ? here : null;
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The pane scrolls, so the keyboard must reach it.
+    <aside
+      ref={pane}
+      tabIndex={0}
+      className={styles.pane}
+      aria-label="Explanation"
+      data-brief={brief && beat !== null}
+    >
+      {here && !exercise && !presenter && (
+        <EarlierText lesson={lesson} scene={scene} part={part} level={level} />
+      )}
+      <div ref={current} className={styles.current}>
+        {scene < 0 ? (
+          lesson.opening && <OpeningCard opening={lesson.opening} />
+        ) : !here ? (
+          brief ? (
+            <>
+              <h2>Key takeaways</h2>
+              <Text html={lesson.remember} />
+            </>
+          ) : (
+            <EndOfLesson lesson={lesson} />
+          )
+        ) : brief && beat ? (
           <>
-            <h2>Key takeaways</h2>
-            <Text html={lesson.remember} />
+            <Text html={beat.texts.student ?? ""} />
+            <Figures />
+            {beat.sliders && <Toy sliders={beat.sliders} />}
           </>
         ) : (
-          <EndOfLesson lesson={lesson} />
+          <CurrentPart lesson={lesson} here={here} brief={brief} />
         )}
-      </aside>
-    );
-  const last = part === currentScene.parts.length - 1;
-  if (brief && !exercise && currentPart.type === "beat")
-    return (
-      <aside ref={pane} className={styles.pane} aria-label="Explanation" data-brief="true">
-        <Text html={currentPart.texts.student ?? ""} />
-        <Figures />
-      </aside>
-    );
+      </div>
+    </aside>
+  );
+}
+
+interface CurrentPartProps extends ScenePaneProps {
+  readonly lesson: SceneLesson;
+  readonly here: ScenePart;
+}
+
+function CurrentPart({ lesson, here, brief }: CurrentPartProps) {
+  const player = useLessonPlayer();
+  const { id, scene, exercise, settled } = useStore(player.state);
+  const level = usePage((page) => page.level);
+  const { title, turn } = lesson.scenes[scene]!;
+  const { number, total } = countScenes(lesson, scene);
   return (
-    <aside ref={pane} className={styles.pane} aria-label="Explanation">
-      {exercise ? null : currentPart.type === "question" ? (
-        <QuestionCard question={currentPart} />
+    <>
+      {exercise ? null : here.type === "question" ? (
+        <QuestionCard question={here} />
       ) : (
         <>
           <p className={styles.where}>
-            Scene {scene + 1} of {lesson.scenes.length}
+            Scene {number} of {total}
           </p>
-          <h2>{currentScene.title}</h2>
+          <h2>{title}</h2>
           <div className={styles.meaning} aria-busy={!settled}>
-            <BeatText texts={currentPart.texts} level={level} />
+            {here.watch !== undefined && <p className={styles.watch}>{here.watch}</p>}
+            <BeatText texts={here.texts} level={level} />
           </div>
         </>
       )}
       {!exercise && <Figures />}
-      {currentScene.turn && (exercise || (last && !brief)) && (
-        <ExerciseCard key={currentScene.turn.title} exercise={currentScene.turn} />
+      {!exercise && here.type === "beat" && here.sliders && <Toy sliders={here.sliders} />}
+      {turn && (exercise || (player.atEndOfScene && !brief)) && (
+        <ExerciseCard key={scene} exercise={turn} />
       )}
       {exercise && <NodePeek acts={false} />}
       {exercise && <Figures />}
@@ -77,24 +126,6 @@ export function ScenePane({ brief }: ScenePaneProps) {
         <p className={styles.reference}>
           <a href={linkToReference(id)}>Deep dive</a>
         </p>
-      )}
-    </aside>
-  );
-}
-
-/**
- * Shows the explanation for one step (beat) of the lesson. At the Expert level, the student text comes first and the
- * expert text follows.
- */
-function BeatText({ texts, level }: { readonly texts: Beat["texts"]; readonly level: Level }) {
-  const { student = "", five = student, expert } = texts;
-  return (
-    <>
-      <Text html={level === "five" ? five : student} />
-      {level === "expert" && expert !== undefined && (
-        <div className={styles.beyond}>
-          <Text html={expert} />
-        </div>
       )}
     </>
   );
@@ -105,6 +136,10 @@ function QuestionCard({ question }: { readonly question: Question }) {
   const answer = useStore(player.state, (state) => state.answer);
   const chosen = answer && question.answers[answer.option];
   const settled = chosen?.right === true;
+  const reply = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (chosen) reply.current?.scrollIntoView({ block: "nearest" });
+  }, [chosen]);
   return (
     <>
       <p className={styles.where}>Question</p>
@@ -129,7 +164,13 @@ function QuestionCard({ question }: { readonly question: Question }) {
           );
         })}
       </ol>
-      <div role="status" className={styles.reply}>
+      <div ref={reply} role="status" className={styles.reply}>
+        {chosen && !answer.shown && (
+          <p className={styles.verdict} data-correct={chosen.right}>
+            {chosen.right ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
+            {chosen.right ? "Correct" : "Wrong answer. Try another."}
+          </p>
+        )}
         {chosen && <Text html={chosen.reply} />}
       </div>
     </>

@@ -3,6 +3,7 @@ import type { LessonScene, Question, SceneLesson } from "../../../lessons/catalo
 import { linkToScene } from "../../store/routes.ts";
 import { withPresentation } from "../../store/presentation.ts";
 import { QrCode } from "../lecture/QrCode.tsx";
+import { Pseudocode } from "../pseudocode/Pseudocode.tsx";
 import { Text } from "../scenes/Text.tsx";
 import { playList } from "./play-list.ts";
 import styles from "./SceneSheet.module.css";
@@ -36,6 +37,20 @@ export function SceneSheet({ fetched, id }: SceneSheetProps) {
           <Text html={playList(lesson.lecture, lesson, id)} />
         </section>
       )}
+      {lesson.opening && (
+        <section>
+          <h2>Before you start</h2>
+          <Text html={lesson.opening.problem} />
+          <ul>
+            {lesson.opening.cast.map(({ text }) => (
+              <li key={text}>
+                <Text html={text} />
+              </li>
+            ))}
+          </ul>
+          <Text html={lesson.opening.knowFirst} />
+        </section>
+      )}
       <h2>Scene by scene</h2>
       {lesson.scenes.map((scene, i) => (
         <PrintedScene key={scene.title} scene={scene} number={i + 1} id={id} />
@@ -44,6 +59,12 @@ export function SceneSheet({ fetched, id }: SceneSheetProps) {
         <h2>Key takeaways</h2>
         <Text html={lesson.remember} />
       </section>
+      {lesson.pseudocode && (
+        <section>
+          <h2>Pseudocode</h2>
+          <Pseudocode lines={lesson.pseudocode} />
+        </section>
+      )}
       <h2>Practice questions</h2>
       <ol className={styles.exam}>
         {lesson.exam.map(({ question, answer }) => (

@@ -9,6 +9,7 @@ export type DrawerTab =
   | "events"
   | "state"
   | "chart"
+  | "pseudocode"
   | "sequence"
   | "history"
   | "plots";

@@ -3,6 +3,8 @@ import type { LessonScene, Highlight } from "../../../lessons/catalog/lesson-sce
 /** How the canvas shows a lesson's scene. */
 export interface SceneView {
   readonly places: LessonScene["stage"];
+  /** The positions that replace `places` on a phone, if the scene has any. */
+  readonly phonePlaces?: LessonScene["phoneStage"];
   /** The directed links that carry messages in this run, such as `c1>n1`. The canvas hides a client's unused links. */
   readonly ways: ReadonlySet<string>;
   readonly light: Highlight | null;

@@ -1,3 +1,4 @@
+import { use } from "react";
 import type { Figure } from "../../../../worker/messages/frame.ts";
 import { usePage } from "../../../components/lab-context.ts";
 import { getFigure } from "./built-in-figures.ts";
@@ -6,12 +7,14 @@ import { Cells } from "./Cells.tsx";
 import { Curve } from "./Curve.tsx";
 import { DataNote } from "../../overlays/DataNote.tsx";
 import styles from "./Figures.module.css";
+import { FitBox } from "./FitBox.tsx";
 import { HashRing } from "./HashRing.tsx";
 import { Hashes } from "./Hashes.tsx";
 import { Lines } from "./Lines.tsx";
 import { LogLines } from "./LogLines.tsx";
 import { Spacetime } from "./Spacetime.tsx";
 import { Spans } from "./Spans.tsx";
+import { Stacked } from "./stacked.ts";
 
 const NONE: readonly string[] = [];
 
@@ -20,16 +23,43 @@ const NONE: readonly string[] = [];
  * canvas draws any outlines and arrows.
  */
 export function Figures() {
+  const { others } = useSmallFigures();
+  return <NamedFigures names={others} className={styles.figure} />;
+}
+
+/** On a phone, shows the scene's first small figure in full, between the canvas and the scrolling text. */
+export function KeyFigure() {
+  const { key } = useSmallFigures();
+  return key === undefined ? null : (
+    <FitBox className={styles.key}>
+      <NamedFigures names={[key]} className={styles.figure} />
+    </FitBox>
+  );
+}
+
+/** Splits the scene's small figures into the key figure, which only a phone sets apart, and the others. */
+function useSmallFigures(): {
+  readonly key: string | undefined;
+  readonly others: readonly string[];
+} {
   const names = usePage((page) => page.staged?.figures ?? NONE);
   const shown = usePage((page) => page.staged?.shows);
-  const others = names.filter((name) => name !== shown);
-  return <NamedFigures names={others} className={styles.figure} />;
+  const stacked = use(Stacked);
+  const small = names.filter((name) => name !== shown);
+  const key = usePage(({ shown: { figures } }) =>
+    stacked ? small.find((name) => !figures[name] || !isCanvasFigure(figures[name])) : undefined,
+  );
+  return { key, others: small.filter((name) => name !== key) };
 }
 
 /** Shows the large figure that replaces the canvas, if the scene has one. */
 export function ShownFigure() {
   const name = usePage((page) => page.staged?.shows ?? null);
-  return name === null ? null : <NamedFigures names={[name]} className={styles.shown} />;
+  return name === null ? null : (
+    <FitBox className={styles.large}>
+      <NamedFigures names={[name]} className={styles.shown} />
+    </FitBox>
+  );
 }
 
 function NamedFigures({

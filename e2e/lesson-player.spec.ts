@@ -1,0 +1,152 @@
+/** Tests the opening card, Watch lines, the child's track, two runs, toys, and pseudocode on the CAP lesson. */
+import { expect, test, type Page } from "@playwright/test";
+import type { Beat, SceneLesson } from "../src/sdk/teaching/scenes.ts";
+import { Lab } from "./pages/lab.ts";
+import { Reader, scenesOf } from "./pages/reader.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+const cap = scenesOf("cap");
+const child = cap.child!;
+
+/** Returns the beat with these 1-based numbers. */
+function beat({ scenes }: SceneLesson, scene: number, number: number): Beat {
+  return scenes[scene - 1]!.parts.filter((part) => part.type === "beat")[number - 1]!;
+}
+
+async function openStill(page: Page, query: string): Promise<Reader> {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`./#/cap${query}`);
+  return new Reader(page);
+}
+
+test("the lesson opens with its card, and earlier text stays readable", async ({ page }) => {
+  const reader = await openStill(page, "");
+  await reader.waitForBeat(cap.opening!.caption);
+  await expect(reader.text).toContainText("About 15 minutes");
+  await expect(reader.text).toContainText("Know first:");
+  const canvas = page.locator("#stage");
+  const before = await canvas.screenshot();
+  await page.getByRole("list", { name: "Cast" }).getByRole("listitem").first().hover();
+  await expect.poll(async () => (await canvas.screenshot()).equals(before)).toBe(false);
+  await reader.button("Start").click();
+  await reader.waitForBeat(beat(cap, 1, 1).caption);
+  await expect(page).toHaveURL(/scene=1\.1$/);
+  await reader.button("Next").click();
+  await reader.waitForBeat(beat(cap, 1, 2).caption);
+  await expect(page.getByRole("region", { name: "Earlier" })).toContainText(
+    beat(cap, 1, 1).caption,
+  );
+  await expect(reader.text.getByRole("heading", { level: 2 })).toBeInViewport();
+});
+
+test("the Watch line appears before the motion and stays during it", async ({ page }) => {
+  const reader = new Reader(page);
+  const { watch, caption } = beat(cap, 1, 1);
+  await page.goto("./#/cap");
+  await reader.waitForBeat(cap.opening!.caption);
+  // Measure inside the page, so that the result doesn't depend on how fast the test runs.
+  const measured = page.evaluate(
+    (text) =>
+      new Promise<{ lead: number; during: boolean }>((resolve) => {
+        let since: number | undefined;
+        setInterval(() => {
+          const during = document.querySelector("main")!.textContent.includes(text);
+          if (during) since ??= performance.now();
+          if (window.netsplit.state().playing)
+            resolve({ lead: performance.now() - (since ?? Infinity), during });
+        }, 10);
+      }),
+    watch!,
+  );
+  await reader.button("Start").click();
+  const { lead, during } = await measured;
+  expect(lead).toBeGreaterThan(750);
+  expect(during).toBe(true);
+  await reader.waitForBeat(caption);
+  await expect(page.locator("main")).not.toContainText(watch!);
+});
+
+test("the child's track has its own text, scene count, tasks, and prompts", async ({ page }) => {
+  const reader = await openStill(page, "?scene=1.3");
+  await reader.waitForBeat(beat(cap, 1, 3).caption);
+  // The story skips beat 1.3, so the nearest part is the question before it.
+  await reader.setLevel("Like I’m five");
+  await expect(reader.text.getByRole("heading", { level: 2 })).toContainText("What if Frog said");
+  await expect(reader.text).not.toContainText("replica");
+  await reader.button("Always give an answer").click();
+  await expect(reader.text.getByRole("status")).toContainText("Wrong answer");
+  await expect(page.getByRole("list", { name: "Scenes" }).getByRole("button")).toHaveCount(6);
+
+  await page.goto("./#/cap?scene=2.3");
+  await reader.waitForBeat(beat(child, 2, 3).caption);
+  await expect(reader.text).toContainText("Scene 2 of 6");
+  await reader.button("Try it").click();
+  await expect(reader.text.getByRole("heading", { level: 2 })).toContainText("Snip one line");
+  await expect(reader.text).toContainText("Click a line to snip it.");
+});
+
+test("two runs are stacked at the same scale, with measured results", async ({ page }) => {
+  const reader = await openStill(page, "?scene=3.4");
+  await reader.waitForBeat(beat(cap, 3, 4).caption);
+  await expect(page.locator("[data-run=top] > *")).toHaveText([
+    "CP mode",
+    "Write: failed",
+    "Read: Zoo",
+  ]);
+  await expect(page.locator("[data-run=bottom] > *")).toHaveText([
+    "AP mode",
+    "Write: succeeded",
+    "Read: Zoo (stale)",
+  ]);
+  const nodes = page.locator("[data-node=n1]");
+  const [top, bottom] = [(await nodes.first().boundingBox())!, (await nodes.last().boundingBox())!];
+  expect(bottom.x).toBeCloseTo(top.x, 0);
+  expect(bottom.width).toBeCloseTo(top.width, 0);
+  expect(bottom.y).toBeGreaterThan(top.y + top.height);
+  await reader.button("Next").click();
+  await expect(nodes).toHaveCount(1);
+});
+
+test("a toy's slider changes both runs, and the toy plays by itself", async ({ page }) => {
+  const lab = new Lab(page);
+  const reader = await openStill(page, "?scene=8.3");
+  const [top, bottom] = [page.locator("[data-run=top]"), page.locator("[data-run=bottom]")];
+  await expect(top).toContainText(/Write: 0\.[5-8]\d s/);
+  await expect(bottom).toContainText("Read: Zoo (stale)");
+  await page.getByRole("slider", { name: "Delay between replicas" }).fill("30");
+  await expect(top).toContainText(/Write: 0\.1\d s/);
+  await expect(bottom).toContainText("Read: Park");
+  expect(await axeViolations(page)).toEqual([]);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.reload();
+  await expect.poll(async () => (await lab.state())?.playing).toBe(true);
+  await reader.button("Pause").click();
+  await expect.poll(async () => (await lab.state()).playing).toBe(false);
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("an exercise's run starts by itself after the learner's move", async ({ page }) => {
+  const reader = new Reader(page);
+  await page.goto("./#/cap?scene=1.3");
+  await reader.button("Try it").click();
+  await expect(reader.text.getByRole("heading", { level: 2 })).toHaveText(
+    cap.scenes[0]!.turn!.title,
+  );
+  await new Lab(page).node("n1").click();
+  await expect(reader.caption).toHaveText("Solved!", { timeout: 60_000 });
+});
+
+test("the lab lights the line of pseudocode that is executing", async ({ page }) => {
+  const lab = new Lab(page);
+  await lab.open("cap");
+  await lab.button("More tools").click();
+  await page.getByRole("tab", { name: "Pseudocode" }).click();
+  await page.evaluate(() =>
+    window.netsplit.open(
+      "scenario cap\nset workload off\nat 1s client c1 write x Park\nuntil 1.02s",
+    ),
+  );
+  await expect(
+    page.getByRole("list", { name: "Pseudocode" }).locator("[aria-current]"),
+  ).toContainText(["ask every replica"]);
+});

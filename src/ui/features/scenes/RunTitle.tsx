@@ -1,0 +1,37 @@
+import { useStore } from "zustand";
+import { usePage, useRun } from "../../components/lab-context.ts";
+import type { LessonPlayerState } from "../../store/lesson-player.ts";
+import { measure } from "./results.ts";
+import styles from "./TwoRuns.module.css";
+import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
+
+interface RunTitleProps {
+  readonly second: NonNullable<LessonPlayerState["second"]>;
+  readonly which: "top" | "bottom";
+}
+
+/** Shows the title of one of a scene's two runs, with the results measured in that run so far. */
+export function RunTitle({ second, which }: RunTitleProps) {
+  const player = useLessonPlayer();
+  const beside = useStore(player.state, () => player.beside);
+  const track = useIsChildTrack() ? "child" : "student";
+  const loading = usePage((page) => page.staged === null);
+  const top = useRun((run) => run);
+  const bottom = useStore(second.run.shown);
+  if (!beside || loading) return null;
+  return (
+    <div className={styles.title} data-run={which}>
+      <h2>{beside.titles[which === "top" ? 0 : 1]}</h2>
+      {beside.results.map((source) => {
+        const result = measure(source, which === "top" ? top : bottom, second.opens, track);
+        return (
+          result && (
+            <span key={source.label} data-tone={result.tone}>
+              {result.text}
+            </span>
+          )
+        );
+      })}
+    </div>
+  );
+}

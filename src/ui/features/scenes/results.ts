@@ -1,0 +1,67 @@
+/** Measures the result chips that appear next to the titles of two runs. */
+import type { ResultSource } from "../../../lessons/catalog/lesson-scenes.ts";
+import type { TraceRow } from "../../../worker/messages/frame.ts";
+import type { Run } from "../../store/run.ts";
+import { shortNumber, unitText } from "../overlays/Metrics.tsx";
+
+export interface Result {
+  readonly text: string;
+  readonly tone: "good" | "bad" | "plain";
+}
+
+const WORDS = {
+  student: { ok: "succeeded", fail: "failed", unknown: "no answer", stale: "stale" },
+  child: { ok: "okay", fail: "not now", unknown: "no answer", stale: "old news" },
+};
+
+/**
+ * Returns a result at the run's playhead, or null if there is nothing to report yet. Requests that began before
+ * `opens`, in simulated µs, don't count.
+ */
+export function measure(
+  { label, type, of }: ResultSource,
+  run: Run,
+  opens: number,
+  track: keyof typeof WORDS,
+): Result | null {
+  if (type === "metric") {
+    const metric = run.metricValues.find(({ id }) => id === of);
+    if (metric?.value == null) return null;
+    const text = `${label}: ${shortNumber(metric.value)}${unitText(metric.unit)}`;
+    return metric.stale
+      ? { text: `${text} (no recent data)`, tone: "plain" }
+      : { text, tone: metric.tone };
+  }
+  const finished = run.rows.all.filter(
+    (row) => row.type === "return" && row.id <= run.event && (row.began ?? row.time) >= opens,
+  );
+  if (type === "count")
+    return count(
+      label,
+      finished.filter((row) => row.label.startsWith(of)),
+    );
+  const node = run.nodes.get(of);
+  const last = finished.findLast((row) => row.node === of);
+  if (node?.waitingSince) return { text: `${label}: waiting…`, tone: "plain" };
+  if (!last?.outcome) return null;
+  const words = WORDS[track];
+  if (last.outcome !== "ok") return { text: `${label}: ${words[last.outcome]}`, tone: "bad" };
+  if (type === "wait")
+    return {
+      text: `${label}: ${((last.time - (last.began ?? last.time)) / 1e6).toFixed(2)} s`,
+      tone: "plain",
+    };
+  const value = last.label.split(" = ")[1] ?? words.ok;
+  return node?.annotation === "stale"
+    ? { text: `${label}: ${value} (${words.stale})`, tone: "bad" }
+    : { text: `${label}: ${value}`, tone: "good" };
+}
+
+function count(noun: string, requests: readonly TraceRow[]): Result | null {
+  const { length } = requests;
+  if (length === 0) return null;
+  const failed = requests.filter(({ outcome }) => outcome !== "ok").length;
+  return failed > 0
+    ? { text: `${failed} of ${length} ${noun} failed`, tone: "bad" }
+    : { text: `${length} of ${length} ${noun} succeeded`, tone: "good" };
+}

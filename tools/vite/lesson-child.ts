@@ -1,0 +1,238 @@
+/**
+ * Builds the “Like I’m five” track from the blockquotes of a lesson that has an opening card. Every section needs a
+ * blockquote or a `skip`, so the child never sees the student's text. This also checks the other rules for such lessons.
+ */
+import type {
+  Beat,
+  Exercise,
+  LessonScene,
+  SceneLesson,
+  ScenePart,
+  SecondRun,
+  Slider,
+} from "../../src/sdk/teaching/scenes.ts";
+import {
+  applyDirectives,
+  hasLabel,
+  isDirectiveLine,
+  LessonError,
+  lineOf,
+  parseDirectives,
+  renderHtml,
+  renderParagraph,
+  splitItems,
+  splitSections,
+  textOf,
+  type Section,
+} from "./lesson-markdown.ts";
+import { OPENING, parseOpening } from "./lesson-opening.ts";
+import {
+  EXERCISE_PREFIX,
+  parseBeatText,
+  parseQuestion,
+  REMEMBER,
+  SOLVED_LABEL,
+} from "./lesson-text.ts";
+
+/**
+ * Returns the child's track. `whole` is the section under the lesson's title, and `scenes` are the sections that
+ * `student.scenes` came from, both with their blockquotes.
+ * @throws LessonError if a part is missing or malformed.
+ */
+export function childTrack(
+  student: SceneLesson,
+  whole: Section,
+  scenes: readonly Section[],
+): SceneLesson {
+  const named = (name: string): Section =>
+    splitSections(whole.body, 2).find(({ title }) => title === name)!;
+  const required = (section: Section, headed: boolean): Section => {
+    const quote = quoteOf(section, headed);
+    if (!quote)
+      throw new LessonError(
+        lineOf(section.heading),
+        `the child’s story can’t skip “${section.title}”`,
+      );
+    return quote;
+  };
+  const top = required(whole, true);
+  return {
+    title: top.title,
+    question: renderHtml(top.body),
+    opening: parseOpening(required(named(OPENING), false), top.body, "child"),
+    scenes: student.scenes.map((scene, i) => childScene(scene, scenes[i]!)),
+    remember: renderHtml(required(named(REMEMBER), false).body),
+    exam: [],
+    lecture: null,
+    playList: student.playList,
+  };
+}
+
+/**
+ * Returns the blockquote that ends a section's own text, as a section, or null if it says `skip`. If `headed` is true,
+ * the blockquote must start with its own heading.
+ */
+function quoteOf({ heading, title, body }: Section, headed: boolean): Section | null {
+  const end = body.findIndex(({ type }) => type === "heading");
+  const own = end < 0 ? body : body.slice(0, end);
+  const quote = own.find(({ type }) => type === "blockquote");
+  if (!quote)
+    throw new LessonError(
+      lineOf(heading),
+      `“${title}” has no child’s version; end it with a blockquote, or with > \`skip\``,
+    );
+  if (quote !== own.at(-1))
+    throw new LessonError(
+      lineOf(quote),
+      "the child’s version must be one blockquote at the end of its section",
+    );
+  const nodes = quote.children!;
+  const [first, ...rest] = nodes;
+  if (!first) throw new LessonError(lineOf(quote), "the child’s version is empty");
+  if (isDirectiveLine(first) && rest.length === 0 && textOf(first) === "skip") return null;
+  if (!headed) {
+    const directives = isDirectiveLine(first) ? parseDirectives(first) : [];
+    return { heading: quote, title, directives, body: directives.length > 0 ? rest : nodes };
+  }
+  if (first.type !== "heading" || first.depth !== heading.depth)
+    throw new LessonError(
+      lineOf(quote),
+      `start the child’s version with its own heading: > ${"#".repeat(heading.depth!)} …`,
+    );
+  return splitSections(nodes, first.depth!)[0]!;
+}
+
+function childScene(scene: LessonScene, section: Section): LessonScene {
+  const quote = quoteOf(section, true);
+  const inner = splitSections(section.body, 3);
+  const sources = inner.filter(({ title }) => !title.startsWith(EXERCISE_PREFIX));
+  const task = inner.findLast(({ title }) => title.startsWith(EXERCISE_PREFIX));
+  for (const [i, part] of scene.parts.entries())
+    if (part.type === "beat") checkBeat(part, sources[i]!);
+  if (task && !scene.turn!.titleIsTask)
+    throw new LessonError(
+      lineOf(task.heading),
+      `state the task in the heading, and add a **${SOLVED_LABEL}** paragraph`,
+    );
+  if (!quote) return { ...scene, skipped: true, parts: scene.parts.map(skip), turn: null };
+  const parts = scene.parts.map((part, i) => childPart(part, sources[i]!));
+  if (parts.every(({ skipped }) => skipped))
+    throw new LessonError(
+      lineOf(quote.heading),
+      "every part is skipped, so skip the scene instead",
+    );
+  let runStart = 0;
+  for (const [i, part] of parts.entries()) {
+    if (part.type === "beat" && part.run) runStart = i;
+    const start = parts[runStart]!;
+    if (!part.skipped && start.skipped && start.type === "beat" && start.run?.beside)
+      throw new LessonError(
+        lineOf(sources[runStart]!.heading),
+        "later parts show this beat’s two runs, so the child’s story can’t skip it",
+      );
+  }
+  const { beside } = relabel(quote, scene.beside, undefined);
+  return {
+    ...scene,
+    title: quote.title,
+    ...(beside && { beside }),
+    parts,
+    turn: task ? childExercise(scene.turn!, task) : null,
+  };
+}
+
+function checkBeat({ watch, texts }: Pick<Beat, "watch" | "texts">, { heading }: Section): void {
+  if (watch === undefined)
+    throw new LessonError(lineOf(heading), "this beat needs a **Watch:** line");
+  if (texts.five !== undefined)
+    throw new LessonError(
+      lineOf(heading),
+      "replace **Like I’m five:** with a blockquote at the end of the beat",
+    );
+}
+
+/** Marks a part as skipped. A beat keeps its moves, because they determine where the next beat starts. */
+function skip(part: ScenePart): ScenePart {
+  return part.type === "beat"
+    ? { ...part, skipped: true, caption: "", watch: "", texts: {} }
+    : { ...part, skipped: true, ask: "", text: "", answers: [] };
+}
+
+function childPart(part: ScenePart, section: Section): ScenePart {
+  const quote = quoteOf(section, true);
+  if (!quote) return skip(part);
+  if (part.type === "question") return parseQuestion(quote);
+  const text = parseBeatText(quote);
+  checkBeat(text, quote);
+  const { beside, sliders } = relabel(quote, part.run?.beside, part.sliders);
+  return {
+    ...part,
+    ...text,
+    ...(beside && { run: { ...part.run!, beside } }),
+    ...(sliders && { sliders }),
+  };
+}
+
+/** Gives two runs and a toy's sliders the child's labels, from the directives `titles`, `results`, and `sliders`. */
+function relabel(
+  quote: Section,
+  beside: SecondRun | undefined,
+  sliders: readonly Slider[] | undefined,
+) {
+  const counts = {
+    ...(beside && { titles: 2, results: beside.results.length }),
+    ...(sliders && { sliders: sliders.length }),
+  };
+  const given = new Map<string, readonly string[]>();
+  applyDirectives(
+    quote,
+    Object.fromEntries(
+      Object.entries(counts).map(([word, count]) => [
+        word,
+        (rest: string, line: number) => void given.set(word, splitItems(rest, count, line)),
+      ]),
+    ),
+  );
+  const labels = (word: string): readonly string[] => {
+    const found = given.get(word);
+    if (!found)
+      throw new LessonError(
+        lineOf(quote.heading),
+        `the child’s version needs its own labels, as in \`${word} A | B\``,
+      );
+    return found;
+  };
+  return {
+    beside: beside && {
+      ...beside,
+      titles: labels("titles"),
+      results: beside.results.map((result, i) => ({ ...result, label: labels("results")[i]! })),
+    },
+    sliders: sliders?.map((slider, i) => ({ ...slider, label: labels("sliders")[i]! })),
+  };
+}
+
+function childExercise(exercise: Exercise, section: Section): Exercise | null {
+  const quote = quoteOf(section, true);
+  if (!quote) return null;
+  applyDirectives(quote, {});
+  const line = lineOf(quote.heading);
+  if (!quote.title.startsWith(EXERCISE_PREFIX))
+    throw new LessonError(line, `start the heading with “${EXERCISE_PREFIX}”`);
+  const hints = quote.body[0]?.ordered ? quote.body[0].children! : [];
+  if (hints.length !== exercise.hints.length)
+    throw new LessonError(
+      line,
+      `the child’s version needs ${exercise.hints.length} numbered hints, but it has ${hints.length}`,
+    );
+  const [done, ...more] = quote.body.slice(hints.length > 0 ? 1 : 0);
+  if (!done || !hasLabel(done, SOLVED_LABEL))
+    throw new LessonError(line, `the child’s version needs a **${SOLVED_LABEL}** paragraph`);
+  return {
+    ...exercise,
+    title: quote.title.slice(EXERCISE_PREFIX.length),
+    task: renderParagraph(quote.heading.children!, EXERCISE_PREFIX.length),
+    hints: exercise.hints.map((hint, i) => ({ ...hint, text: renderHtml(hints[i]!.children!) })),
+    done: renderParagraph(done.children!.slice(1)) + renderHtml(more),
+  };
+}

@@ -1,0 +1,47 @@
+/** Tests the rules for lessons that have an opening card, by breaking the template's lesson in one place at a time. */
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { readLessonFile } from "./lessons.ts";
+
+const FILE = fileURLToPath(new URL("../template/lessons/my-lesson/lesson.md", import.meta.url));
+const TEXT = readFileSync(FILE, "utf8");
+
+test("the child's track has the student's positions, but only its own text", () => {
+  const { scenes, child } = readLessonFile(FILE);
+  expect(child!.scenes.map(({ parts }) => parts.length)).toEqual(
+    scenes.map(({ parts }) => parts.length),
+  );
+  expect(child!.scenes[1]).toMatchObject({ title: "Numbered notes", turn: null });
+  expect(JSON.stringify(child)).not.toMatch(/sequence number|UDP/);
+  expect(JSON.stringify(scenes)).not.toContain("Wendy");
+});
+
+test("a missing child's version is reported at its section's heading", () => {
+  const line = TEXT.split("\n").findIndex((text) => text.startsWith("### Your turn")) + 1;
+  expect(() => readLessonFile(FILE, TEXT.replace("> `skip`", ""))).toThrow(
+    new RegExp(`lesson\\.md: line ${line}: .*has no child’s version`),
+  );
+});
+
+test.each([
+  ["> ## Numbered notes", "", "has no child’s version"],
+  ["> ### The second messenger gets there first.", "> Hello.", "its own heading"],
+  ["**Watch:** The same race", "The same race", "needs a **Watch:** line"],
+  ["> **Watch:** Two messengers", "> Two messengers", "needs a **Watch:** line"],
+  ["The same race", "word ".repeat(20), "1 to 20 words"],
+  ["**Expert:** UDP", "**Like I’m five:** UDP", "with a blockquote"],
+  ["> `skip`", "> ### Your turn: Snip.\n>\n> **Solved:** Yes.", "needs 2 numbered hints"],
+  ["`minutes 3`", "", "its length"],
+  ["**Know first:**", "", "**Know first:**"],
+  ["`opens 900ms`", "`beside 1-overtaken`", "two runs need all of"],
+  ["`opens 900ms`", "`result 5 failed`", "isn’t a result"],
+  ["`opens 900ms`", "`beside 1-overtaken` `titles A | B` `result R: count`", "its own labels"],
+  ["`opens 900ms`", "`stage-phone w 1 2`", "the same nodes"],
+  ["`light w a`", "`slider delay`", "its own “run”"],
+  ["`light w a`", "`slider delay` `run 2-numbered`", "one fixed time"],
+  ["@log shown", "@shown", "isn’t a tag"],
+  ["  otherwise:\n", "", "10 to 20 lines"],
+])("replacing %j with %j is an error", (from, to, message) => {
+  expect(() => readLessonFile(FILE, TEXT.replace(from, to))).toThrow(message);
+});
