@@ -448,6 +448,7 @@ export class LessonPlayer {
     this.#open = null;
     this.#starter.cancel();
     this.#closeSecond();
+    this.#toyTime = null;
     this.state.setState({ toy: null });
     lab.playbackControls.pause();
     lab.page.setState({ selected: null });

@@ -1,0 +1,39 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { ExerciseStarter } from "./exercise-starter.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+function armed(...solution: readonly string[]) {
+  const play = vi.fn<() => void>();
+  const starter = new ExerciseStarter(play);
+  starter.arm({ solution }, 1_000_000);
+  return { play, starter };
+}
+
+test("a run that needs a move right away waits for it, and then starts", () => {
+  const { play, starter } = armed("at 1s crash n1");
+  vi.advanceTimersByTime(60_000);
+  expect(play).not.toHaveBeenCalled();
+  starter.moved();
+  vi.advanceTimersByTime(1_000);
+  expect(play).toHaveBeenCalledOnce();
+});
+
+test("a run whose move comes later starts without one", () => {
+  const { play } = armed("at 3s crash n1");
+  vi.advanceTimersByTime(5_000);
+  expect(play).toHaveBeenCalledOnce();
+});
+
+test("a solution with several moves leaves time between them", () => {
+  const { play, starter } = armed("at 1s crash n1", "at 1s crash n2");
+  starter.moved();
+  vi.advanceTimersByTime(3_000);
+  starter.moved();
+  vi.advanceTimersByTime(3_000);
+  expect(play).not.toHaveBeenCalled();
+  starter.cancel();
+  vi.advanceTimersByTime(60_000);
+  expect(play).not.toHaveBeenCalled();
+});
