@@ -79,6 +79,8 @@ export interface LessonPlayerState extends Position {
   readonly playList: boolean;
   /** The lecturer's captions, which replace the lesson's during a presentation. */
   readonly captions: Captions;
+  /** Whether the exercise's run will start without the learner pressing Play. */
+  readonly startsItself: boolean;
   /** The exercise in progress, or null if there is none. */
   readonly exercise: {
     readonly status: AttemptStatus | null;
@@ -143,6 +145,7 @@ export class LessonPlayer {
     lesson: null,
     second: null,
     toy: null,
+    startsItself: false,
     scene: 0,
     part: 0,
     moving: false,
@@ -166,7 +169,11 @@ export class LessonPlayer {
 
   constructor(private readonly lab: LessonPlayerDependencies) {
     this.#starter = new ExerciseStarter(() => lab.playbackControls.play());
-    lab.playback.store.subscribe(({ phase }) => phase === "playing" && this.#starter.cancel());
+    lab.playback.store.subscribe(({ phase }) => {
+      if (phase !== "playing" || !this.state.getState().startsItself) return;
+      this.#starter.cancel();
+      this.state.setState({ startsItself: false });
+    });
     lab.page.subscribe((page, before) => {
       if (page.level !== before.level) this.#switchTrack();
       if (page.selected !== before.selected) this.#starter.postpone();
@@ -482,8 +489,9 @@ export class LessonPlayer {
   #armStarter(): void {
     const { lesson, scene, exercise } = this.state.getState();
     const task = exercise && lesson?.scenes[scene]?.turn;
-    if (task && !this.lab.page.getState().reducedMotion)
-      this.#starter.arm(task, this.lab.live.getState().time);
+    const startsItself = !this.lab.page.getState().reducedMotion;
+    if (task && startsItself) this.#starter.arm(task, this.lab.live.getState().time);
+    this.state.setState({ startsItself });
   }
 
   /** Sets an exercise's speed: slow while there is something to do or watch, and faster afterward. */

@@ -1,7 +1,7 @@
 import { ChevronLeft, Pause, Play, RotateCcw } from "lucide-react";
 import { useEffect, type ReactNode } from "react";
 import { useStore } from "zustand";
-import { useLab, usePage, usePhase, useRun } from "../../components/lab-context.ts";
+import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 import { firstPosition } from "../../store/scene-positions.ts";
 import styles from "./SceneCaption.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
@@ -104,7 +104,7 @@ function ExerciseControls() {
   const player = useLessonPlayer();
   const status = useStore(player.state, ({ exercise }) => exercise?.status ?? null);
   const ends = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.ends);
-  const reducedMotion = usePage((page) => page.reducedMotion);
+  const startsItself = useStore(player.state, (state) => state.startsItself);
   const child = useIsChildTrack();
   const hints = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.hints);
   const began = useStore(player.state, ({ exercise }) => exercise?.began ?? 0);
@@ -128,7 +128,7 @@ function ExerciseControls() {
         ? child
           ? "Here we go!"
           : "Running. You can act at any time."
-        : reducedMotion
+        : !startsItself
           ? `Make your move, then ${clickWord().toLowerCase()} Play.`
           : child
             ? "Go ahead and try!"
