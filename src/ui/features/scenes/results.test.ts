@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import type { TraceRow } from "../../../worker/messages/frame.ts";
+import { emptyRun, type Run } from "../../store/run.ts";
+import { measure } from "./results.ts";
+
+/** Returns a run whose playhead is at `event`. Request number n begins at n µs. */
+function runAt(event: number): Run {
+  const requests = ["order fail", "order ok", "browse fail", "order unknown"];
+  const rows = requests.map((label, i) => {
+    const outcome = label.split(" ")[1];
+    return { id: i + 1, began: i + 1, time: 9, type: "return", label, outcome } as TraceRow;
+  });
+  const run = { ...emptyRun(), event };
+  run.rows.replace(0, rows);
+  return run;
+}
+
+test("a count includes only matching requests between the scene's start and the playhead", () => {
+  const countAt = (event: number) =>
+    measure({ label: "orders", type: "count", of: "order" }, runAt(event), 2, "student");
+  expect(countAt(1)).toBeNull();
+  expect(countAt(3)).toEqual({ text: "1 of 1 orders succeeded", tone: "good" });
+  expect(countAt(4)).toEqual({ text: "1 of 2 orders failed", tone: "bad" });
+});
+
+test("a metric without recent data doesn't look healthy", () => {
+  const metric = { id: "up", label: "", value: 100, unit: "%", tone: "good" } as const;
+  const read = (stale: boolean) =>
+    measure(
+      { label: "Served", type: "metric", of: "up" },
+      { ...emptyRun(), metricValues: [{ ...metric, stale }] },
+      0,
+      "student",
+    );
+  expect(read(false)).toEqual({ text: "Served: 100%", tone: "good" });
+  expect(read(true)).toEqual({ text: "Served: 100% (no recent data)", tone: "plain" });
+});
