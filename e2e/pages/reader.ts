@@ -26,7 +26,7 @@ export class Reader {
   }
 
   async setLevel(name: string): Promise<void> {
-    await this.page.getByRole("banner").getByText(name, { exact: true }).last().click();
+    await this.page.getByRole("radio", { name }).check();
   }
 
   /** Waits for the lesson step (beat) with this caption to finish playing. Returns the simulation's time and hash. */
