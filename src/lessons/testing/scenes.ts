@@ -76,32 +76,8 @@ export function testScenes(scenario: LessonScenario): void {
     for (const { answer } of lesson.exam) expect(answer).not.toBe("");
   });
 
-  const { opening, child, pseudocode } = lesson;
-  if (opening)
-    test("the opening card names only nodes that the first scene shows", async () => {
-      const { stage, script } = lesson.scenes[0]!;
-      const shown = (stage ?? (await play(script)).scenario.nodes).map(({ id }) => id);
-      const named = [...opening.cast, ...child!.opening!.cast].flatMap(({ nodes }) => nodes);
-      expect(named.filter((id) => !shown.includes(id))).toEqual([]);
-    });
-  if (child)
-    test("the child's captions fit under the canvas and end with punctuation", () => {
-      for (const part of child.scenes.flatMap(({ parts }) => parts)) {
-        if (part.type !== "beat" || part.skipped) continue;
-        expect(part.caption.length, part.caption).toBeLessThanOrEqual(MAX_CAPTION_LENGTH);
-        expect(part.caption).toMatch(/[.?!”]$/);
-      }
-    });
-  if (pseudocode)
-    test("every tag in the pseudocode occurs in one of the lesson's runs", async () => {
-      const scripts = lesson.scenes.flatMap(splitIntoSegments).flatMap(scriptsOf);
-      const runs = await Promise.all([...new Set(scripts)].map((script) => play(script)));
-      const occurring = new Set(
-        runs.filter((run) => run.scenario.id === scenario.id).flatMap(tagsOf),
-      );
-      const unknown = pseudocode.flatMap(({ tags }) => tags).filter((tag) => !occurring.has(tag));
-      expect(unknown, `the runs have: ${[...occurring].toSorted().join(", ")}`).toEqual([]);
-    });
+  testCardAndChild(lesson);
+  testPseudocode(scenario, lesson);
 
   describe.each(lesson.scenes.map((scene) => [scene.title, scene] as const))("%s", (_, scene) => {
     const { stage, rings, turn, figures, shows } = scene;
@@ -163,10 +139,11 @@ export function testScenes(scenario: LessonScenario): void {
       },
     );
 
-    const toy = scene.parts.at(-1);
-    if (toy?.type === "beat" && toy.sliders)
-      test.each(toy.sliders)("the toy's slider $parameter changes what happens", async (slider) => {
-        const [top, bottom] = scriptsOf(toy.run!);
+    const toy = scene.parts.findLast((part) => part.type === "beat");
+    test.each(toy?.sliders ?? [])(
+      "the toy's slider $parameter changes what happens",
+      async (slider) => {
+        const [top, bottom] = scriptsOf(toy!.run!);
         const script = slider.runs === "bottom" ? bottom! : top!;
         const { parameters } = (await play(script)).scenario;
         const range = parameters.find(({ id }) => id === slider.parameter)?.range;
@@ -175,7 +152,8 @@ export function testScenes(scenario: LessonScenario): void {
           [range!.min, range!.max].map((value) => play(script, { [slider.parameter]: value })),
         );
         expect(eventsOf(low!)).not.toEqual(eventsOf(high!));
-      });
+      },
+    );
 
     // The remaining tests apply only to scenes with an exercise.
     if (turn === null) return;
@@ -222,5 +200,37 @@ export function testScenes(scenario: LessonScenario): void {
       const status = await attempt(turn, lines);
       expect(status).toMatchObject({ forbidden: null, met: null, hint: number - 1 });
     });
+  });
+}
+
+function testCardAndChild(lesson: SceneLesson): void {
+  const { opening, child } = lesson;
+  if (!opening || !child) return;
+  test("the opening card names only nodes that the first scene shows", async () => {
+    const { stage, script } = lesson.scenes[0]!;
+    const shown = (stage ?? (await play(script)).scenario.nodes).map(({ id }) => id);
+    const named = [...opening.cast, ...child.opening!.cast].flatMap(({ nodes }) => nodes);
+    expect(named.filter((id) => !shown.includes(id))).toEqual([]);
+  });
+  test("the child's captions fit under the canvas and end with punctuation", () => {
+    for (const part of child.scenes.flatMap(({ parts }) => parts)) {
+      if (part.type !== "beat" || part.skipped) continue;
+      expect(part.caption.length, part.caption).toBeLessThanOrEqual(MAX_CAPTION_LENGTH);
+      expect(part.caption).toMatch(/[.?!”]$/);
+    }
+  });
+}
+
+function testPseudocode(scenario: LessonScenario, lesson: SceneLesson): void {
+  const { pseudocode } = lesson;
+  if (!pseudocode) return;
+  test("every tag in the pseudocode occurs in one of the lesson's runs", async () => {
+    const scripts = lesson.scenes.flatMap(splitIntoSegments).flatMap(scriptsOf);
+    const runs = await Promise.all([...new Set(scripts)].map((script) => play(script)));
+    const occurring = new Set(
+      runs.filter((run) => run.scenario.id === scenario.id).flatMap(tagsOf),
+    );
+    const unknown = pseudocode.flatMap(({ tags }) => tags).filter((tag) => !occurring.has(tag));
+    expect(unknown, `the runs have: ${[...occurring].toSorted().join(", ")}`).toEqual([]);
   });
 }

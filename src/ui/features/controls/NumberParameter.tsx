@@ -1,5 +1,5 @@
 import type { Manifest } from "../../../worker/messages/manifest.ts";
-import { numberOf, sliderScale } from "../../../worker/messages/parameters.ts";
+import { numberOf, sliderScale } from "../../../worker/messages/parameter-range.ts";
 import { Button } from "../../components/Button.tsx";
 import { Amount } from "../inspect/Amount.tsx";
 import styles from "./Controls.module.css";

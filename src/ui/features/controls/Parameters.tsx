@@ -6,7 +6,8 @@ import { Tooltip } from "../../components/Tooltip.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
 import { Select } from "../../components/Select.tsx";
 import { Switch } from "../../components/Switch.tsx";
-import { choicesWith, describeRange } from "../../../worker/messages/parameters.ts";
+import { choicesWith } from "../../../worker/messages/parameters.ts";
+import { describeRange } from "../../../worker/messages/parameter-range.ts";
 import { NumberParameter } from "./NumberParameter.tsx";
 import styles from "./Controls.module.css";
 

@@ -1,6 +1,6 @@
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { useOptimisticValue } from "../../components/use-optimistic-value.ts";
-import { numberOf } from "../../../worker/messages/parameters.ts";
+import { numberOf } from "../../../worker/messages/parameter-range.ts";
 import styles from "./LabActions.module.css";
 
 /** Sets how much traffic the system gets. Labs without a traffic setting don't show it. */

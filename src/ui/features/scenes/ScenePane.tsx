@@ -51,9 +51,9 @@ export function ScenePane({ brief }: ScenePaneProps) {
   const here = lesson.scenes[scene]?.parts[part];
   const beat = !exercise && here?.type === "beat" ? here : null;
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The pane scrolls, so the keyboard must reach it.
     <aside
       ref={pane}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The pane scrolls, so the keyboard must reach it.
       tabIndex={0}
       className={styles.pane}
       aria-label="Explanation"

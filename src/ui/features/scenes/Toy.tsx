@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { Slider } from "../../../lessons/catalog/lesson-scenes.ts";
-import { sliderScale } from "../../../worker/messages/parameters.ts";
+import { sliderScale } from "../../../worker/messages/parameter-range.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import styles from "./Toy.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
