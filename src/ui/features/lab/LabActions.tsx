@@ -1,8 +1,13 @@
 import { ChevronDown, ChevronUp, Redo2 } from "lucide-react";
+import { lazy } from "react";
 import { useLab, usePage, useRecording, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./LabActions.module.css";
-import { TrafficSlider } from "./TrafficSlider.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
+
+const TrafficSlider = lazy(() =>
+  import("./TrafficSlider.tsx").then((file) => ({ default: file.TrafficSlider })),
+);
 
 /**
  * The controls that affect the whole run: traffic, Undo, and “Heal all.” They're hidden for a recording of a real
@@ -13,7 +18,9 @@ export function LabActions({ redo }: { readonly redo: boolean }) {
   if (useRecording()) return null;
   return (
     <>
-      <TrafficSlider />
+      <LazyBoundary failure={null}>
+        <TrafficSlider />
+      </LazyBoundary>
       <UndoButton />
       {redo && <RedoButton />}
       <Button
