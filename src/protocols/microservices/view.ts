@@ -20,7 +20,7 @@ import {
 import type { Bus } from "./bus.ts";
 import { logEvents } from "./text.ts";
 import { speedOf, type ShopMessage } from "./services.ts";
-import { BULKHEAD, PAGE_THREADS, threadsOf } from "./settings.ts";
+import { BULKHEAD, bulkheadOf, threadsOf } from "./settings.ts";
 import { pagesIn, type Shop } from "./shop.ts";
 
 const REQUEST_LABELS = { stock: "in stock?", pay: "charge", recs: "suggest" };
@@ -90,10 +90,10 @@ function poolsOf(shop: Shop): ThreadPool[] {
   const busy = shop.tasks.map(({ service }) => taskOf(service));
   const limit = threadsOf(shop);
   const size = Math.max(busy.length, limit === Infinity ? USUAL_THREADS : limit);
-  if (!ruleOn(shop, BULKHEAD) || size <= PAGE_THREADS) return [{ size, busy }];
+  if (!ruleOn(shop, BULKHEAD) || size <= bulkheadOf(shop)) return [{ size, busy }];
   const pages = busy.filter((task) => task === "page");
   const orders = busy.filter((task) => task === "order");
-  const forPages = Math.max(PAGE_THREADS, pages.length);
+  const forPages = Math.max(bulkheadOf(shop), pages.length);
   const forOrders = size - forPages;
   return [
     { size: forPages, busy: [...pages, ...orders.slice(forOrders)] },
