@@ -3,6 +3,7 @@ import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
 import { contentSecurityPolicy } from "./tools/vite/content-security-policy.ts";
 import { licenses } from "./tools/vite/licenses.ts";
+import { namedJsx } from "./tools/vite/named-jsx.ts";
 import { noSkips } from "./tools/vite/no-skips.ts";
 import { offline } from "./tools/vite/offline.ts";
 import { findSizedTests } from "./tools/vite/sized-tests.ts";
@@ -19,6 +20,7 @@ export default defineConfig({
   appType: "mpa",
   plugins: [
     texts(),
+    namedJsx(),
     react({ include: /\.(mdx|[jt]sx?)$/ }),
     contentSecurityPolicy(),
     licenses(),

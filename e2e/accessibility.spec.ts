@@ -111,7 +111,7 @@ test("with a keyboard, the canvas and log are one tab stop each, dialogs restore
   await lab.open("cap");
   await page.evaluate(() => window.netsplit.do("at 3s partition n1 n2 | n3 n4 n5"));
   await lab.goTo(4);
-  await expect(lab.node("n1")).toHaveAccessibleName(/holds x=.*on side 1 of the partition with n2/);
+  await expect(lab.node("n1")).toHaveAccessibleName(/holds x=.*on side 1 of the partition with B/);
   await lab.node("n1").focus();
   await keyboard.press("Shift+ArrowDown");
   await expect(page.locator("[data-link]:focus")).toHaveCount(1);

@@ -103,7 +103,7 @@ test.describe("the CAP lesson", () => {
     // The dialog initially groups the nodes by their position on the canvas. Use the arrow keys to move n3 to the left
     // group and back.
     await dialog
-      .getByRole("group", { name: "Group for n3" })
+      .getByRole("group", { name: "Group for C" })
       .getByRole("radio", { name: "Group B" })
       .focus();
     await page.keyboard.press("ArrowLeft");
@@ -181,26 +181,26 @@ test.describe("the CAP lesson", () => {
     await lab.moreTools();
     await lab.inspect(lab.link("n1", "n3"));
     const pane = page.getByRole("region", { name: "Inspector" });
-    await expect(pane).toContainText("n1 → n3");
+    await expect(pane).toContainText("A → C");
     await pane
       .getByLabel(/^Latency/)
       .first()
       .fill("500ms");
     await page.keyboard.press("Enter");
-    await expect(page.getByRole("button", { name: /latency n1>n3 500ms/ }).first()).toBeAttached();
+    await expect(page.getByRole("button", { name: /latency A>C 500ms/ }).first()).toBeAttached();
     await lab.goTo(1.5);
     await pane
       .getByLabel(/Loss rate/)
       .first()
       .fill("40%");
     await page.keyboard.press("Enter");
-    await expect(page.getByRole("button", { name: /loss n1>n3 40%/ }).first()).toBeAttached();
+    await expect(page.getByRole("button", { name: /loss A>C 40%/ }).first()).toBeAttached();
     await lab.goTo(2);
     await pane
       .getByRole("button", { name: /^Cut \w+ → / })
       .first()
       .click();
-    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut from n1 to n3 only/);
+    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut from A to C only/);
     await lab.inspect(lab.node("n4"));
     await pane.getByRole("button", { name: "Pause", exact: true }).click();
     await expect(lab.node("n4")).toHaveAccessibleName(/paused/);

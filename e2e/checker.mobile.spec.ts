@@ -26,7 +26,7 @@ test("on a phone, the Panels sheet shows a run's operations as bars", async ({ p
   await lab.button("Panels").tap();
   await lab.tab("Client history").tap();
   const history = page.getByRole("region", { name: "Client history", exact: true });
-  await expect(history.getByRole("list", { name: "Operations of c1" })).toBeVisible();
+  await expect(history.getByRole("list", { name: "Operations of Alice" })).toBeVisible();
   const { length } = await page.evaluate(() => window.netsplit.history());
   await expect(history.locator("button[data-operation]")).toHaveCount(length);
 });

@@ -38,9 +38,10 @@ test("in AP mode, a partition violates linearizability, and the page highlights 
   const [, client, key, value] = /^(\S+) read (\S+) → (\S+),/.exec(
     (await last.getAttribute("aria-label")) ?? "",
   )!;
+  const { names } = await lab.state();
   const read = operations.findLast(
     (op) =>
-      op.client === client &&
+      names[op.client!] === client &&
       op.operation.f === "read" &&
       op.operation.key === key &&
       String(op.value) === value,
@@ -105,7 +106,7 @@ test("a violation alert links to the exact operations in its evidence", async ({
   const highlighted = history.locator("button[data-culprit=true]");
   await expect(highlighted.filter({ hasText: "read x → a" })).toHaveCount(1);
   await expect(highlighted.filter({ hasText: "read x → b" })).toHaveCount(1);
-  await expect(history).toContainText("c2 read a");
+  await expect(history).toContainText("Bob read a");
   const answers = (await page.evaluate(() => window.netsplit.history()))
     .filter((op) => op.client === "c2")
     .map((op) => op.value);

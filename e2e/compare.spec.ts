@@ -83,7 +83,7 @@ test.describe("two runs of the same script", () => {
     await intervene(page, "partition n1 n2 c1 | n3 n4 n5 c2");
     await lab.goTo(9);
     for (const side of [left, right])
-      await expect(side.getByRole("button", { name: "Link n1 to n3, cut" })).toBeAttached();
+      await expect(side.getByRole("button", { name: "Link A to C, cut" })).toBeAttached();
     const table = page.getByRole("region", { name: "Two runs compared" });
     const cells = async (run: string) =>
       await table
@@ -102,7 +102,7 @@ test.describe("two runs of the same script", () => {
     // Undo applies to both runs, and their clocks stay in sync.
     await page.keyboard.press("Control+z");
     for (const side of [left, right])
-      await expect(side.getByRole("button", { name: "Link n1 to n3", exact: true })).toBeAttached();
+      await expect(side.getByRole("button", { name: "Link A to C", exact: true })).toBeAttached();
     await lab.button("Stop comparing").last().click();
     await expect(table).toBeHidden();
     expect(lab.consoleErrors).toEqual([]);

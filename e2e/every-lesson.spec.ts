@@ -30,7 +30,9 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
         before = time;
         if (stage) expect(await reader.nodeIds()).toEqual(stage.map(({ id }) => id).toSorted());
       } else {
-        await expect(reader.text.getByRole("heading", { level: 2 })).toHaveText(part.ask);
+        await expect(reader.text.getByRole("heading", { level: 2 })).toHaveText(
+          await reader.named(part.ask),
+        );
         const right = part.answers.findIndex((answer) => answer.right);
         const reply = reader.text.getByRole("status");
         await keyboard.press(String(right === 0 ? 2 : 1));

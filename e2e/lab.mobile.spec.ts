@@ -28,12 +28,12 @@ test("crash, cut, partition, switch the mode, and switch the level, without scro
 }) => {
   await expect(page.locator("[data-gesture-hint]")).toContainText("Tap a server");
   await lab.node("n3").tap();
-  await expect(lab.button("Undo crash n3")).toBeVisible();
+  await expect(lab.button("Undo crash C")).toBeVisible();
   await lab.link("n2", "n4").tap();
-  await expect(lab.button("Undo cut n2-n4")).toBeVisible();
+  await expect(lab.button("Undo cut B-D")).toBeVisible();
   const [n2, n3] = [await lab.centerOf(lab.node("n2")), await lab.centerOf(lab.node("n3"))];
   await swipe([{ x: 16, y: (n2.y + n3.y) / 2 }], { x: 380, y: 0 });
-  await expect(lab.button("Undo partition n1 n2 c1 | n3 n4 n5 c2")).toBeVisible();
+  await expect(lab.button("Undo partition A B Alice | C D E Bob")).toBeVisible();
   await page.getByRole("radio", { name: "AP available" }).tap();
   await expect(lab.button("Undo set mode AP")).toBeVisible();
   await page.getByRole("radio", { name: "Like I’m five" }).tap();
@@ -47,7 +47,7 @@ test("a long press opens the menu without crashing the node", async ({ page }) =
   await expect(page.getByRole("menu")).toBeVisible();
   await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await page.getByRole("menuitem", { name: "Inspect" }).tap();
-  await expect(page.getByRole("dialog", { name: "Inspector" })).toContainText("n1");
+  await expect(page.getByRole("dialog", { name: "Inspector" })).toContainText(/\bA\b/);
   expect(await lab.state()).toMatchObject({ nodes: { 0: { id: "n1", status: "up" } } });
 });
 

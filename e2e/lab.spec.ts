@@ -30,7 +30,7 @@ test("entered from a scene, the lab has traffic, and an outage shows within seco
   await lab.node("n3").click();
   await lab.drawPartition(WEST, EAST);
   await lab.goTo(9);
-  await expect(lab.rightNow).toContainText(/c1 and c2 (aren’t being served|are stuck)/);
+  await expect(lab.rightNow).toContainText(/Alice and Bob (aren’t being served|are stuck)/);
   await expect(lab.metrics).not.toContainText("100%");
   await lab.chooseMainSetting("AP available");
   await lab.goTo(16);
@@ -47,7 +47,7 @@ test("a click crashes a node and another restarts it, and the pane says why it s
   await lab.open("cap");
   await lab.node("n3").click();
   await expect.poll(() => statusOf("n3")).toBe("crashed");
-  await expect(lab.rightNow).toContainText("n3 is down");
+  await expect(lab.rightNow).toContainText("C is down");
   await lab.goTo(3);
   await expect(lab.rightNow).toContainText("Still working");
   await expect(lab.rightNow).toContainText("majority");
@@ -58,9 +58,9 @@ test("a click crashes a node and another restarts it, and the pane says why it s
 test("clicks on a client send requests, and its menu can crash it", async ({ page }) => {
   await lab.open("cap");
   await lab.node("c1").click();
-  await expect(lab.button("Undo client c1 write x v1")).toBeVisible();
+  await expect(lab.button("Undo client Alice write x v1")).toBeVisible();
   await lab.node("c1").click();
-  await expect(lab.button("Undo client c1 read x")).toBeVisible();
+  await expect(lab.button("Undo client Alice read x")).toBeVisible();
   await lab.node("c1").click({ button: "right" });
   await page.getByRole("menuitem", { name: "Crash" }).click();
   await expect.poll(() => statusOf("c1")).toBe("crashed");
@@ -74,7 +74,7 @@ test("a click on a passing message cuts its link, and a second click heals it", 
   await lab.open("cap");
   // Use a message on the link from n1 to n3. No other link crosses that link, so the click's target is unambiguous.
   await lab.goTo(0.12);
-  const message = page.getByRole("button", { name: /^Message .* from n1 to n3/ });
+  const message = page.getByRole("button", { name: /^Message .* from A to C/ });
   const { x, y } = await lab.centerOf(message);
   await page.mouse.click(x, y);
   await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut$/);
@@ -113,7 +113,7 @@ test("a click that slips a few pixels cuts the link and doesn’t partition the 
   await page.mouse.down();
   await page.mouse.move(x + 3, y + 14, { steps: 3 });
   await page.mouse.up();
-  await expect(lab.button("Undo cut n1-n3")).toBeVisible();
+  await expect(lab.button("Undo cut A-C")).toBeVisible();
 });
 
 test("hovering says what a click does, and Inspect leaves the explanation in place", async ({
@@ -122,15 +122,15 @@ test("hovering says what a click does, and Inspect leaves the explanation in pla
   await lab.open("cap");
   const tooltip = page.locator("[data-tooltip]");
   await lab.link("n2", "n4").hover();
-  await expect(tooltip).toContainText("Click to cut n2–n4");
+  await expect(tooltip).toContainText("Click to cut B–D");
   await lab.node("c2").hover();
   await expect(tooltip).toContainText("Click to send “write x v1”");
   await lab.node("n5").hover();
-  await expect(tooltip).toContainText("Click to crash n5");
+  await expect(tooltip).toContainText("Click to crash E");
   const { x, y } = await lab.centerOf(tooltip.getByRole("button", { name: "Inspect" }));
   await page.mouse.move(x, y, { steps: 4 });
   await tooltip.getByRole("button", { name: "Inspect" }).click();
-  await expect(page.getByRole("region", { name: "Inspector" })).toContainText("n5");
+  await expect(page.getByRole("region", { name: "Inspector" })).toContainText(/\bE\b/);
   await expect(lab.rightNow).toBeInViewport();
   expect(await statusOf("n5")).toBe("up");
   await lab.button("Close").click();
@@ -140,13 +140,13 @@ test("hovering says what a click does, and Inspect leaves the explanation in pla
 test("the keyboard can do what the mouse can @fast", async ({ page }) => {
   await lab.open("cap");
   await lab.node("n1").focus();
-  await expect(lab.node("n1")).toHaveAttribute("aria-description", "Press to crash n1");
+  await expect(lab.node("n1")).toHaveAttribute("aria-description", "Press to crash A");
   await page.keyboard.press("Enter");
   await expect.poll(() => statusOf("n1")).toBe("crashed");
   await lab.link("n2", "n4").focus();
   await page.keyboard.press("ContextMenu");
-  await page.getByRole("menuitem", { name: "Cut n2 → n4" }).press("Enter");
-  await expect(lab.rightNow).toContainText("n4 can’t hear n2");
+  await page.getByRole("menuitem", { name: "Cut B → D" }).press("Enter");
+  await expect(lab.rightNow).toContainText("D can’t hear B");
   await page.getByRole("slider", { name: "Traffic" }).press("ArrowRight");
   await expect(lab.button("Undo set workload busy")).toBeVisible();
   await page.keyboard.press("h");
@@ -184,7 +184,7 @@ test("the hint fades once its gestures have been used, and stays away", async ({
   const hint = page.locator("[data-gesture-hint]");
   await lab.node("n3").click();
   await lab.link("n2", "n4").click();
-  await expect(lab.button("Undo cut n2-n4")).toBeVisible();
+  await expect(lab.button("Undo cut B-D")).toBeVisible();
   await expect(hint).toHaveAttribute("data-done", "false");
   await lab.drawPartition(WEST, EAST);
   await expect(hint).toBeHidden();
@@ -221,12 +221,12 @@ test("one explanation level applies to the pane, the log, the lesson, and the gl
   await lab.node("n3").click();
   await lab.openView("Event log");
   const log = page.getByRole("region", { name: "Other views of the run" });
-  await expect(log).toContainText(/n3 crashe[sd]/);
+  await expect(log).toContainText(/C crashe[sd]/);
 
   await level("Expert").check();
   await expect(article).toContainText("Gilbert and Lynch");
   await level("Like I’m five").check();
-  await expect(lab.rightNow).toContainText("n3 is asleep");
+  await expect(lab.rightNow).toContainText("Bear is asleep");
   await expect(log).toContainText("asleep");
   await page.getByRole("link", { name: "Lesson", exact: true }).click();
   await expect(level("Like I’m five")).toBeChecked();
@@ -279,7 +279,7 @@ test("during an outage, checks say that they aren’t running and metrics are ma
     ["scenario cap", ...crashes, "until 30s"].join("\n"),
   );
   await expect(page.getByRole("region", { name: "Guarantees" })).toContainText(
-    "Not checked, because n1 is down",
+    "Not checked, because A is down",
   );
   await lab.openPanel("Checks");
   await expect(page.getByRole("region", { name: "All metrics" })).toContainText(
@@ -293,12 +293,12 @@ test("the browser’s Back button returns from the lesson to the run that was le
   await lab.open("cap");
   await lab.goTo(2);
   await lab.node("n3").click();
-  await expect(lab.button("Undo crash n3")).toBeVisible();
+  await expect(lab.button("Undo crash C")).toBeVisible();
   const { hash } = await lab.state();
   await page.getByRole("link", { name: "Lesson", exact: true }).click();
   await expect(lab.button("Lab")).toBeVisible();
   await page.goBack();
-  await expect(lab.rightNow).toContainText("n3 is down");
+  await expect(lab.rightNow).toContainText("C is down");
   expect((await lab.state()).hash).toBe(hash);
 });
 
@@ -307,7 +307,7 @@ test("Undo turns chaos mode off before it takes back anything else", async () =>
   await lab.node("n3").click();
   await lab.run("Chaos mode: High");
   await lab.button("Undo chaos mode").click();
-  await expect(lab.button("Undo crash n3")).toBeEnabled();
+  await expect(lab.button("Undo crash C")).toBeEnabled();
   expect(await statusOf("n3")).toBe("crashed");
 });
 

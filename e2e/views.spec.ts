@@ -33,14 +33,17 @@ test.describe("state tables", () => {
     await lab.open("cap");
     await lab.goTo(3);
     await lab.openView("Node state");
-    const row = page.getByRole("region", { name: "Node state" }).getByRole("row", { name: /^n3/ });
+    const row = page.getByRole("region", { name: "Node state" }).getByRole("row", { name: /^C\b/ });
     await lab.node("n3").focus();
     await page.keyboard.press("Tab");
     await lab.inspect(lab.node("n3"));
-    await expect(row.getByRole("button", { name: "n3" })).toHaveAttribute("aria-pressed", "true");
+    await expect(row.getByRole("button", { name: "C", exact: true })).toHaveAttribute(
+      "aria-pressed",
+      "true",
+    );
     const other = page
       .getByRole("region", { name: "Node state" })
-      .getByRole("button", { name: "n4" });
+      .getByRole("button", { name: "D", exact: true });
     await other.click();
     await expect(lab.node("n4")).toHaveAttribute("aria-current", "true");
     await expect(lab.node("n3")).not.toHaveAttribute("aria-current");

@@ -61,6 +61,11 @@ export class Lab {
     return this.page.locator(`[data-message="${id}"]`);
   }
 
+  /** Returns the IDs of a message's sender and receiver. */
+  async endsOf(id: number): Promise<string[]> {
+    return ((await this.message(id).getAttribute("data-ends")) ?? "").split(" ");
+  }
+
   /** Returns the sorted IDs of the in-flight messages that the user can drag. */
   async messages(): Promise<number[]> {
     const ids = await this.page
@@ -143,8 +148,7 @@ export class Lab {
    * the message's direction of travel, and can be negative.
    */
   async pointNearMessage(id: number, forward: number, right: number): Promise<Point> {
-    const name = (await this.message(id).getAttribute("aria-label")) ?? "";
-    const [, from = "", to = ""] = / from (\S+) to (\w+)/.exec(name) ?? [];
+    const [from = "", to = ""] = await this.endsOf(id);
     const [a, b] = [await this.centerOf(this.node(from)), await this.centerOf(this.node(to))];
     const here = await this.centerOf(this.message(id));
     const length = Math.hypot(b.x - a.x, b.y - a.y);
@@ -154,8 +158,7 @@ export class Lab {
 
   /** Returns the point on a message's link that is `pixels` pixels before the receiving node. */
   async pointBeforeReceiver(id: number, pixels: number): Promise<Point> {
-    const name = (await this.message(id).getAttribute("aria-label")) ?? "";
-    const [, to = ""] = / to (\w+)/.exec(name) ?? [];
+    const [, to = ""] = await this.endsOf(id);
     const here = await this.centerOf(this.message(id));
     const { x, y, width, height } = await boxOf(this.node(to));
     const middle = { x: x + width / 2, y: y + height / 2 };

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from "@playwright/test";
 import { readLessonFile } from "../../tools/vite/lessons.ts";
 import type { PageState } from "../../src/ui/app/page-object.ts";
 import type { SceneLesson } from "../../src/sdk/teaching/scenes.ts";
+import { createRename } from "../../src/sim/text/rename.ts";
 
 /** Parses a lesson's `lesson.md` and returns its scenes. */
 export function scenesOf(lesson: string): SceneLesson {
@@ -29,9 +30,18 @@ export class Reader {
     await this.page.getByRole("radio", { name }).check();
   }
 
+  /** Returns a text from `lesson.md` as the page shows it, with display names in place of node IDs. */
+  async named(text: string): Promise<string> {
+    const names = await this.page.evaluate(() => window.netsplit?.state().names ?? {});
+    return createRename(new Map(Object.entries(names)))(text);
+  }
+
   /** Waits for the lesson step (beat) with this caption to finish playing. Returns the simulation's time and hash. */
   async waitForBeat(caption: string): Promise<Pick<PageState, "time" | "hash">> {
-    await expect(this.caption).toHaveText(caption);
+    // The names are known only once the run has opened.
+    await expect(async () => {
+      await expect(this.caption).toHaveText(await this.named(caption), { timeout: 1_000 });
+    }).toPass({ timeout: 15_000 });
     await expect(this.caption).toHaveAttribute("aria-busy", "false");
     const { time, hash, playing } = await this.page.evaluate(() => window.netsplit.state());
     expect(playing).toBe(false);

@@ -4,10 +4,13 @@ import type { ParameterDomain } from "./parameter-range.ts";
 import { membersOf, type Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
 import { scenarioAt, type Choices } from "./variant.ts";
+import { typedNamesOf, type DisplayNames, type TypedName } from "./typed-names.ts";
 
 /** The names and values that are valid in one scenario's scripts. */
 export interface ScriptSchema {
   readonly nodes: readonly NodeId[];
+  /** The display names that a script can use in place of node IDs. */
+  readonly names: readonly TypedName[];
   readonly clients: readonly NodeId[];
   readonly parameters: Readonly<Record<string, ParameterDomain>>;
   /** The IDs of the parameters that can be set only before the run starts. */
@@ -45,10 +48,11 @@ export interface ScriptSchema {
  * Builds the script schema of a scenario. Call the result's `under` method to get the schema for particular initial
  * settings.
  */
-export function scriptSchemaOf(scenario: Scenario): ScriptSchema {
+export function scriptSchemaOf(scenario: Scenario & DisplayNames): ScriptSchema {
   const specs = new Map(scenario.nodes.map((node) => [node.id, node]));
   const schema: ScriptSchema = {
     nodes: scenario.nodes.map((node) => node.id),
+    names: typedNamesOf([...specs.keys()], scenario),
     clients: scenario.nodes.filter((node) => node.kind === "client").map((node) => node.id),
     parameters: Object.fromEntries(
       scenario.parameters.map((parameter) => [parameter.id, parameter]),

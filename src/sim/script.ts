@@ -385,7 +385,9 @@ function readIntervention(
       if (timer !== null && schema && !schema.timers.includes(timer))
         throw new LineError(unknownWord("timer", timer, schema.timers));
       const fire = { type: "fire", node: node(word(0), schema), timer } as const;
-      return rest.length < 4 ? fire : { ...fire, to: receiver(word(3), word(0), word(1), schema) };
+      return rest.length < 4
+        ? fire
+        : { ...fire, to: receiver(word(3), fire.node, word(1), schema) };
     }
     case "set": {
       exactly(2);
@@ -440,11 +442,10 @@ function readTraitor(who: string, as: string, schema: ScriptSchema | undefined):
 
 function readClient(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
   const hasVia = words.length > 3 && words.at(-2) === "via";
-  const [client, f, ...given] = hasVia ? words.slice(0, -2) : words;
-  if (client === undefined || f === undefined)
+  const [who, f, ...given] = hasVia ? words.slice(0, -2) : words;
+  if (who === undefined || f === undefined)
     throw new LineError(`invalid “client”; write ${USAGE.client}`);
-  if (schema && !schema.clients.includes(client))
-    throw new LineError(unknownWord("client", client, schema.clients));
+  const client = schema ? resolveNode("client", who, schema.clients, schema) : who;
   let wanted: readonly ("key" | "value")[] =
     given.length > 1 ? ["key", "value"] : given.length === 1 ? ["key"] : [];
   if (schema) {
@@ -478,20 +479,18 @@ function receiver(
   if (!schema) return word;
   const known = schema.receivers.get(timer)?.filter((item) => item !== node);
   if (!known) throw new LineError(`${timer} takes no receiver; leave out “to ${clip(word)}”`);
-  if (!known.includes(word)) throw new LineError(unknownWord(`receiver for ${node}`, word, known));
-  return word;
+  return resolveNode(`receiver for ${node}`, word, known, schema);
 }
 
 /** Validates the server in `client … via <server>`. */
 function server(word: string, client: string, f: string, schema: ScriptSchema | undefined): string {
-  const known = schema?.servers(client, f);
-  if (known?.length === 0)
+  if (!schema) return word;
+  const known = schema.servers(client, f);
+  if (known.length === 0)
     throw new LineError(
       `${client} chooses its own server for “${f}”; leave out “via ${clip(word)}”`,
     );
-  if (known && !known.includes(word))
-    throw new LineError(unknownWord(`server of ${client}`, word, known));
-  return word;
+  return resolveNode(`server of ${client}`, word, known, schema);
 }
 
 /** Maps the former ID of each renamed rule to its current ID, so that old links keep working. */
@@ -576,9 +575,24 @@ function message(word: string): number {
 }
 
 function node(word: string, schema: ScriptSchema | undefined): string {
-  if (schema && !schema.nodes.includes(word))
-    throw new LineError(unknownWord("node", word, schema.nodes));
-  return word;
+  return schema ? resolveNode("node", word, schema.nodes, schema) : word;
+}
+
+/**
+ * Returns the ID of the node among `known` that a word refers to, by its ID or by a display name in any letter case.
+ * @param what - The noun for the error message, such as `client`.
+ */
+function resolveNode(
+  what: string,
+  word: string,
+  known: readonly string[],
+  schema: ScriptSchema,
+): string {
+  if (known.includes(word)) return word;
+  const names = schema.names.filter(({ id }) => known.includes(id));
+  const named = names.find((name) => name.word.toLowerCase() === word.toLowerCase());
+  if (named) return named.id;
+  throw new LineError(unknownWord(what, word, [...known, ...names.map((name) => name.word)]));
 }
 
 function link(word: string, schema: ScriptSchema | undefined): LinkRef {

@@ -24,6 +24,8 @@ export function manifestOf(scenario: LessonScenario): Manifest {
       body: scenario.renderers[kind]?.body,
       room: scenario.renderers[kind]?.room,
     })),
+    ...(scenario.names && { names: scenario.names }),
+    ...(scenario.childNames && { childNames: scenario.childNames }),
     links: isLargeCluster(scenario.nodes) ? "all" : linksOf(scenario),
     parameters: scenario.parameters,
     rules: scenario.rules,

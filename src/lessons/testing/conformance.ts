@@ -15,6 +15,7 @@ import { choicesAt, scenarioAt } from "../../sim/variant.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import type { MachineBehavior } from "../../sdk/protocol/machine.ts";
 import { checkedByXState } from "../../sim/statechart/testing/oracle.ts";
+import { nameCollisions } from "../../sim/typed-names.ts";
 
 /** The keyboard shortcuts that the app reserves. */
 const PAGE_KEYS = ["C", "X", "P", "H", "G", "E", "F", "B"];
@@ -85,6 +86,13 @@ export function testConformance(scenario: LessonScenario): void {
         .events(1, run.trace.last)
         .map((event): [TraceEvent, LessonScenario] => [event, run.scenario]),
     );
+
+  test("no display name can be mistaken for another node's name or ID", () => {
+    for (const variant of variants) {
+      const ids = variant.nodes.map(({ id }) => id);
+      expect(nameCollisions(ids, variant)).toEqual([]);
+    }
+  });
 
   test("the metadata, folder, and scenario have the same ID, and all prerequisites exist", () => {
     const meta = lessons.find((lesson) => lesson.id === folder);

@@ -12,6 +12,8 @@ import { DesktopLayout } from "./DesktopLayout.tsx";
 import { Overlays } from "./Overlays.tsx";
 import { Canvases } from "./Canvases.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
+import { asWritten, NamesContext } from "../components/names-context.ts";
+import { namesAt } from "../../worker/messages/names.ts";
 
 const EmbedLayout = lazy(() =>
   import("./embed/EmbedLayout.tsx").then((file) => ({ default: file.EmbedLayout })),
@@ -51,10 +53,14 @@ export function App() {
   const lab = useLab();
   const missing = usePage((page) => page.missing);
   const route = usePage((page) => page.route.type);
+  const names = usePage(({ manifest, level }) => namesAt(manifest, level));
+  const showsRun = route === "lesson" || route === "scenes";
   return (
     <>
       <LazyBoundary key={route}>
-        <Layout />
+        <NamesContext value={showsRun && names ? names.rename : asWritten}>
+          <Layout />
+        </NamesContext>
       </LazyBoundary>
       {missing !== null && (
         <LoadError message={missing} onClose={() => lab.page.setState({ missing: null })} />

@@ -9,6 +9,7 @@ import { sampleNodes } from "../store/sample-nodes.ts";
 import type { Lab } from "../store/lab.ts";
 import type { Target } from "../store/target.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
+import { namesAt } from "../../worker/messages/names.ts";
 
 /**
  * The space-time diagram and its toolbar. React only provides the container element, and the store redraws the diagram
@@ -19,7 +20,7 @@ export function SpacetimeView() {
 }
 
 /** The parts of the page's state that the diagram shows. */
-const SHOWN = ["manifest", "selected", "pointed", "dark"] as const;
+const SHOWN = ["manifest", "selected", "pointed", "dark", "level"] as const;
 
 function mount(element: HTMLElement, lab: Lab, heard: DiagramListeners): Diagram {
   let wasPlaying = false;
@@ -86,13 +87,14 @@ function partOf(manifest: Manifest, selected: Target | null): Manifest {
 }
 
 function sceneOf(lab: Lab): SpacetimeScene | null {
-  const { manifest: whole, selected, pointed, dark } = lab.page.getState();
+  const { manifest: whole, selected, pointed, dark, level } = lab.page.getState();
   const manifest = whole && partOf(whole, selected);
   const { rows, revision, time, end, event, packets, number } = lab.live.getState();
   if (!manifest || number === 0) return null;
   return {
     ...{ manifest, selected, pointed, dark, revision, time, end, event, packets },
     rows: rows.all,
+    names: namesAt(whole, level),
     playing: lab.playbackControls.playing,
   };
 }

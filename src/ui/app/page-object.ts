@@ -3,6 +3,7 @@ import { formatRejection, withLine } from "../store/rejection.ts";
 import type { ClientOperation } from "../../worker/messages/index.ts";
 import type { SearchOptions, SearchResult } from "./search-for-page.ts";
 import { wordingFor } from "../../worker/messages/level.ts";
+import { namesAt } from "../../worker/messages/names.ts";
 
 /** The page's state as plain data. */
 export interface PageState {
@@ -16,6 +17,8 @@ export interface PageState {
     readonly role: string;
     readonly status: "up" | "paused" | "crashed";
   }[];
+  /** The display names at the current reading level, by node ID. */
+  readonly names: Readonly<Record<string, string>>;
   readonly verdicts: readonly {
     readonly name: string;
     readonly verdict: "holds" | "violated" | "not-checked" | "unknown";
@@ -139,6 +142,7 @@ function stateOf(lab: Lab): PageState {
     seed: page.seed,
     time: run.time,
     nodes: [...run.nodes.values()].map(({ id, view, status }) => ({ id, role: view.role, status })),
+    names: Object.fromEntries(namesAt(page.manifest, page.level)?.byId ?? []),
     verdicts: run.verdicts.map(({ id, result }) => ({ name: id, verdict: result.verdict })),
     hash: run.hash,
     event: run.event,

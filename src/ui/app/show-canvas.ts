@@ -10,6 +10,8 @@ import type { Run } from "../store/run.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { droppedSince } from "./dropped-messages.ts";
 import { SceneFilter } from "./scene-filter.ts";
+import { nameScene } from "./name-scene.ts";
+import { namesAt } from "../../worker/messages/names.ts";
 
 /** The run that a canvas shows. */
 export interface CanvasSource {
@@ -32,6 +34,7 @@ const SHOWN = [
   "reducedMotion",
   "presenter",
   "staged",
+  "level",
 ] as const;
 
 /**
@@ -89,7 +92,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   const insets = shown.insets?.();
   const ring = manifest.hashRing === undefined ? null : run.figures[manifest.hashRing];
   const actsDirectly = !inLesson && shown.live === lab.live && !manifest.recording;
-  return {
+  const scene: Scene = {
     manifest,
     nodes: run.nodes,
     network: run.network,
@@ -116,9 +119,12 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     reducedMotion: page.reducedMotion,
     presenter: page.presenter || staged !== null,
     projected: page.presenter,
+    quiet: page.level === "five" && manifest.childNames !== undefined,
     ...(insets && { insets }),
     ...(staged ? { insets: page.presenter ? PROJECTED_INSETS : SCENE_INSETS, exact: true } : {}),
   };
+  const names = namesAt(manifest, page.level);
+  return names ? nameScene(scene, names) : scene;
 }
 
 /** The canvas's margins in a lesson. The top margin leaves room for labeled outlines around the topmost nodes. */

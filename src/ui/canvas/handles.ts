@@ -28,6 +28,8 @@ export interface Handle {
   readonly name: string;
   /** The value of the `data-node`, `data-link`, or `data-message` attribute, which tests use. */
   readonly mark: string;
+  /** For a message, the IDs of its sender and receiver, which tests read from `data-ends`. */
+  readonly ends?: string;
   readonly at: Point;
   readonly width: number;
   readonly height: number;
@@ -97,6 +99,7 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
       target,
       name: messageName(mark),
       mark: String(mark.id),
+      ends: `${mark.from} ${mark.to}`,
       // A waiting message can lose its pill when another arrives, so its button stays where the envelope would be.
       at: mark.pill && mark.waits === null ? centerOf(mark.pill) : mark,
       width: MIN_TARGET_SIZE,
@@ -296,6 +299,7 @@ export class Handles {
     button.tabIndex = -1;
     button.dataset["key"] = key;
     button.dataset[handle.target.type] = handle.mark;
+    if (handle.ends) button.dataset["ends"] = handle.ends;
     button.dataset["order"] = String(ORDER[handle.target.type]);
     positionButton(button, handle);
     button.setAttribute("aria-label", handle.name);
@@ -400,6 +404,7 @@ function inOrder(here: Shown, all: readonly Shown[], heading: Point): Shown | un
 
 function updateButton(shown: Shown, handle: Handle): void {
   const { button, handle: before } = shown;
+  if (handle.ends && before.ends !== handle.ends) button.dataset["ends"] = handle.ends;
   if (before.name !== handle.name) button.setAttribute("aria-label", handle.name);
   if (before.pressed !== handle.pressed || before.action !== handle.action)
     describe(button, handle);

@@ -213,7 +213,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
   }
 
   hint(text: string): void {
-    this.hintElement.textContent = text;
+    this.hintElement.textContent = this.named(text);
     clearTimeout(this.hintDue);
     this.hintDue = setTimeout(() => (this.hintElement.textContent = ""), HINT_DURATION);
   }
@@ -229,7 +229,12 @@ class MountedCanvas implements CanvasView, InteractionHost {
   /** Describes what a click on the target does, such as `crash n1`. Returns null if the click only selects it. */
   private describeClick(target: Target): string | null {
     if (this.scene?.tool !== "direct") return null;
-    return this.handlers.clickAction?.(target)?.description ?? null;
+    const action = this.handlers.clickAction?.(target);
+    return action ? this.named(action.description) : null;
+  }
+
+  private named(text: string): string {
+    return this.scene?.rename?.(text) ?? text;
   }
 
   /** Returns where to put the tooltip: above a node, or beside a link at the point nearest to the pointer. */
@@ -260,7 +265,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
     const { badgeTooltip, width, zoom } = this;
     const explains = this.scene?.tool === "point" || this.scene?.tool === "direct";
     const sign = at && explains ? this.painter.signAt(at) : null;
-    badgeTooltip.textContent = sign?.description ?? "";
+    badgeTooltip.textContent = this.named(sign?.description ?? "");
     if (!sign) return false;
     const middle = (sign.x + sign.width / 2) * zoom.k + zoom.x;
     const half = badgeTooltip.offsetWidth / 2 + 4;
@@ -366,6 +371,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
     this.handles.update(
       handlesOf(scene, this.plan, marks).map((handle) => ({
         ...handle,
+        name: this.named(handle.name),
         action: this.describeClick(handle.target),
       })),
     );

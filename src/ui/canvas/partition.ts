@@ -38,6 +38,7 @@ export function drawBoundary(
   layout: Layout,
   boundary: Boundary,
   stalled: boolean,
+  reword = (text: string) => text,
 ): void {
   const color = stalled ? palette.unknown : palette.broken;
   const wide = Math.max(9, Math.min(26, layout.r * 0.66));
@@ -60,7 +61,7 @@ export function drawBoundary(
   const size = MIN_FONT_SIZE * layout.scale;
   const font = `700 ${size}px ${palette.text}`;
   ctx.font = font;
-  const label = stalled ? "stalled" : "partition";
+  const label = reword(stalled ? "stalled" : "partition");
   const width = ctx.measureText(label).width + size * 2;
   const height = size * 1.85;
   const x = Math.round(boundary.label.x - width / 2);

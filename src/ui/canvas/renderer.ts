@@ -272,7 +272,14 @@ export class Renderer {
     drawArrows(ctx, palette, plan.layout, scene);
     drawOutlines(ctx, palette, plan.layout, outlines);
     if (plan.boundary)
-      drawBoundary(ctx, palette, plan.layout, { lines: [], label: plan.boundary.label }, stalled);
+      drawBoundary(
+        ctx,
+        palette,
+        plan.layout,
+        { lines: [], label: plan.boundary.label },
+        stalled,
+        scene.reword,
+      );
   }
 
   /** Returns a node's area in the pixels of the cached layers. */
@@ -512,14 +519,15 @@ function collectTags({
   cutTarget,
   time,
 }: RenderFrame): Tag[] {
+  const { rename = (text: string) => text } = scene;
   if (dragPreview)
-    return [{ ...dragPreview.intent.at, text: dragPreview.intent.label, required: true }];
+    return [{ ...dragPreview.intent.at, text: rename(dragPreview.intent.label), required: true }];
   if (cutTarget) {
     const line = cutOrHeal(cutTarget, plan.states.get(cutTarget.path.pair.key), scene.overTcp);
     return [
       {
         ...cutPreviewPoint(cutTarget),
-        text: cutPreviewText(cutTarget, line.split(" ")[0]!),
+        text: rename(cutPreviewText(cutTarget, line.split(" ")[0]!)),
         required: true,
       },
     ];

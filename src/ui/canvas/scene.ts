@@ -82,6 +82,10 @@ export interface Scene {
   readonly hashRing?: Ring | undefined;
   /** Returns a node's display name. Defaults to its ID. Passing a different function lays the nodes out again. */
   readonly nameOf?: (id: string) => string;
+  /** Replaces the node IDs in tooltips and screen reader labels. It changes only when `nameOf` does. */
+  readonly rename?: (text: string) => string;
+  /** Replaces the canvas's own words, such as `partition`. It changes only when `nameOf` does. */
+  readonly reword?: (text: string) => string;
   /** Whether to hide message labels and status lines, as a young child's level does. */
   readonly quiet?: boolean;
   /** Whether to use the node positions exactly as given, instead of spreading the nodes out to fill the canvas. */

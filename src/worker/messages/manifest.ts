@@ -5,6 +5,7 @@ import type { Body, Room } from "../../sdk/view/parts.ts";
 import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { OperationSpec } from "../../sim/scenario.ts";
 import type { Parameter, Rule } from "../../sim/settings.ts";
+import type { DisplayNames } from "../../sim/typed-names.ts";
 import type { LabGuide } from "../../sdk/teaching/lab-guide.ts";
 import type { SearchRecord } from "../../sdk/teaching/search-record.ts";
 import type { LegendEntry, StyledChart } from "../../sdk/view/view.ts";
@@ -19,7 +20,7 @@ export type { RecordingFacts } from "../../sdk/recorded.ts";
 export { isLargeCluster } from "../../sim/large-cluster.ts";
 
 /** The facts that don't change while a run is open. The worker sends them once, when the run opens. */
-export interface Manifest {
+export interface Manifest extends DisplayNames {
   readonly scenario: string;
   readonly version: number;
   readonly nodes: readonly NodeInfo[];

@@ -47,6 +47,7 @@ const MOVES: Readonly<Record<string, number | "first" | "last">> = {
 
 export class Handles {
   readonly names = document.createElement("div");
+  #rename = (text: string): string => text;
   readonly playhead = document.createElement("div");
   readonly events = document.createElement("div");
   /**
@@ -104,13 +105,14 @@ export class Handles {
   }
 
   /** Creates a button with each node's name, next to its timeline. */
-  nodes(ids: readonly string[]): void {
+  nodes(ids: readonly string[], rename: (text: string) => string): void {
+    this.#rename = rename;
     this.names.replaceChildren(
       ...ids.map((id) => {
         const button = document.createElement("button");
         button.type = "button";
-        button.textContent = id;
-        button.setAttribute("aria-label", `Timeline for ${id}`);
+        button.textContent = rename(id);
+        button.setAttribute("aria-label", `Timeline for ${rename(id)}`);
         button.dataset["track"] = id;
         const target: Target = { type: "node", id };
         button.addEventListener("click", () => this.callbacks.select(target));
@@ -178,7 +180,7 @@ export class Handles {
 
   #name(row: TraceRow): void {
     this.#row = row;
-    this.#current.setAttribute("aria-label", nameOf(row));
+    this.#current.setAttribute("aria-label", this.#rename(nameOf(row)));
     this.#current.dataset["event"] = String(row.id);
   }
 

@@ -8,7 +8,7 @@ import type { Glyph, Tone } from "../colors.ts";
 import { glyph } from "../messages.ts";
 import type { Line } from "./trace-index.ts";
 import { timeToX } from "./layout.ts";
-import type { Side, View } from "./view.ts";
+import { named, type Side, type View } from "./view.ts";
 
 /** With more message lines than this in view, neighboring lines are merged into filled shapes (ribbons). */
 const MAX_LINES = 900;
@@ -354,14 +354,15 @@ function labelLines(
     const below = y1 + (line.lost ? 9 : layout.band / 2 + 8);
     const x = x1 + 3;
     if (x < layout.left || x < (taken.get(line.to) ?? -Infinity)) continue;
-    const wide = ctx.measureText(line.label).width;
+    const label = named(scene, line.label);
+    const wide = ctx.measureText(label).width;
     if (x + wide > layout.right) continue;
     taken.set(line.to, x + wide + 8);
     ctx.strokeStyle = palette.surface;
     ctx.lineWidth = 3;
-    ctx.strokeText(line.label, x, below);
+    ctx.strokeText(label, x, below);
     ctx.fillStyle = palette.ink2;
-    ctx.fillText(line.label, x, below);
+    ctx.fillText(label, x, below);
   }
   ctx.lineJoin = "miter";
 }

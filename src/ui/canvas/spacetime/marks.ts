@@ -9,7 +9,7 @@ import { findFirstIndex, type Span } from "./trace-index.ts";
 import { labelFont, labelY, MIN_LABEL_PITCH, type BandLabel } from "./bands.ts";
 import { drawIcon, isRepair } from "./icons.ts";
 import { xToTime, timeToX } from "./layout.ts";
-import type { View } from "./view.ts";
+import { named, type View } from "./view.ts";
 
 /** Timer marks closer together than this on a timeline, in pixels, are drawn as one. */
 const MIN_TIMER_GAP = 2.5;
@@ -129,7 +129,7 @@ export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
       const room = span.end === null ? x1 : Math.min(next - 4, layout.right);
       if (layout.pitch < MIN_LABEL_PITCH || room - x0 < MIN_LABEL_WIDTH) continue;
       const row = traceIndex.rows[span.endRowIndex < 0 ? span.rowIndex : span.endRowIndex]!;
-      const text = row.label.replace(/^requests /, "");
+      const text = named(scene, row.label.replace(/^requests /, ""));
       const x = Math.max(x0, layout.left) + 1;
       const wide = ctx.measureText(text).width;
       if (x < labelEnd || x + wide > room) continue;

@@ -23,7 +23,13 @@ import {
   zoomed,
   type TimeRange,
 } from "./time-range.ts";
-import type { Spacetime, SpacetimeHandlers, SpacetimeScene, View } from "./view.ts";
+import {
+  named,
+  type Spacetime,
+  type SpacetimeHandlers,
+  type SpacetimeScene,
+  type View,
+} from "./view.ts";
 import { lastBefore, walk } from "./walk.ts";
 
 /** The diagram initially shows as much simulated time as the lesson plays in this many seconds at its default speed. */
@@ -85,6 +91,13 @@ class MountedSpacetime implements Spacetime {
     if (!this.#palette || before?.dark !== scene.dark)
       this.#palette = readPalette(this.#root, scene.dark);
     if (!this.#traceIndex || before?.manifest !== scene.manifest) this.#begin(scene);
+    if (before?.manifest !== scene.manifest || before.names !== scene.names) {
+      this.#handles.nodes(
+        scene.manifest.nodes.map((node) => node.id),
+        (text) => named(scene, text),
+      );
+      this.#layout = null;
+    }
     const grown = this.#indexRows(scene);
     if (before?.selected !== scene.selected || grown) this.#updateCone(before, scene);
     if (this.#follow && before?.time !== scene.time) this.#show(following(this.#range, scene.time));
@@ -93,6 +106,7 @@ class MountedSpacetime implements Spacetime {
       before?.time !== scene.time ||
       before.end !== scene.end ||
       before.dark !== scene.dark ||
+      before.names !== scene.names ||
       before.manifest !== scene.manifest ||
       !sameTarget(before.selected, scene.selected) ||
       !sameTarget(before.pointed, scene.pointed);
@@ -149,8 +163,6 @@ class MountedSpacetime implements Spacetime {
       (recording?.duration || Infinity) * 1.25,
     );
     this.#range = following({ from: 0, span }, scene.time);
-    this.#handles.nodes(scene.manifest.nodes.map((node) => node.id));
-    this.#layout = null;
   }
 
   /** Adds any new trace events (rows) to the index. Returns whether the trace changed. */
@@ -194,8 +206,8 @@ class MountedSpacetime implements Spacetime {
     if (this.#layout) return this.#layout;
     const { clientWidth, clientHeight } = this.#root;
     if (clientWidth === 0 || clientHeight === 0) return null;
-    const ids = scene.manifest.nodes.map((node) => node.id);
-    this.#layout = layOut(ids, clientWidth, Math.max(clientHeight, minHeight(ids.length)));
+    const names = scene.manifest.nodes.map((node) => named(scene, node.id));
+    this.#layout = layOut(names, clientWidth, Math.max(clientHeight, minHeight(names.length)));
     this.#canvas.style.height = `${this.#layout.height}px`;
     this.#handles.setLayout(this.#layout);
     return this.#layout;

@@ -6,7 +6,7 @@ import { formatAxisTime } from "./axis.ts";
 import type { Line } from "./trace-index.ts";
 import { endsOf } from "./lines.ts";
 import { eventPosition } from "./hit-points.ts";
-import type { View } from "./view.ts";
+import { named, type View } from "./view.ts";
 
 export function drawOverlay(ctx: DrawContext, view: View): void {
   const { scene } = view;
@@ -161,11 +161,12 @@ function labelSides(ctx: DrawContext, { layout, palette }: View, x: number): voi
 /** Draws a label above a point, keeping it inside the diagram. */
 function drawLabelAbove(
   ctx: DrawContext,
-  { layout, palette }: View,
-  text: string,
+  { layout, palette, scene }: View,
+  label: string,
   x: number,
   y: number,
 ): void {
+  const text = named(scene, label);
   const font = `500 12px ${palette.text}`;
   ctx.font = font;
   const width = Math.ceil(ctx.measureText(text).width) + 14;

@@ -5,7 +5,7 @@ import { drawBands, drawLabels } from "./bands.ts";
 import { needsRibbons, drawLines, visibleLines } from "./lines.ts";
 import { drawInterventions, drawMarks, drawSpans } from "./marks.ts";
 import { drawOverlay } from "./overlay.ts";
-import type { View } from "./view.ts";
+import { named, type View } from "./view.ts";
 
 /** The number of visible items of each kind. */
 export interface Counts {
@@ -56,5 +56,7 @@ export function paintForExport(ctx: DrawContext, view: View): void {
   ctx.textAlign = "left";
   ctx.textBaseline = "middle";
   ctx.fillStyle = palette.ink;
-  traceIndex.tracks.forEach(({ id }, i) => ctx.fillText(id, 12, layout.tracks[i]!));
+  traceIndex.tracks.forEach(({ id }, i) =>
+    ctx.fillText(named(view.scene, id), 12, layout.tracks[i]!),
+  );
 }

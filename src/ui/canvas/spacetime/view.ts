@@ -1,6 +1,7 @@
 import type { PacketFrame, TraceRow } from "../../../worker/messages/frame.ts";
 import type { Cone } from "../../../worker/messages/happened-before.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
+import type { Names } from "../../../worker/messages/names.ts";
 import type { Palette } from "../colors.ts";
 import type { Target } from "../scene.ts";
 import type { TraceIndex } from "./trace-index.ts";
@@ -10,6 +11,7 @@ import type { TimeRange } from "./time-range.ts";
 /** The current state of everything that the diagram shows. Immutable parts can be compared by reference. */
 export interface SpacetimeScene {
   readonly manifest: Manifest;
+  readonly names?: Names | null;
   /**
    * All trace events of the run's current branch, including those after the playhead. The array may grow in place, in
    * which case `revision` changes.
@@ -84,3 +86,8 @@ export interface View {
  * selected.
  */
 export type Side = "none" | "past" | "future" | "aside";
+
+/** Returns a label with display names in place of node IDs. */
+export function named({ names }: SpacetimeScene, label: string): string {
+  return names?.rename(label) ?? label;
+}

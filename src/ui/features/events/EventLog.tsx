@@ -1,4 +1,11 @@
-import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent } from "react";
+import {
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type KeyboardEvent,
+} from "react";
 import { plural } from "../../../sim/text/plural.ts";
 import { isAbout } from "../../store/linked-selection.ts";
 import { firstFrom } from "../../store/rows.ts";
@@ -11,6 +18,7 @@ import { FilterCache, isFiltering, NO_FILTER, matchesFilter } from "./filter.ts"
 import { FilterBar } from "./FilterBar.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { visibleRange, rowOffset, totalHeight, type Layout } from "./window.ts";
+import { NamesContext } from "../../components/names-context.ts";
 
 /**
  * The height of a row in the event log, in pixels. A log narrower than `NARROW` pixels uses two-line rows, whose height
@@ -58,17 +66,18 @@ export function EventLog() {
   // Start in verbose mode if the event selected in another view is a low-level one.
   const [details, setDetails] = useState(chosen?.weight === "detail");
   const shownWhy = why === null ? null : rows.find(why);
+  const rename = useContext(NamesContext);
   const [filter, setFilter] = useState(NO_FILTER);
   const [filtered] = useState(() => new FilterCache());
   // Low-level events are normally hidden. Include them in verbose mode, while filtering, or when the user asks "Why?"
   // about one.
   const showsAll = details || isFiltering(filter) || shownWhy?.weight === "detail";
-  const list = filtered.of(showsAll ? rows.all : rows.notable, filter);
+  const list = filtered.of(showsAll ? rows.all : rows.notable, filter, rename);
   const whyAt = shownWhy ? firstFrom(list, shownWhy.id) : -1;
   const openAt = whyAt >= 0 && list[whyAt] === shownWhy ? whyAt : -1;
   // Clear the filter if it would hide the event that the user clicked "Why?" on.
   useEffect(() => {
-    if (shownWhy && !matchesFilter(filter)(shownWhy)) setFilter(NO_FILTER);
+    if (shownWhy && !matchesFilter(filter, rename)(shownWhy)) setFilter(NO_FILTER);
     // oxlint-disable-next-line react/exhaustive-deps
   }, [why]);
 

@@ -1,4 +1,5 @@
 import type { TraceRow } from "../../../worker/messages/frame.ts";
+import { asWritten } from "../../components/names-context.ts";
 
 /** The event categories that the log can be filtered by. */
 export const CATEGORIES = [
@@ -43,8 +44,8 @@ export function isFiltering(filter: Filter): boolean {
   return filter.text.trim() !== "" || filter.node !== null || filter.category !== "all";
 }
 
-/** Returns a predicate that tests whether a row matches the filter. */
-export function matchesFilter(filter: Filter): (row: TraceRow) => boolean {
+/** Returns a predicate that tests whether a row matches the filter. Words match both node IDs and names. */
+export function matchesFilter(filter: Filter, rename = asWritten): (row: TraceRow) => boolean {
   const kinds: readonly TraceRow["type"][] | null =
     CATEGORIES.find((category) => category.id === filter.category)?.kinds ?? null;
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
@@ -54,8 +55,8 @@ export function matchesFilter(filter: Filter): (row: TraceRow) => boolean {
     if (node !== null && row.node !== node && row.peer !== node) return false;
     if (words.length === 0) return true;
     const message = row.message > 0 ? `m${row.message}` : "";
-    const text =
-      `${row.label} ${row.eli5} ${row.expert} ${row.node ?? ""} ${row.peer ?? ""} ${row.type}`.toLowerCase();
+    const parts = [row.label, row.eli5, row.expert, row.node ?? "", row.peer ?? "", row.type];
+    const text = [...parts, ...parts.map(rename)].join(" ").toLowerCase();
     // Message IDs must match exactly, so that m1 doesn't match m17.
     return words.every((word) => word === message || text.includes(word));
   };
@@ -67,27 +68,30 @@ export function matchesFilter(filter: Filter): (row: TraceRow) => boolean {
 export class FilterCache {
   private filter: Filter = NO_FILTER;
   private list: readonly TraceRow[] = [];
+  private rename = asWritten;
   private seen = 0;
   private last: TraceRow | undefined;
   private found: TraceRow[] = [];
 
-  of(list: readonly TraceRow[], filter: Filter): readonly TraceRow[] {
+  of(list: readonly TraceRow[], filter: Filter, rename = asWritten): readonly TraceRow[] {
     if (!isFiltering(filter)) return list;
     const grown =
       this.list === list &&
       this.filter === filter &&
+      this.rename === rename &&
       this.seen <= list.length &&
       (this.seen === 0 || list[this.seen - 1] === this.last);
     if (!grown) {
       this.found = [];
       this.seen = 0;
     }
-    const pass = matchesFilter(filter);
+    const pass = matchesFilter(filter, rename);
     const more: TraceRow[] = [];
     for (let i = this.seen; i < list.length; i++) if (pass(list[i]!)) more.push(list[i]!);
     if (more.length > 0) this.found = [...this.found, ...more];
     this.list = list;
     this.filter = filter;
+    this.rename = rename;
     this.seen = list.length;
     this.last = list.at(-1);
     return this.found;

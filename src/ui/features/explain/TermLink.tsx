@@ -4,6 +4,7 @@ import { linkToTerm } from "../../store/routes.ts";
 import { useWording } from "../../components/lab-context.ts";
 import { positionPopover } from "../../components/position-popover.ts";
 import styles from "./TermLink.module.css";
+import { asWritten, NamesContext } from "../../components/names-context.ts";
 
 /** How long the mouse must hover over a term before its definition opens, in ms. */
 const OPEN_DELAY = 120;
@@ -84,7 +85,7 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
 
   const leaves = (to: EventTarget | null): boolean =>
     !(to instanceof Node && (bubble.current?.contains(to) || anchor.current?.contains(to)));
-  return (
+  const link = (
     // The handlers here only observe events from the term and its popover.
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <span
@@ -138,4 +139,6 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
       </span>
     </span>
   );
+  // A term such as “cache” is never a node, even if a node has that ID.
+  return <NamesContext value={asWritten}>{link}</NamesContext>;
 }

@@ -9,6 +9,7 @@ import { systemOf } from "../recording/labels.ts";
 import styles from "./Export.module.css";
 import { pngFile, svgFile } from "./svg-file.ts";
 import { wordingFor } from "../../../worker/messages/level.ts";
+import { namesAt } from "../../../worker/messages/names.ts";
 
 /**
  * Renders the slide as an SVG or PNG file.
@@ -20,7 +21,9 @@ export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob
   if (!canvasImage) throw new Error("There’s no canvas to export.");
   const canvasSvg = await canvasImage.svg();
   const { clientWidth: width, clientHeight: height } = canvasImage.canvas;
-  const legend = lab.page.getState().manifest?.legend ?? [];
+  const { manifest, level } = lab.page.getState();
+  const legend = manifest?.legend ?? [];
+  const caption = currentCaption(lab);
   // Let the browser wrap the text in a hidden element, then copy each word and legend symbol to the SVG at its
   // measured position.
   const sheet = document.body.appendChild(document.createElement("div"));
@@ -31,11 +34,9 @@ export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob
     root.render(
       <>
         <p>
-          {currentCaption(lab)
-            .split(" ")
-            .map((word, i) => (
-              <span key={i}>{word}</span>
-            ))}
+          {(namesAt(manifest, level)?.rename(caption) ?? caption).split(" ").map((word, i) => (
+            <span key={i}>{word}</span>
+          ))}
         </p>
         <ul>
           {legend.map((entry) => (

@@ -1,4 +1,5 @@
 import { Command } from "cmdk";
+import { useContext } from "react";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
 import {
@@ -9,6 +10,7 @@ import {
   type PaletteCommand,
 } from "./commands.ts";
 import styles from "./Palette.module.css";
+import { NamesContext } from "../../components/names-context.ts";
 
 /** The command palette. It searches all available commands and can also run any script line. */
 export function Palette() {
@@ -18,9 +20,17 @@ export function Palette() {
   const run = usePage((page) => page.shown);
   const selected = usePage((page) => page.selected);
   const settings = useRun((now) => now.settings);
+  const rename = useContext(NamesContext);
   const close = (): void => lab.overlays.setOverlay(null);
   const commands = findCommands(
-    [...availableCommands(lab, manifest, run, settings, selected), ...panelCommands(lab)],
+    [...availableCommands(lab, manifest, run, settings, selected), ...panelCommands(lab)].map(
+      // Search the label that the user sees, and keep the IDs as keywords.
+      (command) => ({
+        ...command,
+        label: rename(command.label),
+        keywords: [...command.keywords, command.label],
+      }),
+    ),
     words,
   );
   const groups = [...new Set(commands.map((command) => command.group))];

@@ -1,5 +1,5 @@
 import { Copy } from "lucide-react";
-import { useEffect, useState } from "react";
+import { useContext, useEffect, useState } from "react";
 import { plural } from "../../../sim/text/plural.ts";
 import { draw } from "../diagrams/draw.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
@@ -7,6 +7,7 @@ import { Button } from "../../components/Button.tsx";
 import { MAX_ARROWS, rowsInRange, sequenceText } from "./sequence-text.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Sequence.module.css";
+import { NamesContext } from "../../components/names-context.ts";
 
 const DEFAULT = 3_000_000;
 
@@ -24,6 +25,7 @@ export function Sequence() {
     nodes.map((node) => node.id),
     rows.all,
     range,
+    useContext(NamesContext),
   );
   const count = rowsInRange(rows.all, range).length;
   const latest = (): void => {

@@ -1,4 +1,5 @@
 import type { TraceRow } from "../../../worker/messages/frame.ts";
+import { asWritten } from "../../components/names-context.ts";
 
 /** A diagram with more arrows than this is unreadable. */
 export const MAX_ARROWS = 120;
@@ -37,12 +38,16 @@ export function sequenceText(
   nodes: readonly string[],
   rows: readonly TraceRow[],
   range: TimeRange,
+  rename = asWritten,
 ): string {
   const drawn = rowsInRange(rows, range).slice(0, MAX_ARROWS);
   const present = new Set(drawn.flatMap((row) => [row.node, row.peer]));
   const lines = ["sequenceDiagram"];
-  for (const node of nodes) if (present.has(node)) lines.push(`  participant ${node}`);
-  for (const row of drawn) lines.push(`  ${line(row)}`);
+  for (const node of nodes.filter((id) => present.has(id))) {
+    const name = rename(node);
+    lines.push(`  participant ${node}${name === node ? "" : ` as ${escapeLabel(name)}`}`);
+  }
+  for (const row of drawn) lines.push(`  ${line({ ...row, label: rename(row.label) })}`);
   return `${lines.join("\n")}\n`;
 }
 

@@ -1,0 +1,43 @@
+/** Puts display names into the text that the canvas draws. */
+import type { Names } from "../../worker/messages/names.ts";
+import type { Scene } from "../canvas/scene.ts";
+
+/** The properties of views that hold text for the reader. The others hold IDs, values, and styles. */
+const TEXT = new Set(["caption", "text", "title", "label", "name", "note", "lie"]);
+/** The properties that have nothing for the canvas to rename. */
+const SKIPPED = new Set(["fields", "timers", "clock"]);
+
+/** Caches the renamed copy of each immutable object, because the canvas redraws whatever changes identity. */
+const copies = new WeakMap<Names, WeakMap<object, unknown>>();
+
+/** Returns the scene with names in its status lines, message labels, and other text. */
+export function nameScene(scene: Scene, names: Names): Scene {
+  const known = copies.get(names) ?? new WeakMap<object, unknown>();
+  copies.set(names, known);
+  const copyOf = (value: object): unknown => {
+    if (Array.isArray(value)) return value.map((item) => named(item));
+    if (value instanceof Map) return new Map([...value].map(([id, item]) => [id, named(item)]));
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, named(item, key)]));
+  };
+  const named = <T>(value: T, key = ""): T => {
+    if (typeof value === "string") {
+      // A role such as `primary` is never a node, even if a node has that ID.
+      if (key === "role") return names.reword(value) as T;
+      return TEXT.has(key) ? (names.reword(names.rename(value)) as T) : value;
+    }
+    if (typeof value !== "object" || value === null || SKIPPED.has(key)) return value;
+    if (!known.has(value)) known.set(value, copyOf(value));
+    return known.get(value) as T;
+  };
+  return {
+    ...scene,
+    nodes: named(scene.nodes),
+    packets: named(scene.packets),
+    dropped: named(scene.dropped),
+    outlines: named(scene.outlines),
+    arrows: named(scene.arrows),
+    nameOf: names.nameOf,
+    rename: names.rename,
+    reword: names.reword,
+  };
+}

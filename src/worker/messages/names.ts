@@ -1,0 +1,48 @@
+/** Chooses the nodes' display names for a reading level. */
+import { createRename, type Rename } from "../../sim/text/rename.ts";
+import type { Level } from "./level.ts";
+import type { Manifest } from "./manifest.ts";
+
+export interface Names {
+  /** Maps the ID of each named node to its name. */
+  readonly byId: ReadonlyMap<string, string>;
+  /** Returns a node's name, or its ID if it has none. */
+  readonly nameOf: (id: string) => string;
+  readonly rename: Rename;
+  /** Replaces the other words that a child's level renames on the canvas, such as `partition`. */
+  readonly reword: Rename;
+}
+
+const cache = new WeakMap<Manifest, { child: Names | null; other: Names | null }>();
+
+/** Returns the names at a level, or null if there are none. The same arguments give the same object. */
+export function namesAt(manifest: Manifest | null, level: Level): Names | null {
+  if (!manifest) return null;
+  let known = cache.get(manifest);
+  if (!known) {
+    const { names, childNames } = manifest;
+    const other = names ? createNames(manifest, names) : null;
+    known = {
+      other,
+      child: childNames ? createNames(manifest, { ...names, ...childNames }) : other,
+    };
+    cache.set(manifest, known);
+  }
+  return level === "five" ? known.child : known.other;
+}
+
+function createNames(
+  { nodes, names = {} }: Manifest,
+  given: Readonly<Record<string, string>>,
+): Names {
+  const ids = new Set(nodes.map(({ id }) => id));
+  const entries = Object.entries(given);
+  const byId = new Map(entries.filter(([key]) => ids.has(key)));
+  const words = new Map(entries.filter(([key]) => !ids.has(key) && !Object.hasOwn(names, key)));
+  return {
+    byId,
+    nameOf: (id) => byId.get(id) ?? id,
+    rename: createRename(byId),
+    reword: (text) => text.replaceAll(/[\w-]+/g, (word) => words.get(word) ?? word),
+  };
+}
