@@ -47,7 +47,9 @@ test("a long press opens the menu without crashing the node", async ({ page }) =
   await expect(page.getByRole("menu")).toBeVisible();
   await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await page.getByRole("menuitem", { name: "Inspect" }).tap();
-  await expect(page.getByRole("dialog", { name: "Inspector" })).toContainText(/\bA\b/);
+  await expect(
+    page.getByRole("dialog", { name: "Inspector" }).getByText("A", { exact: true }).first(),
+  ).toBeVisible();
   expect(await lab.state()).toMatchObject({ nodes: { 0: { id: "n1", status: "up" } } });
 });
 

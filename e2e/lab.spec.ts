@@ -130,7 +130,9 @@ test("hovering says what a click does, and Inspect leaves the explanation in pla
   const { x, y } = await lab.centerOf(tooltip.getByRole("button", { name: "Inspect" }));
   await page.mouse.move(x, y, { steps: 4 });
   await tooltip.getByRole("button", { name: "Inspect" }).click();
-  await expect(page.getByRole("region", { name: "Inspector" })).toContainText(/\bE\b/);
+  await expect(
+    page.getByRole("region", { name: "Inspector" }).getByText("E", { exact: true }),
+  ).toBeVisible();
   await expect(lab.rightNow).toBeInViewport();
   expect(await statusOf("n5")).toBe("up");
   await lab.button("Close").click();

@@ -12,10 +12,13 @@ test("text and labels show names, while data and scripts keep IDs", () => {
   expect(
     render(
       <p title="c1 waits" data-node="c1">
-        {["c1"]} runs <code>crash c1</code>
+        {["c1"]} runs{" "}
+        <code>
+          crash <b>c1</b>
+        </code>
       </p>,
     ),
-  ).toBe('<p title="Alice waits" data-node="c1">Alice runs <code>crash c1</code></p>');
+  ).toBe('<p title="Alice waits" data-node="c1">Alice runs <code>crash <b>c1</b></code></p>');
 });
 
 test("an option shows the name and keeps the ID as its value", () => {

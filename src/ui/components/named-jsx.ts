@@ -6,7 +6,7 @@
 import { cloneElement, createElement, Fragment, useContext, type ReactElement } from "react";
 import * as development from "react/jsx-dev-runtime";
 import * as production from "react/jsx-runtime";
-import { NamesContext } from "./names-context.ts";
+import { asWritten, NamesContext } from "./names-context.ts";
 
 type Props = Readonly<Record<string, unknown>>;
 
@@ -38,8 +38,15 @@ function withNames<Type, Rest extends unknown[]>(
   create: (type: Type, props: unknown, ...rest: Rest) => ReactElement,
 ) {
   return (type: Type, props: Props, ...rest: Rest): ReactElement => {
-    if ((typeof type !== "string" && type !== Fragment) || LITERAL.has(type))
-      return create(type, props, ...rest);
+    if (typeof type !== "string" && type !== Fragment) return create(type, props, ...rest);
+    if (LITERAL.has(type)) {
+      const element = create(type, props, ...rest);
+      return createElement(
+        NamesContext,
+        { value: asWritten, key: element.key ?? undefined },
+        element,
+      );
+    }
     const { children } = props;
     const named = {
       // An option's value defaults to its text, and it has to remain the ID.
