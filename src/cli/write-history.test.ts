@@ -65,6 +65,8 @@ test("run reports the lesson's metrics", async () => {
   expect(outcome.metrics).toContainEqual({
     id: "available",
     label: "answered",
+    kind: "availability",
+    stale: false,
     value: 100,
     unit: "%",
   });

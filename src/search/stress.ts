@@ -18,8 +18,6 @@ type Random = () => RandomValue;
 
 /** Faults begin within this much simulated time. The run then continues for the scenario's recovery period. */
 const FAULT_PERIOD: Micros = 15 * SECOND;
-/** A run ends early after this many steps, so that a heavy workload can't use up the whole budget. */
-const MAX_STEPS = 150_000;
 
 /** Returns the script of this seed's stress run. The same scenario and seed always give the same script. */
 export function stressScript(scenario: Scenario, seed: number): string {
@@ -138,12 +136,14 @@ function randomFault(scenario: Scenario, random: Random): Fault {
 /**
  * Plays a script to its `until` time and describes the first problem, or returns null. A problem is a violation of a
  * guaranteed invariant, an exception in protocol code, or a metric that isn't a finite number.
+ *
+ * @param maxSteps - Ends the run early, so that a heavy workload can't use up the whole time budget.
  */
-export function findProblem(scenario: Scenario, text: string): string | null {
+export function findProblem(scenario: Scenario, text: string, maxSteps = 150_000): string | null {
   const script = parseScript(text, scriptSchemaOf(scenario));
   const run = new Run(scenario, script);
-  while (run.time < script.until! && run.world.steps < MAX_STEPS) {
-    const stop = run.advance(Math.min(script.until!, run.time + SECOND));
+  while (run.time < script.until! && run.world.steps < maxSteps) {
+    const stop = run.advance(Math.min(script.until!, run.time + SECOND / 10));
     const event = stop && run.event(stop.event);
     if (event?.type === "error") return `${event.node} threw: ${event.data.error}`;
     if (event?.type === "verdict")

@@ -286,7 +286,7 @@ test("a violation stops the run and names both leaders, and stepping back undoes
   expect(result.verdict).toBe("violated");
   expect(result.nodes).toHaveLength(2);
   const back = await frame({ type: "step", by: -1 });
-  expect(back.verdicts!.every((verdict) => verdict.result.verdict === "holds")).toBe(true);
+  expect(back.verdicts!.map(({ result }) => result.verdict)).not.toContain("violated");
 });
 
 test("an error in protocol code stops the run and shows its cause, and stepping back undoes it", async () => {

@@ -8,7 +8,7 @@ import type { NodeId } from "../../sim/behavior.ts";
 import { notChecked, type CheckResult, type Monitor } from "../../sim/monitor.ts";
 import type { Settings } from "../../sim/settings.ts";
 import { formatSeconds, formatSpan, type Micros } from "../../sim/time.ts";
-import type { EventId, TraceData, TraceEvent, TraceEventOf } from "../../sim/trace.ts";
+import type { EventId, TraceData, TraceEventOf } from "../../sim/trace.ts";
 import type { NodeState, World } from "../../sim/world.ts";
 
 /** The ID of the monitor that {@link clientsServed} creates. */
@@ -72,10 +72,18 @@ export function clientsServed(options: ProgressOptions): Monitor<Progress> {
       let due = world.time >= state.nextReview;
       for (const event of events) {
         if (event.type === "return") {
-          streaks = afterResult(streaks, event, options, world);
+          streaks = afterResult(streaks, event, options);
           due ||= state.result.verdict === "violated";
         } else if (event.type === "call") due ||= state.result === NO_REQUESTS;
-        else disturbed ||= isDisturbance(event) || choosesServer(event);
+        else if (event.type === "intervention" && event.data.what.type === "client") {
+          streaks = endedSince(
+            streaks,
+            event.data.what.client,
+            world.time - limitOf(options, world),
+          );
+          // The server that the user picked may be down, which isn't the protocol's fault.
+          disturbed ||= event.data.what.operation.via !== undefined;
+        } else disturbed ||= isDisturbance(event);
       }
       if (due || disturbed || isIdle(world))
         return review(options, streaks, disturbed ? new Map() : state.stableSince, world);
@@ -85,10 +93,14 @@ export function clientsServed(options: ProgressOptions): Monitor<Progress> {
   };
 }
 
-/** Returns whether the user picked a request's server. That server may be down, which isn't the protocol's fault. */
-function choosesServer({ type, data }: TraceEvent): boolean {
-  return (
-    type === "intervention" && data.what.type === "client" && data.what.operation.via !== undefined
+/** Drops a client's streaks that ended before `time`. A client that was waiting for the user wasn't being starved. */
+function endedSince(
+  streaks: Progress["streaks"],
+  client: NodeId,
+  time: Micros,
+): Progress["streaks"] {
+  return new Map(
+    [...streaks].filter(([, streak]) => streak.client !== client || streak.ended >= time),
   );
 }
 
@@ -100,7 +112,6 @@ function afterResult(
   streaks: Progress["streaks"],
   { id, node, time, data }: TraceEventOf<"return">,
   options: ProgressOptions,
-  world: World,
 ): Progress["streaks"] {
   const served = options.served?.(data) ?? data.outcome === "ok";
   if (served && streaks.size === 0) return streaks;
@@ -108,9 +119,7 @@ function afterResult(
   const streak = streaks.get(key);
   if (served && !streak) return streaks;
   const next = new Map(streaks);
-  // A client that didn't try for a whole time limit wasn't being starved, so its next failure starts a new streak.
-  const continues = streak !== undefined && data.began - streak.ended <= limitOf(options, world);
-  const first = continues ? streak.first : data.began;
+  const first = streak?.first ?? data.began;
   if (served) next.delete(key);
   else next.set(key, { client: node!, first, last: data.began, ended: time, event: id });
   return next;

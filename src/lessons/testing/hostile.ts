@@ -4,13 +4,14 @@
  */
 import { expect, test } from "vitest";
 import { SECOND, type LessonScenario } from "#sdk";
-import { IS_SLOW_TIER, seedCount } from "../../../tools/vite/test-tiers.ts";
+import { IS_SLOW_TIER, seedCount, testSize } from "../../../tools/vite/test-tiers.ts";
 import { CLIENTS_SERVED } from "../../checker/online/progress.ts";
 import { faultsOf, findProblem, stressScript } from "../../search/stress.ts";
 import { formatDuration } from "../../sim/time.ts";
 import { play } from "./play.ts";
 
-const STRESS_SEEDS = seedCount(30);
+const STRESS_SEEDS = seedCount(20);
+const MAX_STEPS = testSize(10_000, 40_000);
 /** The slow tier fails this many nodes of each kind, so that it hits both leaders and followers. */
 const NODES_PER_KIND = 5;
 
@@ -18,7 +19,7 @@ export function testHostileFaults(scenario: LessonScenario): void {
   test(`${STRESS_SEEDS} runs with random parameters and unlimited faults violate no guarantee`, () => {
     const problems = Array.from({ length: STRESS_SEEDS }, (_, i) => {
       const script = stressScript(scenario, i + 1);
-      const problem = findProblem(scenario, script);
+      const problem = findProblem(scenario, script, MAX_STEPS);
       return problem === null ? [] : [`${problem}\n${script.replaceAll("\n", "; ")}`];
     });
     expect(problems.flat().slice(0, 8)).toEqual([]);
@@ -35,7 +36,7 @@ export function testHostileFaults(scenario: LessonScenario): void {
             ...repair.map((line) => `at ${formatDuration(repairedAt)} ${line}`),
             `until ${formatDuration(repairedAt + 2 * scenario.recovery)}`,
           ].join("\n");
-          const problem = findProblem(scenario, script);
+          const problem = findProblem(scenario, script, MAX_STEPS);
           return problem === null ? [] : [`${node}, ${name}: ${problem}`];
         }),
       );

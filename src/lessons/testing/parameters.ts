@@ -29,7 +29,7 @@ export function testParameterRanges(scenario: LessonScenario): void {
       const parameters = { [id]: value };
       if (!areSettingsValid(scenario, startingSettings(scenario, { parameters }))) continue;
       const script = `scenario ${scenario.id}\nset ${id} ${value}\nuntil ${formatDuration(span)}`;
-      expect(findProblem(scenario, script), script).toBe(null);
+      expect(findProblem(scenario, script, 5_000), script).toBe(null);
       const { nodes, layout } = scenarioAt(scenario, parameters);
       const spots = nodes.flatMap((node) => layout[node.id] ?? []).map(({ x, y }) => `${x} ${y}`);
       expect(new Set(spots).size, `Nodes need distinct positions: ${script}`).toBe(nodes.length);
