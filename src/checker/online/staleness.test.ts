@@ -67,6 +67,16 @@ test("a read isn't stale unless the newer value was acknowledged before it began
   ).toBe(0);
 });
 
+test("writing an old value again doesn't make its earlier acknowledgment newer", () => {
+  const seen = watch(
+    ["c1", write("Zoo"), 1, 2],
+    ["c1", write("Park"), 3, 4],
+    ["c1", write("Zoo"), 5, null],
+    ["c2", read, 6, 7, "Park"],
+  );
+  expect(seen.count).toBe(0);
+});
+
 test("a value that another read returned counts as acknowledged", () => {
   const seen = watch(
     ["c1", write(1), 1, 2],

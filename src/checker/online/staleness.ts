@@ -181,7 +181,8 @@ function recordReturn(state: Staleness, op: Return): Staleness {
 function isNewer(a: Observation, b: Observation, history: KeyHistory): boolean {
   if (a.value === b.value || a.value === null) return false;
   if (b.value === null) return true;
-  const writeA = history.written.findLast((write) => write.value === a.value);
+  // A value can be written more than once, and `a` can only come from a write that had already begun.
+  const writeA = history.written.findLast(({ value, began }) => value === a.value && began <= a.at);
   const writeB = history.written.findLast((write) => write.value === b.value);
   const { forgottenUntil } = history;
   if (writeA && !writeB && forgottenUntil !== null && forgottenUntil < writeA.began) return true;
