@@ -17,6 +17,8 @@ test("on a phone, the lesson list and map are available, and a tap shows a term'
   await home.show("Map");
   await expect(home.lesson("cap")).toBeVisible();
   await fits();
+  const { x, width } = (await home.lesson("raft-reads").boundingBox())!;
+  expect(x + width).toBeLessThanOrEqual(page.viewportSize()!.width);
   await home.lesson("raft-election").tap();
   await page.getByRole("button", { name: "Student" }).tap();
   await page.getByRole("button", { name: "Lab" }).tap();

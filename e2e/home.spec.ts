@@ -34,6 +34,72 @@ test.describe("the home page", () => {
     await expect(page.getByRole("link", { name: /^Continue:/ })).toContainText("leader election");
   });
 
+  test("the live database lets its users down when you draw a line or crash a server", async ({
+    page,
+  }) => {
+    await page.goto("./#/");
+    const hero = page.getByRole("region", { name: "A cluster to break" });
+    const center = async (id: string) => {
+      const { x, y, width, height } = (await hero.locator(`[data-node="${id}"]`).boundingBox())!;
+      return { x: x + width / 2, y: y + height / 2 };
+    };
+    await expect(hero.locator('[data-node="c1"]')).toHaveAccessibleName(
+      /[1-9]\d* served; 0 degraded; 0 failed/,
+    );
+    // Pause, so that the drag can't pick up a passing message.
+    await hero.getByRole("button", { name: "Pause", exact: true }).click();
+    const [left, top, bottom] = [await center("n1"), await center("n3"), await center("n4")];
+    await page.mouse.move((left.x + top.x) / 2, top.y - 40);
+    await page.mouse.down();
+    await page.mouse.move((left.x + top.x) / 2, bottom.y + 40, { steps: 8 });
+    await page.mouse.up();
+    await hero.getByRole("button", { name: "Play", exact: true }).click();
+    await expect(hero).toContainText("That read was stale");
+    await hero.getByRole("button", { name: "Fix everything" }).click();
+    await expect(hero).toContainText("One user saves a meeting place");
+    await hero.locator('[data-node="n1"]').click();
+    await expect(hero).toContainText("A request got no answer");
+    await expect(hero).toContainText("the latest requests succeeded");
+  });
+
+  test("the recommended lesson is listed first, with its minutes and difficulty", async ({
+    page,
+  }) => {
+    await page.goto("./#/");
+    await page.getByRole("button", { name: /^Learn / }).click();
+    const first = page
+      .getByRole("region", { name: "Lessons", exact: true })
+      .getByRole("listitem")
+      .first();
+    await expect(first).toBeInViewport();
+    await expect(first).toContainText(/\d+ min Beginner/);
+    const start = await page
+      .getByRole("link", { name: "Start the first lesson" })
+      .getAttribute("href");
+    await expect(first.getByRole("heading").getByRole("link")).toHaveAttribute("href", start!);
+  });
+
+  test("the next lesson follows the path that you came from, even after a reload", async ({
+    page,
+  }) => {
+    const expectNext = async (id: string) => {
+      await expect(page).toHaveURL(/#\/cap/);
+      await page.goto("./#/cap?scene=end");
+      await page.reload();
+      await expect(page.getByRole("link", { name: /^Next lesson/ })).toHaveAttribute(
+        "href",
+        `#/${id}`,
+      );
+    };
+    await page.goto("./#/");
+    await page.getByRole("button", { name: "prepare for an interview" }).click();
+    await page.locator('[data-path="interview"] [href="#/cap"]').click();
+    await expectNext("quorum");
+    await home.open();
+    await home.lesson("cap").click();
+    await expectNext("primary-backup");
+  });
+
   test("the map is one tab stop and can be navigated with the arrow keys", async ({ page }) => {
     await home.open();
     await home.lesson("raft-election").focus();

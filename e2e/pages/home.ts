@@ -6,7 +6,7 @@ export class Home {
 
   async open(): Promise<void> {
     await this.page.goto("./#/");
-    await expect(this.page.getByRole("heading", { name: "Lessons" })).toBeVisible();
+    await expect(this.page.getByRole("heading", { name: "Lessons", exact: true })).toBeVisible();
     await this.show("Map");
   }
 

@@ -12,6 +12,7 @@ import type { Plugin } from "vite";
 import { lessons } from "./lessons.ts";
 import { deepLinks } from "./deep-links.ts";
 import { rehypeMath } from "./math.ts";
+import { lessonMinutes } from "./minutes.ts";
 import { recordingInfos } from "./recordings.ts";
 
 import { termUses } from "./terms.ts";
@@ -19,6 +20,7 @@ import { termUses } from "./terms.ts";
 export function texts(): Plugin[] {
   return [
     termUses(),
+    lessonMinutes(),
     lessons(),
     recordingInfos(),
     deepLinks(),

@@ -8,4 +8,5 @@ export default {
     "Find the one row in which two replicas differ. Then see repair bring back deleted rows and spread damaged ones.",
   prerequisites: ["quorum"],
   realWorld: ["Cassandra", "Dynamo", "ScyllaDB"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

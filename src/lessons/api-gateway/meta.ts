@@ -7,4 +7,5 @@ export default {
   summary: "One entrance for all services: who gets in, and what “100 a minute” really allows.",
   prerequisites: ["microservices"],
   realWorld: ["Amazon API Gateway", "Envoy", "Kong", "nginx"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

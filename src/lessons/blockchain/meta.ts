@@ -8,4 +8,5 @@ export default {
     "Strangers agree on one chain by luck and work alone; you take back a payment that was made.",
   prerequisites: [],
   realWorld: ["Bitcoin", "Litecoin", "Ethereum Classic", "Monero"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

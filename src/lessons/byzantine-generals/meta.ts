@@ -7,4 +7,5 @@ export default {
   summary: "You make traitors of generals, and see how many of them an army bears.",
   prerequisites: [],
   realWorld: ["Boeing 777 (AIMS)", "SIFT (NASA)", "PBFT", "Tendermint"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

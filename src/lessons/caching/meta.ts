@@ -7,4 +7,5 @@ export default {
   summary: "A fast copy in front of a slow database: when is it old, and what if it is gone?",
   prerequisites: [],
   realWorld: ["memcached", "Redis", "nginx", "Varnish", "Caffeine"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "Shut the door between five copies, and choose what to give up: an answer, or the right answer.",
   prerequisites: [],
   realWorld: ["etcd", "Cassandra", "DynamoDB", "Riak", "PostgreSQL with synchronous replicas"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

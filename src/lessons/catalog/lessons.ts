@@ -19,18 +19,6 @@ export function findLesson(id: string): LessonMeta | null {
   return lessons.find((lesson) => lesson.id === id) ?? null;
 }
 
-/** Returns the lessons grouped by chapter, in catalog order. */
-export function chapters(): readonly {
-  readonly title: string;
-  readonly lessons: readonly LessonMeta[];
-}[] {
-  const titles = [...new Set(lessons.map((lesson) => lesson.chapter))];
-  return titles.map((title) => ({
-    title,
-    lessons: lessons.filter((lesson) => lesson.chapter === title),
-  }));
-}
-
 function sortByPrerequisites(all: readonly LessonMeta[]): readonly LessonMeta[] {
   const depth = (lesson: LessonMeta, seen: readonly string[]): number =>
     1 +

@@ -7,4 +7,5 @@ export default {
   summary: "In a group chat the answer arrives before the question. How often, and what stops it?",
   prerequisites: ["vector-clocks"],
   realWorld: ["Isis", "Automerge", "Loro"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "Writes go in at the head, and answers come from the tail. Break the chain anywhere and watch it mend.",
   prerequisites: ["primary-backup"],
   realWorld: ["Hibari", "CRAQ", "DeepSeek 3FS"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

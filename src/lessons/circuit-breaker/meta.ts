@@ -8,4 +8,5 @@ export default {
     "A server stumbles for five seconds and never gets up again: why retries do that, and what prevents it.",
   prerequisites: ["load-balancing"],
   realWorld: ["Netflix Hystrix", "Resilience4j", "Envoy", "gRPC", "AWS SDKs"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "Ask, wait, ask again: how programs talk to each other, and how asking twice can bring everything to a halt.",
   prerequisites: [],
   realWorld: ["HTTP", "gRPC", "database drivers", "DNS", "NFS"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

@@ -7,4 +7,5 @@ export default {
   summary: "The later write wins, says the rule. But later by whose clock?",
   prerequisites: ["lamport-clocks"],
   realWorld: ["Cassandra", "ScyllaDB", "CockroachDB", "MongoDB", "Apache Kudu"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

@@ -7,4 +7,5 @@ export default {
   summary: "Nothing fails and nothing is lost, and three nodes never agree. A coin gets them out.",
   prerequisites: ["two-generals", "paxos"],
   realWorld: ["Raft", "Paxos", "HoneyBadgerBFT"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

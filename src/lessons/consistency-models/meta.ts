@@ -7,4 +7,5 @@ export default {
   summary: "The same questions to five stores: which answers may each of them give?",
   prerequisites: ["cap"],
   realWorld: ["etcd", "ZooKeeper", "COPS", "MongoDB", "Cassandra"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

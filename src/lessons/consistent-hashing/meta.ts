@@ -14,4 +14,5 @@ export default {
     "HAProxy",
     "Redis Cluster",
   ],
+  difficulty: "beginner",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "Store what happened, and compute the rest. How an outbox keeps database and queue in step, and how long catching up takes.",
   prerequisites: ["publish-subscribe"],
   realWorld: ["KurrentDB (EventStoreDB)", "Debezium"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

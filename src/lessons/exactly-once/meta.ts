@@ -7,4 +7,5 @@ export default {
   summary: "Pay once, hear nothing, ask again: is it paid twice, once or not at all?",
   prerequisites: [],
   realWorld: ["Stripe’s API", "Kafka producers", "NFS", "AWS APIs", "card payments"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

@@ -7,4 +7,5 @@ export default {
   summary: "A node is silent. Is it dead or slow? How long to wait, and how often you are wrong.",
   prerequisites: ["client-server"],
   realWorld: ["Akka", "Cassandra", "Erlang/OTP"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

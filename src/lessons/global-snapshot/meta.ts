@@ -8,4 +8,5 @@ export default {
     "Count all the money while it keeps moving. The sum is right, though that state never was.",
   prerequisites: ["lamport-clocks"],
   realWorld: ["Apache Flink"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "What transactions may see of each other, what goes wrong then, and what each level forbids.",
   prerequisites: [],
   realWorld: ["PostgreSQL", "Oracle Database", "MongoDB"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

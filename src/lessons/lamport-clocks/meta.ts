@@ -7,4 +7,5 @@ export default {
   summary: "No two clocks agree, and still everybody puts everything into one order.",
   prerequisites: [],
   realWorld: ["git-bug", "Automerge", "CockroachDB (hybrid clocks)", "replicated state machines"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

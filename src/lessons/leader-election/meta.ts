@@ -7,4 +7,5 @@ export default {
   summary: "Two ways to choose a leader, what each costs, and what breaks them.",
   prerequisites: [],
   realWorld: ["VRRP", "Token Ring", "Elasticsearch (before 7)"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "Many servers, one queue each: which one gets the next request, and what if one is slow or dead?",
   prerequisites: [],
   realWorld: ["nginx", "HAProxy", "Envoy", "AWS Elastic Load Balancing", "Kubernetes Services"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "A lock that comes back by itself, a holder who has slept too long, and a number that saves the day.",
   prerequisites: [],
   realWorld: ["Chubby", "ZooKeeper", "etcd", "Redis (Redlock)", "Hazelcast", "HBase"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

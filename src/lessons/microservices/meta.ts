@@ -8,4 +8,5 @@ export default {
     "The least important service gets slow, and the shop stops selling: how to contain a failure.",
   prerequisites: ["circuit-breaker"],
   realWorld: ["Netflix Hystrix", "Resilience4j", "enterprise service buses (SOA)"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "Every data centre accepts writes. Let two of them change the same row, and decide what survives.",
   prerequisites: ["primary-backup", "vector-clocks"],
   realWorld: ["DynamoDB global tables", "CouchDB", "PouchDB", "OpenLDAP"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "Let one leader fill a whole log, see one gap hold up 500 commands, and find out how small a quorum may be.",
   prerequisites: ["paxos"],
   realWorld: ["Chubby", "Spanner"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

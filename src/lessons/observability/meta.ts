@@ -7,4 +7,5 @@ export default {
   summary: "One of five services has a hidden fault. Find it from metrics, traces and logs.",
   prerequisites: ["microservices"],
   realWorld: ["OpenTelemetry", "Dapper", "Jaeger", "Zipkin", "Prometheus"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

@@ -5,7 +5,8 @@ export const paths: readonly LearningPath[] = [
   {
     id: "course",
     title: "A twelve-week course",
-    summary: "A university course with two lessons a week, alternating theory and experiments.",
+    summary:
+      "A university course with one topic a week. Cover some of the lessons in class, and assign the rest.",
     steps: [
       {
         when: "Week 1",
@@ -134,7 +135,7 @@ export const paths: readonly LearningPath[] = [
     id: "exam",
     title: "An exam in three weeks",
     summary:
-      "Do two or three ten-minute lessons a day. Try the practice questions at the end of each lesson before you read the answers.",
+      "Do two or three lessons a day. Try the practice questions at the end of each lesson before you read the answers.",
     steps: [
       {
         when: "Week 1, first half",
@@ -221,7 +222,7 @@ export const paths: readonly LearningPath[] = [
       {
         when: "30 minutes",
         title: "“How would you choose N, R, and W?”",
-        text: "Overlap, sloppy quorums, and why R + W > N alone is not linearizable.",
+        text: "Overlap, sloppy quorums, and why R + W > N alone doesn’t guarantee linearizability.",
         lessons: ["quorum", "consistent-hashing"],
       },
       {

@@ -8,4 +8,5 @@ export default {
     "Several ask, more than half must agree, and once a value is chosen nobody can choose another one.",
   prerequisites: [],
   realWorld: ["Chubby", "Spanner", "Cassandra", "ScyllaDB", "Ceph monitors"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

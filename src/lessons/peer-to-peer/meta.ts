@@ -8,4 +8,5 @@ export default {
     "Everybody wants the same file. A server gets slower with each of them, a swarm hardly does.",
   prerequisites: ["client-server"],
   realWorld: ["BitTorrent"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

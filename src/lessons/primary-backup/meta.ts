@@ -7,4 +7,5 @@ export default {
   summary: "When may the primary say “done”? You choose, then crash it, and count what is lost.",
   prerequisites: [],
   realWorld: ["MySQL", "PostgreSQL", "MariaDB", "Redis", "GitHub (Orchestrator)"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

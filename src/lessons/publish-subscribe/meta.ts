@@ -8,4 +8,5 @@ export default {
     "Publish an event once for many readers, and see how one crashed consumer stops nine healthy ones.",
   prerequisites: ["message-queue"],
   realWorld: ["Apache Kafka", "Redis Pub/Sub", "MQTT", "Amazon Kinesis"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

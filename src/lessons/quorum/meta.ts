@@ -8,4 +8,5 @@ export default {
     "How many must have written, and how many must be asked, so that nobody gets an old answer?",
   prerequisites: ["cap"],
   realWorld: ["Amazon Dynamo", "Cassandra", "Riak", "ScyllaDB", "Voldemort"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

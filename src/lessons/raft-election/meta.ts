@@ -7,4 +7,5 @@ export default {
   summary: "Five servers choose one leader, and never two in the same term.",
   prerequisites: ["cap"],
   realWorld: ["etcd", "Consul", "CockroachDB", "Kafka (KRaft)"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

@@ -7,4 +7,5 @@ export default {
   summary: "Servers come and go while the cluster works, and there are never two clusters.",
   prerequisites: ["raft-replication"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "MongoDB"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

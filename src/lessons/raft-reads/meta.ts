@@ -7,4 +7,5 @@ export default {
   summary: "Three ways to read from a cluster, and what each of them trusts in.",
   prerequisites: ["raft-replication"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "YugabyteDB"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

@@ -7,4 +7,5 @@ export default {
   summary: "What a majority has written down stays, no matter who leads next.",
   prerequisites: ["raft-election"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "RabbitMQ quorum queues"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

@@ -8,4 +8,5 @@ export default {
     "Ask a hundred servers at once and you wait for the slowest. See what that costs, and what helps.",
   prerequisites: ["client-server", "load-balancing"],
   realWorld: ["web search", "Elasticsearch", "Bigtable", "gRPC hedging"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

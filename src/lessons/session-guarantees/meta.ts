@@ -7,4 +7,5 @@ export default {
   summary: "You save, reload, and your change is gone. See why, and how a few numbers prevent it.",
   prerequisites: ["quorum"],
   realWorld: ["Azure Cosmos DB", "MongoDB", "MediaWiki", "Bayou"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

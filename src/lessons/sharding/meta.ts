@@ -8,4 +8,5 @@ export default {
     "Split a table over many machines, move a part while it is in use, and see how one popular key limits them all.",
   prerequisites: ["consistent-hashing"],
   realWorld: ["Spanner", "CockroachDB", "MongoDB", "DynamoDB", "Slicer"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

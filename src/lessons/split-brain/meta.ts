@@ -14,4 +14,5 @@ export default {
     "Elasticsearch",
     "Chubby",
   ],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

@@ -15,4 +15,5 @@ export default {
     "Apple’s Swift Cluster Membership",
     "DAOS",
   ],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

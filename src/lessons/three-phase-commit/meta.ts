@@ -8,4 +8,5 @@ export default {
     "One more phase, and a crashed coordinator blocks nobody. But a partition can commit here and abort there.",
   prerequisites: ["two-phase-commit"],
   realWorld: [],
+  difficulty: "advanced",
 } satisfies LessonMeta;

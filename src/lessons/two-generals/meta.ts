@@ -8,4 +8,5 @@ export default {
     "Two must act together, and messages get lost. Why no number of confirmations is enough.",
   prerequisites: [],
   realWorld: ["TCP", "SMTP"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

@@ -14,4 +14,5 @@ export default {
     "Jakarta Transactions",
     "Spanner",
   ],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

@@ -7,4 +7,5 @@ export default {
   summary: "Two events and their numbers: before, after, or neither? The numbers know.",
   prerequisites: ["lamport-clocks"],
   realWorld: ["Riak", "Voldemort", "ShiViz", "race detectors"],
+  difficulty: "intermediate",
 } satisfies LessonMeta;

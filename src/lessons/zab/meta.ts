@@ -8,4 +8,5 @@ export default {
     "Crash a leader with two changes under way, and see why ZooKeeper never keeps the second without the first.",
   prerequisites: ["multi-paxos"],
   realWorld: ["ZooKeeper"],
+  difficulty: "advanced",
 } satisfies LessonMeta;

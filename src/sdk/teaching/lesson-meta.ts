@@ -10,4 +10,6 @@ export interface LessonMeta {
   readonly prerequisites: readonly string[];
   /** Real systems that work this way. */
   readonly realWorld: readonly string[];
+  /** How hard the ideas are for someone who has taken the prerequisites. A lesson is never easier than they are. */
+  readonly difficulty: "beginner" | "intermediate" | "advanced";
 }

@@ -91,7 +91,8 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   const highlighted = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
   const insets = shown.insets?.();
   const ring = manifest.hashRing === undefined ? null : run.figures[manifest.hashRing];
-  const actsDirectly = !inLesson && shown.live === lab.live && !manifest.recording;
+  const actsDirectly =
+    (!inLesson || staged?.direct === true) && shown.live === lab.live && !manifest.recording;
   const scene: Scene = {
     manifest,
     nodes: run.nodes,

@@ -6,10 +6,11 @@ import { LiveCluster } from "./LiveCluster.tsx";
 /** The home page, at `#/`. */
 export function HomePage() {
   const narrow = useMedia("(max-width: 760px)");
+  const touch = useMedia("(pointer: coarse)");
   return (
     <>
       <PageHeader />
-      <Home cluster={<LiveCluster narrow={narrow} />} />
+      <Home cluster={<LiveCluster narrow={narrow} touch={touch} />} narrow={narrow} touch={touch} />
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { Check } from "lucide-react";
-import { chapters, lessons } from "../../../lessons/catalog/lessons.ts";
+import { chaptersOf } from "../../../lessons/catalog/chapters.ts";
+import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { CHECK, GLOSSARY, linkTo } from "../../store/routes.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
@@ -20,7 +21,7 @@ export function LessonsList({ onChoose }: { readonly onChoose?: () => void }) {
   if (lessons.length === 0) return <p className={styles.none}>There are no lessons yet.</p>;
   return (
     <div className={styles.list}>
-      {chapters().map((chapter) => (
+      {chaptersOf(lessons).map((chapter) => (
         <section key={chapter.title}>
           <h3>{chapter.title}</h3>
           <ul>

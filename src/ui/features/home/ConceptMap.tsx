@@ -6,6 +6,7 @@ import {
   BOX,
   allDependents,
   conceptMap,
+  conceptOutline,
   allPrerequisites,
   neighbor,
   type Arrow,
@@ -21,27 +22,21 @@ interface ConceptMapProps {
   readonly done: readonly Done[];
   /** The ID of the recommended next lesson. */
   readonly next: string | null;
+  /** Whether to draw the outline that fits a phone. */
+  readonly narrow: boolean;
 }
 
 /**
  * Draws the lessons and their prerequisites as a graph. The map is a single tab stop, and the arrow keys move between
  * lessons.
  */
-export function ConceptMap({ lessons, done, next }: ConceptMapProps) {
-  const map = useMemo(() => conceptMap(lessons), [lessons]);
+export function ConceptMap({ lessons, done, next, narrow }: ConceptMapProps) {
+  const map = useMemo(() => (narrow ? conceptOutline : conceptMap)(lessons), [lessons, narrow]);
   const frame = useRef<HTMLElement>(null);
   const [stop, setStop] = useState(next ?? lessons[0]?.id ?? "");
   const [highlighted, setHighlighted] = useState<string | null>(null);
-  const path = useMemo(
-    () =>
-      highlighted === null
-        ? null
-        : new Set([
-            highlighted,
-            ...allPrerequisites(map, highlighted),
-            ...allDependents(map, highlighted),
-          ]),
-    [map, highlighted],
+  const [before, after] = [allPrerequisites, allDependents].map(
+    (find) => new Set(highlighted === null ? [] : [highlighted, ...find(map, highlighted)]),
   );
   const moveFocus = (event: KeyboardEvent, from: LessonBox): void => {
     if (!event.key.startsWith("Arrow")) return;
@@ -51,31 +46,31 @@ export function ConceptMap({ lessons, done, next }: ConceptMapProps) {
     setStop(to.lesson.id);
     frame.current?.querySelector<HTMLElement>(`[data-lesson="${to.lesson.id}"]`)?.focus();
   };
-  const dim = (id: string): boolean => path !== null && !path.has(id);
+  /** Says how the lessons relate to the highlighted one: they all lead to it, all follow from it, or neither. */
+  const relation = (...boxes: readonly LessonBox[]): string | undefined => {
+    if (highlighted === null) return undefined;
+    if (boxes.every(({ lesson }) => before!.has(lesson.id))) return "before";
+    return boxes.every(({ lesson }) => after!.has(lesson.id)) ? "after" : "none";
+  };
   return (
-    <nav ref={frame} aria-label="Lesson map" className={styles.frame}>
-      <div className={styles.map} style={{ width: map.width, height: map.height }}>
-        {map.bands.map(({ title, y, height }) => (
-          <div key={title} className={styles.band} style={{ top: y, height }}>
-            <h3>{title}</h3>
-          </div>
-        ))}
-        <svg width={map.width} height={map.height} aria-hidden="true">
-          {map.arrows.map((arrow) => (
-            <path
-              key={`${arrow.from.lesson.id} ${arrow.to.lesson.id}`}
-              d={curve(arrow)}
-              data-lit={
-                path !== null && path.has(arrow.from.lesson.id) && path.has(arrow.to.lesson.id)
-                  ? "yes"
-                  : undefined
-              }
-              data-dim={dim(arrow.from.lesson.id) || dim(arrow.to.lesson.id) ? "yes" : undefined}
-            />
-          ))}
+    <nav ref={frame} aria-label="Lesson map" className={narrow ? undefined : styles.frame}>
+      <div
+        className={styles.map}
+        style={{ width: narrow ? "100%" : map.width, height: map.height }}
+      >
+        <svg width="100%" height={map.height} aria-hidden="true">
+          {map.arrows
+            .filter(({ route }) => route.length > 0)
+            .map((arrow) => (
+              <path
+                key={`${arrow.from.lesson.id} ${arrow.to.lesson.id}`}
+                d={curve(arrow)}
+                data-relation={relation(arrow.from, arrow.to)}
+              />
+            ))}
         </svg>
         {map.boxes.map((box) => {
-          const { lesson, x, y } = box;
+          const { lesson, x, y, alsoNeeds } = box;
           const mark = progressMark(done, lesson.id);
           return (
             <a
@@ -83,7 +78,7 @@ export function ConceptMap({ lessons, done, next }: ConceptMapProps) {
               href={linkTo(lesson.id, null)}
               data-lesson={lesson.id}
               data-next={lesson.id === next ? "yes" : undefined}
-              data-dim={dim(lesson.id) ? "yes" : undefined}
+              data-relation={relation(box)}
               tabIndex={lesson.id === stop ? 0 : -1}
               title={lesson.summary}
               aria-label={[
@@ -93,7 +88,12 @@ export function ConceptMap({ lessons, done, next }: ConceptMapProps) {
                 `${mark.label}.`,
               ].join(" ")}
               className={styles.box}
-              style={{ left: x, top: y, width: BOX.width, height: BOX.height }}
+              style={{
+                left: x,
+                top: y,
+                width: narrow ? `calc(100% - ${x}px)` : BOX.width,
+                height: BOX.height,
+              }}
               onKeyDown={(event) => moveFocus(event, box)}
               onFocus={() => {
                 setStop(lesson.id);
@@ -104,7 +104,14 @@ export function ConceptMap({ lessons, done, next }: ConceptMapProps) {
               onPointerLeave={() => setHighlighted(null)}
             >
               <ProgressMark mark={mark} />
-              <span>{lesson.title}</span>
+              <div>
+                <span>{lesson.title}</span>
+                <small>
+                  {alsoNeeds.length > 0
+                    ? `Also needs ${alsoNeeds.map(({ title }) => title).join(", ")}`
+                    : lesson.chapter}
+                </small>
+              </div>
             </a>
           );
         })}
@@ -126,17 +133,13 @@ function describePrerequisites(
     : [`Prerequisites: ${before.map(({ title }) => title).join(", ")}.`];
 }
 
-/** Returns the SVG path of an arrow, including its head, from the right edge of one box to the left edge of another. */
-function curve({ from, to }: Arrow): string {
-  const [x1, y1] = [from.x + BOX.width, from.y + BOX.height / 2];
-  const [x2, y2] = [to.x - 3, to.y + BOX.height / 2];
-  // Run the arrow horizontally and bend it only just before the target box, so that it crosses fewer other arrows.
-  const bend = Math.min(48, (x2 - x1) / 2);
-  const level = x2 - bend * 2;
-  return [
-    `M${x1} ${y1}`,
-    ...(level > x1 ? [`L${level} ${y1}`] : []),
-    `C${x2 - bend} ${y1} ${x2 - bend} ${y2} ${x2} ${y2}`,
-    `M${x2 - 7} ${y2 - 4.5}L${x2} ${y2}L${x2 - 7} ${y2 + 4.5}`,
-  ].join("");
+/** Returns the SVG path of an arrow, including its head. Each curve stays between the two points that it joins. */
+function curve({ route }: Arrow): string {
+  const parts = route.map(({ x, y }, i) => {
+    const from = route[i - 1];
+    if (!from) return `M${x} ${y}`;
+    const middle = (from.x + x) / 2;
+    return `C${middle} ${from.y} ${middle - Math.min(12, x - middle)} ${y} ${x} ${y}`;
+  });
+  return `${parts.join("")}m-8 -4.5l7 4.5l-7 4.5`;
 }

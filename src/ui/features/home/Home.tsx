@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from "react";
+import { useRef, useState, type MouseEvent, type ReactNode } from "react";
 import { useStore } from "zustand";
 import { byChapter } from "../../../lessons/catalog/chapters.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
@@ -7,11 +7,14 @@ import { remember, remembered } from "../../store/preferences.ts";
 import { progress } from "../../store/progress.ts";
 import { Segmented } from "../../components/Segmented.tsx";
 import { ConceptMap } from "./ConceptMap.tsx";
+import { Featured } from "./Featured.tsx";
+import { followPath } from "./followed-path.ts";
 import styles from "./Home.module.css";
 import { LessonList } from "./LessonList.tsx";
 import { nextLesson } from "./next-lesson.ts";
 import { Paths } from "./Paths.tsx";
 import { ProgressTools } from "./ProgressTools.tsx";
+import { WaysIn } from "./WaysIn.tsx";
 
 const VIEWS = ["list", "map", "paths"] as const;
 type View = (typeof VIEWS)[number];
@@ -27,52 +30,64 @@ const GOALS = [
 ] as const;
 
 interface HomeProps {
-  /** The live cluster that runs behind the welcome text. */
+  /** The live cluster that runs next to the welcome text. */
   readonly cluster: ReactNode;
+  /** Whether the visitor uses a touch screen, where dragging scrolls the page instead of drawing a line. */
+  readonly touch: boolean;
+  /** Whether the screen is as narrow as a phone's. */
+  readonly narrow: boolean;
 }
 
-/** The home page: the lessons, their suggested order, and the user's progress. */
-export function Home({ cluster }: HomeProps) {
+/** Remembers which learning path a clicked link belongs to. A link outside the paths selects the chapter order. */
+function followLink({ target }: MouseEvent): void {
+  const link = (target as Element).closest("a");
+  if (link) followPath(link.closest("[data-path]")?.getAttribute("data-path") ?? null);
+}
+
+/** The home page: a live system, the ways into the site, the lessons in teaching order, and the user's progress. */
+export function Home({ cluster, touch, narrow }: HomeProps) {
   const done = useStore(progress.list);
   const [view, setView] = useState<View>(() => remembered("home", VIEWS, "list"));
   const [path, setPath] = useState<string | null>(null);
-  const next = nextLesson(lessons, done);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const next = nextLesson(SORTED_LESSONS, done);
+  const showLessons = (): void => {
+    setView("list");
+    heading.current?.focus({ preventScroll: true });
+    heading.current?.scrollIntoView();
+  };
   return (
     <main className={styles.home}>
       <section className={styles.hero} aria-label="A cluster to break">
-        {cluster}
         <div className={styles.welcome}>
           <h1>Break a distributed system. See why it breaks.</h1>
           <p>
-            This is a real Raft cluster running in your browser. Drag across it to split the
-            network.
+            This database is running in your browser.{" "}
+            {touch
+              ? "Tap a server to crash it, or split the network."
+              : "Click a server to crash it, or draw a line through the network."}
           </p>
           {next && (
             <a href={linkTo(next.id, null)} className={styles.next}>
-              {`${done.length > 0 ? "Continue:" : "Start:"} ${next.title}`}
+              {done.length > 0 ? `Continue: ${next.title}` : "Start the first lesson"}
             </a>
           )}
         </div>
+        {cluster}
       </section>
-      <div className={styles.page}>
-        <p className={styles.goals}>
-          I want to…
-          {GOALS.map(({ path, label }) => (
-            <button
-              key={path}
-              type="button"
-              onClick={() => {
-                setView("paths");
-                setPath(path);
-              }}
-            >
-              {label}
-            </button>
-          ))}
-        </p>
+      <div
+        className={styles.page}
+        onClickCapture={followLink}
+        onContextMenuCapture={followLink}
+        onAuxClickCapture={followLink}
+      >
+        <WaysIn lessons={lessons} onLearn={showLessons} />
+        <Featured />
         <section aria-label="Lessons">
           <div className={styles.row}>
-            <h2>Lessons</h2>
+            <h2 ref={heading} tabIndex={-1}>
+              Lessons
+            </h2>
             <Segmented
               name="View"
               choices={[
@@ -87,13 +102,34 @@ export function Home({ cluster }: HomeProps) {
               }}
             />
           </div>
+          <p className={styles.goals}>
+            I want to…
+            {GOALS.map(({ path, label }) => (
+              <button
+                key={path}
+                type="button"
+                onClick={() => {
+                  setView("paths");
+                  setPath(path);
+                }}
+              >
+                {label}
+              </button>
+            ))}
+          </p>
           {view === "map" && (
             <>
-              <ConceptMap lessons={SORTED_LESSONS} done={done} next={next?.id ?? null} />
-              <p className={styles.small}>
-                Arrows point from each lesson to the lessons that build on it. Use the arrow keys to
-                move around the map, and press Enter to open a lesson.
+              <p className={styles.mapHelp}>
+                Arrows point from each lesson to the lessons that build on it.
+                {!touch &&
+                  " Point at a lesson to trace its arrows, or move around with the arrow keys."}
               </p>
+              <ConceptMap
+                lessons={SORTED_LESSONS}
+                done={done}
+                next={next?.id ?? null}
+                narrow={narrow}
+              />
             </>
           )}
           {view === "list" && <LessonList lessons={SORTED_LESSONS} done={done} />}
@@ -102,7 +138,7 @@ export function Home({ cluster }: HomeProps) {
         <section aria-label="Tools" className={styles.toolLinks}>
           <a href={linkTo(GLOSSARY, null)}>
             <strong>Glossary</strong>
-            <span>Definitions of the terms used in the lessons, from simple to expert.</span>
+            <span>Look up any term from the lessons, in plain words or in full detail.</span>
           </a>
           <a href={linkTo(CHECK, null)}>
             <strong>Consistency checker</strong>

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { chaptersOf } from "../../../lessons/catalog/chapters.ts";
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { glossary, type Glossary } from "../../../lessons/glossary/index.ts";
 import { pictureOf } from "../../../lessons/catalog/pictures.ts";
@@ -7,6 +8,7 @@ import { linkTo, linkToSheet } from "../../store/routes.ts";
 import type { Done } from "../../store/progress.ts";
 import styles from "./Home.module.css";
 import { findLessons } from "./find-lessons.ts";
+import { LessonFacts } from "./LessonFacts.tsx";
 import { progressMark } from "./marks.ts";
 import { ProgressMark } from "./ProgressMark.tsx";
 
@@ -41,7 +43,7 @@ export function LessonList({ lessons, done }: LessonListProps) {
       return known ? [known.term, ...(known.also ?? [])] : [];
     });
   const shown = findLessons(lessons, words, named);
-  const chapters = [...new Set(shown.map(({ lesson }) => lesson.chapter))];
+  const matches = new Map(shown.map(({ lesson, matchedTerms }) => [lesson, matchedTerms]));
   return (
     <>
       <label className={styles.search}>
@@ -60,42 +62,64 @@ export function LessonList({ lessons, done }: LessonListProps) {
             ? "No lessons match. Try another search or check the glossary."
             : `${shown.length} of ${lessons.length} lessons.`}
       </p>
-      {chapters.map((chapter) => (
-        <section key={chapter} className={styles.chapter}>
-          <h3>{chapter}</h3>
-          <ul>
-            {shown
-              .filter(({ lesson }) => lesson.chapter === chapter)
-              .map(({ lesson, matchedTerms }) => {
-                const mark = progressMark(done, lesson.id);
-                return (
-                  <li key={lesson.id} className={styles.lesson}>
-                    <a href={linkTo(lesson.id, null)} tabIndex={-1} aria-hidden="true">
-                      <Picture lesson={lesson.id} />
-                    </a>
-                    <div>
-                      <ProgressMark mark={mark} />
-                      <h4>
-                        <a href={linkTo(lesson.id, null)}>{lesson.title}</a>
-                      </h4>
-                      <span className="hidden">, {mark.label}</span>
-                      <p>{lesson.summary}</p>
-                      <small>
-                        {lesson.realWorld.length > 0 &&
-                          `${`Used in: ${lesson.realWorld.join(", ")}.`} `}
-                        {matchedTerms.length > 0 && `${`Covers: ${matchedTerms.join(", ")}.`} `}
-                        <span aria-hidden="true">
-                          {mark.type !== "new" && `${`Progress: ${mark.label}.`} `}
-                        </span>
-                        <a href={linkToSheet(lesson.id)}>Teaching notes</a>
-                      </small>
-                    </div>
-                  </li>
-                );
-              })}
-          </ul>
-        </section>
-      ))}
+      {chaptersOf(lessons).map((chapter, i) => {
+        const found = chapter.lessons.filter((lesson) => matches.has(lesson));
+        if (found.length === 0) return null;
+        return (
+          <section key={chapter.title} className={styles.chapter}>
+            <div>
+              <small>{`Chapter ${i + 1}`}</small>
+              <h3>{chapter.title}</h3>
+              <p>{chapter.description}</p>
+            </div>
+            <ul>
+              {found.map((lesson) => (
+                <LessonRow
+                  key={lesson.id}
+                  lesson={lesson}
+                  done={done}
+                  terms={matches.get(lesson)!}
+                />
+              ))}
+            </ul>
+          </section>
+        );
+      })}
     </>
+  );
+}
+
+interface LessonRowProps {
+  readonly lesson: LessonMeta;
+  readonly done: readonly Done[];
+  /** The lesson's glossary terms that match the search. */
+  readonly terms: readonly string[];
+}
+
+function LessonRow({ lesson, done, terms }: LessonRowProps) {
+  const mark = progressMark(done, lesson.id);
+  return (
+    <li className={styles.lesson}>
+      <a href={linkTo(lesson.id, null)} tabIndex={-1} aria-hidden="true">
+        <Picture lesson={lesson.id} />
+      </a>
+      <div>
+        <div className={styles.lessonHead}>
+          <ProgressMark mark={mark} />
+          <h4>
+            <a href={linkTo(lesson.id, null)}>{lesson.title}</a>
+          </h4>
+          <span className="hidden">, {mark.label}</span>
+          <LessonFacts lesson={lesson} />
+        </div>
+        <p>{lesson.summary}</p>
+        <small>
+          {lesson.realWorld.length > 0 && `Used in: ${lesson.realWorld.join(", ")}. `}
+          {terms.length > 0 && `Covers: ${terms.join(", ")}. `}
+          <span aria-hidden="true">{mark.type !== "new" && `Progress: ${mark.label}. `}</span>
+          <a href={linkToSheet(lesson.id)}>Teaching notes</a>
+        </small>
+      </div>
+    </li>
   );
 }

@@ -32,7 +32,7 @@ export function Paths({ lessons, done, first }: PathsProps) {
       {paths
         .toSorted((a, b) => Number(b.id === first) - Number(a.id === first))
         .map((path) => (
-          <section key={path.id} className={styles.path}>
+          <section key={path.id} data-path={path.id} className={styles.path}>
             <h3>{path.title}</h3>
             <p>{path.summary}</p>
             <ol>

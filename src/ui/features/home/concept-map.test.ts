@@ -6,8 +6,10 @@ import {
   BOX,
   allDependents,
   conceptMap,
+  conceptOutline,
   allPrerequisites,
   neighbor,
+  type ConceptMap,
   type Direction,
 } from "./concept-map.ts";
 import { seventy } from "./testing/large-catalog.ts";
@@ -30,20 +32,39 @@ const anyCatalog: fc.Arbitrary<readonly LessonMeta[]> = fc
       chapter: `Chapter ${chapter}`,
       summary: "",
       realWorld: [],
+      difficulty: "beginner",
       prerequisites: i === 0 ? [] : [...new Set(before.map((value) => `l${value % i}`))],
     })),
   );
+
+/** Returns the pieces of all arrows. A piece is drawn inside the rectangle that its two ends span. */
+function piecesOf({ arrows }: ConceptMap) {
+  return arrows.flatMap(({ route }) => route.slice(1).map((b, i) => ({ a: route[i]!, b })));
+}
+
+function expectNoArrowThroughBox(map: ConceptMap): void {
+  const covering = piecesOf(map).filter(({ a, b }) =>
+    map.boxes.some(
+      ({ x, y }) =>
+        Math.max(a.x, b.x) > x &&
+        Math.min(a.x, b.x) < x + BOX.width &&
+        Math.max(a.y, b.y) > y &&
+        Math.min(a.y, b.y) < y + BOX.height,
+    ),
+  );
+  expect(covering).toEqual([]);
+}
 
 function expectReadable(lessons: readonly LessonMeta[]): void {
   const map = conceptMap(lessons);
   expect(map.boxes.map(({ lesson }) => lesson.id).toSorted()).toEqual(
     lessons.map(({ id }) => id).toSorted(),
   );
+  expectNoArrowThroughBox(map);
   for (const { from, to } of map.arrows) expect(to.x).toBeGreaterThan(from.x + BOX.width);
   for (const [i, a] of map.boxes.entries()) {
-    const band = map.bands.find(({ title }) => title === a.lesson.chapter)!;
-    expect(a.y).toBeGreaterThan(band.y);
-    expect(a.y + BOX.height).toBeLessThan(band.y + band.height);
+    expect(a.y).toBeGreaterThan(0);
+    expect(a.y + BOX.height).toBeLessThan(map.height);
     expect(a.x + BOX.width).toBeLessThan(map.width);
     for (const b of map.boxes.slice(i + 1))
       expect(Math.abs(a.x - b.x) >= BOX.width || Math.abs(a.y - b.y) >= BOX.height).toBe(true);
@@ -65,6 +86,25 @@ describe("the concept map", () => {
   it("is readable and keyboard navigable with the real lessons", () => {
     expectReadable(lessons);
     expectNavigable(lessons);
+  });
+
+  it("has at most one crossing with the real lessons", () => {
+    const pieces = piecesOf(conceptMap(lessons));
+    const crossings = pieces.flatMap((p) =>
+      pieces.filter((q) => p.a.x === q.a.x && p.a.y < q.a.y && p.b.y > q.b.y),
+    );
+    expect(crossings.length).toBeLessThanOrEqual(1);
+  });
+
+  it("shows each prerequisite on a phone as either an arrow or a name", () => {
+    const check = (catalog: readonly LessonMeta[]): void => {
+      const outline = conceptOutline(catalog);
+      expect(outline.boxes).toHaveLength(catalog.length);
+      expectNoArrowThroughBox(outline);
+      for (const { from, to, route } of outline.arrows)
+        expect(to.alsoNeeds.includes(from.lesson)).toBe(route.length === 0);
+    };
+    fc.assert(fc.property(anyCatalog, check), { examples: [[lessons]] });
   });
 
   it("is readable and keyboard navigable with seventy lessons in eight chapters", () => {
@@ -104,6 +144,7 @@ describe("the concept map", () => {
   it("handles cyclic and missing prerequisites", () => {
     const makeLesson = (id: string, ...prerequisites: string[]): LessonMeta => ({
       ...{ id, title: id, chapter: "One", summary: "", realWorld: [] },
+      difficulty: "beginner",
       prerequisites,
     });
     const map = conceptMap([

@@ -1,80 +1,163 @@
 /**
  * Lays out the concept map, a graph of lessons and their prerequisites. Each lesson is to the right of its
- * prerequisites, and each chapter gets a horizontal band. Boxes never overlap, however many lessons there are.
+ * prerequisites, and no arrow passes through a box.
  */
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
+import { arrangeColumns, type Slot } from "./arrange-columns.ts";
 
-/** A lesson's box. Coordinates are in pixels from the map's top left corner. */
-export interface LessonBox {
-  readonly lesson: LessonMeta;
+/** A point, in pixels from the map's top left corner. */
+export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** The horizontal band that holds a chapter's lessons. */
-export interface Band {
-  readonly title: string;
-  readonly y: number;
-  readonly height: number;
+/** A lesson's box, located by its top left corner. */
+export interface LessonBox extends Point {
+  readonly lesson: LessonMeta;
+  /** The direct prerequisites that have no arrow, which the box names instead. */
+  readonly alsoNeeds: readonly LessonMeta[];
 }
 
 /** An arrow from a lesson to a lesson that builds on it. */
 export interface Arrow {
   readonly from: LessonBox;
   readonly to: LessonBox;
+  /** The points that the arrow passes through. Empty if the arrow isn't drawn. */
+  readonly route: readonly Point[];
 }
 
 export interface ConceptMap {
   readonly width: number;
   readonly height: number;
-  readonly bands: readonly Band[];
   readonly boxes: readonly LessonBox[];
   readonly arrows: readonly Arrow[];
 }
 
-export const BOX = { width: 184, height: 60 };
-const GAP = { x: 56, y: 12 };
-const BAND = { head: 30, foot: 16 };
+export const BOX = { width: 240, height: 64 };
+const GAP = { x: 64, y: 10, group: 36 };
+/** The height that an arrow needs to pass between two boxes. */
+const LANE = 14;
+/** The distance between two arrowheads on one box. */
+const PORT = 18;
 const MARGIN = 16;
+/** How far the outline indents a lesson from its prerequisite. */
+const INDENT = 30;
 
 /**
- * Computes the layout of the concept map.
+ * Lays out the map for a wide screen. Each group of connected lessons gets its own rows, so arrows stay short, and
+ * lessons without any arrows come last.
  *
- * @param lessons the lessons in display order. Prerequisites that aren't in this list are ignored.
+ * @param lessons the lessons in teaching order. Prerequisites that aren't in this list are ignored.
  */
 export function conceptMap(lessons: readonly LessonMeta[]): ConceptMap {
+  const { column, edges } = graphOf(lessons);
+  const xOf = (at: number): number => MARGIN + at * (BOX.width + GAP.x);
+  const slots = new Map<string, Slot>();
+  for (const { id } of lessons) {
+    // A lesson without prerequisites moves right, up to the first lesson that builds on it.
+    const after = edges.filter(({ from }) => from === id).map(({ to }) => column.get(to)! - 1);
+    const at = column.get(id) === 0 && after.length > 0 ? Math.min(...after) : column.get(id)!;
+    slots.set(id, { column: at, height: BOX.height + GAP.y, linked: [] });
+  }
+  // An arrow that skips a column reserves a lane in it.
+  const chains = edges.map(({ from, to }) => {
+    const chain = [slots.get(from)!];
+    for (let at = chain[0]!.column + 1; at <= slots.get(to)!.column; at++) {
+      const isLane = at < slots.get(to)!.column;
+      const slot: Slot = isLane ? { column: at, height: LANE, linked: [] } : slots.get(to)!;
+      slot.linked.push(chain.at(-1)!);
+      chain.at(-1)!.linked.push(slot);
+      chain.push(slot);
+    }
+    return chain;
+  });
+
+  const centers = new Map<Slot, number>();
+  let top = MARGIN;
+  for (const slot of slots.values()) {
+    if (centers.has(slot) || slot.linked.length === 0) continue;
+    const group = arrangeColumns(slot);
+    for (const [member, y] of group) centers.set(member, top + y);
+    top += Math.max(...[...group].map(([member, y]) => y + member.height / 2)) + GAP.group;
+  }
+  const count = Math.max(4, ...[...column.values()].map((at) => at + 1));
+  const alone = [...slots.values()].filter(({ linked }) => linked.length === 0);
+  const boxes = lessons.map((lesson): LessonBox => {
+    const slot = slots.get(lesson.id)!;
+    const i = alone.indexOf(slot);
+    const y = centers.get(slot) ?? top + (Math.floor(i / count) + 0.5) * slot.height;
+    const x = xOf(i < 0 ? slot.column : i % count);
+    return { lesson, x, y: Math.round(y - BOX.height / 2), alsoNeeds: [] };
+  });
+
+  const boxOf = (id: string): LessonBox => boxes.find(({ lesson }) => lesson.id === id)!;
+  const arrows = edges.map((edge, i): Arrow => {
+    const [from, to, chain] = [boxOf(edge.from), boxOf(edge.to), chains[i]!];
+    const end = chain.at(-1)!;
+    const incoming = end.linked
+      .filter((slot) => slot.column < end.column)
+      .toSorted((a, b) => centers.get(a)! - centers.get(b)!);
+    const step = Math.min(PORT, (BOX.height - PORT) / incoming.length);
+    const port = (incoming.indexOf(chain.at(-2)!) - (incoming.length - 1) / 2) * step;
+    const lanes = chain
+      .slice(1, -1)
+      .flatMap((lane) =>
+        [0, BOX.width].map((dx) => ({ x: xOf(lane.column) + dx, y: centers.get(lane)! })),
+      );
+    const start = { x: from.x + BOX.width, y: from.y + BOX.height / 2 };
+    return { from, to, route: [start, ...lanes, { x: to.x, y: to.y + BOX.height / 2 + port }] };
+  });
+  return { ...sizeOf(boxes), boxes, arrows };
+}
+
+/**
+ * Lays out the map for a phone, as an outline with one lesson per row. A lesson is indented under its deepest
+ * prerequisite, and names any others.
+ */
+export function conceptOutline(lessons: readonly LessonMeta[]): ConceptMap {
+  const { column, edges } = graphOf(lessons);
+  const parentOf = (id: string): string | undefined =>
+    edges.findLast(({ from, to }) => to === id && column.get(from) === column.get(id)! - 1)?.from;
+  const boxes: LessonBox[] = [];
+  const place = (parent: string | undefined, x: number): void => {
+    for (const lesson of lessons.filter(({ id }) => parentOf(id) === parent)) {
+      const alsoNeeds = lessons.filter(
+        ({ id }) => id !== parent && edges.some(({ from, to }) => from === id && to === lesson.id),
+      );
+      boxes.push({ lesson, x, y: boxes.length * (BOX.height + GAP.y), alsoNeeds });
+      place(lesson.id, x + INDENT);
+    }
+  };
+  place(undefined, 0);
+  const boxOf = (id: string): LessonBox => boxes.find(({ lesson }) => lesson.id === id)!;
+  const arrows = edges.map((edge): Arrow => {
+    const [from, to] = [boxOf(edge.from), boxOf(edge.to)];
+    const [x, y] = [from.x + INDENT / 3, to.y + BOX.height / 2];
+    const route = [
+      { x, y: from.y + BOX.height },
+      { x, y },
+      { x: to.x, y },
+    ];
+    return { from, to, route: parentOf(edge.to) === edge.from ? route : [] };
+  });
+  return { ...sizeOf(boxes), boxes, arrows };
+}
+
+function sizeOf(boxes: readonly LessonBox[]): Pick<ConceptMap, "width" | "height"> {
+  return {
+    width: Math.max(0, ...boxes.map(({ x }) => x)) + BOX.width + MARGIN,
+    height: Math.max(0, ...boxes.map(({ y }) => y)) + BOX.height + MARGIN,
+  };
+}
+
+/** Returns each lesson's column and the edges to draw, which leave out any that others imply or that close a cycle. */
+function graphOf(lessons: readonly LessonMeta[]) {
   const before = directPrerequisites(lessons);
   const column = columns(lessons, before);
-  const boxes: LessonBox[] = [];
-  const bands: Band[] = [];
-  let y = 0;
-  for (const title of new Set(lessons.map((lesson) => lesson.chapter))) {
-    const here = lessons.filter((lesson) => lesson.chapter === title);
-    const filled = new Map<number, number>();
-    for (const lesson of sortByPrerequisiteHeight(here, before, boxes)) {
-      const at = column.get(lesson.id) ?? 0;
-      const row = filled.get(at) ?? 0;
-      filled.set(at, row + 1);
-      boxes.push({
-        lesson,
-        x: MARGIN + at * (BOX.width + GAP.x),
-        y: y + BAND.head + row * (BOX.height + GAP.y),
-      });
-    }
-    const rows = Math.max(...filled.values());
-    const height = BAND.head + rows * (BOX.height + GAP.y) - GAP.y + BAND.foot;
-    bands.push({ title, y, height });
-    y += height;
-  }
-  const boxById = new Map(boxes.map((box) => [box.lesson.id, box]));
-  const arrows = lessons.flatMap((lesson) =>
-    (before.get(lesson.id) ?? []).map((id) => ({
-      from: boxById.get(id)!,
-      to: boxById.get(lesson.id)!,
-    })),
-  );
-  const width = Math.max(0, ...boxes.map(({ x }) => x)) + BOX.width + MARGIN;
-  return { width, height: y, bands, boxes, arrows };
+  const edges = lessons
+    .flatMap(({ id }) => before.get(id)!.map((from) => ({ from, to: id })))
+    .filter(({ from, to }) => column.get(from)! < column.get(to)!);
+  return { column, edges };
 }
 
 /** Returns the IDs of a lesson's direct and indirect prerequisites. */
@@ -94,8 +177,8 @@ export function allDependents(map: ConceptMap, id: string): ReadonlySet<string> 
 export type Direction = "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown";
 
 /**
- * Returns the box that an arrow key moves to, or null at the edge of the map. Up and down move within the column,
- * across chapters. Left and right move to the nearest nonempty column, preferring a box connected by an arrow.
+ * Returns the box that an arrow key moves to, or null at the edge of the map. Up and down move within the column.
+ * Left and right move to the nearest nonempty column, preferring a box connected by an arrow.
  */
 export function neighbor(map: ConceptMap, id: string, key: Direction): LessonBox | null {
   const here = map.boxes.find(({ lesson }) => lesson.id === id);
@@ -156,23 +239,6 @@ function columns(
     return longest;
   };
   return new Map(lessons.map((lesson) => [lesson.id, depth(lesson.id, new Set())]));
-}
-
-/** Sorts a chapter's lessons by the average vertical position of their prerequisites, so that fewer arrows cross. */
-function sortByPrerequisiteHeight(
-  lessons: readonly LessonMeta[],
-  before: ReadonlyMap<string, readonly string[]>,
-  placed: readonly LessonBox[],
-): readonly LessonMeta[] {
-  const height = new Map(placed.map(({ lesson, y }) => [lesson.id, y]));
-  const order = new Map(lessons.map((lesson, i) => [lesson.id, 1e6 + i]));
-  const weight = (lesson: LessonMeta): number => {
-    const above = (before.get(lesson.id) ?? []).map((id) => height.get(id) ?? order.get(id) ?? 0);
-    return above.length === 0
-      ? order.get(lesson.id)!
-      : above.reduce((sum, value) => sum + value, 0) / above.length;
-  };
-  return lessons.toSorted((a, b) => weight(a) - weight(b));
 }
 
 function reach(id: string, next: (id: string) => readonly string[]): ReadonlySet<string> {

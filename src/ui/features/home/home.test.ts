@@ -1,16 +1,19 @@
-import { describe, expect, it, test } from "vitest";
+import { afterEach, describe, expect, it, test, vi } from "vitest";
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
-import { byChapter } from "../../../lessons/catalog/chapters.ts";
+import { byChapter, chaptersOf } from "../../../lessons/catalog/chapters.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
+import { minutesOf } from "../../../lessons/catalog/minutes.ts";
 import { loadPaths, resolvePath } from "../../../lessons/paths/paths.ts";
 import { paths } from "../../../lessons/paths/text.ts";
 import type { Done } from "../../store/progress.ts";
 import { findLessons } from "./find-lessons.ts";
+import { followPath } from "./followed-path.ts";
 import { progressMark } from "./marks.ts";
 import { lessonAfter, nextLesson } from "./next-lesson.ts";
 
 const makeLesson = (id: string, ...prerequisites: string[]): LessonMeta => ({
   ...{ id, title: `About ${id}`, chapter: "One", summary: "Learn it.", realWorld: ["etcd"] },
+  difficulty: "beginner",
   prerequisites,
 });
 const catalog = [makeLesson("a"), makeLesson("b", "a"), makeLesson("c", "b")];
@@ -40,8 +43,57 @@ describe("the recommended next lesson", () => {
     ).not.toBeNull();
     for (const { id } of catalog) expect(lessonAfter(catalog, [], id)).not.toBeNull();
     expect(lessonAfter(catalog, [], "a")?.id).toBe("b");
-    expect(lessonAfter(catalog, [opened("b")], "a")?.id).toBe("c");
+    expect(lessonAfter(catalog, [opened("b")], "a")?.id).toBe("b");
+    expect(lessonAfter(catalog, [opened("b"), met("b")], "a")?.id).toBe("c");
     for (const { id } of lessons) expect(lessonAfter(lessons, [], id)).not.toBeNull();
+  });
+});
+
+describe("the lesson after this one", () => {
+  afterEach(() => void vi.unstubAllGlobals());
+  const after = (id: string) => lessonAfter(lessons, [], id)?.id;
+
+  it("follows the stored learning path to its end, and otherwise the chapter order", () => {
+    const stored = new Map<string, string>();
+    vi.stubGlobal("localStorage", {
+      getItem: (key: string) => stored.get(key),
+      setItem: (key: string, value: string) => stored.set(key, value),
+    });
+    expect(after("cap")).toBe("primary-backup");
+    followPath("lecture");
+    expect(after("cap")).toBe("raft-election");
+    expect(after("raft-replication")).toBeUndefined();
+    expect(after("client-server")).toBe("two-generals");
+    followPath("interview");
+    expect(after("cap")).toBe("quorum");
+    followPath(null);
+    expect(after("cap")).toBe("primary-backup");
+  });
+});
+
+describe("the teaching order", () => {
+  const order = byChapter(lessons);
+
+  it("starts with the recommended first lesson, which is for beginners", () => {
+    expect(order[0]).toMatchObject({ id: "client-server", difficulty: "beginner" });
+    expect(nextLesson(order, [])).toBe(order[0]);
+  });
+
+  it("has no lesson that comes before one of its prerequisites, or is easier than one", () => {
+    const rank = ({ difficulty }: LessonMeta) =>
+      ["beginner", "intermediate", "advanced"].indexOf(difficulty);
+    for (const [i, lesson] of order.entries())
+      for (const id of lesson.prerequisites) {
+        const earlier = order.slice(0, i).find((candidate) => candidate.id === id);
+        expect(earlier, `${id} before ${lesson.id}`).toBeDefined();
+        expect(rank(lesson), `${lesson.id} after ${id}`).toBeGreaterThanOrEqual(rank(earlier!));
+      }
+  });
+
+  it("describes every chapter and gives every lesson's length", () => {
+    for (const { title, description } of chaptersOf(lessons))
+      expect(description, title).not.toBe("");
+    for (const { id } of lessons) expect(minutesOf(id), id).toBeGreaterThan(0);
   });
 });
 
@@ -54,7 +106,7 @@ test("chapters are sorted in teaching order with unknown ones last, and lessons 
     of("a", "Consensus and commit"),
     of("y", "Nowhere"),
   ];
-  expect(byChapter(mixed).map(({ id }) => id)).toEqual(["c", "a", "b", "x", "y"]);
+  expect(byChapter(mixed).map(({ id }) => id)).toEqual(["b", "c", "a", "x", "y"]);
   // A lesson whose chapter is unknown, such as a misspelled one, is sorted last.
   const known = byChapter([...lessons, of("z", "Elsewhere")]);
   expect(known.at(-1)?.id).toBe("z");
@@ -100,6 +152,13 @@ describe("learning paths", () => {
       }
       const whole = paths.find(({ id }) => id === path.id)!;
       expect(path.steps.length + path.missing).toBe(whole.steps.length);
+    }
+  });
+
+  it("allow enough time for the lessons in each step of the interview path", () => {
+    for (const step of paths.find(({ id }) => id === "interview")!.steps) {
+      const needed = step.lessons.reduce((sum, id) => sum + minutesOf(id)!, 0);
+      expect(Number.parseInt(step.when, 10), step.title).toBeGreaterThanOrEqual(needed);
     }
   });
 

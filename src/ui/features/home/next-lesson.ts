@@ -1,5 +1,6 @@
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { byChapter } from "../../../lessons/catalog/chapters.ts";
+import { followedPath } from "./followed-path.ts";
 import { progressMark } from "./marks.ts";
 import type { Done } from "../../store/progress.ts";
 
@@ -25,21 +26,22 @@ export function nextLesson(
 }
 
 /**
- * Returns the lesson to suggest after `lesson`. In order of preference, that is:
- * 1. An unopened lesson that has `lesson` as a prerequisite.
- * 2. The next unopened lesson.
- * 3. Any lesson that has `lesson` as a prerequisite.
- * 4. The next lesson.
+ * Returns the lesson to suggest after `lesson`, skipping any that the learner has already finished. The order is that
+ * of the learning path, which ends with null. If `lesson` isn't on the path, it's the chapter order, which wraps around.
+ *
+ * @param path the lesson IDs of the learning path that the learner came from
  */
 export function lessonAfter(
   lessons: readonly LessonMeta[],
   list: readonly Done[],
   lesson: string,
+  path: readonly string[] = followedPath(),
 ): LessonMeta | null {
-  const map = byChapter(lessons);
-  const at = map.findIndex((meta) => meta.id === lesson);
-  const others = [...map.slice(at + 1), ...map.slice(0, Math.max(0, at))];
-  const builds = others.filter((meta) => meta.prerequisites.includes(lesson));
-  const fresh = (lesson: LessonMeta) => progressMark(list, lesson.id).type === "new";
-  return builds.find(fresh) ?? others.find(fresh) ?? builds[0] ?? others[0] ?? null;
+  const onPath = path.includes(lesson);
+  const order = onPath
+    ? path.flatMap((id) => lessons.find((meta) => meta.id === id) ?? [])
+    : byChapter(lessons);
+  const at = order.findIndex((meta) => meta.id === lesson);
+  const ahead = [...order.slice(at + 1), ...(onPath ? [] : order.slice(0, Math.max(0, at)))];
+  return ahead.find(({ id }) => progressMark(list, id).type !== "done") ?? ahead[0] ?? null;
 }

@@ -17,6 +17,8 @@ export interface SceneView {
   readonly figures: readonly string[];
   /** The name of the figure that replaces the canvas, if there is one. */
   readonly shows: string | null;
+  /** Whether a click crashes a node and a drawn line partitions the network, as in the lab. */
+  readonly direct?: boolean;
 }
 
 /** The lesson scene on the canvas. */

@@ -8,4 +8,5 @@ export default {
   summary: "Watch messages arrive out of order, and use sequence numbers to ignore stale ones.",
   prerequisites: [],
   realWorld: ["RTP"],
+  difficulty: "beginner",
 } satisfies LessonMeta;

@@ -29,6 +29,7 @@ export function seventy(): readonly LessonMeta[] {
         summary: "Learn what the system guarantees and what breaks it.",
         prerequisites: [...own, ...other],
         realWorld: ["etcd", "Cassandra"],
+        difficulty: "beginner",
       });
     }
   }
