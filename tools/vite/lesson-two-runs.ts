@@ -35,13 +35,14 @@ function parseResult(text: string, line: number): ResultSource {
   return { label, type: type as ResultSource["type"], of };
 }
 
-/** Parses a slider such as `delay` or `threads bottom`. */
+/** Parses a slider such as `delay`, `threads bottom`, or `threads bottom 1 to 8`. */
 export function parseSlider(text: string, line: number): Slider {
-  const [, parameter, runs = "both"] = /^(\S+)(?: (top|bottom))?$/.exec(text) ?? [];
+  const [, parameter, runs = "both", min, max] =
+    /^([\w-]+)(?: (top|bottom))?(?: (\S+) to (\S+))?$/.exec(text) ?? [];
   if (parameter === undefined)
     throw new LessonError(
       line,
-      `“${text}” isn’t a slider; write a parameter’s ID, optionally followed by top or bottom`,
+      `“${text}” isn’t a slider; write a parameter’s ID, optionally followed by top or bottom and by limits such as 1 to 8`,
     );
-  return { parameter, runs: runs as Slider["runs"] };
+  return { parameter, runs: runs as Slider["runs"], ...(min && max && { limits: { min, max } }) };
 }

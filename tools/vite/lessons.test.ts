@@ -40,6 +40,7 @@ test.each([
   ["`opens 900ms`", "`stage-phone w 1 2`", "the same nodes"],
   ["`light w a`", "`slider delay`", "its own “run”"],
   ["`light w a`", "`slider delay` `run 2-numbered`", "one fixed time"],
+  ["`light w a`", "`slider delay 1 to`", "isn’t a slider"],
   ["@log shown", "@shown", "isn’t a tag"],
   ["  otherwise:\n", "", "10 to 20 lines"],
 ])("replacing %j with %j is an error", (from, to, message) => {

@@ -7,6 +7,7 @@ import { describe, expect, test } from "vitest";
 import { SECOND, type Intervention, type LessonScenario } from "#sdk";
 import { readLessonFile } from "../../../tools/vite/lessons.ts";
 import { readMetricValues } from "../../sdk/view/read-metrics.ts";
+import { numberOf } from "../../sim/parameter-range.ts";
 import { Run } from "../../sim/run.ts";
 import { parseActions, parseScript } from "../../sim/script.ts";
 import { Attempt } from "../../sdk/teaching/attempt.ts";
@@ -148,8 +149,11 @@ export function testScenes(scenario: LessonScenario): void {
         const { parameters } = (await play(script)).scenario;
         const range = parameters.find(({ id }) => id === slider.parameter)?.range;
         expect(range, `“${slider.parameter}” must be a parameter with a range`).toBeDefined();
+        const { min, max } = slider.limits ?? range!;
+        const ends = [range!.min, min, max, range!.max].map(numberOf);
+        expect(ends, "the limits must be in the range").toEqual(ends.toSorted((a, b) => a - b));
         const [low, high] = await Promise.all(
-          [range!.min, range!.max].map((value) => play(script, { [slider.parameter]: value })),
+          [min, max].map((value) => play(script, { [slider.parameter]: value })),
         );
         expect(eventsOf(low!)).not.toEqual(eventsOf(high!));
       },

@@ -113,6 +113,8 @@ export interface Slider {
   readonly parameter: string;
   /** With two runs, the one that the slider changes. */
   readonly runs: "top" | "bottom" | "both";
+  /** Limits the slider to a part of the parameter's range. */
+  readonly limits?: { readonly min: string; readonly max: string };
   /** Replaces the parameter's own label. */
   readonly label?: string;
 }

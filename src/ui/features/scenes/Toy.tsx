@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { Slider } from "../../../lessons/catalog/lesson-scenes.ts";
 import { sliderScale } from "../../../worker/messages/parameter-range.ts";
@@ -19,7 +19,8 @@ export function Toy({ sliders }: { readonly sliders: readonly Slider[] }) {
   );
 }
 
-function ToySlider({ slider: { parameter: id, runs, label } }: { readonly slider: Slider }) {
+function ToySlider({ slider }: { readonly slider: Slider }) {
+  const { parameter: id, runs, limits, label } = slider;
   const player = useLessonPlayer();
   const { toy, second } = useStore(player.state);
   const parameter = usePage((page) =>
@@ -29,7 +30,8 @@ function ToySlider({ slider: { parameter: id, runs, label } }: { readonly slider
   const bottom = second?.run.live.getState().settings.parameters[id];
   const [draft, setDraft] = useState<string | null>(null);
   const input = useRef<HTMLInputElement>(null);
-  const range = parameter?.range;
+  const whole = parameter?.range;
+  const range = useMemo(() => whole && { ...whole, ...limits }, [whole, limits]);
   useEffect(() => {
     const element = input.current;
     if (!element || !range) return;
