@@ -30,7 +30,7 @@ export class SceneFilter {
     this.#from = { manifest, run: { nodes, network } };
     const shown = new Set((places ?? manifest.nodes).map(({ id }) => id));
     return (this.#filtered = {
-      manifest: old?.manifest ?? filterManifest(manifest, places, ways),
+      manifest: old?.manifest ?? filterManifest(manifest, places, ways, places === phonePlaces),
       nodes: new Map([...nodes].filter(([id]) => shown.has(id))),
       // Hide link conditions such as latency. A scene sets them only to control its timing, so showing them would be a
       // distraction.
@@ -44,11 +44,13 @@ function filterManifest(
   manifest: Manifest,
   places: SceneView["places"],
   ways: SceneView["ways"],
+  forPhone: boolean,
 ): Manifest {
   if (places === null) return manifest;
   const nodes = places.flatMap(({ id, x, y }) => {
     const card = manifest.nodes.find((node) => node.id === id);
-    return card ? [{ ...card, place: { x, y }, portrait: undefined }] : [];
+    // Without portrait positions, a phone's layout may turn the scene on its side.
+    return card ? [{ ...card, place: { x, y }, portrait: forPhone ? { x, y } : undefined }] : [];
   });
   const shown = new Set(nodes.map(({ id }) => id));
   const { links } = manifest;
