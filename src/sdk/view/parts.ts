@@ -77,6 +77,8 @@ interface WaitingLine {
   readonly length: number;
   /** The first items, starting at the front. If there are fewer than `length`, the colors repeat. */
   readonly items: readonly Ink[];
+  /** Replaces `Room.queue` as the length that fills the lane, if that depends on a setting. */
+  readonly capacity?: number;
 }
 
 interface TapeEntry {

@@ -232,7 +232,7 @@ function placeBeside(
   if (room.crowd !== undefined) {
     slots.crowd = full
       ? { x: left - 190, y: -36, width: 140, height: 150 }
-      : { x: -105, y: body.y - 80, width: 210, height: 58 };
+      : { x: body.width / 2 - 148, y: body.y - 76, width: 148, height: 58 };
   }
   let right = body.x + body.width + 16;
   const beside = (slot: Slot, width: number, height: number, y = -height / 2): void => {

@@ -157,18 +157,20 @@ function drawOwnCrowd(
 ): void {
   if (!crowd) return;
   const full = detail === "full";
-  const at = full ? { x: centerOf(crowd).x, y: 0 } : { x: crowd.x + 42, y: crowd.y + 20 };
-  const wire = full ? `M${at.x + 50} 0 L${body.x} 0` : `M${at.x + 42} ${crowd.y + 44} L0 ${body.y}`;
+  const at = full ? { x: centerOf(crowd).x, y: 0 } : { x: crowd.x + 109, y: crowd.y + 20 };
+  const wire = full
+    ? `M${at.x + 50} 0 L${body.x} 0`
+    : `M${at.x} ${crowd.y + 60} L${at.x} ${body.y}`;
   pen.path(wire, { stroke: pen.palette.link });
   pen.at(at, figureScale(detail), () => drawCrowd(pen, moodOf({ ...frame, status: "up" }, true)));
   pen.text(room.crowd!, at.x, at.y + (full ? 48 : 30), {
     size: nameSize(detail),
-    max: full ? crowd.width : 84,
+    max: full ? crowd.width : 78,
     plate: true,
   });
   const grid = full
     ? { ...crowd, y: 60, height: 56 }
-    : { x: crowd.x + 98, y: crowd.y, width: 110, height: 44 };
+    : { x: crowd.x, y: crowd.y, width: 66, height: 55 };
   drawOutcomes(pen, grid, frame.outcomes?.recent ?? []);
   pen.plates.push(crowd);
 }
@@ -180,7 +182,8 @@ function drawOutsides(
   { nameOf }: NodeOptions,
 ): void {
   const { view } = frame;
-  if (slots.queue) drawQueue(pen, slots.queue, view.queue ?? { length: 0, items: [] }, room.queue!);
+  if (slots.queue && view.queue)
+    drawQueue(pen, slots.queue, view.queue, view.queue.capacity ?? room.queue!);
   if (slots.bucket && view.bucket) drawBucket(pen, slots.bucket, view.bucket);
   if (slots.lock && view.lock) drawLock(pen, slots.lock, view.lock, nameOf);
   if (slots.clock) drawClock(pen, slots.clock);

@@ -169,7 +169,8 @@ export function drawQueue(
   // The rails grow with the queue, and the link runs on up to its last item.
   const back = Math.max(slot.x, front - length * step - 16);
   if (length === 0) return;
-  pen.plate({ ...lane, x: back + 12, width: front - back - 12 });
+  const last = Math.max(slot.x, front - length * step - 4);
+  pen.plate({ ...lane, x: last, width: front - last });
   pen.path(
     `M${back} ${slot.y} L${front} ${slot.y} M${back} ${slot.y + 28} L${front} ${slot.y + 28}`,
     { stroke: over ? palette.broken : palette.edge },
