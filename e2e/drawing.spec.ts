@@ -121,7 +121,7 @@ for (const lesson of CONVERTED) {
           await page.goto(`./#/${lesson}?scene=${s + 1}.${b + 1}`);
           await reader.waitForBeat(beat.caption);
           // A beat can show a figure in place of the canvas.
-          if (await page.getByRole("group", { name: "Canvas", exact: true }).isVisible())
+          if (await page.getByRole("group", { name: "Canvas", exact: true }).first().isVisible())
             await expectLegible(page, `beat ${s + 1}.${b + 1}`);
         }
       }
