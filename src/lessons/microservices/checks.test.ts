@@ -52,7 +52,7 @@ test("goodput isn't claimed, and completed orders fall to zero, while pay is dow
 test.each([
   ["at 1s loss all 10%; at 2s loss all 0%", "loses 10%"],
   ["at 10s set orders 12", "changed at"],
-  ["set limit 0", "fail at stock"],
+  ["set limit 0", "fail the inventory check"],
 ])("the computed goodput is left out after: %s", (line, note) => {
   expect(figureOf(play(scenario, `${SALE}; ${line}`, 20), "goodput")).toMatchObject({
     rows: [{}],
@@ -63,11 +63,11 @@ test.each([
 test("the computed goodput is right for a short timeout", () => {
   const run = play(scenario, `${SALE}; set timeout 240ms; set limit 4`, 60);
   const table = JSON.stringify(figureOf(run, "goodput"));
-  const [measured, computed] = [...table.matchAll(/(\d+) %/g)].map((match) => Number(match[1]));
+  const [measured, computed] = [...table.matchAll(/(\d+)%/g)].map((match) => Number(match[1]));
   expect(Math.abs(measured! - computed!)).toBeLessThan(8);
 });
 
 test.each(["pause pay", "cut shop-pay"])("“%s” counts as downtime", (fault) => {
   const run = play(scenario, `set orders 0; set pages 0; at 5s ${fault}`, 10);
-  expect(figureOf(run, "availability")).toHaveProperty("rows.0.cells.0.text", "50.00 %");
+  expect(figureOf(run, "availability")).toHaveProperty("rows.0.cells.0.text", "50.00%");
 });

@@ -6,9 +6,9 @@ export const terms: readonly Term[] = [
     term: "microservices",
     also: ["microservice"],
     about: "Resilience",
-    eli5: "A big job is split among helpers who each do one thing.",
+    eli5: "A big job gets split up, and each helper does one part.",
     expert:
-      "An application built from small services that own their data, are deployed separately and call each other over the network.",
+      "An application built from small services that own their data, are deployed separately, and call each other over the network.",
     related: ["service-bus", "cascading-failure"],
   },
   {
@@ -16,35 +16,35 @@ export const terms: readonly Term[] = [
     term: "graceful degradation",
     also: ["fallback"],
     about: "Resilience",
-    eli5: "If there is no balloon, you get a sticker.",
-    expert: "Giving a simpler answer, the fallback, when an optional dependency fails.",
+    eli5: "If there aren’t any balloons, you get a sticker instead.",
+    expert: "Returning a simpler response, called a fallback, when an optional dependency fails.",
     related: ["circuit-breaker", "bulkhead"],
   },
   {
     id: "cascading-failure",
     term: "cascading failure",
     about: "Resilience",
-    eli5: "One helper is stuck, and soon everybody who waits for him is stuck too.",
+    eli5: "One helper gets stuck, and soon everyone who’s waiting for that helper is stuck too.",
     expert:
-      "A failure that spreads to healthy parts, for example through the threads that callers block while they wait.",
+      "A failure that spreads to healthy components, such as when callers run out of threads while waiting for a slow service.",
     related: ["bulkhead", "littles-law"],
   },
   {
     id: "bulkhead",
     term: "bulkhead",
     about: "Resilience",
-    eli5: "Only a few waiters may wait at the same counter.",
+    eli5: "Only a few waiters can wait in the same line.",
     expert:
-      "A limit on the threads or connections that one dependency may hold, so that its failure leaves the rest usable (Nygard 2007).",
+      "A limit on the threads or connections that one dependency can hold, so that the rest stay available if it fails (Nygard 2007).",
     related: ["cascading-failure", "circuit-breaker"],
   },
   {
     id: "load-shedding",
     term: "load shedding",
     about: "Resilience",
-    eli5: "Saying “no” to some guests, so that the others are served in time.",
+    eli5: "Telling a few kids, “Sorry, not now,” so that everyone else gets lunch on time.",
     expert:
-      "Rejecting excess requests early and cheaply, so that goodput stays near the capacity under overload.",
+      "Rejecting excess requests early and cheaply, so that goodput stays near capacity under overload.",
     related: ["goodput", "backpressure"],
   },
   {
@@ -52,9 +52,9 @@ export const terms: readonly Term[] = [
     term: "enterprise service bus",
     also: ["ESB", "SOA", "service-oriented architecture"],
     about: "Resilience",
-    eli5: "One runner carries all slips.",
+    eli5: "One runner carries everyone’s tickets.",
     expert:
-      "Central middleware that routes and translates the messages between services. It is common in service-oriented architectures.",
+      "Central middleware that routes and translates messages between services. It’s common in service-oriented architectures.",
     related: ["microservices", "availability"],
   },
 ];

@@ -2,9 +2,11 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "The shop is a café. For a meal, a waiter goes to the kitchen and then the register. For a balloon, a waiter goes to the balloon stand and waits there.",
+    five: "This is a café. To get a lunch, a waiter goes to the kitchen and then the cashier. To get a balloon, a waiter stands in line at the balloon stand.",
     student:
-      "A shop calls three [microservices](term:microservices). Orders need stock and then pay, while product pages need recs for recommendations. Each request holds one of the shop’s threads while it waits.",
+      "The Shop calls three [microservices](term:microservices). An order needs Inventory and then Payments, while a page view needs Recommendations. Each request holds one of the Shop’s threads while it waits.",
+    expert:
+      "A thread-per-request front end makes blocking calls to three single-worker [microservices](term:microservices). Arrivals are Poisson and open loop, and nothing is retried.",
   },
   mainSetting: { rule: "bulkhead" },
   traffic: { parameter: "orders", unit: "orders/s", values: ["0", "3", "9", "11", "20"] },
@@ -17,43 +19,93 @@ export const lab: LabGuide = {
   ],
   explanations: [
     {
+      down: "client",
+      text: {
+        five: "The waiters are gone, and there’s no one else to help the kids.",
+        student:
+          "Every request goes through the Shop, so healthy services can’t help while it’s down.",
+        expert:
+          "The Shop is a single point of failure. A crash loses its calls in progress, but the services still process the ones that they received.",
+      },
+    },
+    {
       settings: { bulkhead: "on" },
       down: "service",
       text: {
-        five: "Only a few waiters may wait for balloons, so the rest can bring meals. But every meal needs both the kitchen and the register.",
+        five: "Only a few waiters can wait for balloons, so the rest can bring lunch. But every lunch needs both the kitchen and the cashier.",
         student:
-          "A call to a failed service holds its thread until it times out. The [bulkhead](term:bulkhead) limits how many threads recs can hold, but orders can’t do without stock or pay.",
+          "A call to a failed service holds its thread until it times out. The [bulkhead](term:bulkhead) limits how many threads Recommendations can hold, but orders still need Inventory and Payments.",
+        expert:
+          "Only Recommendations has a [bulkhead](term:bulkhead) and a fallback. Calls to a failed hard dependency can hold up to rate × timeout threads, which can starve page views too.",
       },
     },
     {
       down: "service",
       text: {
-        five: "Waiters stand and wait at a counter even when nobody’s there. If they’re all stuck waiting, nobody is left to bring meals.",
+        five: "Waiters keep standing in line even when no one’s there to help them. If they all get stuck, no one is left to bring lunch.",
         student:
-          "A call to a failed service holds its thread until it times out. With no bulkhead, even optional calls to recs can fill a limited thread pool, causing a [cascading failure](term:cascading-failure).",
+          "A call to a failed service holds its thread until it times out. With no bulkhead, even optional calls to Recommendations can fill the thread pool, causing a [cascading failure](term:cascading-failure).",
+        expert:
+          "By [Little’s law](term:littles-law), calls to a failed service need rate × timeout threads. If that exceeds the shared pool, unrelated requests are refused.",
       },
     },
     {
       fault: "network",
       text: {
-        five: "A waiter who gets no answer stands there for a long time and can’t help anyone else.",
+        five: "A waiter who doesn’t get an answer stands there for a long time and can’t help anyone else.",
         student:
-          "To the shop, a cut link looks like a crashed service. Each call over that link holds a thread until it times out.",
+          "To the Shop, a cut link looks like a crashed service. Each call over that link holds a thread until it times out.",
+        expert:
+          "Lost messages fail slowly, so each call holds its thread for the full timeout. If only the response from Payments is lost, the card is charged anyway.",
+      },
+    },
+    {
+      settings: { recs: "slow", bulkhead: "on" },
+      text: {
+        five: "The balloon pump is broken. Only a few waiters can wait for it, so the rest can bring lunch.",
+        student:
+          "Recommendations is 100 times slower. The [bulkhead](term:bulkhead) caps the threads that wait for it, and extra page views skip the call.",
+        expert:
+          "The [bulkhead](term:bulkhead) caps concurrent calls, so it acts before any call times out. It protects checkout only if it’s smaller than the pool.",
+      },
+    },
+    {
+      settings: { recs: "slow" },
+      text: {
+        five: "The balloon pump is broken, and any waiter can get stuck in that line. Then who will bring lunch?",
+        student:
+          "Recommendations is 100 times slower, and nothing limits how many threads can wait for it. Orders need those same threads.",
+        expert:
+          "Slow calls need up to rate × timeout threads from the shared pool. A fallback doesn’t help, because it runs only after the timeout.",
       },
     },
     {
       settings: { wiring: "bus" },
       text: {
-        five: "Every waiter hands their slip to one messenger. If the messenger stops, no slips get through.",
+        five: "Every waiter hands their ticket to one runner. If the runner stops, no tickets get through.",
         student:
-          "Every call passes through the [service bus](term:service-bus), so the bus is a single point of failure for all three services.",
+          "Every call passes through the [service bus](term:service-bus), so it’s a single point of failure for all three services.",
+        expert:
+          "The [service bus](term:service-bus) is in series with every call, so its availability multiplies each service’s. It stores nothing on disk.",
+      },
+    },
+    {
+      settings: { threads: "unlimited" },
+      text: {
+        five: "The café has lots of waiters now, but still only one cashier. If kids come too fast, their tickets pile up.",
+        student:
+          "With no thread limit, any excess load piles up at the services. Payments can handle 10 orders per second, and its queue policy decides who gets served.",
+        expert:
+          "Without a thread limit, there’s no [backpressure](term:backpressure). Above 10 orders per second, an unbounded FIFO queue drives goodput to zero, while LIFO or a short queue keeps it near capacity.",
       },
     },
     {
       text: {
-        five: "Each waiter helps one guest at a time. When all the waiters are busy, the next guest is sent away.",
+        five: "Each waiter helps one kid at a time. When all the waiters are busy, the next kid gets turned away.",
         student:
-          "Each request holds a thread until it finishes, so slow calls tie up more threads. When no thread is free, the shop refuses new requests.",
+          "Each request holds a thread until it finishes, so slow calls tie up more threads. When no thread is free, the Shop refuses new requests.",
+        expert:
+          "The Shop has no queue, so it refuses a request when the pool is full. On average, busy threads equal the admitted rate times the latency.",
       },
     },
   ],
@@ -61,23 +113,23 @@ export const lab: LabGuide = {
     {
       done: "crash recs",
       text: {
-        five: "Click recs to close the balloon stand. Do people still get their meals?",
-        student: "Crash recs. Do orders still go through?",
+        five: "Click Balloons to close the balloon stand. Do the kids still get lunch?",
+        student: "Crash Recommendations. Do orders still go through?",
       },
     },
     {
       done: "rule bulkhead off",
       text: {
         five: "Turn off “bulkhead” while the balloon stand is closed. Where do all the waiters end up?",
-        student: "Turn off “bulkhead” while recs is down. Why do orders start to fail?",
+        student: "Turn off “bulkhead” while Recommendations is down. Why do orders start to fail?",
       },
     },
     {
       done: "crash pay",
       text: {
-        five: "Use “Heal all,” turn “bulkhead” back on, and click pay to close the register. Can anyone eat?",
+        five: "Use “Heal all,” turn “bulkhead” back on, and click Cashier to send the cashier home. Can anyone get lunch?",
         student:
-          "Use “Heal all,” turn “bulkhead” back on, and crash pay. Does the bulkhead help this time?",
+          "Use “Heal all,” turn “bulkhead” back on, and crash Payments. Does the bulkhead help this time?",
       },
     },
   ],

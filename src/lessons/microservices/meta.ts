@@ -5,7 +5,7 @@ export default {
   title: "Microservices",
   chapter: "Resilience, operations, security",
   summary:
-    "The least important service gets slow, and the shop stops selling: how to contain a failure.",
+    "One slow, unimportant service can take down a whole store. Learn how to contain the damage.",
   prerequisites: ["circuit-breaker"],
   realWorld: ["Netflix Hystrix", "Resilience4j", "enterprise service buses (SOA)"],
   difficulty: "intermediate",

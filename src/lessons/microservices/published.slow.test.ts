@@ -1,4 +1,4 @@
-/** Overload and availability as they are measured here, against queueing theory and the product rule. */
+/** Compares the measured goodput and availability with queueing theory and the product rule. */
 import { expect, test } from "vitest";
 import { drawAt, exponentialTime, type Response, type Settings } from "#sdk";
 import type { TimerParams } from "../../sim/behavior.ts";
@@ -10,10 +10,10 @@ import { disciplineOf, service, SERVICE_TIME } from "../../protocols/microservic
 import { timeoutOf } from "../../protocols/microservices/settings.ts";
 import { inTime } from "../../protocols/microservices/theory.ts";
 
-/** In mean service times. The reference’s table was measured with 50,000. */
+/** The length of a run, in mean service times. The reference's table was measured with 50,000. */
 const LENGTH = 8_000;
 
-/** The share answered in time in the second half. Drives pay’s program without shop and network: that is several times quicker. */
+/** Returns the fraction answered in time during the second half. It runs the payment service alone, which is several times faster. */
 function answered(load: number, settings: Settings): number {
   const mean = SERVICE_TIME.pay;
   const end = LENGTH * mean;
@@ -59,7 +59,7 @@ test.each([
   [1.1, 100, "limit 50", 0.909_091, 0.035],
   // A simulated value. It varies more, since most waits end near the timeout.
   [1.1, 100, "drop expired", 0.83, 0.05],
-])("load %d, patience %d, %s: %d are in time", (load, timeout, queue, expected, tolerance) => {
+])("load %d, timeout %d, %s: %d are in time", (load, timeout, queue, expected, tolerance) => {
   const settings = startingSettings(scenario, {
     parameters: {
       timeout: `${timeout / 10}s`,
@@ -75,12 +75,12 @@ test.each([
 });
 
 test.each([
-  ["2-fallback", 2, outcomes, "pages", ["0", "1", "0"]],
-  ["3-cascade", 30, outcomes, "orders", ["33", "–", "56"]],
-  ["4-bulkhead", 30, outcomes, "orders", ["89", "–", "0"]],
-  ["6-newest-first", 220, goodput, "measured, last 100 s", ["89 %"]],
-  ["7-shed-load", 220, goodput, "measured, last 100 s", ["89 %"]],
-  ["8-bus", 10_000, availability, "both, measured", ["99.89 %", "9.6 h"]],
+  ["2-fallback", 2, outcomes, "page views", ["0", "1", "0"]],
+  ["3-cascade", 30.65, outcomes, "orders", ["33", "–", "56"]],
+  ["4-bulkhead", 30.65, outcomes, "orders", ["89", "–", "0"]],
+  ["6-newest-first", 220, goodput, "measured, last 100 s", ["89%"]],
+  ["7-shed-load", 220, goodput, "measured, last 100 s", ["89%"]],
+  ["8-bus", 10_000, availability, "both, measured", ["99.89%", "9.6 h"]],
 ])("the whole shop in %s measures what the caption says", (name, seconds, metric, label, texts) => {
   const run = play({ ...scenario, metrics: [metric] }, `${name}.txt`, seconds);
   const row = { label, cells: texts.map((text) => ({ text })) };

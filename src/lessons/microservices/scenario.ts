@@ -1,4 +1,4 @@
-/** A shop and its three services, joined directly or through a service bus. */
+/** A shop and its three services, connected directly or through a service bus. */
 import {
   lesson,
   SECOND,
@@ -42,11 +42,18 @@ function variant({ wiring }: Choices) {
     links: (from: NodeSpec, to: NodeSpec) =>
       from.id === hub || to.id === hub ? { latency } : null,
     layout: {
-      shop: { x: 0.12, y: 0.47 },
-      stock: { x: 0.64, y: 0.14 },
-      pay: { x: 0.88, y: 0.47 },
-      recs: { x: 0.64, y: 0.8 },
-      ...(hub === "bus" && { bus: { x: 0.4, y: 0.47 } }),
+      shop: { x: hub === "bus" ? 0.24 : 0.34, y: 0.47 },
+      stock: { x: 0.82, y: 0.18 },
+      pay: { x: 0.82, y: 0.47 },
+      recs: { x: 0.82, y: 0.78 },
+      ...(hub === "bus" && { bus: { x: 0.5, y: 0.47 } }),
+    },
+    portrait: {
+      shop: { x: 0, y: hub === "bus" ? 0 : 0.2 },
+      stock: { x: 1, y: 0 },
+      pay: { x: 1, y: 0.5 },
+      recs: { x: 1, y: 1 },
+      ...(hub === "bus" && { bus: { x: 0, y: 0.9 } }),
     },
     timers: [
       "nextOrder",
@@ -67,9 +74,17 @@ export const scenario = lesson({
   rules,
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput, customersServed],
   metrics: [outcomes, goodput, threads, availability],
-  // Connections carry nothing twice.
+  // Calls use TCP, which never delivers a message twice.
   faults: { ...DEFAULT_FAULTS, stall: true, duplication: 0 },
   operations: ["order", "page"].map((f) => ({ f, label: f, arguments: [] })),
+  names: { shop: "Shop", stock: "Inventory", pay: "Payments", recs: "Recommendations", bus: "Bus" },
+  childNames: {
+    shop: "Waiters",
+    stock: "Kitchen",
+    pay: "Cashier",
+    recs: "Balloons",
+    bus: "Runner",
+  },
   renderers,
   legend,
   presets,

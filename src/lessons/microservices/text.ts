@@ -1,4 +1,4 @@
-/** The troubles behind the lab’s buttons. */
+/** The lab's presets. */
 import { later, type Preset } from "#sdk";
 
 export const presets: readonly Preset[] = [
@@ -6,21 +6,21 @@ export const presets: readonly Preset[] = [
     id: "slow-recs",
     label: "Slow recommendations",
     key: "S",
-    help: "For 20 s, recs begins each request at 1% of its speed.",
+    help: "Makes recs 100 times slower for the requests that it starts in the next 20 s.",
     script: (world) => ["set recs slow", `at ${later(world, 20)} set recs fast`],
   },
   {
     id: "sale",
     label: "10% overload",
     key: "R",
-    help: "The shop lets in 11 orders a second. pay can serve 10.",
+    help: "Removes the thread limit and sends 11 orders per second, although pay can handle only 10.",
     script: () => ["set threads unlimited", "set orders 11"],
   },
   {
     id: "bus-down",
     label: "Crash the bus",
     key: "K",
-    help: "A new run in which all calls go through a bus. It is down from 2 s to 6 s.",
+    help: "Starts a new run in which every call goes through a bus, which is down from 2 s to 6 s.",
     opens: ["set wiring bus", "set timeout 1s", "at 2s crash bus", "at 6s restart bus"],
   },
 ];

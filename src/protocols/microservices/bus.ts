@@ -1,10 +1,10 @@
 /** An enterprise service bus for synchronous calls: it translates each message and routes it. A crash loses the messages inside. */
 import { MILLISECOND, protocol } from "#sdk";
 import type { logEvents } from "./text.ts";
-import type { ShopMessage } from "./services.ts";
+import type { ShopMessage } from "./messages.ts";
 
 export interface Bus {
-  /** The oldest first. */
+  /** The messages that the bus hasn't forwarded yet, oldest first. */
   readonly inside: readonly ShopMessage[];
 }
 
@@ -14,7 +14,7 @@ const { machine, action } = protocol<ShopMessage, typeof logEvents, Bus>()({
   delays: { translation: () => MILLISECOND },
 });
 
-/** A message without what the kernel adds for its receiver. */
+/** Copies a message without the fields that the simulator adds on delivery. */
 function copyOf(message: ShopMessage): ShopMessage {
   const { type, id, attempt } = message;
   return type === "Request"

@@ -1,8 +1,7 @@
-/** What each defence guarantees. Each promise is about one node and its own clock, so none assumes anything of the network. */
+/** The guarantee behind each rule. Each involves only one node and its own clock, so none depends on the network. */
 import {
   firstEventId,
   defineChecks,
-  formatSpan,
   HOLDS,
   nodeSelectors,
   outOfModel,
@@ -10,14 +9,13 @@ import {
   checkedUnless,
   notChecked,
   notGuaranteed,
-  plural,
   ruleOn,
   World,
   type QueueContext,
   type CheckResult,
   type StepView,
 } from "#sdk";
-import type { logEvents } from "./text.ts";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { BULKHEAD, bulkheadOf, limitOf, threadsOf, timeoutOf } from "./settings.ts";
 import { checkoutFault } from "./progress.ts";
 import { pagesIn, type Shop } from "./shop.ts";
@@ -50,10 +48,7 @@ export const checkoutSurvives = defineMonitor<{
   readonly inherited: number;
   readonly result: CheckResult;
 }>({
-  id: "checkout-survives",
-  title: "Recommendations never crowd out checkout",
-  eli5: "However slow the balloons are, most waiters are there for meals.",
-  source: "Nygard 2007, Bulkheads",
+  ...invariantInfo.checkoutSurvives,
   start: () => ({ inherited: 0, result: HOLDS }),
   on: {
     log: {
@@ -63,8 +58,7 @@ export const checkoutSurvives = defineMonitor<{
         const pages = pagesNow(world);
         const [size, threads] = [bulkheadOf(world.settings), threadsOf(world.settings)];
         const evidence = {
-          eli5: `A hungry guest is sent away, because ${plural(pages, "{n} waiter waits", "{n} waiters wait")} for balloons.`,
-          expert: `An order is refused because ${plural(pages, "{n} thread waits", "{n} threads wait")} for recs, which no order needs.`,
+          ...verdicts.crowdedOut(pages),
           nodes: [node, "recs"],
           events: [id],
         };
@@ -74,7 +68,7 @@ export const checkoutSurvives = defineMonitor<{
         const fault =
           size >= threads
             ? `a bulkhead of ${size} leaves none of the shop’s threads for orders`
-            : "those pages got their threads before the bulkhead changed";
+            : "those page views got their threads before the bulkhead changed";
         return { inherited, result: notGuaranteed(evidence, fault) };
       },
     },
@@ -89,15 +83,12 @@ export const checkoutSurvives = defineMonitor<{
 /** Goodput is checked over this many orders. */
 const WINDOW = 20;
 
-/** How the latest orders ended. `crowded`: refused while pages held more threads than a bulkhead allows. */
+/** How the latest orders ended. A `crowded` order was refused while page views held more threads than a bulkhead allows. */
 type Ends = readonly Readonly<{ id: number; how: "ok" | "crowded" | "failed" }>[];
 
 /** Goodput is lost while most orders fail. That violates the guarantee only if pages crowded out most of those. */
 const goodputMonitor = defineMonitor<{ readonly inherited: number; readonly ends: Ends }>({
-  id: "checkout-goodput",
-  title: "Checkout keeps its goodput when recs is slow",
-  eli5: `However slow recs is, at least half of the last ${WINDOW} orders succeed.`,
-  source: "Nygard 2007, Bulkheads",
+  ...invariantInfo.keepsGoodput,
   start: () => ({ inherited: 0, ends: [] }),
   on: {
     return(state, { id, data: { operation, outcome, data } }, world) {
@@ -118,15 +109,14 @@ const goodputMonitor = defineMonitor<{ readonly inherited: number; readonly ends
       return notChecked("no order has succeeded yet");
     if (lost.length <= WINDOW / 2) return HOLDS;
     const { result } = violated({
-      eli5: `${lost.length} of the last ${ends.length} hungry guests got no meal.`,
-      expert: `${lost.length} of the last ${ends.length} orders did not succeed.`,
+      ...verdicts.goodputLost(lost.length, ends.length),
       nodes: ["shop"],
       events: lost.map(({ id }) => id),
     });
     if (lost.filter(({ how }) => how === "crowded").length > lost.length / 2) return result;
     return outOfModel(
       result,
-      "But checkout itself is broken or overloaded, or the bulkhead leaves it too few threads. Nothing was guaranteed.",
+      "The guarantee doesn’t apply, because checkout itself is broken or overloaded, or the bulkhead leaves it too few threads.",
     );
   },
 });
@@ -134,10 +124,7 @@ const goodputMonitor = defineMonitor<{ readonly inherited: number; readonly ends
 export const keepsGoodput = checkedUnless(goodputMonitor, checkoutFault);
 
 export const boundedBacklog = defineInvariant<null>({
-  id: "bounded-backlog",
-  title: "Queues stay bounded",
-  eli5: "No pile of slips grows for ever.",
-  source: "Beyer et al. 2016, chapter 22",
+  ...invariantInfo.boundedBacklog,
   start: () => null,
   step(_, step) {
     const now = services.getContext(step.node);
@@ -146,8 +133,7 @@ export const boundedBacklog = defineInvariant<null>({
     if (!now || !before || now.queue.length <= Math.max(before.queue.length, limitOf(now)))
       return null;
     return violated({
-      eli5: `${now.queue.length} slips lie at ${now.id}, and nobody says “no”.`,
-      expert: `${now.queue.length} requests wait at ${now.id}, more than ${limitOf(now)}, and it rejects none.`,
+      ...verdicts.overLimit(now.id, now.queue.length, limitOf(now)),
       nodes: [now.id],
       events: [firstEventId(step)],
     });
@@ -155,10 +141,7 @@ export const boundedBacklog = defineInvariant<null>({
 });
 
 export const freshBeforeExpired = defineInvariant<null>({
-  id: "fresh-before-expired",
-  title: "Expired requests do not go before fresh ones",
-  eli5: "Guests who have just come are served before those who left long ago.",
-  source: "Maurer 2015, Adaptive LIFO",
+  ...invariantInfo.freshBeforeExpired,
   start: () => null,
   step(_, step) {
     const now = services.getContext(step.node);
@@ -168,8 +151,7 @@ export const freshBeforeExpired = defineInvariant<null>({
     const older = (now.queue.at(-1)?.queued ?? 0) - begun.queued;
     if (older <= timeoutOf(now)) return null;
     return violated({
-      eli5: `${now.id} picks up the slip of a guest who has left. A newer one must wait.`,
-      expert: `${now.id} begins a request that has waited for longer than the timeout. One that came ${formatSpan(older)} later must wait.`,
+      ...verdicts.expiredFirst(now.id, older),
       nodes: [now.id],
       events: [firstEventId(step)],
     });

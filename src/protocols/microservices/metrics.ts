@@ -1,4 +1,4 @@
-/** How orders and pages end, what the threads wait for, and how long pay is out of reach. */
+/** Measures the outcomes of requests, what holds each thread, and how long the payment service is unreachable. */
 import {
   axis,
   defineChecks,
@@ -74,15 +74,16 @@ export const outcomes = defineMetric<Outcomes>({
     return [
       percentValue("paid", "orders completed", paid.sum, paid.count + stuck.length, {
         kind: "availability",
+        tone: (percent) => (percent < 50 ? "bad" : percent > 90 ? "good" : "plain"),
       }),
-      percentValue("fallback", "pages with fallback", fallback.sum, fallback.count),
+      percentValue("fallback", "page views with fallback", fallback.sum, fallback.count),
     ];
   },
   figure: ({ counts: { paid, order, recommendations, bestsellers, page } }) => ({
     type: "table",
     title: "What customers got",
-    columns: ["done", "fallback", "failed"],
-    rows: [row("orders", paid, "–", order), row("pages", recommendations, bestsellers, page)],
+    columns: ["served", "fallback", "failed"],
+    rows: [row("orders", paid, "–", order), row("page views", recommendations, bestsellers, page)],
   }),
 });
 
@@ -142,13 +143,13 @@ function expected({ fault, since }: Goodput, from: Micros, world: World): number
   const clause = faultSince(fault, from);
   if (clause !== null) return clause;
   if (threadsOf(world.settings) < Infinity)
-    return "the thread limit keeps some orders from reaching pay";
+    return "the thread limit keeps some orders from reaching the payment service";
   if (since > from) return `the settings or the network changed at ${formatSeconds(since)}`;
   const part = inTimeAt("pay", world);
   if (part === null)
     return "it doesn’t cover dropping expired requests, or a limit on a newest-first queue";
   return inTimeAt("stock", world)! < PAST_STOCK
-    ? "some orders already fail at stock"
+    ? "some orders already fail the inventory check"
     : Math.round(100 * part);
 }
 
@@ -182,10 +183,10 @@ export const goodput = defineMetric<Goodput>({
     const sum = (what: "paid" | "all") => last.reduce((total, span) => total + span[what], 0);
     const computed = expected(state, from * SECOND, world);
     const percent = Math.round((100 * sum("paid")) / sum("all"));
-    const rows = [row(`measured, last ${to - from} s`, `${percent} %`)];
-    const table = { type: "table", title: "Share answered in time", rows } as const;
+    const rows = [row(`measured, last ${to - from} s`, `${percent}%`)];
+    const table = { type: "table", title: "Success rate", rows } as const;
     if (typeof computed === "string") return { ...table, note: formulaNote(computed) };
-    return { ...table, rows: [...rows, row("computed, long run", `${computed} %`)] };
+    return { ...table, rows: [...rows, row("computed, long run", `${computed}%`)] };
   },
   plots(state, world) {
     const spans = spansUntil(state, world);
@@ -195,7 +196,7 @@ export const goodput = defineMetric<Goodput>({
     const computed = expected(state, from, world);
     const series = [measuredSeries("run", "this run", "line", points)];
     const x = axis("seconds", { from: 0 });
-    const y = axis("of the orders", { unit: "%", from: 0, to: 100 });
+    const y = axis("orders", { unit: "%", from: 0, to: 100 });
     const plot = { id: "in-time", title: "Orders completed in time", x, y, series };
     if (typeof computed === "string") return [{ ...plot, note: formulaNote(computed) }];
     const level = spans
@@ -205,7 +206,7 @@ export const goodput = defineMetric<Goodput>({
   },
 });
 
-/** A task on its thread; `to` null while it holds it. */
+/** The time that a task spent on a thread. `to` is null while it's still there. */
 interface Held {
   readonly op: number;
   readonly page: boolean;
@@ -213,7 +214,7 @@ interface Held {
   readonly to: Micros | null;
 }
 
-/** How far the threads’ time lines reach back. */
+/** How far back the threads' timelines go. */
 const SHOWN = 6 * SECOND;
 /** The figure has room for this many threads. A task takes the first free one. */
 const MAX_LINES = 24;
@@ -253,7 +254,7 @@ export const threads = defineMetric<readonly (readonly Held[])[]>({
           epoch: valueColor(page ? "page" : "order"),
         })),
     }));
-    const title = "Threads: orders are blue, pages purple";
+    const title = "Threads (blue: orders, purple: page views)";
     const more = threadsOf(settings) > MAX_LINES && {
       below: `The first ${MAX_LINES} of ${threadsOf(settings)} threads`,
     };
@@ -261,7 +262,7 @@ export const threads = defineMetric<readonly (readonly Held[])[]>({
   },
 });
 
-/** Which nodes are out of reach since when, and the downtime before that, in simulated µs. */
+/** The nodes that have been unreachable since `since`, and the downtime before that, in simulated µs. */
 interface Downtime extends Readonly<Record<"since" | "pay" | "bus" | "either", Micros>> {
   readonly down: readonly string[];
 }
@@ -282,13 +283,13 @@ function availabilityRow(label: string, up: number): TableRow {
   const hours = (1 - up) * 365 * 24;
   return row(
     label,
-    `${(100 * up).toFixed(2)} %`,
+    `${(100 * up).toFixed(2)}%`,
     hours < 1 ? `${Math.round(60 * hours)} min` : `${hours.toFixed(1)} h`,
   );
 }
 
 /** Returns whether a node is crashed or paused, or can't exchange messages with its caller. */
-function isOutOfReach(world: World, id: string, caller: string): boolean {
+function isUnreachable(world: World, id: string, caller: string): boolean {
   const [node, from] = [world.node(id), world.node(caller)];
   const links = [
     world.network.link(from.index, node.index)!,
@@ -312,7 +313,7 @@ export const availability = defineMetric<Downtime>({
   step(before, { events }, world) {
     if (!events.some(isDisturbance)) return before;
     const callers = hasBus(world) ? { pay: "bus", bus: "shop" } : { pay: "shop" };
-    const down = Object.entries(callers).filter(([id, caller]) => isOutOfReach(world, id, caller));
+    const down = Object.entries(callers).filter(([id, caller]) => isUnreachable(world, id, caller));
     return { ...upTo(before, world.time), down: down.map(([id]) => id) };
   },
   read: () => [],
@@ -323,7 +324,7 @@ export const availability = defineMetric<Downtime>({
     const table = {
       type: "table",
       title: "Availability in this run",
-      columns: ["up", "down a year"],
+      columns: ["uptime", "downtime per year"],
       rows,
     } as const;
     if (!hasBus(world)) return table;

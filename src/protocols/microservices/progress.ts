@@ -1,4 +1,4 @@
-/** When the shop has to serve its customers. Overload excuses it only where a queue or the thread pool really fills up. */
+/** Checks that the shop serves its customers. Overload suspends the check only if a queue or the thread pool fills up. */
 import {
   clientsServed,
   formatSpan,
@@ -11,7 +11,8 @@ import {
   type Settings,
   type World,
 } from "#sdk";
-import { disciplineOf, SERVICE_TIME, type Service } from "./services.ts";
+import type { Service } from "./messages.ts";
+import { disciplineOf, SERVICE_TIME } from "./services.ts";
 import { BULKHEAD, bulkheadOf, rateOf, threadsOf, timeoutOf } from "./settings.ts";
 
 /** Any single request can fail by chance, so the time limit leaves room for this many to arrive. */
@@ -74,7 +75,7 @@ function poolFault(world: World): string | null {
   const pages = Math.min(bulkhead, threadsWaitingFor(world, "recs"));
   const orders = threadsWaitingFor(world, "stock") + threadsWaitingFor(world, "pay");
   if (pages === 0 || orders === 0 || pages + orders < threadsOf(settings)) return null;
-  return `the shop is overloaded: orders and pages need about ${Math.ceil(pages + orders)} threads, and it has ${threadsOf(settings)}`;
+  return `the shop is overloaded: orders and page views need about ${Math.ceil(pages + orders)} threads, and it has ${threadsOf(settings)}`;
 }
 
 /** An order makes two calls, and each can take a whole timeout. */

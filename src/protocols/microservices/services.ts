@@ -1,36 +1,28 @@
-/** Stock, payment and recommendations: each is one worker behind a queue (`request-queue.ts`), which rules and knobs manage. */
+/** The inventory, payment, and recommendation services. Each has one worker behind a queue that the settings control. */
 import {
   MILLISECOND,
   defineQueueServer,
   ruleOn,
+  type Micros,
   type QueueDiscipline,
   type QueueContext,
-  type Rejected,
-  type Request,
-  type Response,
   type Settings,
 } from "#sdk";
+import type { Service } from "./messages.ts";
 import { limitOf, NEWEST_FIRST, SHED_LOAD, timeoutOf } from "./settings.ts";
 
 /** The mean time that each service needs for a request, in local µs. */
-export const SERVICE_TIME = {
+export const SERVICE_TIME: Readonly<Record<Service, Micros>> = {
   stock: 20 * MILLISECOND,
   pay: 100 * MILLISECOND,
   recs: 100 * MILLISECOND,
 };
-export type Service = keyof typeof SERVICE_TIME;
 
-/** A request that names its service, so that a bus can route it. */
-export interface Call extends Request {
-  readonly service: Service;
-}
-export type ShopMessage = Call | Response | Rejected;
-
-/** The share of its full speed at which a service works. */
+/** Returns a service's speed as a fraction of its full speed. */
 export const speedOf = ({ id, parameters }: QueueContext): number =>
   id === "recs" && parameters["recs"] === "slow" ? 0.01 : 1;
 
-/** How every service manages its queue under these settings. */
+/** Returns the queue policy that all services follow under these settings. */
 export const disciplineOf = (settings: Settings): QueueDiscipline => ({
   newestFirst: ruleOn(settings, NEWEST_FIRST),
   limit: ruleOn(settings, SHED_LOAD) ? limitOf(settings) : Infinity,

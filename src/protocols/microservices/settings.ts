@@ -1,16 +1,16 @@
-/** The rules’ names, and the knobs as numbers. */
+/** The IDs of the rules, and functions that read the numeric parameters. */
 import { numberOf, type Micros, type Settings } from "#sdk";
 
-/** Off: pages may take all of the shop’s threads. */
+/** If this rule is off, page views can take all of the shop's threads. */
 export const BULKHEAD = "bulkhead";
-/** Off: queues have no limit. */
+/** If this rule is off, queues have no limit. */
 export const SHED_LOAD = "shed-load";
-/** Off: first come, first served. */
+/** If this rule is off, queues are first in, first out. */
 export const NEWEST_FIRST = "newest-first";
 
 type Parameters = Pick<Settings, "parameters">;
 
-/** The size of the shop’s pool; Infinity if calls do not block. */
+/** The size of the shop's thread pool, or Infinity if calls don't block. */
 export const threadsOf = ({ parameters }: Parameters): number =>
   numberOf(parameters["threads"]) || Infinity;
 /** How long the shop waits for one call, in local µs. */

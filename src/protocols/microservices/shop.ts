@@ -18,7 +18,7 @@ import {
   type Settings,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import type { Call, Service } from "./services.ts";
+import type { Call, Service } from "./messages.ts";
 import { BULKHEAD, bulkheadOf, rateOf, threadsOf, timeoutOf } from "./settings.ts";
 
 /** An order or a page that holds a thread, and the call that it waits for. */
@@ -26,24 +26,24 @@ interface Task extends Pick<Call, "id" | "service"> {
   readonly op: number;
 }
 
-/** Why a task did not get the answer that it needed. */
+/** The reason that a task didn't get the response that it needed. */
 type Failure = "no-thread" | "bulkhead-full" | "rejected" | "timed-out";
 
 export interface Shop extends Settings {
-  /** The last task’s number; on disk, so that no id is used twice. */
+  /** The latest task's number. It's durable, so that no ID is used twice. */
   readonly op: number;
   readonly tasks: readonly Task[];
 }
 
-/** An answer or a timeout. */
-type OfCall = Pick<Call, "id">;
+/** A response, rejection, or timeout, which names the call that it ends. */
+type CallEnd = Pick<Call, "id">;
 
-/** How many threads wait for recommendations. */
+/** Counts the threads that are waiting for recommendations. */
 export const pagesIn = ({ tasks }: Shop): number =>
   tasks.filter(({ service }) => service === "recs").length;
 
 const taskAt = (service: Service, op: number): Task => ({ id: `${service}.${op}`, service, op });
-const taskOf = ({ tasks }: Shop, { id }: OfCall) => tasks.find((task) => task.id === id);
+const taskOf = ({ tasks }: Shop, { id }: CallEnd) => tasks.find((task) => task.id === id);
 
 type ShopNode = ProtocolNode<Call, typeof logEvents, Shop>;
 
@@ -88,7 +88,7 @@ function startTask(node: ShopNode, f: string): void {
 }
 
 /** Handles the end of a call. An order that is in stock moves on to payment, and every other task frees its thread. */
-function endCall(node: ShopNode, call: OfCall, failure: Failure | null): void {
+function endCall(node: ShopNode, call: CallEnd, failure: Failure | null): void {
   const { tasks } = node.context;
   const task = taskOf(node.context, call)!;
   const index = tasks.indexOf(task);
@@ -105,7 +105,7 @@ function endCall(node: ShopNode, call: OfCall, failure: Failure | null): void {
   node.return({ op: task.op, outcome: "ok", value });
 }
 
-/** The time to the next customer, if so many come each second. With none, it is longer than any run. */
+/** Draws the time until the next customer, given the arrivals per second. At a rate of 0, it's longer than any run. */
 const gap = (random: RandomValue, rate: number): Micros =>
   rate === 0 ? 2 * MAX_TIME : exponentialTime(random, SECOND / rate);
 
@@ -114,7 +114,7 @@ const { machine, action, restartTimer, applySettings } = protocol<Call, typeof l
   initialContext: ({ settings, monotonic }) => ({ ...settings, op: monotonic, tasks: [] }),
   durable: ["op"],
   guards: {
-    "a thread waits for it": (shop, answer: OfCall) => taskOf(shop, answer) !== undefined,
+    "a thread waits for it": (shop, answer: CallEnd) => taskOf(shop, answer) !== undefined,
     "all threads are busy": (shop) => shop.tasks.length >= threadsOf(shop),
     "a thread is free": (shop) => shop.tasks.length < threadsOf(shop),
   },
@@ -129,7 +129,7 @@ const startPage = action((node) => startTask(node, "page"));
 
 const onEnd = (failure: Failure | null) => ({
   guard: "a thread waits for it" as const,
-  actions: action((node, call: OfCall) => endCall(node, call, failure)),
+  actions: action((node, call: CallEnd) => endCall(node, call, failure)),
 });
 
 export const shop = machine({

@@ -1,64 +1,122 @@
 /** The text that this protocol shows to learners. */
-import { integerRange, type LogEvents, type Parameter, type Rule } from "#sdk";
-import type { Call } from "./services.ts";
+import {
+  formatSpan,
+  integerRange,
+  plural,
+  type LogEvents,
+  type Micros,
+  type Parameter,
+  type Rule,
+} from "#sdk";
+import type { Call } from "./messages.ts";
 import { BULKHEAD, NEWEST_FIRST, SHED_LOAD } from "./settings.ts";
-
-// What the shop and its services tell. For a child, the waiters of a café fetch meals and balloons.
 
 type OfCall = Pick<Call, "service">;
 
+/** The places in the café that the child's story uses for the services. */
+const PLACES: Readonly<Record<string, string>> = {
+  stock: "kitchen",
+  pay: "cashier",
+  recs: "balloon stand",
+};
+
 export const logEvents = {
   "no-thread": (shop, { service }: OfCall) => ({
-    eli5: "No waiter is free. A guest is sent away.",
-    expert: `${shop} has no free thread and refuses ${service === "recs" ? "a page" : "an order"}.`,
+    eli5: "All the waiters are busy, so a kid gets turned away.",
+    expert: `${shop} has no free threads, so it refuses ${service === "recs" ? "a page view" : "an order"}.`,
     source: "Nygard 2007, Blocked Threads",
   }),
   "bulkhead-full": (shop) => ({
-    eli5: "Enough waiters wait for balloons already. No other one may go.",
-    expert: `The bulkhead is full, so ${shop} does not call recs for this page.`,
+    eli5: "The balloon line is full, so no more waiters can get in it.",
+    expert: `The bulkhead is full, so ${shop} skips the call to recs for this page view.`,
     source: "Nygard 2007, Bulkheads",
   }),
   rejected: (shop, { service }: OfCall) => ({
-    eli5: `${service} says: “Sorry, my pile is full.”`,
-    expert: `${shop} learns that ${service} has rejected a request because its queue was full.`,
+    eli5: `The ${PLACES[service]} says, “Sorry, my tray is full.”`,
+    expert: `${service} rejected a request from ${shop} because its queue was full.`,
     source: "Beyer et al. 2016, chapter 22",
   }),
   "timed-out": (shop, { service }: OfCall) => ({
-    eli5: `A waiter stops waiting for ${service}.`,
-    expert: `${shop} gives up a call to ${service}, which is not told.`,
+    eli5: `A waiter gives up on the ${PLACES[service]}.`,
+    expert: `A call from ${shop} times out, but ${service} isn’t notified.`,
     source: "Nygard 2007, Use Timeouts",
   }),
   "too-late": (shop) => ({
-    eli5: "Something is ready, but no waiter waits for it any more.",
-    expert: `${shop} discards an answer that it no longer waits for.`,
+    eli5: "Something is finally ready, but the waiter already left.",
+    expert: `${shop} discards a response that it’s no longer waiting for.`,
     weight: "detail",
   }),
   "started-empty": (service) => ({
-    eli5: `${service} is back. All its slips are gone.`,
-    expert: `${service} has restarted with an empty queue.`,
+    eli5: `The ${PLACES[service]} is back, with an empty tray.`,
+    expert: `${service} restarts with an empty queue.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-// The three defences, and who uses them.
+export const invariantInfo = {
+  checkoutSurvives: {
+    id: "checkout-survives",
+    title: "Recommendations never crowd out checkout",
+    eli5: "No matter how slow the balloons are, some waiters are saved for lunch.",
+    source: "Nygard 2007, Bulkheads",
+  },
+  keepsGoodput: {
+    id: "checkout-goodput",
+    title: "Checkout keeps its goodput when recs is slow",
+    eli5: "No matter how slow the balloons are, at least half of the hungry kids get lunch.",
+    source: "Nygard 2007, Bulkheads",
+  },
+  boundedBacklog: {
+    id: "bounded-backlog",
+    title: "Queues stay bounded",
+    eli5: "No pile of tickets keeps growing forever.",
+    source: "Beyer et al. 2016, chapter 22",
+  },
+  freshBeforeExpired: {
+    id: "fresh-before-expired",
+    title: "Fresh requests are served before expired ones",
+    eli5: "Kids who just got here are helped before kids who already went home.",
+    source: "Maurer 2015, Adaptive LIFO",
+  },
+};
+
+/** The explanations of violations. */
+export const verdicts = {
+  crowdedOut: (pages: number) => ({
+    eli5: `A hungry kid gets turned away because ${plural(pages, "{n} waiter is", "{n} waiters are")} waiting for balloons.`,
+    expert: `An order is refused because ${plural(pages, "{n} thread is", "{n} threads are")} waiting for recs, which orders don’t need.`,
+  }),
+  goodputLost: (lost: number, all: number) => ({
+    eli5: `${lost} of the last ${all} hungry kids didn’t get lunch.`,
+    expert: `${lost} of the last ${all} orders didn’t succeed.`,
+  }),
+  overLimit: (service: string, length: number, limit: number) => ({
+    eli5: `The ${PLACES[service]} has a pile of ${length} tickets and still won’t say no.`,
+    expert: `${service} has ${length} requests waiting, which is over the limit of ${limit}, and it isn’t rejecting any.`,
+  }),
+  expiredFirst: (service: string, older: Micros) => ({
+    eli5: `The ${PLACES[service]} works on a ticket for a kid who went home, while a new kid waits.`,
+    expert: `${service} starts a request that has already timed out, ahead of one that arrived ${formatSpan(older)} later.`,
+  }),
+};
 
 export const rules: readonly Rule[] = [
   {
     id: BULKHEAD,
     label: "bulkhead",
-    eli5: "Only a few waiters may wait for balloons. Without this rule, nobody may be left to bring meals.",
+    eli5: "Only a few waiters can wait for balloons. Without this rule, there might be no one left to bring lunch.",
     expert:
-      "Only a limited number of the shop’s threads (three by default) can wait for recs. Off: slow recommendations can take all threads, and orders are refused.",
+      "Only a limited number of threads (three by default) can wait for recs. Without this rule, slow recommendations can take every thread, and orders are refused.",
     source: "Nygard 2007, Bulkheads",
     realWorld:
-      "By default, Resilience4j’s bulkhead allows 25 concurrent calls and refuses further ones without waiting.",
+      "By default, Resilience4j’s bulkhead allows 25 concurrent calls and immediately rejects the rest.",
   },
   {
     id: SHED_LOAD,
     label: "shed load",
-    eli5: "When the pile of slips is full, one guest is told “no”. Without this rule the pile can grow for ever.",
+    eli5: "When the tray of tickets is full, one kid hears, “Sorry, not now.” Without this rule, the pile can grow forever.",
     expert:
-      "A service with a full queue rejects the request that it would serve last. Off: under overload the queue grows without a bound.",
+      "A service with a full queue rejects the request that it would serve last. Without this rule, an overloaded service’s queue grows without bound.",
     source: "Beyer et al. 2016, chapter 22",
     realWorld:
       "For steady traffic, Google’s SRE book suggests queues of half the thread pool’s size or less.",
@@ -66,38 +124,36 @@ export const rules: readonly Rule[] = [
   {
     id: NEWEST_FIRST,
     label: "newest first",
-    eli5: "The newest slip is done first. Without this rule, new guests wait behind guests who have left.",
+    eli5: "The newest ticket goes first. Without this rule, new kids wait behind kids who already went home.",
     expert:
-      "A service takes the request that came last. Off: it takes the oldest, even if its caller has given up.",
+      "A service takes the newest request in its queue (LIFO). Without this rule, it takes the oldest (FIFO), even if that caller has timed out.",
     source: "Maurer 2015, Adaptive LIFO",
     realWorld:
       "Facebook’s servers switch from oldest first to newest first when a queue starts to form (Maurer 2015).",
   },
 ];
 
-// What a learner may set: the traffic, the shop, the queues and the wiring.
-
 const plain = (...values: readonly string[]) => values.map((value) => ({ value, label: value }));
 
 export const parameters: readonly Parameter[] = [
   {
     id: "orders",
-    label: "Orders per second",
-    help: "Each order calls stock and then pay, which can serve 10 a second.",
+    label: "Orders",
+    help: "Each order calls stock and then pay, which can handle 10 per second.",
     values: plain("3", "0", "9", "11", "20"),
     range: { min: "0", max: "50", unit: "per second" },
   },
   {
     id: "pages",
-    label: "Page views per second",
-    help: "Each product page calls recs.",
+    label: "Page views",
+    help: "Each view of a product page calls recs.",
     values: plain("3", "0"),
     range: { min: "0", max: "50", unit: "per second" },
   },
   {
     id: "recs",
     label: "Recommendations",
-    help: "On average recs needs 0.1 s for a request, or 10 s when it is slow.",
+    help: "On average, recs takes 0.1 s per request, or 10 s when it’s slow.",
     values: [
       { value: "fast", label: "Fast" },
       { value: "slow", label: "Slow" },
@@ -106,7 +162,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "threads",
     label: "Threads",
-    help: "How many orders and pages the shop can handle at once. Unlimited stands for calls that do not block a thread.",
+    help: "How many requests the shop can handle at the same time. “Unlimited” models nonblocking calls.",
     values: [
       { value: "8", label: "8" },
       { value: "16", label: "16" },
@@ -124,7 +180,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "timeout",
     label: "Timeout",
-    help: "How long the shop waits for the answer to one call.",
+    help: "How long the shop waits for the response to each call.",
     values: ["10", "5", "1"].map((seconds) => ({ value: `${seconds}s`, label: `${seconds} s` })),
     range: { min: "100ms", max: "30s" },
   },
@@ -140,14 +196,14 @@ export const parameters: readonly Parameter[] = [
   {
     id: "limit",
     label: "Queue limit",
-    help: "How many requests may wait at a service that sheds load.",
+    help: "How many requests can wait at a service while load shedding is on.",
     values: plain("50", "5", "20", "200"),
     range: integerRange(0, 1000),
   },
   {
     id: "expired",
     label: "Expired requests",
-    help: "What a service does with a request that has waited in its queue for longer than the timeout.",
+    help: "What a service does with a request that has been in its queue longer than the timeout.",
     values: [
       { value: "serve", label: "Serve" },
       { value: "drop", label: "Drop" },
@@ -156,7 +212,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "wiring",
     label: "Topology",
-    help: "Whether the shop calls its services directly or through an enterprise service bus.",
+    help: "Whether the shop calls its services directly or through a service bus (ESB).",
     values: [
       { value: "direct", label: "Direct" },
       { value: "bus", label: "Bus" },

@@ -1,9 +1,9 @@
-/** What queueing theory expects of one worker (M/M/1) in the long run. */
+/** Long-run predictions from queueing theory for a single worker (M/M/1). */
 import type { QueueDiscipline } from "#sdk";
 
 /**
- * Newest first: a request waits for the one in service and for all that come before its turn. Their number is a random walk from 1. The number
- * of its steps within the timeout has a Poisson distribution (uniformization).
+ * Under LIFO, a request waits for the one in service and for every request that arrives before its turn. The number ahead of it is a random
+ * walk that starts at 1, and the number of steps within the timeout has a Poisson distribution (uniformization).
  */
 function newestFirstInTime(load: number, timeout: number): number {
   const down = 1 / (1 + load);
