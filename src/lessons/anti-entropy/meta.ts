@@ -5,7 +5,7 @@ export default {
   title: "Anti-entropy and Merkle trees",
   chapter: "Replication and consistency",
   summary:
-    "Find the one row in which two replicas differ. Then see repair bring back deleted rows and spread damaged ones.",
+    "Find the one row where two replicas differ, and see how repair can bring back deleted data.",
   prerequisites: ["quorum"],
   realWorld: ["Cassandra", "Dynamo", "ScyllaDB"],
   difficulty: "advanced",

@@ -4,7 +4,7 @@ export default {
   id: "api-gateway",
   title: "API gateway",
   chapter: "Resilience, operations, security",
-  summary: "One entrance for all services: who gets in, and what “100 a minute” really allows.",
+  summary: "Route requests, check API keys, compare three rate limiters, and run a canary release.",
   prerequisites: ["microservices"],
   realWorld: ["Amazon API Gateway", "Envoy", "Kong", "nginx"],
   difficulty: "intermediate",

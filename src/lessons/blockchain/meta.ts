@@ -5,7 +5,7 @@ export default {
   title: "Blockchain: the longest chain",
   chapter: "Consensus and commit",
   summary:
-    "Strangers agree on one chain by luck and work alone; you take back a payment that was made.",
+    "Watch miners settle on one chain, and measure the odds that an attacker can spend a coin twice.",
   prerequisites: [],
   realWorld: ["Bitcoin", "Litecoin", "Ethereum Classic", "Monero"],
   difficulty: "intermediate",

@@ -4,7 +4,8 @@ export default {
   id: "byzantine-generals",
   title: "Byzantine generals",
   chapter: "Consensus and commit",
-  summary: "You make traitors of generals, and see how many of them an army bears.",
+  summary:
+    "Turn generals into traitors, and see why four generals can tolerate one traitor but three can’t.",
   prerequisites: [],
   realWorld: ["Boeing 777 (AIMS)", "SIFT (NASA)", "PBFT", "Tendermint"],
   difficulty: "advanced",

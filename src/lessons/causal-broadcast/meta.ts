@@ -4,7 +4,7 @@ export default {
   id: "causal-broadcast",
   title: "Causal broadcast",
   chapter: "Time and order",
-  summary: "In a group chat the answer arrives before the question. How often, and what stops it?",
+  summary: "Keep a reply in a group chat from showing up before the question.",
   prerequisites: ["vector-clocks"],
   realWorld: ["Isis", "Automerge", "Loro"],
   difficulty: "intermediate",

@@ -5,7 +5,7 @@ export default {
   title: "Chain replication",
   chapter: "Replication and consistency",
   summary:
-    "Writes go in at the head, and answers come from the tail. Break the chain anywhere and watch it mend.",
+    "Writes enter at the head, responses come from the tail, and the chain repairs itself after a crash.",
   prerequisites: ["primary-backup"],
   realWorld: ["Hibari", "CRAQ", "DeepSeek 3FS"],
   difficulty: "intermediate",

@@ -5,7 +5,7 @@ export default {
   title: "Circuit breaker",
   chapter: "Resilience, operations, security",
   summary:
-    "A server stumbles for five seconds and never gets up again: why retries do that, and what prevents it.",
+    "Retries turn a brief slowdown into a lasting outage, and a circuit breaker prevents it.",
   prerequisites: ["load-balancing"],
   realWorld: ["Netflix Hystrix", "Resilience4j", "Envoy", "gRPC", "AWS SDKs"],
   difficulty: "beginner",

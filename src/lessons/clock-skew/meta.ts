@@ -4,7 +4,8 @@ export default {
   id: "clock-skew",
   title: "Clock skew and hybrid logical clocks",
   chapter: "Time and order",
-  summary: "The later write wins, says the rule. But later by whose clock?",
+  summary:
+    "See how a wrong clock makes last-write-wins lose an update, and how hybrid logical clocks help.",
   prerequisites: ["lamport-clocks"],
   realWorld: ["Cassandra", "ScyllaDB", "CockroachDB", "MongoDB", "Apache Kudu"],
   difficulty: "intermediate",

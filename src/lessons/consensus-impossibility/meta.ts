@@ -4,7 +4,7 @@ export default {
   id: "consensus-impossibility",
   title: "The FLP impossibility result",
   chapter: "Consensus and commit",
-  summary: "Nothing fails and nothing is lost, and three nodes never agree. A coin gets them out.",
+  summary: "Message delays alone keep three healthy nodes from agreeing until they flip coins.",
   prerequisites: ["two-generals", "paxos"],
   realWorld: ["Raft", "Paxos", "HoneyBadgerBFT"],
   difficulty: "advanced",

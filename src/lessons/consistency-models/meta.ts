@@ -4,7 +4,7 @@ export default {
   id: "consistency-models",
   title: "Consistency models",
   chapter: "Replication and consistency",
-  summary: "The same questions to five stores: which answers may each of them give?",
+  summary: "Run one workload on five stores and see which consistency models each one satisfies.",
   prerequisites: ["cap"],
   realWorld: ["etcd", "ZooKeeper", "COPS", "MongoDB", "Cassandra"],
   difficulty: "advanced",

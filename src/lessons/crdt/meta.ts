@@ -5,7 +5,7 @@ export default {
   title: "CRDTs",
   chapter: "Replication and consistency",
   summary:
-    "Three people change one list, one text, one count, and nobody asks: how does it all come to one?",
+    "Three replicas edit sets, counters, and text without coordinating, and they still converge.",
   prerequisites: ["cap", "vector-clocks"],
   realWorld: ["Riak", "Redis Active-Active", "Automerge", "Yjs", "Akka Distributed Data"],
   difficulty: "advanced",

@@ -5,7 +5,7 @@ export default {
   title: "Event sourcing",
   chapter: "Communication",
   summary:
-    "Store what happened, and compute the rest. How an outbox keeps database and queue in step, and how long catching up takes.",
+    "Build state from a log of events, publish them with an outbox, and measure how long it takes to catch up.",
   prerequisites: ["publish-subscribe"],
   realWorld: ["KurrentDB (EventStoreDB)", "Debezium"],
   difficulty: "intermediate",

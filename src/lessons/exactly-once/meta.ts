@@ -4,7 +4,7 @@ export default {
   id: "exactly-once",
   title: "Exactly-once semantics",
   chapter: "Communication",
-  summary: "Pay once, hear nothing, ask again: is it paid twice, once or not at all?",
+  summary: "Your payment gets no response. Learn how to retry it without paying twice.",
   prerequisites: [],
   realWorld: ["Stripe’s API", "Kafka producers", "NFS", "AWS APIs", "card payments"],
   difficulty: "beginner",

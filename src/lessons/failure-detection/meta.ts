@@ -4,7 +4,8 @@ export default {
   id: "failure-detection",
   title: "Failure detection",
   chapter: "Membership and failure detection",
-  summary: "A node is silent. Is it dead or slow? How long to wait, and how often you are wrong.",
+  summary:
+    "Is a silent node dead or just slow? Choose how long to wait, and count the false alarms.",
   prerequisites: ["client-server"],
   realWorld: ["Akka", "Cassandra", "Erlang/OTP"],
   difficulty: "beginner",

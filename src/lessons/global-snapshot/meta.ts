@@ -4,8 +4,7 @@ export default {
   id: "global-snapshot",
   title: "Global snapshots",
   chapter: "Time and order",
-  summary:
-    "Count all the money while it keeps moving. The sum is right, though that state never was.",
+  summary: "Count all the money in a group of banks while transfers are still in flight.",
   prerequisites: ["lamport-clocks"],
   realWorld: ["Apache Flink"],
   difficulty: "advanced",

@@ -5,7 +5,7 @@ export default {
   title: "Gossip",
   chapter: "Membership and failure detection",
   summary:
-    "Each member tells one other, drawn at random: how soon do a thousand know, and who is left out?",
+    "Spread a rumor among up to a thousand nodes, and see how fast it travels and who misses it.",
   prerequisites: [],
   realWorld: ["Cassandra", "Amazon S3", "Consul and Serf", "Redis Cluster", "Riak"],
   difficulty: "beginner",

@@ -4,8 +4,7 @@ export default {
   id: "isolation",
   title: "Transaction isolation levels",
   chapter: "Replication and consistency",
-  summary:
-    "What transactions may see of each other, what goes wrong then, and what each level forbids.",
+  summary: "See which isolation levels allow dirty reads, lost updates, and write skew.",
   prerequisites: [],
   realWorld: ["PostgreSQL", "Oracle Database", "MongoDB"],
   difficulty: "advanced",

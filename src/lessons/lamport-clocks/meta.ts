@@ -4,7 +4,7 @@ export default {
   id: "lamport-clocks",
   title: "Lamport clocks",
   chapter: "Time and order",
-  summary: "No two clocks agree, and still everybody puts everything into one order.",
+  summary: "Use simple counters to put all events in one order without synchronized clocks.",
   prerequisites: [],
   realWorld: ["git-bug", "Automerge", "CockroachDB (hybrid clocks)", "replicated state machines"],
   difficulty: "beginner",

@@ -4,7 +4,7 @@ export default {
   id: "leader-election",
   title: "Leader election: bully and ring",
   chapter: "Consensus and commit",
-  summary: "Two ways to choose a leader, what each costs, and what breaks them.",
+  summary: "Compare two classic election algorithms by what they cost and what breaks them.",
   prerequisites: [],
   realWorld: ["VRRP", "Token Ring", "Elasticsearch (before 7)"],
   difficulty: "beginner",

@@ -5,7 +5,7 @@ export default {
   title: "Load balancing",
   chapter: "Scaling out",
   summary:
-    "Many servers, one queue each: which one gets the next request, and what if one is slow or dead?",
+    "Compare five ways to pick a server for each request, and see what happens when one server is slow or down.",
   prerequisites: [],
   realWorld: ["nginx", "HAProxy", "Envoy", "AWS Elastic Load Balancing", "Kubernetes Services"],
   difficulty: "beginner",

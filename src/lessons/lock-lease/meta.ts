@@ -5,7 +5,7 @@ export default {
   title: "Locks, leases, and fencing tokens",
   chapter: "Consensus and commit",
   summary:
-    "A lock that comes back by itself, a holder who has slept too long, and a number that saves the day.",
+    "A paused client wakes up after its lease expires, and a fencing token blocks its late write.",
   prerequisites: [],
   realWorld: ["Chubby", "ZooKeeper", "etcd", "Redis (Redlock)", "Hazelcast", "HBase"],
   difficulty: "intermediate",

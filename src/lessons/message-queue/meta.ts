@@ -5,7 +5,7 @@ export default {
   title: "Message queues",
   chapter: "Communication",
   summary:
-    "Hand work over to a queue, let workers die with it in their hands, and see why none of it is lost and some is done twice.",
+    "Crash workers in the middle of a job, and see why the queue loses nothing but runs some jobs twice.",
   prerequisites: ["exactly-once"],
   realWorld: ["Amazon SQS", "RabbitMQ", "Celery", "Sidekiq", "Google Cloud Pub/Sub"],
   difficulty: "beginner",

@@ -5,7 +5,7 @@ export default {
   title: "Multi-leader replication",
   chapter: "Replication and consistency",
   summary:
-    "Every data centre accepts writes. Let two of them change the same row, and decide what survives.",
+    "Two data centers change the same row at the same time, and you decide how to resolve the conflict.",
   prerequisites: ["primary-backup", "vector-clocks"],
   realWorld: ["DynamoDB global tables", "CouchDB", "PouchDB", "OpenLDAP"],
   difficulty: "intermediate",

@@ -4,8 +4,7 @@ export default {
   id: "multi-paxos",
   title: "Multi-Paxos",
   chapter: "Consensus and commit",
-  summary:
-    "Let one leader fill a whole log, see one gap hold up 500 commands, and find out how small a quorum may be.",
+  summary: "One leader fills a whole log, and a single gap holds up every later command.",
   prerequisites: ["paxos"],
   realWorld: ["Chubby", "Spanner"],
   difficulty: "advanced",

@@ -4,7 +4,7 @@ export default {
   id: "observability",
   title: "Observability",
   chapter: "Resilience, operations, security",
-  summary: "One of five services has a hidden fault. Find it from metrics, traces and logs.",
+  summary: "Use metrics, traces, and logs to find the hidden fault in one of five services.",
   prerequisites: ["microservices"],
   realWorld: ["OpenTelemetry", "Dapper", "Jaeger", "Zipkin", "Prometheus"],
   difficulty: "intermediate",

@@ -5,7 +5,7 @@ export default {
   title: "Paxos: choosing one value",
   chapter: "Consensus and commit",
   summary:
-    "Several ask, more than half must agree, and once a value is chosen nobody can choose another one.",
+    "Competing proposers get a majority to choose one value, and that choice can never change.",
   prerequisites: [],
   realWorld: ["Chubby", "Spanner", "Cassandra", "ScyllaDB", "Ceph monitors"],
   difficulty: "advanced",

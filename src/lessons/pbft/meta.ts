@@ -4,7 +4,7 @@ export default {
   id: "pbft",
   title: "PBFT",
   chapter: "Consensus and commit",
-  summary: "Four replicas keep one log although one of them lies, even if that one is the leader.",
+  summary: "Four replicas agree on a log even when one of them lies, including the primary.",
   prerequisites: ["byzantine-generals", "raft-replication"],
   realWorld: ["Tendermint", "BFT-SMaRt", "Hyperledger Fabric"],
   difficulty: "advanced",

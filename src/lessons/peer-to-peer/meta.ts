@@ -4,8 +4,7 @@ export default {
   id: "peer-to-peer",
   title: "Peer-to-peer",
   chapter: "Scaling out",
-  summary:
-    "Everybody wants the same file. A server gets slower with each of them, a swarm hardly does.",
+  summary: "See why a swarm of peers can share a file faster than one server can.",
   prerequisites: ["client-server"],
   realWorld: ["BitTorrent"],
   difficulty: "intermediate",

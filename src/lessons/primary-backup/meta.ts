@@ -4,7 +4,7 @@ export default {
   id: "primary-backup",
   title: "Primary-backup replication",
   chapter: "Replication and consistency",
-  summary: "When may the primary say “done”? You choose, then crash it, and count what is lost.",
+  summary: "Choose when the primary acknowledges a write. Then crash it and count the lost writes.",
   prerequisites: [],
   realWorld: ["MySQL", "PostgreSQL", "MariaDB", "Redis", "GitHub (Orchestrator)"],
   difficulty: "beginner",

@@ -5,7 +5,7 @@ export default {
   title: "Quorums: N, R and W",
   chapter: "Replication and consistency",
   summary:
-    "How many must have written, and how many must be asked, so that nobody gets an old answer?",
+    "Choose how many replicas each read and write must reach, and measure how stale the reads are.",
   prerequisites: ["cap"],
   realWorld: ["Amazon Dynamo", "Cassandra", "Riak", "ScyllaDB", "Voldemort"],
   difficulty: "intermediate",

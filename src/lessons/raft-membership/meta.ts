@@ -4,7 +4,7 @@ export default {
   id: "raft-membership",
   title: "Raft: membership changes",
   chapter: "Consensus and commit",
-  summary: "Servers come and go while the cluster works, and there are never two clusters.",
+  summary: "Add and remove servers in a running cluster without splitting it in two.",
   prerequisites: ["raft-replication"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "MongoDB"],
   difficulty: "advanced",

@@ -4,7 +4,8 @@ export default {
   id: "raft-reads",
   title: "Raft: linearizable reads",
   chapter: "Consensus and commit",
-  summary: "Three ways to read from a cluster, and what each of them trusts in.",
+  summary:
+    "Compare three ways to read the latest value: through the log, with ReadIndex, and with a lease.",
   prerequisites: ["raft-replication"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "YugabyteDB"],
   difficulty: "advanced",

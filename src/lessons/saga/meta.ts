@@ -4,8 +4,7 @@ export default {
   id: "saga",
   title: "Sagas",
   chapter: "Consensus and commit",
-  summary:
-    "Book a trip step by step, and cancel if a step fails. Nobody waits for a lock, but others see what is half done.",
+  summary: "Book a trip one step at a time, and undo the earlier steps when one fails.",
   prerequisites: ["two-phase-commit", "exactly-once"],
   realWorld: ["Temporal", "Seata", "Apache Camel"],
   difficulty: "intermediate",

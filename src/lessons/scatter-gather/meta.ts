@@ -5,7 +5,7 @@ export default {
   title: "Scatter-gather and tail latency",
   chapter: "Scaling out",
   summary:
-    "Ask a hundred servers at once and you wait for the slowest. See what that costs, and what helps.",
+    "A query waits for the slowest of 100 servers unless you hedge requests or set a deadline.",
   prerequisites: ["client-server", "load-balancing"],
   realWorld: ["web search", "Elasticsearch", "Bigtable", "gRPC hedging"],
   difficulty: "intermediate",

@@ -4,8 +4,7 @@ export default {
   id: "sharding",
   title: "Sharding",
   chapter: "Scaling out",
-  summary:
-    "Split a table over many machines, move a part while it is in use, and see how one popular key limits them all.",
+  summary: "Split a table across machines, move a shard while it’s in use, and run into a hot key.",
   prerequisites: ["consistent-hashing"],
   realWorld: ["Spanner", "CockroachDB", "MongoDB", "DynamoDB", "Slicer"],
   difficulty: "intermediate",

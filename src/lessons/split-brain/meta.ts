@@ -4,7 +4,8 @@ export default {
   id: "split-brain",
   title: "Split brain and fencing",
   chapter: "Replication and consistency",
-  summary: "Two servers believe to be in charge. See what makes one of them powerless.",
+  summary:
+    "Automatic failover can leave you with two primaries unless you require a majority and add fencing.",
   prerequisites: ["primary-backup"],
   realWorld: [
     "Pacemaker (STONITH)",

@@ -5,7 +5,7 @@ export default {
   title: "SWIM membership",
   chapter: "Membership and failure detection",
   summary:
-    "Nobody watches everybody, and yet all learn who has failed. What if somebody was only away for a moment?",
+    "Detect crashes with random pings, and give a healthy node the chance to prove that it’s alive.",
   prerequisites: ["failure-detection"],
   realWorld: [
     "HashiCorp Consul",

@@ -4,8 +4,7 @@ export default {
   id: "three-phase-commit",
   title: "Three-phase commit",
   chapter: "Consensus and commit",
-  summary:
-    "One more phase, and a crashed coordinator blocks nobody. But a partition can commit here and abort there.",
+  summary: "An extra phase avoids blocking after a crash, but a partition can split the decision.",
   prerequisites: ["two-phase-commit"],
   realWorld: [],
   difficulty: "advanced",

@@ -4,8 +4,7 @@ export default {
   id: "two-generals",
   title: "Two generals",
   chapter: "Communication",
-  summary:
-    "Two must act together, and messages get lost. Why no number of confirmations is enough.",
+  summary: "See why no number of acknowledgments can guarantee agreement when messages get lost.",
   prerequisites: [],
   realWorld: ["TCP", "SMTP"],
   difficulty: "beginner",

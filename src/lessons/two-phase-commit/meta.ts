@@ -4,8 +4,7 @@ export default {
   id: "two-phase-commit",
   title: "Two-phase commit",
   chapter: "Consensus and commit",
-  summary:
-    "All of them do it or none does, and you see who pays for that while the coordinator is down.",
+  summary: "Every participant commits or none does, but a crashed coordinator can block them all.",
   prerequisites: [],
   realWorld: [
     "PostgreSQL (PREPARE TRANSACTION)",

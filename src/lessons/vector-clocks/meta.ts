@@ -4,7 +4,7 @@ export default {
   id: "vector-clocks",
   title: "Vector clocks",
   chapter: "Time and order",
-  summary: "Two events and their numbers: before, after, or neither? The numbers know.",
+  summary: "Tell whether one event happened before another or the two are concurrent.",
   prerequisites: ["lamport-clocks"],
   realWorld: ["Riak", "Voldemort", "ShiViz", "race detectors"],
   difficulty: "intermediate",

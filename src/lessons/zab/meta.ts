@@ -4,8 +4,7 @@ export default {
   id: "zab",
   title: "Zab: ZooKeeper’s atomic broadcast",
   chapter: "Consensus and commit",
-  summary:
-    "Crash a leader with two changes under way, and see why ZooKeeper never keeps the second without the first.",
+  summary: "See why ZooKeeper never keeps a change without the changes that came before it.",
   prerequisites: ["multi-paxos"],
   realWorld: ["ZooKeeper"],
   difficulty: "advanced",
