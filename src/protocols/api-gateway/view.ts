@@ -52,7 +52,7 @@ export const renderers = {
     }),
   }),
   bot: createRenderer<Bot>({
-    body: "crowd",
+    body: "server",
     stateStyles: { idle: bot, sending: bot },
     logEvents,
     message,

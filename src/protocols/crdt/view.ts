@@ -1,4 +1,4 @@
-/** How replicas and what goes between them show: the object that is chosen stands under each replica, its parts in their makers’ colours. */
+/** How replicas and what goes between them show: each replica shows the selected object, with each part in the color of the replica that made it. */
 import {
   clientRenderer,
   clientStyle,

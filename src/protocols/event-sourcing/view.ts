@@ -86,7 +86,7 @@ const reader: StateStyle = {
   legend: "projection",
 };
 
-/** So many events stand below a node. */
+/** The number of events that a node shows. */
 const SHOWN = 6;
 
 const cellsOf = (events: readonly AccountEvent[], open: readonly AccountEvent[] = []): Cell[] =>

@@ -31,7 +31,7 @@ const messages: MessageStyles<Heartbeat> = {
   Heartbeat: { glyph: "circle", tone: "follower", label: "heartbeat", legend: "heartbeat" },
 };
 
-/** So many peers can be named under a node. */
+/** The most peers that a node lists by name. */
 const FEW = 2;
 
 export const legend = createLegend([stateStyles], messages);

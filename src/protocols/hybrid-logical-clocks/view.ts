@@ -1,4 +1,4 @@
-/** How replicas, clients and what goes between them show. Under each replica stand its register, and pt, l and c of its last event. */
+/** How replicas, clients and what goes between them show. Each replica shows its register and the pt, l, and c of its last event. */
 import {
   describeOperation,
   formatValue,

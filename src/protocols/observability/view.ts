@@ -79,7 +79,7 @@ export const renderers = {
     randomTimers: { work: "finish its work" },
   },
   collector: createRenderer<Collector>({
-    body: "database",
+    body: "server",
     stateStyles: collectorStyles,
     logEvents,
     message,

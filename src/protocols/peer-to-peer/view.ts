@@ -58,7 +58,7 @@ function listOf(have: string): string {
   return isWhole(have) ? "all" : chunksIn(have).join(" ") || "none";
 }
 
-/** More chunks have no room under a node, and are counted instead. */
+/** The most chunks that fit inside a node. Beyond that, it shows a count. */
 const MAX_CELLS = 5;
 
 /** What its disk tells, whether it is up or down. */
