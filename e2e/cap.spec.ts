@@ -104,7 +104,7 @@ test.describe("the CAP lesson", () => {
     // group and back.
     await dialog
       .getByRole("group", { name: "Group for C" })
-      .getByRole("radio", { name: "Group B" })
+      .getByRole("radio", { name: "Group 2" })
       .focus();
     await page.keyboard.press("ArrowLeft");
     await expect(dialog).toContainText("partition n1 n2 n3 c1 | n4 n5 c2");

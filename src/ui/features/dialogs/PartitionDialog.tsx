@@ -12,11 +12,12 @@ import { OverTcp } from "../controls/OverTcp.tsx";
 import styles from "./Dialogs.module.css";
 
 /**
- * The side of the partition that a node is on: a group's letter, or `all` if the node stays connected to every group.
+ * The side of the partition that a node is on: a group's number, or `all` if the node stays connected to every group.
  */
 type Side = string;
 
-const LETTERS: readonly Side[] = ["A", "B", "C", "D", "E", "F", "G", "H"];
+/** Groups have numbers because nodes can have letters as their display names. */
+const GROUPS: readonly Side[] = ["1", "2", "3", "4", "5", "6", "7", "8"];
 const ALL_GROUPS: Side = "all";
 
 /** Creates a partition without drawing on the canvas. The user picks a preset or assigns each node to a group. */
@@ -26,18 +27,18 @@ export function PartitionDialog() {
   const nodes = useRun((run) => run.nodes);
   // By default, split the nodes into the left and right halves of the canvas.
   const [sides, setSides] = useState<Readonly<Record<string, Side>>>(() =>
-    Object.fromEntries(nodeInfos.map(({ id, place }) => [id, place.x < 0.5 ? "A" : "B"])),
+    Object.fromEntries(nodeInfos.map(({ id, place }) => [id, place.x < 0.5 ? "1" : "2"])),
   );
   const [count, setCount] = useState(2);
-  const letters = LETTERS.slice(0, count);
-  const maxGroups = Math.min(LETTERS.length, nodeInfos.length);
+  const groups = GROUPS.slice(0, count);
+  const maxGroups = Math.min(GROUPS.length, nodeInfos.length);
   const on = (side: Side): readonly string[] =>
     nodeInfos.map((node) => node.id).filter((id) => sides[id] === side);
   const overTcp = usePage((page) => page.overTcp);
-  const partition = partitionLine(letters.map(on));
+  const partition = partitionLine(groups.map(on));
   const line = partition === null ? null : overTcpIf(overTcp, partition);
   const choices = [
-    ...letters.map((letter) => ({ value: letter, label: `Group ${letter}` })),
+    ...groups.map((group) => ({ value: group, label: `Group ${group}` })),
     { value: ALL_GROUPS, label: "Connected to all" },
   ];
   const close = (): void => lab.overlays.setOverlay(null);
