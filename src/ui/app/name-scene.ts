@@ -1,4 +1,5 @@
 /** Puts display names into the text that the canvas draws. */
+import type { Parts } from "../../worker/messages/frame.ts";
 import type { Names } from "../../worker/messages/names.ts";
 import type { Scene } from "../canvas/scene.ts";
 
@@ -10,7 +11,18 @@ const SKIPPED = new Set(["fields", "timers", "clock"]);
 /** Caches the renamed copy of each immutable object, because the canvas redraws whatever changes identity. */
 const copies = new WeakMap<Names, WeakMap<object, unknown>>();
 
-/** Returns the scene with names in its status lines, message labels, and other text. */
+type Rows = NonNullable<Parts["rows"]>;
+
+/** Removes the rows' key if they all have the same one, so that `x = Park` becomes `Park`. */
+function withoutSoleKey(rows: Rows): Rows {
+  if (rows.some(({ key }) => key !== rows[0]!.key)) return rows;
+  return rows.map(({ key: _, ...row }) => row);
+}
+
+/**
+ * Returns the scene with names in its status lines, message labels, and other text. In a `quiet` scene, which is the
+ * child's, a node that shows only one key shows just the value.
+ */
 export function nameScene(scene: Scene, names: Names): Scene {
   const known = copies.get(names) ?? new WeakMap<object, unknown>();
   copies.set(names, known);
@@ -26,7 +38,10 @@ export function nameScene(scene: Scene, names: Names): Scene {
       return TEXT.has(key) ? (names.reword(names.rename(value)) as T) : value;
     }
     if (typeof value !== "object" || value === null || SKIPPED.has(key)) return value;
-    if (!known.has(value)) known.set(value, copyOf(value));
+    if (!known.has(value)) {
+      const simplify = scene.quiet === true && key === "rows";
+      known.set(value, copyOf(simplify ? withoutSoleKey(value as unknown as Rows) : value));
+    }
     return known.get(value) as T;
   };
   return {
