@@ -5,6 +5,7 @@ import type { Lab } from "../../store/lab.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { captionOf } from "../caption/Caption.tsx";
 import { Mark } from "../../components/Mark.tsx";
+import { legendOf } from "../overlays/Legend.tsx";
 import { systemOf } from "../recording/labels.ts";
 import styles from "./Export.module.css";
 import { pngFile, svgFile } from "./svg-file.ts";
@@ -22,7 +23,7 @@ export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob
   const canvasSvg = await canvasImage.svg();
   const { clientWidth: width, clientHeight: height } = canvasImage.canvas;
   const { manifest, level } = lab.page.getState();
-  const legend = manifest?.legend ?? [];
+  const legend = legendOf(manifest);
   const caption = currentCaption(lab);
   // Let the browser wrap the text in a hidden element, then copy each word and legend symbol to the SVG at its
   // measured position.

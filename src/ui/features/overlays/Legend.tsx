@@ -13,11 +13,15 @@ export function Legend() {
 }
 
 /** Bodies and messages carry their own labels, so only the colors of values, and of roles among many nodes, remain. */
-export function LegendList({ manifest }: { readonly manifest: Manifest | null | undefined }) {
+export function legendOf(manifest: Manifest | null | undefined): Manifest["legend"] {
   const crowded = (manifest?.nodes.length ?? 0) > MANY_NODES;
-  const legend = (manifest?.legend ?? [])
+  return (manifest?.legend ?? [])
     .filter(({ value, glyph }) => value !== undefined || (crowded && glyph === undefined))
     .slice(0, MAX_ENTRIES);
+}
+
+export function LegendList({ manifest }: { readonly manifest: Manifest | null | undefined }) {
+  const legend = legendOf(manifest);
   if (legend.length === 0) return null;
   return (
     <ul aria-label="Legend" className={styles.legend}>
