@@ -210,6 +210,14 @@ export type InvariantInfo = Omit<Monitor, "start" | "observe" | "check"> & {
   readonly assumes?: readonly Assumption[];
 };
 
+interface BoundedMemory<M> {
+  /**
+   * Describes, as a clause, something that the invariant couldn't check because it had discarded the data. The verdict is
+   * then `not-checked` instead of `holds`, but later violations are still reported. Returns null if nothing was missed.
+   */
+  readonly missed?: (state: M) => string | null;
+}
+
 /** An invariant's current state, and whether it has been violated so far. */
 interface Checked<M> {
   readonly state: M;
@@ -236,8 +244,9 @@ export function defineChecks<
     on = {},
     step,
     assumes = [],
+    missed,
     ...info
-  }: InvariantInfo & Fold<M, M | Violation, N, S>): Monitor {
+  }: InvariantInfo & Fold<M, M | Violation, N, S> & BoundedMemory<M>): Monitor {
     const after = toReducer<M>(on as never, step);
     const monitor: Monitor<Checked<M>> = {
       ...info,
@@ -250,7 +259,10 @@ export function defineChecks<
           ? { ...checked, result: state.result }
           : { state, result: HOLDS };
       },
-      check: ({ result }) => result,
+      check({ state, result }) {
+        const reason = result === HOLDS ? missed?.(state) : null;
+        return reason ? notChecked(reason) : result;
+      },
     };
     return assumes.length === 0 ? monitor : assuming(monitor, ...assumes);
   }

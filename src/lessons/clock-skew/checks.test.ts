@@ -29,3 +29,25 @@ test("writes that lose to a very old one are still counted", () => {
   const run = play(scenario, [start, ...writes].join("; "), 25);
   expect(metricValueOf(run, "dropped").value).toBe(70);
 });
+
+const MANY_WRITES = Array.from(
+  { length: 100 },
+  (_, i) => `at ${4_000 + 300 * i}ms client c1 write x v${i}`,
+);
+
+test("a write that was acknowledged long before it loses is still counted", () => {
+  const script = [
+    "set workload off; rule hybrid-clock off; clock n1 +3600s; partition n1 c1 | n2 n3 c2",
+    "at 1s client c1 write x old; at 2s client c2 write x new; at 3s clock n1 +0s",
+    ...MANY_WRITES,
+    "at 40s heal",
+  ];
+  expect(metricValueOf(play(scenario, script.join("; "), 50), "dropped").value).toBe(1);
+});
+
+test("lost updates aren't ruled out after a forgotten version arrives", () => {
+  const script = ["set workload off; latency n1>n3 40s; latency n2>n3 40s", ...MANY_WRITES];
+  expect(resultOf(play(scenario, script.join("; "), 46), "no-lost-update").verdict).toBe(
+    "not-checked",
+  );
+});

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { figureOf, metricValueOf, play } from "../testing/play.ts";
+import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const COINS = "set scheduler hostile; set fallback coin";
@@ -28,4 +28,12 @@ test("any f below n/2 can be chosen", () => {
 test("the averages go stale when too many nodes are down", () => {
   const run = play(scenario, "set nodes 5; at 6s crash n1; at 6s crash n2; at 6s crash n3", 15);
   for (const id of ["mean", "round"]) expect(metricValueOf(run, id).stale, id).toBe(true);
+});
+
+test.each([
+  [60, "holds"],
+  [400, "not-checked"],
+])("after a node decides %i seconds late, agreement's verdict is %s", (seconds, verdict) => {
+  const run = play(scenario, `at 1s pause n3; at ${seconds}s resume n3`, seconds + 1);
+  expect(resultOf(run, "agreement").verdict).toBe(verdict);
 });

@@ -63,3 +63,14 @@ test("a doctor who keeps losing conflicts isn't said to be served", () => {
   });
   expect(reasons).toContain("ann’s transaction keeps conflicting with bob’s");
 });
+
+test("serializability isn't claimed for a transaction that overlapped too many others", () => {
+  const others = Array.from({ length: 210 }, (_, i) => `at ${2_000 + 100 * i}ms client bob admit`);
+  const lines = [
+    "set data documents; set workload off; latency all 5ms",
+    "at 1s client ann sign-off; at 1.007s latency ann>db 30s; at 1.02s crash ann",
+    ...others,
+  ];
+  const run = play(scenario, lines.join("; "), 32);
+  expect(resultOf(run, "serializable").reason).toContain("overlapped more than 200 others");
+});

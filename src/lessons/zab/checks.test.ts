@@ -38,3 +38,8 @@ test("the drill doesn't compute 0% while followers accept gaps", () => {
   const run = play(scenario, "set workload off; set drill on; rule no-gaps off; loss all 30%", 40);
   expect(figureOf(run, "drill")).toMatchObject({ note: expect.stringContaining("no-gaps") });
 });
+
+test("total order isn't claimed after a delivery that the check no longer remembers", () => {
+  const run = play(scenario, "set workload busy; at 5s pause n1; at 100s resume n1", 101);
+  expect(resultOf(run, "total-order").reason).toContain("n1 delivered position");
+});

@@ -13,22 +13,43 @@ import type { Bit } from "./round.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
-/** So many instances are remembered. */
-const KEPT = 16;
+/** The checks remember this many of the latest instances. */
+const KEPT = 128;
 
-type Decisions = ReadonlyMap<
-  number,
-  { readonly node: NodeId; readonly value: Bit; readonly id: EventId }
->;
+/** What a check knows about each recent instance. Instances begin in order, so the map's first key is the oldest. */
+interface Recent<T> {
+  readonly instances: ReadonlyMap<number, T>;
+  readonly missed: string | null;
+}
+
+const memory = {
+  start: () => ({ instances: new Map(), missed: null }),
+  missed: ({ missed }: Recent<unknown>) => missed,
+};
+
+const isForgotten = ({ instances }: Recent<unknown>, instance: number): boolean =>
+  instances.size === KEPT && instance < instances.keys().next().value!;
+
+function remember<T>(state: Recent<T>, instance: number, value: T): Recent<T> {
+  return { ...state, instances: withBoundedEntry(state.instances, instance, value, KEPT) };
+}
+
+function skip<T>(state: Recent<T>, node: NodeId, instance: number): Recent<T> {
+  const missed = `${node} decided instance ${instance} so late that the check had discarded it`;
+  return { ...state, missed };
+}
+
+type Decisions = Recent<{ readonly node: NodeId; readonly value: Bit; readonly id: EventId }>;
 
 function agrees(
-  first: Decisions,
+  state: Decisions,
   { instance, value }: RoundData,
   { node, id }: ObservedEvent<"log">,
 ) {
-  const earlier = first.get(instance);
-  if (!earlier) return withBoundedEntry(first, instance, { node, value, id }, KEPT);
-  if (earlier.value === value) return first;
+  if (isForgotten(state, instance)) return skip(state, node, instance);
+  const earlier = state.instances.get(instance);
+  if (!earlier) return remember(state, instance, { node, value, id });
+  if (earlier.value === value) return state;
   return violated({
     ...verdicts.split(earlier, { node, value }),
     nodes: [earlier.node, node],
@@ -38,29 +59,29 @@ function agrees(
 
 export const agreement = defineInvariant<Decisions>({
   ...invariantInfo.agreement,
+  ...memory,
   assumes: [disksSurvive],
-  start: () => new Map(),
   on: { log: { decided: agrees, learned: agrees } },
 });
 
-export const validity = defineInvariant<ReadonlyMap<number, readonly Bit[]>>({
+export const validity = defineInvariant<Recent<readonly Bit[]>>({
   ...invariantInfo.validity,
+  ...memory,
   assumes: [disksSurvive],
-  start: () => new Map(),
   on: {
     log: {
-      voted(inputs, { instance, round, value }) {
-        // A node that lags far behind votes in an instance whose other inputs are forgotten.
-        if (instance <= Math.max(...inputs.keys()) - KEPT) return inputs;
-        const known = inputs.get(instance) ?? [];
-        return round > 1 || known.includes(value)
-          ? inputs
-          : withBoundedEntry(inputs, instance, [...known, value], KEPT);
+      voted(state, { instance, round, value }) {
+        const known = state.instances.get(instance) ?? [];
+        return round > 1 || known.includes(value) || isForgotten(state, instance)
+          ? state
+          : remember(state, instance, [...known, value]);
       },
-      decided: (inputs, { instance, value }, { node, id }) =>
-        inputs.get(instance)?.includes(value) === false
+      decided(state, { instance, value }, { node, id }) {
+        if (isForgotten(state, instance)) return skip(state, node, instance);
+        return state.instances.get(instance)?.includes(value) === false
           ? violated({ ...verdicts.unwanted(node, value), nodes: [node], events: [id] })
-          : inputs,
+          : state;
+      },
     },
   },
 });

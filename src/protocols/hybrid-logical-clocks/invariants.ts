@@ -27,6 +27,7 @@ const { defineInvariant } = defineChecks();
 export const noLostUpdate = defineInvariant<Knowledge>({
   ...invariantInfo.noLostUpdate,
   start: () => NOTHING_KNOWN,
+  missed: ({ missed }) => missed,
   step(before, step, world) {
     const knowledge = afterStep(before, step, world);
     const loss = knowledge.lost.find(({ knew }) => knew);

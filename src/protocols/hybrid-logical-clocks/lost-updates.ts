@@ -6,6 +6,7 @@ import {
   defineChecks,
   MILLISECOND,
   withBoundedEntry,
+  withoutEntry,
   type EventId,
   type ObservedEvent,
   type Micros,
@@ -58,6 +59,12 @@ export interface Knowledge {
   readonly dropped: ReadonlyMap<Name, Loss>;
   /** The acknowledged writes that have lost, each once, in the order in which that came to be so. */
   readonly lost: readonly Loss[];
+  /** The writes that each replica stores. They're remembered however old they are. */
+  readonly stored: ReadonlyMap<NodeId, readonly Name[]>;
+  /** When the latest of the forgotten writes was requested, or null if none has been forgotten. */
+  readonly horizon: Micros | null;
+  /** Describes a comparison of two versions that couldn't be checked because one was forgotten. */
+  readonly missed: string | null;
 }
 
 export const NOTHING_KNOWN: Knowledge = {
@@ -69,9 +76,12 @@ export const NOTHING_KNOWN: Knowledge = {
   fast: new Map(),
   dropped: new Map(),
   lost: [],
+  stored: new Map(),
+  horizon: null,
+  missed: null,
 };
 
-/** So many writes back are remembered; a version that is dropped is rarely older. */
+/** This many of the latest writes are remembered, in addition to the ones that replicas store. */
 const REMEMBERED = 60;
 
 /** What a step has added; the very same when nothing. */
@@ -79,12 +89,14 @@ export const afterStep = defineChecks<typeof logEvents>().defineReducer<Knowledg
   call(all, { node, time, data: { op, operation } }) {
     if (operation.f !== "write") return all;
     const name = writeOf({ client: node, op });
-    return {
+    return withoutOldWrites({
       ...all,
-      past: recent(all.past, name, all.knows.get(node) ?? new Set<Name>()),
-      called: recent(all.called, name, time),
-    };
+      past: new Map(all.past).set(name, all.knows.get(node) ?? new Set<Name>()),
+      called: new Map(all.called).set(name, time),
+    });
   },
+  restart: (all, { node, data }) =>
+    data.wiped ? { ...all, stored: withoutEntry(all.stored, node) } : all,
   return(all, { node, id, data: { op, operation, outcome, data } }) {
     if (outcome !== "ok") return all;
     if (operation.f !== "write") {
@@ -92,17 +104,17 @@ export const afterStep = defineChecks<typeof logEvents>().defineReducer<Knowledg
       return read === null ? all : withObservedWrite(all, node, read);
     }
     const name = writeOf({ client: node, op });
-    const acknowledged = recent(all.acknowledged, name, id);
+    const acknowledged = new Map(all.acknowledged).set(name, id);
     return checked({ ...withObservedWrite(all, node, name), acknowledged }, all.dropped.get(name));
   },
   log: {
     received: logClock,
     "read-the-clock": logClock,
     written: (all, write, event) =>
-      compared(withWritten(all, write.kept, event), write, write, event),
+      compared(withStored(withWritten(all, write.kept, event), write, event), write, write, event),
     overruled: (all, write, event) =>
       compared(withWritten(all, write.dropped!, event), write, write.other, event),
-    took: (all, write, event) => compared(all, write, write, event),
+    took: (all, write, event) => compared(withStored(all, write, event), write, write, event),
     kept: (all, write, event) => compared(all, write, write.other, event),
   },
 });
@@ -117,13 +129,43 @@ function logClock(
 ): Knowledge {
   const by = l - time / MILLISECOND;
   return leader === "physical" && by >= FAST
-    ? { ...all, fast: recent(all.fast, `${l}`, { node, by }) }
+    ? { ...all, fast: withBoundedEntry(all.fast, `${l}`, { node, by }, REMEMBERED) }
     : all;
 }
 
 /** A replica has stamped a client's write. */
 function withWritten(all: Knowledge, write: Name, { time }: LogTraceEvent): Knowledge {
-  return { ...all, written: recent(all.written, write, time) };
+  return { ...all, written: new Map(all.written).set(write, time) };
+}
+
+/** Records that a replica has replaced one version with another. */
+function withStored(
+  all: Knowledge,
+  { kept, dropped }: Compared,
+  { node }: LogTraceEvent,
+): Knowledge {
+  const others = (all.stored.get(node) ?? []).filter((name) => name !== dropped);
+  return { ...all, stored: new Map(all.stored).set(node, [...others, kept]) };
+}
+
+/** Forgets the writes that are neither recent nor stored. It waits until there are many, because it copies every map. */
+function withoutOldWrites(all: Knowledge): Knowledge {
+  const stored = new Set([...all.stored.values()].flat());
+  const old = [...all.called].slice(0, -REMEMBERED).filter(([name]) => !stored.has(name));
+  if (old.length < REMEMBERED / 4) return all;
+  const called = new Map(all.called);
+  for (const [name] of old) called.delete(name);
+  const pruned = <V>(map: ReadonlyMap<Name, V>) =>
+    new Map([...map].filter(([name]) => called.has(name)));
+  return {
+    ...all,
+    called,
+    past: pruned(all.past),
+    acknowledged: pruned(all.acknowledged),
+    written: pruned(all.written),
+    dropped: pruned(all.dropped),
+    horizon: Math.max(all.horizon ?? 0, ...old.map(([, time]) => time)),
+  };
 }
 
 /** A replica has held two versions against each other. `winner`: the timestamp of the one that stays, and who gave it. */
@@ -137,9 +179,12 @@ function compared(
   const knew = all.past.get(dropped)?.has(kept) ?? false;
   const writtenAt = all.written.get(kept);
   const calledAt = all.called.get(dropped);
-  // A write that has been forgotten is older than one that is still remembered.
-  const isForgotten = writtenAt === undefined && all.written.size === REMEMBERED;
-  const isEarlier = calledAt !== undefined && (isForgotten || (writtenAt ?? Infinity) < calledAt);
+  if (!knew && all.horizon !== null && (calledAt === undefined || !all.called.has(kept))) {
+    // A forgotten write was requested before the horizon, so it rightly loses to one that was written after it.
+    if (calledAt === undefined && writtenAt !== undefined && writtenAt >= all.horizon) return all;
+    return { ...all, missed: `${node} received a version so late that the check had discarded it` };
+  }
+  const isEarlier = calledAt !== undefined && (writtenAt ?? Infinity) < calledAt;
   if (!knew && !isEarlier) return all;
   const stamped = {
     at: winner.by,
@@ -150,7 +195,7 @@ function compared(
   if (all.acknowledged.has(dropped)) return checked(all, loss);
   return all.dropped.get(dropped)?.knew
     ? all
-    : { ...all, dropped: recent(all.dropped, dropped, loss) };
+    : { ...all, dropped: new Map(all.dropped).set(dropped, loss) };
 }
 
 /** A client has been told of a write, and so of all that its writer knew. */
@@ -158,7 +203,7 @@ function withObservedWrite(all: Knowledge, client: NodeId, write: Name): Knowled
   const before = all.knows.get(client);
   if (before?.has(write)) return all;
   const known = [...(all.past.get(write) ?? []), ...(before ?? []), write];
-  const latest = new Set(known.slice(-REMEMBERED));
+  const latest = new Set(known.filter((name) => all.called.has(name)));
   return { ...all, knows: new Map(all.knows).set(client, latest) };
 }
 
@@ -167,6 +212,3 @@ function checked(all: Knowledge, loss: Loss | undefined): Knowledge {
     return all;
   return { ...all, lost: [...all.lost, loss] };
 }
-
-const recent = <V>(all: ReadonlyMap<Name, V>, name: Name, value: V) =>
-  withBoundedEntry(all, name, value, REMEMBERED);

@@ -47,6 +47,10 @@ interface Anomaly extends ViolationEvidence {
 
 export interface History {
   readonly entries: readonly Entry[];
+  /** The ID of the latest commit that has left `entries`. */
+  readonly discarded: number;
+  /** Describes a transaction that was checked for cycles without all the ones that it overlapped. */
+  readonly missed: string | null;
   readonly reads: Readonly<Record<NodeId, Reads>>;
   /** The latest committed version of each row that has been written. */
   readonly latest: Readonly<
@@ -64,6 +68,8 @@ export interface History {
 
 export const NO_HISTORY: History = {
   entries: [],
+  discarded: 0,
+  missed: null,
   reads: {},
   latest: {},
   uncommitted: [],
@@ -200,6 +206,8 @@ function afterCommit(before: History, txn: Txn, keys: readonly Key[], place: Pla
   const firstNeeded = before.entries.findIndex(({ id }) => id > oldest);
   const start = firstNeeded < 0 ? before.entries.length : firstNeeded;
   const kept = before.entries.slice(Math.max(0, start - KEPT)).slice(-MAX_KEPT);
+  const discarded = before.entries.at(-kept.length - 1)?.id ?? before.discarded;
+  history = { ...history, discarded };
   const withEntry = (input: readonly MicroOperation[]) => [
     ...kept,
     entryOf(by, name, place.event, input),
@@ -210,7 +218,13 @@ function afterCommit(before: History, txn: Txn, keys: readonly Key[], place: Pla
   const entries = withEntry([...reads, ...writes]);
   const transactions = transactionsOf({ operations: [...earlier(entries), ...entries] });
   const { result, answer } = isolation(transactions, "serializable", { states: 2_000 });
-  if (answer !== "no") return { ...history, entries };
+  if (answer !== "no") {
+    const missed =
+      own!.began < discarded
+        ? `a transaction of ${by} overlapped more than ${MAX_KEPT} others, which is too many to search for cycles`
+        : history.missed;
+    return { ...history, entries, missed };
+  }
   const who = entries.filter(({ id }) => result?.ids.includes(id)).map(({ process }) => process);
   const { anomaly = "", level = "serializable" } = result ?? {};
   // Dropping the reads that closed the cycle keeps the checker from finding the same anomaly again.

@@ -31,6 +31,8 @@ const keeps = (level: Level & keyof typeof invariantInfo) =>
     assumes: [disksSurvive],
     guaranteed: (settings) => isAtLeast(settings, level),
     start: () => NO_HISTORY,
+    // Dirty reads are recognized without the search for cycles.
+    missed: ({ missed }) => (level === "read-committed" ? null : missed),
     step(before, step, world) {
       const history = followHistory(before, step, world);
       const found = history.first.find(

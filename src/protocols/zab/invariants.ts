@@ -12,7 +12,7 @@ import { compare, follows } from "./history.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
-/** So many positions and epochs are remembered. */
+/** The primary integrity check remembers this many epochs. */
 const REMEMBERED = 64;
 
 /** A transaction where it was proposed or delivered. */
@@ -38,17 +38,32 @@ const primaryOrder = defineInvariant<null>({
   },
 });
 
+/** The total order check remembers this many of the latest positions. */
+const POSITIONS = 128;
+
+interface Deliveries {
+  /** The first delivery at each recent position, oldest first. */
+  readonly firsts: ReadonlyMap<number, Seen>;
+  readonly missed: string | null;
+}
+
 /** All servers deliver the same transaction at the same position. That is agreement, too. */
-const totalOrder = defineInvariant<ReadonlyMap<number, Seen>>({
+const totalOrder = defineInvariant<Deliveries>({
   ...invariantInfo.totalOrder,
   assumes: [disksSurvive],
-  start: () => new Map(),
+  start: () => ({ firsts: new Map(), missed: null }),
+  missed: ({ missed }) => missed,
   on: {
     log: {
-      delivered(firsts, { position, ...change }, { node, id }) {
+      delivered(state, { position, ...change }, { node, id }) {
+        const { firsts } = state;
+        if (firsts.size === POSITIONS && position < firsts.keys().next().value!) {
+          const missed = `${node} delivered position ${position} so late that the check had discarded it`;
+          return { ...state, missed };
+        }
         const [first, now] = [firsts.get(position), { ...change, node, event: id }];
-        if (!first) return withBoundedEntry(firsts, position, now, REMEMBERED);
-        if (compare(first, now) === 0) return firsts;
+        if (!first) return { ...state, firsts: withBoundedEntry(firsts, position, now, POSITIONS) };
+        if (compare(first, now) === 0) return state;
         return violated({ ...results.differ(position, first, now), ...evidence(first, now) });
       },
     },
