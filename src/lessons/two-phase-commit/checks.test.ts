@@ -35,3 +35,32 @@ test("nine participants take 4n messages, and the figure shows all their locks",
     lines: Array.from({ length: 9 }, () => ({ spans: [{ text: "mon" }] })),
   });
 });
+
+test("any participant that exists can be the one that votes no", () => {
+  const lines = "set unwilling p9; set workload off; at 1s client c1 book mon";
+  const run = play(scenario, `set participants 9; ${lines}`, 3);
+  expect(metricValueOf(run, "available").value).toBe(0);
+  expect(() => play(scenario, `set participants 8; ${lines}`, 0)).toThrow("choose p1 to p8");
+});
+
+test("a wrong decision is noticed however many transactions ended while its process was down", () => {
+  const script = [
+    "set workload off; rule wait-when-prepared off; latency all 100ms",
+    "at 1s client c1 book mon; at 1.25s crash p2; at 3s set workload busy",
+    "at 129s cut tm-p2; at 130s restart p2",
+  ];
+  expect(resultOf(play(scenario, script.join("; "), 134), "ac1").expert).toContain("T1 was");
+});
+
+test("a reversed decision is noticed among nine participants", () => {
+  const start =
+    "set participants 9; rule log-before-decide off; latency all 100ms; set workload off";
+  const bookings = Array.from(
+    { length: 30 },
+    (_, i) => `at ${i + 1}s client c1 ${i % 2 ? "cancel" : "book"} mon`,
+  );
+  const crash = "at 32s client c1 book mon; at 32.35s crash tm; at 32.7s restart tm";
+  expect(resultOf(play(scenario, [start, ...bookings, crash].join("; "), 34), "ac2").verdict).toBe(
+    "violated",
+  );
+});

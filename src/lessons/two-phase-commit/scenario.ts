@@ -145,8 +145,8 @@ export const scenario = lesson({
   parameters,
   rules,
   validateSettings: ({ parameters: { participants, unwilling } }) =>
-    participants === "2" && unwilling === "p3"
-      ? "There is no p3 among two participants; choose p1 or p2"
+    numberOf(unwilling?.slice(1)) > numberOf(participants)
+      ? `There is no ${unwilling} among ${participants} participants; choose p1 to p${participants}`
       : null,
   monitors: [...atomicCommitment, bookingsServed(client.timeout + SECOND)],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },

@@ -1,6 +1,6 @@
 /** The text that this lesson shows to learners. */
 import { workloadParameter, type Parameter, type Rule } from "#sdk";
-import { participantsParameter } from "../../protocols/two-phase-commit/lesson.ts";
+import { GOODS, participantsParameter } from "../../protocols/two-phase-commit/lesson.ts";
 
 // What each rule is for, and what history knows it by.
 
@@ -73,9 +73,7 @@ export const parameters: readonly Parameter[] = [
     help: "A participant that votes No on whatever it is asked.",
     values: [
       { value: "nobody", label: "Nobody" },
-      { value: "p1", label: "p1" },
-      { value: "p2", label: "p2" },
-      { value: "p3", label: "p3" },
+      ...GOODS.map((_, i) => ({ value: `p${i + 1}`, label: `p${i + 1}` })),
     ],
   },
   participantsParameter,

@@ -37,6 +37,7 @@ import {
   positionsOf,
   preparedOf,
   timingFault,
+  type Position,
 } from "./selectors.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<LogEvents, CommitMessage>();
@@ -63,17 +64,32 @@ function formatDecision(decision: Decision): string {
   return decision === "commit" ? "committed" : "aborted";
 }
 
-/** All processes that reach a decision reach the same one. It remembers the decisions on each transaction; both of one that reversed its own. */
-export const sameDecision = defineInvariant<ReadonlyMap<Tx, readonly Reached[]>>({
+interface Decisions {
+  /** The decisions on each transaction, including both decisions of a process that reversed its own. */
+  readonly byTx: ReadonlyMap<Tx, readonly Reached[]>;
+  /** Where each process stood when it last ran. */
+  readonly positions: Readonly<Record<NodeId, readonly Position[]>>;
+}
+
+/** Discards old transactions, except those in `positions`, because a process may still decide them. */
+function withoutOld<V>(all: ReadonlyMap<Tx, V>, positions: readonly Position[]): Map<Tx, V> {
+  const listed = new Set(positions.map(({ tx }) => tx));
+  return new Map([...all].filter(([tx], i) => i >= all.size - REMEMBERED || listed.has(tx)));
+}
+
+/** All processes that reach a decision reach the same one. */
+export const sameDecision = defineInvariant<Decisions>({
   ...invariantInfo.sameDecision,
-  start: () => new Map(),
-  step(decisions, step) {
-    let next = decisions;
+  start: () => ({ byTx: new Map(), positions: {} }),
+  step(state, step) {
+    const own = positionsOf(step);
+    if (own.length === 0) return state;
+    let next = state.byTx;
     for (const entry of reached(step)) {
       const { tx, process, decision } = entry;
       const before = next.get(tx) ?? [];
       if (before.some((one) => one.process === process && one.decision === decision)) continue;
-      next = withBoundedEntry(next, tx, [...before, entry], REMEMBERED);
+      next = new Map(next).set(tx, [...before, entry]);
       // A process that contradicts itself breaks AC2.
       const other = before.find((one) => one.process !== process && one.decision !== decision);
       if (!other) continue;
@@ -84,20 +100,24 @@ export const sameDecision = defineInvariant<ReadonlyMap<Tx, readonly Reached[]>>
         events: [other.event, entry.event],
       });
     }
-    return next;
+    const positions = { ...state.positions, [step.node!.spec.id]: own };
+    const grew = next.size > Math.max(REMEMBERED, state.byTx.size);
+    return { byTx: grew ? withoutOld(next, Object.values(positions).flat()) : next, positions };
   },
 });
 
-/** A process cannot reverse its decision after it has reached one. It remembers decisions by process and transaction. */
-const decisionStands = defineInvariant<ReadonlyMap<string, Reached>>({
+/** A process cannot reverse its decision after it has reached one. Each process has its own memory here, so others can't crowd it out. */
+const decisionStands = defineInvariant<ReadonlyMap<NodeId, ReadonlyMap<Tx, Reached>>>({
   ...invariantInfo.decisionStands,
   start: () => new Map(),
   step(decided, step) {
     let next = decided;
     for (const entry of reached(step)) {
       const { tx, process, decision } = entry;
-      const before = next.get(`${process} ${tx}`);
-      if (!before) next = withBoundedEntry(next, `${process} ${tx}`, entry, REMEMBERED);
+      const own = next.get(process) ?? new Map<Tx, Reached>();
+      const before = own.get(tx);
+      if (!before)
+        next = new Map(next).set(process, withoutOld(own, positionsOf(step)).set(tx, entry));
       else if (before.decision !== decision)
         return violated({
           ...verdicts.reversed(
