@@ -159,9 +159,11 @@ function disagreement(first: Applied, second: Applied, position: number): Violat
 type Counts = ReadonlyMap<NodeId, number>;
 
 interface Causes {
-  /** What each process has got, by origin. */
-  readonly got: ReadonlyMap<NodeId, Counts>;
-  /** What the maker of each update had when it made it, by origin and number. */
+  /** The updates that happened before each process's latest event. */
+  readonly past: ReadonlyMap<NodeId, Counts>;
+  /** The updates that happened before the sending of each message in flight, by message ID. */
+  readonly carried: ReadonlyMap<number, Counts>;
+  /** The updates that happened before each update, by origin and number. */
   readonly knew: ReadonlyMap<string, Counts>;
   /** What each process has applied. */
   readonly applied: ReadonlyMap<NodeId, Counts>;
@@ -173,24 +175,40 @@ function withRaisedCount(all: ReadonlyMap<NodeId, Counts>, node: NodeId, of: Nod
   return new Map(all).set(node, counts);
 }
 
-/** An update whose maker had got another one before it made it is applied after that one. */
+const NONE: Counts = new Map();
+
+/** Records what a message carries. A duplicate carries the same as its original. */
+function withMessage(state: Causes, id: number, sender: NodeId, original?: number): Causes {
+  const counts = state.carried.get(original ?? id) ?? state.past.get(sender) ?? NONE;
+  return { ...state, carried: new Map(state.carried).set(id, counts) };
+}
+
+/** If one update happened before another, through any chain of messages, every process applies it first. */
 export const causesFirst = defineInvariant<Causes>({
   ...invariantInfo.causesFirst,
-  start: () => ({ got: new Map(), knew: new Map(), applied: new Map() }),
+  start: () => ({ past: new Map(), carried: new Map(), knew: new Map(), applied: new Map() }),
   on: {
-    deliver: {
-      Multicast(state, { update: { origin, number } }, { node }) {
-        // One that came too early is not taken; it comes again.
-        if (number !== (state.got.get(node)?.get(origin) ?? 0) + 1) return state;
-        return { ...state, got: withRaisedCount(state.got, node, origin, number) };
-      },
+    send(state, { node, message, data }) {
+      const sent = data.message as ProcessMessage;
+      const isNew =
+        sent.type === "Multicast" &&
+        sent.update.origin === node &&
+        sent.update.number > (state.past.get(node)?.get(node) ?? 0);
+      if (!isNew) return withMessage(state, message, node);
+      const knew = new Map(state.knew).set(keyOf(sent.update), state.past.get(node) ?? NONE);
+      const past = withRaisedCount(state.past, node, node, sent.update.number);
+      return withMessage({ ...state, knew, past }, message, node);
+    },
+    duplicate: (state, { node, message, data }) => withMessage(state, message, node, data.of),
+    drop: (state, { message }) => ({ ...state, carried: withoutEntry(state.carried, message) }),
+    deliver(state, { node, message }) {
+      let { past } = state;
+      for (const [origin, count] of state.carried.get(message) ?? NONE)
+        if (count > (past.get(node)?.get(origin) ?? 0))
+          past = withRaisedCount(past, node, origin, count);
+      return { ...state, past, carried: withoutEntry(state.carried, message) };
     },
     log: {
-      made: (state, made, { node }) => ({
-        ...state,
-        knew: new Map(state.knew).set(keyOf(made), state.got.get(node) ?? new Map()),
-        got: withRaisedCount(state.got, node, made.origin, made.number),
-      }),
       applied(state, update, { id, node }, { nodes }) {
         const { origin, number } = update;
         const has = state.applied.get(node);

@@ -130,8 +130,8 @@ export const verdicts = {
     expert: `${first} applied ${one} at place ${position}, ${second} applied ${other} there.`,
   }),
   effectBeforeCause: (origin: string, count: number, cause: string, name: string, by: string) => ({
-    eli5: `${origin} had seen bead number ${count} of ${cause} before it made ${name}. And yet ${by} threads ${name} first.`,
-    expert: `${origin} had received update ${count} of ${cause} when it made ${name}; ${by} applies ${name} without it.`,
+    eli5: `News of ${cause}’s bead number ${count} could have reached ${origin} before it made ${name}, but ${by} threads ${name} first.`,
+    expert: `Update ${count} of ${cause} happened before ${origin} made ${name}, but ${by} applies ${name} first.`,
   }),
 };
 
