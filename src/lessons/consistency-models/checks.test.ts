@@ -41,3 +41,8 @@ test("every stale read is counted, however far behind its replica is", () => {
     metricValueOf(play(scenario, [start, ...writes, ...reads].join("; "), 15), "stale").value,
   ).toBe(50);
 });
+
+test.each(["slowest-read", "slowest-write"])("%s includes the requests that timed out", (id) => {
+  const run = play(scenario, "at 5s latency all 900ms", 40);
+  expect(metricValueOf(run, id).value).toBeGreaterThan(450);
+});

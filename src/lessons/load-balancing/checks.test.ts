@@ -41,3 +41,9 @@ test("progress is still checked with two of five servers down", () => {
   const run = play(scenario, "set load 30%; at 1s crash s1; at 1s crash s2", 5);
   expect(resultOf(run, "clients-served").verdict).toBe("holds");
 });
+
+test("requests that are lost in a crash don't count as short stays", () => {
+  const time = (lines: string) =>
+    metricValueOf(play(scenario, `set servers 1; set load 150%; ${lines}`, 10.001), "time").value!;
+  expect(time("at 10s crash s1")).toBeGreaterThan(1.1 * time("seed 1"));
+});

@@ -121,6 +121,15 @@ function unless(fault: string | null, plot: Plot): Plot {
 
 const inMs = (micros: Micros): number => micros / MILLISECOND;
 
+/** Stops the clock for a request, if it's running. `name` is its key in `arrived`, and `type` is its operation. */
+function timed(cost: Cost, name: string, type: string, time: Micros): Cost {
+  const { [name]: began, ...arrived } = cost.arrived;
+  if (began === undefined) return cost;
+  const f = type === "read" ? "read" : "write";
+  const timedAt = { ...cost.timedAt, [f]: time };
+  return { ...cost, arrived, timedAt, [f]: Math.max(time - began, cost[f] ?? 0) };
+}
+
 /** The meter of a store. */
 export function costOf(store: Store): VisualMetric<Cost> {
   return defineMetric<Cost>({
@@ -147,18 +156,13 @@ export function costOf(store: Store): VisualMetric<Cost> {
             : cost;
         },
       },
-      return(cost, { node, data }) {
-        const { [`${node} ${data.op}`]: _, ...arrived } = cost.arrived;
-        return { ...cost, arrived };
-      },
+      // A request that is still unanswered when its client gives up has taken at least this long.
+      return: (cost, { node, time, data }) =>
+        timed(cost, `${node} ${data.op}`, data.operation.f, time),
       send: {
         ClientReply(cost, { op }, { peer, time }, world) {
-          const began = cost.arrived[`${peer} ${op}`];
           const call = world.node(peer).calls.find((pending) => pending.op === op);
-          if (began === undefined || !call) return cost;
-          const f = call.operation.f === "read" ? "read" : "write";
-          const timedAt = { ...cost.timedAt, [f]: time };
-          return { ...cost, timedAt, [f]: Math.max(time - began, cost[f] ?? 0) };
+          return call ? timed(cost, `${peer} ${op}`, call.operation.f, time) : cost;
         },
       },
     },

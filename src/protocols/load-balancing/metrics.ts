@@ -193,7 +193,7 @@ interface Queues {
   readonly lengths: readonly Level[];
   /** How many servers have at least i + 1 requests. */
   readonly least: readonly Level[];
-  /** Requests that came to a server. */
+  /** Requests that came to a server and weren't lost in a crash. */
   readonly came: number;
 }
 
@@ -248,11 +248,14 @@ function changed(queues: Queues, index: number, length: number, time: Micros): Q
   return { ...queues, lengths, least, came: queues.came + Math.max(0, more) };
 }
 
-/** Mean time that a request spends at a server, in mean times of service, by Little's law; null of nothing. */
+/**
+ * Returns the mean time that a request spends at a server, in mean service times, by Little's law. A request that a crash
+ * destroys adds its time but doesn't count as a stay, so a crash can't lower the mean. Returns null without requests.
+ */
 export function timeAtServer(queues: Queues, world: World): number | null {
   const { service } = serversIn(world)[0]!.spec.config as QueueConfig;
   const sum = queues.lengths.reduce((total, level) => total + areaOf(level, world.time), 0);
-  return queues.came === 0 ? null : sum / queues.came / service;
+  return queues.came <= 0 ? null : sum / queues.came / service;
 }
 
 /** Names the assumption of the present algorithm's formula that fails, or returns null. */
@@ -332,7 +335,10 @@ export const queueLengths = defineMetric<Queues>({
     for (const server of concerned) {
       const index = serverIndex(world, server.spec.id);
       const length = queueAt(server);
-      if (length !== next.lengths[index]!.value) next = changed(next, index, length, world.time);
+      const before = next.lengths[index]!.value;
+      if (length === before) continue;
+      next = changed(next, index, length, world.time);
+      if (server.status === "crashed") next = { ...next, came: next.came - before };
     }
     return next;
   },
