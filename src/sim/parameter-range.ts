@@ -12,7 +12,7 @@ export interface ParameterRange {
   readonly max: string;
   /** Set this if only whole numbers make sense. */
   readonly integer?: true;
-  /** The unit that the page shows after a plain number, such as `per second`. */
+  /** The unit that the page shows after a plain number, such as `per second`. A script may write `%`, `ms`, or `s` too. */
   readonly unit?: string;
 }
 
@@ -74,9 +74,18 @@ export function stepOf({ min, max, integer }: ParameterRange): number {
   return Number(`1${rough.toExponential().replace(/^[^e]*/, "")}`);
 }
 
+/** Rewrites a value in the range's notation if it only adds or omits the unit, as with `2` for `2%` or `1s` for `1000`. */
+function inNotation(text: string, { max, unit }: ParameterRange): string {
+  if (notationOf(max) === "percent") return DECIMAL.test(text) ? `${text}%` : text;
+  if (unit === "%") return text.replace(/%$/, "");
+  if (unit !== "ms" && unit !== "s") return text;
+  const duration = DECIMAL.test(text) ? null : parseDuration(text);
+  return duration === null ? text : String(duration / numberOf(`1${unit}`));
+}
+
 /**
  * Checks a value that the user wrote, and returns it in its standard spelling. A number that equals a listed value gets
- * that value's spelling, and a percentage may omit its sign. The error names the range and the nearest valid value.
+ * that value's spelling, and its unit is optional unless it's a duration. The error names the range and the nearest valid value.
  */
 export function parseParameterValue(
   { id, values, range }: ParameterDomain,
@@ -86,7 +95,7 @@ export function parseParameterValue(
   if (listed.includes(text)) return { value: text };
   if (!range) return { error: unknownWord(`value of ${id}`, text, listed) };
   const notation = notationOf(range.max);
-  const written = notation === "percent" && DECIMAL.test(text) ? `${text}%` : text;
+  const written = inNotation(text, range);
   const number = notationOf(written) === notation ? numberOf(written) : Number.NaN;
   const same = listed.find((value) => numberOf(value) === number);
   if (same !== undefined) return { value: same };

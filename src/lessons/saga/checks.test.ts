@@ -17,7 +17,7 @@ test.each([
 });
 
 test("the formula applies to any number of steps and any failure rate", () => {
-  expect(figureOf(play(scenario, "set steps 9; set failures 2.5", 10), "tally")).toMatchObject({
+  expect(figureOf(play(scenario, "set steps 9; set failures 2.5%", 10), "tally")).toMatchObject({
     rows: [{}, { cells: [{ text: "20.4 %" }, { text: "17.9 %" }] }],
   });
 });
@@ -33,4 +33,10 @@ test("isolation is violated when the compensated trip holds any of the seats, no
   const quiet = "set seats 2; set failures 0; set workload off; latency all 10ms";
   const run = play(scenario, `${quiet}; cut o1-hotel; ${trips}; at 3s heal`, 5);
   expect(resultOf(run, "isolation").verdict).toBe("violated");
+});
+
+test("any service of the trip can be sold out", () => {
+  const run = play(scenario, "set steps 9; set failures 0; set sold-out museum", 15);
+  expect(metricValueOf(run, "failed").value).toBe(100);
+  expect(() => play(scenario, "set sold-out tour", 0)).toThrow("one of flight, hotel, car");
 });

@@ -18,7 +18,7 @@ import {
   type NodeSpec,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { parameters, rules } from "../../protocols/saga/text.ts";
+import { parameters, rules, SERVICES } from "../../protocols/saga/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
@@ -27,8 +27,6 @@ import { orchestrator } from "../../protocols/saga/orchestrator.ts";
 import { invariants, sagaFault } from "../../protocols/saga/invariants.ts";
 import { service, type ServiceConfig } from "../../protocols/saga/service.ts";
 import { legend, renderers } from "../../protocols/saga/view.ts";
-
-const SERVICES = ["flight", "hotel", "car", "tour", "show", "train", "ferry", "dinner", "museum"];
 
 interface TravelerConfig extends ClientConfig {
   readonly own: string;
@@ -111,9 +109,9 @@ export const scenario = lesson({
   lab,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
-  validateSettings: ({ parameters }) =>
-    parameters["steps"] === "2" && parameters["sold-out"] === "car"
-      ? "A trip of two steps has no car; choose flight or hotel"
+  validateSettings: ({ parameters: { steps, "sold-out": soldOut } }) =>
+    SERVICES.indexOf(soldOut!) >= numberOf(steps)
+      ? `A trip of ${steps} steps has no ${soldOut}; choose one of ${SERVICES.slice(0, numberOf(steps)).join(", ")}`
       : null,
   monitors: [...invariants, assuming(progress, disksSurvive)],
   metrics: [tally, sequence],

@@ -173,6 +173,19 @@ export const rules: readonly Rule[] = [
 
 // What a learner may set, and what that does.
 
+/** The services, in the order in which a trip books them. */
+export const SERVICES = [
+  "flight",
+  "hotel",
+  "car",
+  "tour",
+  "show",
+  "train",
+  "ferry",
+  "dinner",
+  "museum",
+];
+
 const plain = (...values: readonly string[]) => values.map((value) => ({ value, label: value }));
 
 export const parameters: readonly Parameter[] = [
@@ -187,7 +200,7 @@ export const parameters: readonly Parameter[] = [
     id: "sold-out",
     label: "Sold out",
     help: "A service that refuses every booking.",
-    values: [{ value: "nobody", label: "None" }, ...plain("flight", "hotel", "car")],
+    values: [{ value: "nobody", label: "None" }, ...plain(...SERVICES)],
   },
   {
     id: "steps",
