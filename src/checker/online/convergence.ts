@@ -1,6 +1,7 @@
 /**
  * Monitors a bounded form of eventual consistency (Vogels 2009; Burckhardt 2014, §5): once faults and updates stop, all
- * replicas must agree within a fixed time. The check runs at the first event after that time has passed.
+ * replicas must agree within a fixed time. The check runs at the first event after that time has passed. If the
+ * updates never stop, the property holds as long as the replicas keep reaching agreement between updates.
  */
 import type { NodeId, Operation } from "../../sim/behavior.ts";
 import { anyFault, isDisturbance, isIdle } from "../../sim/active-fault.ts";
@@ -32,6 +33,10 @@ interface QuietPeriod {
   readonly since: Micros;
   /** When to compare the replicas next. Infinity once they have been found equal since the last fault or write. */
   readonly nextCheck: Micros;
+  /** Whether an update has succeeded. Before that, equal replicas prove nothing. */
+  readonly updated: boolean;
+  /** When the replicas were last found equal between updates. Null if that hasn't happened since the last fault. */
+  readonly agreed: Micros | null;
   readonly result: CheckResult;
 }
 
@@ -41,18 +46,22 @@ const STILL_SETTLING = notChecked("the replicas haven’t had enough time withou
 
 /**
  * Creates a monitor that checks that the replicas agree after faults and writes stop. Until then, its verdict is
- * `not-checked`. A violation lasts until a later comparison finds the replicas equal.
+ * `not-checked`, unless they agreed within the time limit. A violation lasts until a later comparison finds the replicas equal.
  */
 export function convergence(options: ConvergenceOptions): Monitor<QuietPeriod> {
   const { within, trips = TRIPS } = options;
   const limits = { maxDelay: within / trips };
-  const settling = (since: Micros, last: CheckResult, fault: string | null): QuietPeriod => {
-    const waiting = fault === null ? STILL_SETTLING : notChecked(fault);
-    return {
-      since,
-      nextCheck: since + within,
-      result: last.verdict === "violated" ? last : waiting,
-    };
+  const settling = (before: QuietPeriod, events: readonly TraceEvent[], world: World) => {
+    const { time } = world;
+    const fault = anyFault(world, limits);
+    const updated = before.updated || events.some(isSuccessfulUpdate);
+    let agreed = fault !== null || events.some(isDisturbance) ? null : before.agreed;
+    const isDue = agreed === null || time - agreed >= within / CHECKS_PER_LIMIT;
+    if (updated && fault === null && isDue && !findDifference(options, world)) agreed = time;
+    const waiting = agreed !== null && time - agreed <= within ? agreedAt(agreed) : STILL_SETTLING;
+    const current = fault === null ? waiting : notChecked(fault);
+    const result = before.result.verdict === "violated" ? before.result : current;
+    return { since: time, nextCheck: time + within, updated, agreed, result };
   };
   return {
     id: "eventual",
@@ -60,12 +69,16 @@ export function convergence(options: ConvergenceOptions): Monitor<QuietPeriod> {
     eli5: "When everybody can talk again and nobody writes, all copies become the same.",
     source: "Vogels 2009; DeCandia 2007 §4.6",
     guaranteed: (settings) => options.guaranteed(settings),
-    start: () => settling(0, HOLDS, null),
+    start: () => ({
+      since: 0,
+      nextCheck: within,
+      updated: false,
+      agreed: null,
+      result: STILL_SETTLING,
+    }),
     observe(before, step, world) {
       const restarts = step.events.some(restartsQuietPeriod);
-      const state = restarts
-        ? settling(world.time, before.result, anyFault(world, limits))
-        : before;
+      const state = restarts ? settling(before, step.events, world) : before;
       // An idle system takes no more steps, so this is the last chance to compare its replicas.
       if (state.nextCheck === Infinity || (world.time < state.nextCheck && !isIdle(world)))
         return state;
@@ -103,6 +116,18 @@ function restartsQuietPeriod(event: TraceEvent): boolean {
     default:
       return false;
   }
+}
+
+function isSuccessfulUpdate({ type, data }: TraceEvent): boolean {
+  return type === "return" && data.outcome === "ok" && updates(data.operation);
+}
+
+function agreedAt(time: Micros): CheckResult {
+  return {
+    verdict: "holds",
+    eli5: "The copies were all the same a moment ago.",
+    expert: `The replicas were identical at ${formatSeconds(time)}, between writes.`,
+  };
 }
 
 /** Returns true if an operation may change the replicas, which is anything but a read. */
