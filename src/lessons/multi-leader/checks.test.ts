@@ -1,5 +1,6 @@
 /** Tests that the checks and metrics claim no more than they know, and that clients are served. */
 import { expect, test } from "vitest";
+import type { Figure } from "#sdk";
 import { figureOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -21,6 +22,7 @@ test("convergence isn't claimed while background writes continue", () => {
 
 test.each([
   ["set workload off; at 1s crash n3", "n3 is down"],
+  ["set workload off; latency all 300ms", "whole number of write intervals"],
   ["set workload on", "the clients write too"],
 ])("the conflict formula is withheld after “%s”", (script, reason) => {
   expect(figureOf(play(scenario, `set load on; ${script}`, 5), "conflicts")).toMatchObject({
@@ -32,4 +34,18 @@ test.each([
 test("a client reaches the last of three leaders before it gives up", () => {
   const run = play(scenario, "crash n1; crash n2", 25);
   expect(resultOf(run, "clients-served").verdict).toBe("holds");
+});
+
+test("conflicts grow with the square of the write rate", () => {
+  const run = play(scenario, "set workload off; set load 4; set rows 20", 100);
+  const { rows } = figureOf(run, "conflicts") as Extract<Figure, { type: "table" }>;
+  const [measured, computed] = rows[0]!.cells.map((cell) => Number(cell!.text));
+  expect(computed).toBe(2.4);
+  expect(measured).toBeCloseTo(2.4, 0);
+});
+
+test("eventual consistency is checked in a healthy run whose clients never stop writing", () => {
+  expect(resultOf(play(scenario, "seed 1", 30), "eventual").verdict).toBe("holds");
+  const run = play(scenario, "at 10s cut n1-n2", 30);
+  expect(resultOf(run, "eventual").verdict).toBe("not-checked");
 });

@@ -9,6 +9,7 @@ import {
   lesson,
   MILLISECOND,
   nextDataOperation,
+  numberOf,
   definePresets,
   SECOND,
   uniformMs,
@@ -22,12 +23,20 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/multi-leader/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { LEADER, leaderNode, leaderIndex } from "../../protocols/multi-leader/leader.ts";
+import {
+  LEADER,
+  leaderNode,
+  leaderIndex,
+  writeRateOf,
+} from "../../protocols/multi-leader/leader.ts";
 import { metrics } from "../../protocols/multi-leader/metrics.ts";
 import { ATTEMPT, clientTimeout, monitors } from "../../protocols/multi-leader/invariants.ts";
 import { legend, renderers } from "../../protocols/multi-leader/view.ts";
 
 const keys = ["x", "y"];
+
+/** Each write goes to every leader, so more background writes per second would take too long to simulate. */
+const MAX_WRITES = 100;
 
 const clientTimes: Omit<ClientConfig, "timeout"> = {
   servers: LEADER,
@@ -104,6 +113,10 @@ export const scenario = lesson({
   variant: (choices) => cluster(choices),
   parameters,
   rules,
+  validateSettings: (settings) =>
+    writeRateOf(settings) * numberOf(settings.parameters["leaders"]) > MAX_WRITES
+      ? `The leaders can make at most ${MAX_WRITES} background writes per second in all; lower load or leaders`
+      : null,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors,
   metrics,

@@ -17,7 +17,7 @@ import {
   type Micros,
 } from "#sdk";
 import { invariantInfo, lost, type logEvents } from "./text.ts";
-import { LEADER, rowsIn, type Leader } from "./leader.ts";
+import { LEADER, rowsIn, type Leader, writeRateOf } from "./leader.ts";
 import { byTimestamp, dropped, EMPTY, rowAt, type Row } from "./rows.ts";
 
 export const leaders = nodeSelectors<Leader>(LEADER);
@@ -81,7 +81,7 @@ export const clientTimeout = (count: number): Micros => Math.max(5 * SECOND, cou
 export const monitors = [
   noWriteLost,
   checkedUnless(assuming(converges, disksSurvive), ({ settings }) =>
-    settings.parameters["load"] === "on" ? "the background writes never stop" : null,
+    writeRateOf(settings) > 0 ? "the background writes never stop" : null,
   ),
   clientsServed({
     within: ({ parameters }) => clientTimeout(numberOf(parameters["leaders"])) + ATTEMPT,

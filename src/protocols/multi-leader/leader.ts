@@ -4,6 +4,7 @@
  */
 import {
   between,
+  numberOf,
   protocol,
   SECOND,
   causalContext,
@@ -65,7 +66,13 @@ export interface Leader extends Stored, Settings {
 export const leaderIndex = (leader: NodeId) => Number(leader.slice(1)) - 1;
 const receivedFrom = ({ received }: Leader, { from }: ReceivedMessage<"Changes">) =>
   received[leaderIndex(from)]!;
-const underLoad = ({ parameters }: Leader) => parameters["load"] === "on";
+
+/** Returns how many background writes each leader makes per second. */
+export function writeRateOf({ parameters: { load } }: Pick<Settings, "parameters">): number {
+  return load === "on" ? 1 : numberOf(load) || 0;
+}
+
+const underLoad = (leader: Leader) => writeRateOf(leader) > 0;
 const hasSiblings = ({ table }: Leader) => Object.values(table[0]!).some((row) => row.length > 1);
 
 type LeaderNode = ProtocolNode<LeaderMessage, typeof logEvents, Leader>;
@@ -95,8 +102,11 @@ const { machine, action } = protocol<LeaderMessage, typeof logEvents, Leader>()(
     "no siblings": (leader) => !hasSiblings(leader),
   },
   delays: {
-    // Leaders begin at different moments, and then write once a second.
-    nextWrite: ({ count }, random) => (count === 0 ? between(random, 1, SECOND) : SECOND),
+    // Leaders begin at different moments, and then write at fixed intervals.
+    nextWrite(leader, random) {
+      const interval = Math.round(SECOND / (writeRateOf(leader) || 1));
+      return leader.count === 0 ? between(random, 1, interval) : interval;
+    },
     announce: () => 3 * SECOND,
   },
 });

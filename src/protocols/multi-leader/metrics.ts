@@ -19,7 +19,7 @@ import {
   type Network,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { leaderIndex, rowsIn } from "./leader.ts";
+import { leaderIndex, rowsIn, writeRateOf } from "./leader.ts";
 import { leaders } from "./invariants.ts";
 import { byTimestamp, EMPTY, rowAt, withRow, type Table, type Write } from "./rows.ts";
 
@@ -67,28 +67,42 @@ function delaysIn({ network, nodes }: World): Delays {
 /** Starts measuring again. After a fault, leaders first need a write to reveal a gap, and a round trip to fill it. */
 function resetWindow(world: World, pairs: number, wasFaulty = false) {
   const { longest } = delaysIn(world);
-  const from = world.time + (wasFaulty ? SECOND + 3 * longest : longest);
+  const interval = SECOND / (writeRateOf(world.settings) || 1);
+  const from = world.time + (wasFaulty ? interval + 3 * longest : longest);
   return { from, to: 0, pairsBefore: pairs, faulty: anyFault(world) !== null };
 }
+
+/** With this many leaders, the offsets between their writes average out. */
+const MANY_LEADERS = 10;
 
 /** Names the assumption of the formula that fails. Every disturbance restarts the measurement, so the present decides. */
 function formulaFault(world: World): string | null {
   if (world.settings.parameters["workload"] !== "off") return "the clients write too";
-  return anyFault(world) ?? (delaysIn(world).varies ? "the delay between leaders varies" : null);
+  const fault = anyFault(world);
+  if (fault !== null) return fault;
+  const { mean, varies } = delaysIn(world);
+  if (varies) return "the delay between leaders varies";
+  // Leaders write at fixed intervals, so the number of writes that cross between two of them depends on their offset.
+  const crossing = (2 * mean * writeRateOf(world.settings)) / SECOND;
+  const isExact = Math.abs(crossing - Math.round(crossing)) < 1e-6;
+  return isExact || leaders.all(world).length >= MANY_LEADERS
+    ? null
+    : `with fewer than ${MANY_LEADERS} leaders, a round trip has to last a whole number of write intervals`;
 }
 
 /** Pairs a second; null without load, or while too little has been measured. */
 export function rateOf({ pairs, pairsBefore, from, to }: Conflicts, { settings }: World) {
-  const measurable = settings.parameters["load"] === "on" && to - from > SECOND / 2;
+  const measurable = writeRateOf(settings) > 0 && to - from > SECOND / 2;
   return measurable ? ((pairs - pairsBefore) * SECOND) / (to - from) : null;
 }
 
-/** N (N − 1) w² d / rows, with w = 1 and the mean delay d. Told in turn, d grows with N. */
+/** N (N − 1) w² d / rows, with the write rate w and the mean delay d. Told in turn, d grows with N. */
 function computed(world: World, n: number): number {
   const mean = delaysIn(world).mean / SECOND;
   const { parameters } = world.settings;
   const delay = parameters["told"] === "in-turn" ? (mean * n) / leaders.all(world).length : mean;
-  return (n * (n - 1) * delay) / Number(parameters["rows"]);
+  const rate = writeRateOf(world.settings);
+  return (n * (n - 1) * rate * rate * delay) / Number(parameters["rows"]);
 }
 
 const noteOn = (fault: string | null) => (fault === null ? {} : { note: formulaNote(fault) });
@@ -134,7 +148,7 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
   },
   plots(state, world) {
     const [rate, n] = [rateOf(state, world), leaders.all(world).length];
-    if (world.settings.parameters["load"] !== "on") return [];
+    if (writeRateOf(world.settings) === 0) return [];
     const curve = Array.from({ length: 100 }, (_, i) => [i + 1, computed(world, i + 1)] as const);
     const fault = formulaFault(world);
     const series = [

@@ -143,11 +143,12 @@ export const parameters: readonly Parameter[] = [
   {
     id: "load",
     label: "Background writes",
-    help: "Whether each leader also writes one random row a second.",
+    help: "How many random rows each leader also writes per second.",
     values: [
       { value: "off", label: "Off" },
-      { value: "on", label: "On" },
+      { value: "on", label: "1 per second" },
     ],
+    range: { min: "0.1", max: "10", unit: "per second" },
     atStart: true,
   },
   {
