@@ -38,7 +38,13 @@ export interface Room {
   /** The number of waiting items that fills the queue's lane, which sets the scale. */
   readonly queue?: number;
   /** The number of tapes, the entries shown on each, and whether they have readers. */
-  readonly tapes?: { readonly count: number; readonly entries: number; readonly readers?: true };
+  readonly tapes?: {
+    readonly count: number;
+    readonly entries: number;
+    readonly readers?: true;
+    /** Makes a broker's entries wide enough for a number and a short word. */
+    readonly wide?: true;
+  };
   readonly bucket?: true;
   readonly lock?: true;
   readonly clock?: true;
@@ -89,7 +95,7 @@ interface TapeEntry {
   readonly title?: string;
 }
 
-/** A log. Tapes line up by index, both within a node and across nodes. */
+/** A log. Tapes beside nodes line up by index. A broker's tapes scroll independently. */
 export interface Tape {
   readonly label?: string;
   /** The index of `entries[0]`. */
@@ -100,6 +106,8 @@ export interface Tape {
     readonly name: string;
     readonly offset: number;
     readonly failed?: boolean;
+    /** The node that reads. The reader is drawn as failed while that node is crashed. */
+    readonly node?: NodeId;
   }[];
 }
 

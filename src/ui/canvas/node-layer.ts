@@ -9,7 +9,7 @@ import { drawDial, isTurning } from "./kit/dials.ts";
 import { drawNode, type DrawnNode } from "./kit/draw-node.ts";
 import { ringColor } from "./kit/hash-ring.ts";
 import { Pen, type Sign } from "./kit/pen.ts";
-import { endOf, tapeRangeOf, type TapeRange } from "./kit/tapes.ts";
+import { endOf, tapeRangeOf, withFailedReaders, type TapeRange } from "./kit/tapes.ts";
 import type { RenderFrame } from "./renderer.ts";
 import { nameOf, type Scene } from "./scene.ts";
 
@@ -53,7 +53,8 @@ export class NodeLayer {
     }
     const range = dots ? this.range : tapeRangeOf(scene.nodes.values());
     const shifted = range.first !== this.range.first || range.end !== this.range.end;
-    for (const [id, frame] of scene.nodes) {
+    for (const [id, sent] of scene.nodes) {
+      const frame = withFailedReaders(sent, scene.nodes);
       const before = this.seen.get(id);
       if (shifted && frame.view.tapes) changed.add(id);
       if (before?.frame === frame) continue;
@@ -92,7 +93,7 @@ export class NodeLayer {
     const colors = paletteOf(scene, palette, id);
     if (!position.anatomy) return drawCompactNode(ctx, colors, position, frame, inViolation);
     const transition = this.transitions.get(id);
-    const drawn = drawNode(ctx, colors, position, frame, {
+    const drawn = drawNode(ctx, colors, position, withFailedReaders(frame, scene.nodes), {
       inViolation,
       ringed: scene.rings === "all" || scene.rings.includes(id),
       quiet: scene.quiet === true,

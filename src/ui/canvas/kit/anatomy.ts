@@ -53,7 +53,12 @@ export function headerHeight(kind: Body, detail: Detail): number {
 }
 
 /** Returns the size of one entry of a tape, including the gap after it. */
-export function entrySize(kind: Body, detail: Detail): { width: number; height: number } {
+export function entrySize(
+  kind: Body,
+  detail: Detail,
+  wide = false,
+): { width: number; height: number } {
+  if (wide) return detail === "full" ? { width: 58, height: 32 } : { width: 52, height: 24 };
   if (detail !== "full") return { width: kind === "broker" ? 28 : 44, height: 24 };
   return { width: kind === "broker" ? 38 : 52, height: 32 };
 }
@@ -186,9 +191,9 @@ function contentsOf(kind: Body, room: Room, detail: Detail): Content[] {
 }
 
 function tapesSize(kind: Body, tapes: NonNullable<Room["tapes"]>, detail: Detail) {
-  const { width, height } = entrySize(kind, detail);
-  const entries =
-    detail === "full" ? tapes.entries : Math.min(tapes.entries, kind === "broker" ? 8 : 5);
+  const { width, height } = entrySize(kind, detail, tapes.wide);
+  const most = tapes.wide ? 4 : kind === "broker" ? 8 : 5;
+  const entries = detail === "full" ? tapes.entries : Math.min(tapes.entries, most);
   return {
     width: entries * width,
     height: tapes.count * (height + (tapes.readers ? READER_HEIGHT : 0) + 6),

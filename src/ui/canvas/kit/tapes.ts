@@ -1,4 +1,4 @@
-/** Draws logs as tapes. All tapes on the canvas show the same range of indexes, so equal entries line up. */
+/** Draws logs as tapes. Tapes beside nodes show the same range of indexes, so equal entries line up. */
 import type { NodeFrame, Tape } from "../../../worker/messages/frame.ts";
 import { grow, type Box } from "../geometry.ts";
 import { entrySize, TAPE_INDEX_HEIGHT, TAPE_LABEL_WIDTH, type Anatomy } from "./anatomy.ts";
@@ -31,6 +31,27 @@ export function tapeRangeOf(nodes: Iterable<NodeFrame>): TapeRange {
   return { first, end };
 }
 
+/** Returns the indexes of one of a broker's tapes, including the empty slot at which a caught-up reader points. */
+function ownRange(tape: Tape): TapeRange {
+  const next = (tape.readers ?? []).map(({ offset }) => offset + 1);
+  return { first: tape.first, end: Math.max(endOf(tape), ...next) };
+}
+
+/** Returns the frame with every reader whose node has crashed marked as failed. */
+export function withFailedReaders(
+  frame: NodeFrame,
+  nodes: ReadonlyMap<string, NodeFrame>,
+): NodeFrame {
+  const crashed = ({ node }: { readonly node?: string }) =>
+    node !== undefined && nodes.get(node)?.status === "crashed";
+  if (!frame.view.tapes?.some(({ readers }) => readers?.some(crashed))) return frame;
+  const tapes = frame.view.tapes.map((tape) => ({
+    ...tape,
+    readers: (tape.readers ?? []).map((one) => (crashed(one) ? { ...one, failed: true } : one)),
+  }));
+  return { ...frame, view: { ...frame.view, tapes } };
+}
+
 export function drawTapes(
   pen: Pen,
   { slots, kind, detail, room }: Anatomy,
@@ -40,16 +61,17 @@ export function drawTapes(
   const { palette, ctx } = pen;
   const slot = slots.tapes!;
   const inside = kind === "broker";
-  const size = entrySize(kind, detail);
+  const size = entrySize(kind, detail, room.tapes!.wide);
   const left = slot.x + (inside ? TAPE_LABEL_WIDTH : 0);
   const top = slot.y + (inside ? 3 : TAPE_INDEX_HEIGHT);
   const count = Math.floor((slot.x + slot.width - left) / size.width);
-  const from = Math.max(range.first, range.end - count);
   const step = (slot.height - (inside ? 0 : TAPE_INDEX_HEIGHT)) / room.tapes!.count;
   const quiet = { weight: 500, color: palette.ink3, max: size.width - 2 };
   if (!inside) pen.plate(slot);
   tapes.slice(0, room.tapes!.count).forEach((tape, row) => {
     const y = top + row * step;
+    const shown = inside ? ownRange(tape) : range;
+    const from = Math.max(shown.first, shown.end - count);
     const boxAt = (index: number): Box => ({
       x: left + (index - from) * size.width,
       y,
@@ -61,7 +83,7 @@ export function drawTapes(
         color: palette.ink2,
         max: TAPE_LABEL_WIDTH,
       });
-    const behind = endOf(tape) <= from && from > range.first;
+    const behind = endOf(tape) <= from && from > shown.first;
     if (behind) {
       const text = tape.entries.length === 0 ? "empty" : `‹ ends at ${endOf(tape) - 1}`;
       pen.text(text, left, y + size.height / 2, { align: "left", color: palette.warning });
