@@ -6,7 +6,7 @@ import { scenario } from "./scenario.ts";
 const FAST =
   "set others none; set consumers 4; set partitions 8; set session 4s; set setup 2s; latency all 5ms";
 
-test("the computed standstill matches the measured one for any group", () => {
+test("the computed stall time matches the measured one for any group", () => {
   const figure = JSON.stringify(
     figureOf(play(scenario, `${FAST}; at 6.5s crash c1`, 16), "standstill"),
   );
@@ -19,14 +19,14 @@ test.each([
   `${FAST}; at 6s pause broker; at 7s resume broker`,
   `${FAST}; at 6s crash c1; at 7s crash c2`,
   "at 6s crash c1",
-])("no standstill is computed for: %s", (script) => {
+])("no stall time is computed for: %s", (script) => {
   expect(figureOf(play(scenario, script, 18), "standstill")).toHaveProperty(
     "below",
     expect.stringContaining("doesn’t apply"),
   );
 });
 
-test("the delay is stale once the consumers are down, although publishing goes on", () => {
+test("the delay is stale once the consumers are down, even though publishing continues", () => {
   const run = play(scenario, "set consumers 1; at 3s crash c1", 9);
   expect(metricValueOf(run, "delay").stale).toBe(true);
   expect(resultOf(run, "clients-served").verdict).toBe("holds");

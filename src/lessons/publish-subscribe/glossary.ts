@@ -8,7 +8,7 @@ export const terms: readonly Term[] = [
     term: "publish–subscribe",
     also: ["pub/sub", "topic"],
     about: TOPIC,
-    eli5: "You tell your news once, and everybody who has signed up gets it.",
+    eli5: "You share your news once, and everyone who signed up gets it.",
     expert:
       "Producers publish events to a named topic, and each subscriber of the topic gets its own copy. Neither side needs to know the other.",
     related: ["message-broker", "consumer-group"],
@@ -18,18 +18,18 @@ export const terms: readonly Term[] = [
     term: "offset in a log",
     also: ["committed offset"],
     about: TOPIC,
-    eli5: "The number of a page. A bookmark shows which page is next.",
+    eli5: "A page number. A bookmark shows which page is next.",
     expert:
-      "An event’s position in its partition. A group’s committed offset is the position at which the next owner of the partition starts.",
+      "An event’s position in its partition. A group’s committed offset is where the partition’s next owner starts.",
     related: ["topic-partition"],
   },
   {
     id: "topic-partition",
     term: "partition of a topic",
     about: TOPIC,
-    eli5: "One of several books of news, so that several children can read at once.",
+    eli5: "One of several books of orders, so that several helpers can read at the same time.",
     expert:
-      "One of the logs that make up a topic: the unit of order and of parallel work. Unrelated to a network partition.",
+      "One of the logs that make up a topic. It’s the unit of ordering and parallelism, and it’s unrelated to a network partition.",
     related: ["log-offset", "consumer-group"],
   },
   {
@@ -46,9 +46,9 @@ export const terms: readonly Term[] = [
     term: "rebalance",
     also: ["eager rebalancing", "cooperative rebalancing"],
     about: TOPIC,
-    eli5: "Handing out the books again when a child comes or goes.",
+    eli5: "Passing out the books again when a helper joins or leaves.",
     expert:
-      "Assigning a group’s partitions anew after its members have changed. Eager: all partitions are given up first. Cooperative: only those that move.",
+      "Reassigning a group’s partitions after its membership changes. In an eager rebalance, members give up all of their partitions first. In a cooperative one, they give up only those that move.",
     related: ["consumer-group", "fencing"],
   },
 ];

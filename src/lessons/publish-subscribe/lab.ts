@@ -2,13 +2,18 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "You tell the teacher your news, and she writes it in her books. A team of kids shares the reading, using bookmarks to keep their place.",
+    five: "Owl writes the toy shop’s orders in her books. A team of helpers sends the thank-you cards, using bookmarks to keep their place.",
     student:
-      "A shop [publishes](term:publish-subscribe) events to a broker, which appends them to a partitioned log. A [consumer group](term:consumer-group) divides up the partitions, and each consumer commits an offset to mark its progress.",
+      "A shop [publishes](term:publish-subscribe) events to a broker, which appends them to a partitioned log. The mailers form a [consumer group](term:consumer-group): they divide up the partitions and commit offsets to mark their progress.",
+    expert:
+      "One broker stores a partitioned log and coordinates a [consumer group](term:consumer-group), as in Kafka’s classic protocol. Consumers long-poll for batches and commit their offsets synchronously.",
   },
-  mainSetting: { parameter: "rebalancing" },
+  mainSetting: {
+    parameter: "rebalancing",
+    captions: { eager: "everyone stops", cooperative: "most keep reading" },
+  },
   traffic: workloadTraffic,
-  requests: { "*": ["publish Ann", "publish Bob", "publish Cem"] },
+  requests: { "*": ["publish Ann", "publish Bob", "publish Cam"] },
   window: 4 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [
@@ -19,49 +24,72 @@ export const lab: LabGuide = {
     {
       down: "broker",
       text: {
-        five: "All the news goes through the teacher. While she’s asleep, nobody can add any or get more, but her books and the bookmarks are safe.",
+        five: "Every order goes through Owl. While she’s asleep, no one can add an order or get one, but her books and the bookmarks are safe.",
         student:
           "Publishing and fetching both need the broker. Its logs and committed offsets are on disk, so consumers pick up where they left off when it comes back.",
+        expert:
+          "The broker isn’t replicated, so it’s a single point of failure. Logs, offsets, and group membership are durable, and a restart gives each member a new session timeout.",
+      },
+    },
+    {
+      settings: { "commit-after-process": "off" },
+      down: "consumer",
+      text: {
+        five: "These helpers move the bookmark before they send the card. If one falls asleep in between, the next helper skips that page.",
+        student:
+          "Consumers now commit before they process. If one crashes in between, the partition’s next owner starts after those events, so they’re skipped.",
+        expert:
+          "Committing first gives at-most-once processing. A crash can lose up to one batch per consumer.",
       },
     },
     {
       settings: { rebalancing: "eager" },
       down: "consumer",
       text: {
-        five: "When the teacher notices that a reader is gone, the whole team puts down their books while she hands them out again.",
+        five: "When Owl notices that a helper is asleep, the whole team puts down their books while she passes them out again.",
         student:
           "When a consumer’s session times out, the group [rebalances](term:group-rebalance). With eager rebalancing, every consumer gives up its partitions until they’re reassigned. Publishing doesn’t wait for consumers.",
+        expert:
+          "An expired session starts a [rebalance](term:group-rebalance). Eager members revoke all partitions before JoinGroup, so every partition waits for the slowest member and then for setup.",
       },
     },
     {
       down: "consumer",
       text: {
-        five: "When the teacher notices that a reader is gone, she hands out only that reader’s books. The others keep reading.",
+        five: "When Owl notices that a helper is asleep, she passes out only that helper’s books. The others keep reading.",
         student:
           "When a consumer’s session times out, the group [rebalances](term:group-rebalance). With cooperative rebalancing, consumers keep the partitions that don’t have to move. Publishing doesn’t wait for consumers.",
+        expert:
+          "An expired session starts a [rebalance](term:group-rebalance). Cooperative members keep fetching during it, and moving a partition from a live owner takes a second round (KIP-429).",
       },
     },
     {
       down: "subscriber",
       text: {
-        five: "One kid just listens and has no bookmark. The teacher doesn’t repeat the news that this kid sleeps through.",
+        five: "Parrot just listens and has no bookmark. Owl doesn’t repeat the orders that Parrot sleeps through.",
         student:
           "The screen has no offset in the log. The broker sends it each event once, so it never gets the events that arrive while it’s crashed.",
+        expert:
+          "The screen’s subscription is at most once, as in Redis Pub/Sub. The broker tracks no offset for it and never resends.",
       },
     },
     {
       fault: "network",
       text: {
-        five: "If the teacher can’t hear a reader, she gives that reader’s books to someone she can hear. You have to reach her to share news.",
+        five: "If Owl can’t hear a helper, she gives that helper’s books to someone she can hear. The toy shop only needs to reach Owl.",
         student:
           "A consumer that’s cut off loses its partitions when its session times out. Events wait in the log, so the shop only needs its own link to the broker.",
+        expert:
+          "The broker can’t tell a cut link from a crash. A consumer that’s cut off may finish its batch but can’t commit it, so the next owner can process duplicates.",
       },
     },
     {
       text: {
-        five: "You don’t wait for anyone to read your news. It stays in the book until the readers get to it.",
+        five: "The toy shop doesn’t wait for the helpers. Each order stays in Owl’s book until they get to it.",
         student:
           "The broker acknowledges an event as soon as it’s in the log. Consumers read at their own pace, so a slow consumer falls behind without slowing the shop.",
+        expert:
+          "Consumers pull, so there’s no backpressure on the producer. Overload shows up as lag: the log’s end offset minus the committed offset.",
       },
     },
   ],
@@ -69,23 +97,23 @@ export const lab: LabGuide = {
     {
       done: "crash c1",
       text: {
-        five: "Click c1 to put a reader to sleep. Who takes over that book?",
+        five: "Click Fox to start a nap. Who takes over Fox’s book?",
         student:
-          "Crash c1 and watch the stalled partitions. Who takes over, and who stops in the meantime?",
+          "Crash Mailer 1 and watch its lag grow. Who takes over, and who stops in the meantime?",
       },
     },
     {
       done: "set rebalancing cooperative",
       text: {
-        five: "Switch to “Cooperative” and wake c1 up. Does the whole team stop reading?",
+        five: "Switch to “Cooperative” and wake Fox up. Does the whole team stop reading?",
         student:
-          "Switch to “Cooperative” and restart c1. How many partitions stall during this rebalance?",
+          "Switch to “Cooperative” and restart Mailer 1. How many partitions stall during this rebalance?",
       },
     },
     {
       done: "crash screen",
       text: {
-        five: "Put the screen to sleep, then wake it up. Does it hear the news it missed?",
+        five: "Put Parrot to sleep, then wake him up. Does he hear the orders he missed?",
         student:
           "Crash the screen for a few seconds, then restart it. Does it get the events it missed?",
       },
@@ -93,7 +121,7 @@ export const lab: LabGuide = {
     {
       done: "crash broker",
       text: {
-        five: "Put the teacher, broker, to sleep. Can anyone share news now?",
+        five: "Put Owl to sleep. Can the toy shop send in orders now?",
         student: "Crash the broker. Can the shop still publish?",
       },
     },

@@ -4,7 +4,7 @@ import { testLesson } from "../testing/lesson.ts";
 import { lagIn } from "../../protocols/publish-subscribe/metrics.ts";
 import { scenario } from "./scenario.ts";
 
-// Each run goes on only until its group has caught up.
+// Each run continues only until its group has caught up.
 const brief = { ...scenario, recovery: 3 * SECOND };
 
 testLesson(brief, {

@@ -5,7 +5,7 @@ export default {
   title: "Publish/subscribe",
   chapter: "Communication",
   summary:
-    "Publish an event once for many readers, and see how one crashed consumer stops nine healthy ones.",
+    "Publish an event once for many readers, and see how one crashed consumer can stall nine healthy ones.",
   prerequisites: ["message-queue"],
   realWorld: ["Apache Kafka", "Redis Pub/Sub", "MQTT", "Amazon Kinesis"],
   difficulty: "intermediate",

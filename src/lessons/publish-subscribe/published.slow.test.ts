@@ -1,4 +1,4 @@
-/** What a rebalance costs, against the formulas: detection / n + pause if it is eager, (detection + pause) / n if it is cooperative. */
+/** Compares the cost of a rebalance with the formulas: detection / n + pause if it is eager, (detection + pause) / n if it is cooperative. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import type { Run } from "../../sim/run.ts";
@@ -21,7 +21,7 @@ test.each([
   { protocol: "cooperative", detection: 45, seconds: 5, percent: 10 },
   { protocol: "eager", detection: 10, seconds: 6, percent: 100 },
 ])(
-  "one of ten crashes, $protocol, noticed after $detection s: $seconds s of standstill",
+  "one of ten crashes, $protocol, detected after $detection s: $seconds s of stalling",
   ({ protocol, detection, seconds, percent }) => {
     // The crash follows a heartbeat, so that detection takes the whole session timeout.
     // No member has a batch to finish when the rebalance begins, so that the pause is the setup time.
@@ -60,7 +60,7 @@ test("a cooperative group takes two rebalances to move one partition to a new me
   expect(moved).toEqual([{ id: "c3", since: generation + 2 }]);
 });
 
-test("a member that sends heartbeats but hears nothing blocks a rebalance for a minute", () => {
+test("a member that sends heartbeats but receives nothing blocks a rebalance for a minute", () => {
   const run = played("at 5s cut broker>c1; at 5s crash c2; at 9s set workload off", 65);
   expect(mailIn(run).rebalancing).toBe(true);
   run.seek(80 * SECOND);
@@ -73,7 +73,7 @@ test.each([
   ["cut broker>c1", 33],
   ["cut c1>broker", 33],
   ["cut shop-broker", 0],
-])("after “%s”, %i per cent of the partitions stand still", (fault, percent) => {
+])("after “%s”, %i percent of the partitions are stalled", (fault, percent) => {
   expect(read(played(`at 5s ${fault}`, 6), "standing")).toBe(percent);
 });
 

@@ -2,7 +2,6 @@
 import {
   clientTimers,
   defineClient,
-  circleLayout,
   lesson,
   MILLISECOND,
   pick,
@@ -15,21 +14,22 @@ import {
   type Choices,
   type ClientConfig,
   type NodeSpec,
+  type Position,
 } from "#sdk";
 import { brokerNode, emptyTopic } from "../../protocols/publish-subscribe/broker.ts";
 import { consumerNode } from "../../protocols/publish-subscribe/consumer.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/publish-subscribe/text.ts";
-import { presets } from "./text.ts";
+import { childNames, names, presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import { BROKER } from "../../protocols/publish-subscribe/messages.ts";
 import { log, MAIL, processed } from "../../protocols/publish-subscribe/metrics.ts";
 import { monitors } from "../../protocols/publish-subscribe/invariants.ts";
 import { rebalanceDowntime } from "../../protocols/publish-subscribe/rebalance-downtime.ts";
 import { subscriberNode } from "../../protocols/publish-subscribe/subscriber.ts";
-import { legend, renderers } from "../../protocols/publish-subscribe/view.ts";
+import { legend, renderersFor } from "../../protocols/publish-subscribe/view.ts";
 
-const keys = ["Ann", "Bob", "Cem", "Dan", "Eve", "Fay", "Gus", "Hal", "Ivy", "Joe"];
+const keys = ["Ann", "Bob", "Cam", "Dan", "Eve", "Fay", "Gus", "Hal", "Ivy", "Joe"];
 
 const producer = defineClient({
   initialState: () => ({}),
@@ -54,11 +54,31 @@ function variant({ consumers = "3", partitions = "3", others = "screen" }: Choic
   ];
   const config = emptyTopic(numberOf(partitions), others === "both" ? [MAIL, "stock"] : [MAIL]);
   const ids = around.map(({ id }) => id);
-  const circle = circleLayout(ids, { rx: 0.4, ry: 0.36, offset: -ids.length / 4 });
   return {
     nodes: [{ id: BROKER, kind: BROKER, behavior: brokerNode, config }, ...around],
-    layout: { ...circle, [BROKER]: { x: 0.5, y: 0.46 } },
+    renderers: renderersFor(numberOf(partitions), numberOf(consumers)),
+    layout: layoutOf(ids, (across, along) => ({ x: across, y: along })),
+    portrait: layoutOf(ids, (across, along) => ({ x: along, y: across })),
   };
+}
+
+/**
+ * Puts the broker between two lines of nodes. The shop starts the first line, and the consumers fill the second. If
+ * there are many consumers, some of them join the first line.
+ */
+function layoutOf(ids: readonly string[], place: (across: number, along: number) => Position) {
+  const mailers = ids.filter((id) => id.startsWith("c"));
+  const second = mailers.length > 4 ? mailers.slice(-Math.floor(ids.length / 2)) : mailers;
+  const first = ids.filter((id) => !second.includes(id));
+  const line = (members: readonly string[], across: number) =>
+    members.map(
+      (id, i) => [id, place(across, 0.04 + (0.92 * (i + 0.5)) / members.length)] as const,
+    );
+  return Object.fromEntries([
+    [BROKER, place(0.5, 0.5)],
+    ...line(first, 0.08),
+    ...line(second, 0.92),
+  ]);
 }
 
 const latency = uniformMs(80, 120);
@@ -67,6 +87,7 @@ const atConsumer = ["heartbeat", "work", "fetchWait", "commitRetry", "setup"];
 
 export const scenario = lesson({
   id: "publish-subscribe",
+  version: 2,
   ...variant({}),
   variant,
   links: (from, to) => (from.id === BROKER || to.id === BROKER ? { latency } : null),
@@ -86,7 +107,8 @@ export const scenario = lesson({
   keys,
   timers: [...clientTimers, ...atBroker, ...atConsumer, "subscribeRetry", "renewal"],
   faults: { ...DEFAULT_FAULTS, stall: true },
-  renderers,
+  names,
+  childNames,
   legend,
   presets,
   counterexamples,

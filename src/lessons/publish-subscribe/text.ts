@@ -1,11 +1,36 @@
-/** Prepared runs behind the lab’s buttons. */
+/** The display names and presets of this lesson. */
 import type { Preset } from "#sdk";
+import { bookOf } from "../../protocols/publish-subscribe/text.ts";
+
+/** The child's name for each consumer, up to the largest group. */
+const HELPERS =
+  "Fox Duck Frog Cat Deer Goat Mole Pig Bunny Mouse Hen Lamb Seal Otter Crab Wolf".split(" ");
+
+export const names = {
+  shop: "Shop",
+  broker: "Broker",
+  screen: "Screen",
+  s1: "Stock",
+  ...Object.fromEntries(HELPERS.map((_, i) => [`c${i + 1}`, `Mailer ${i + 1}`])),
+};
+
+export const childNames = {
+  shop: "Toy shop",
+  broker: "Owl",
+  screen: "Parrot",
+  s1: "Bear",
+  ...Object.fromEntries(HELPERS.map((name, i) => [`c${i + 1}`, name])),
+  ...Object.fromEntries(Array.from({ length: 16 }, (_, p) => [`P${p}`, bookOf(p)])),
+  owner: "helper",
+  partition: "wall",
+  partitions: "books",
+};
 
 export const presets: readonly Preset[] = [
   {
     id: "one-of-ten",
     label: "Crash 1 of 10 consumers",
-    help: "c10 crashes at 9 s. Watch how many partitions stand still.",
+    help: "c10 crashes at 9 s. Watch how many partitions stall.",
     opens: [
       "set consumers 10",
       "set partitions 10",
@@ -17,7 +42,7 @@ export const presets: readonly Preset[] = [
   {
     id: "long-pause",
     label: "Long pause",
-    help: "c1 is paused for longer than the session timeout, in the middle of an event.",
+    help: "c1 pauses in the middle of an event, for longer than the session timeout.",
     opens: [
       "set workload off",
       "at 2s client shop publish Ann",
@@ -29,7 +54,7 @@ export const presets: readonly Preset[] = [
   {
     id: "falling-behind",
     label: "Consumer lag",
-    help: "One consumer cannot keep up. Try a larger batch.",
+    help: "One consumer can’t keep up. Try a larger batch.",
     opens: ["set consumers 1", "set partitions 1"],
   },
 ];

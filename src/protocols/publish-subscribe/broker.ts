@@ -17,7 +17,7 @@ import type { logEvents } from "./text.ts";
 import { assign, emptyGroup, join, remove, type Group } from "./group.ts";
 import type { Entry, Msg, TopicMessage } from "./messages.ts";
 
-/** Off: the broker stores every commit, also from a consumer that has lost the partition. */
+/** With this rule off, the broker stores every commit, even from a consumer that has lost the partition. */
 export const FENCE = "fence-old-member";
 
 /** What the broker has on disk. */
@@ -30,7 +30,7 @@ export interface Stored {
 
 export interface Broker extends Stored, Settings {
   readonly subscribers: readonly NodeId[];
-  /** Fetches that wait for events. */
+  /** The fetches that are waiting for events. */
   readonly fetches: readonly Received<Msg<"Fetch">>[];
 }
 

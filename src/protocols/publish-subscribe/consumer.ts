@@ -7,21 +7,23 @@ import { MILLISECOND, protocol, ruleOn, SECOND, numberOf, type Settings } from "
 import type { logEvents } from "./text.ts";
 import { BROKER, type Claim, type Entry, type Msg, type TopicMessage } from "./messages.ts";
 
-/** Off: a consumer commits a batch first and processes it afterwards. */
+/** With this rule off, a consumer commits a batch before processing it. */
 export const COMMIT_AFTER = "commit-after-process";
 
 export interface Consumer extends Settings {
   readonly group: string;
   readonly generation: number;
   readonly seq: number;
-  /** Its partitions, each with the next offset to fetch. `ready`: the setup is over. */
+  /** The consumer's partitions, each with the next offset to fetch. A partition is `ready` once its setup is done. */
   readonly claims: readonly (Claim & { readonly ready: boolean })[];
-  /** Fetched, and not processed yet. */
+  /** The events that were fetched but haven't been processed yet. */
   readonly batch: readonly Entry[];
-  /** Requests that still need an answer. */
+  /** The last few events that were processed. Only the view reads them. */
+  readonly recent: readonly Entry[];
+  /** The requests that are waiting for a reply. */
   readonly commit: Msg<"OffsetCommit"> | null;
   readonly join: Msg<"JoinGroup"> | null;
-  /** What it acts on after the current batch. */
+  /** The group changes that the consumer handles after the current batch. */
   readonly rejoin: { readonly removed: boolean } | null;
   readonly assignment: Msg<"Assignment"> | null;
 }
@@ -42,6 +44,7 @@ const { machine, action, restartTimer, applySettings } = protocol<
     seq: monotonic,
     claims: [],
     batch: [],
+    recent: [],
     commit: null,
     join: null,
     rejoin: { removed: true },
@@ -55,12 +58,13 @@ const { machine, action, restartTimer, applySettings } = protocol<
     "group has changed": ({ rejoin, assignment }) => rejoin !== null || assignment !== null,
     "can read": ({ claims }) => claims.some(({ ready }) => ready),
     "are the next events": (me, records: Msg<"Records">) => claimFor(me, records) !== undefined,
-    "answers its commit": ({ commit }, { seq }: Msg<"CommitReply">) => commit?.seq === seq,
-    "answers its join": ({ join }, { seq }: Msg<"Assignment">) => join?.seq === seq,
-    "is news": (me, it: Msg<"Rejoin">) => !me.join && !me.rejoin && me.generation === it.generation,
+    "matches its commit": ({ commit }, { seq }: Msg<"CommitReply">) => commit?.seq === seq,
+    "matches its join": ({ join }, { seq }: Msg<"Assignment">) => join?.seq === seq,
+    "is a new rebalance": (me, it: Msg<"Rejoin">) =>
+      !me.join && !me.rejoin && me.generation === it.generation,
   },
   delays: {
-    // A fifth of the session timeout, but 1 to 3 s.
+    // The interval is a fifth of the session timeout, limited to between 1 and 3 s.
     heartbeat: ({ parameters }) =>
       Math.max(SECOND, Math.min(3 * SECOND, Math.round(numberOf(parameters["session"]) / 5))),
     work: () => 300 * MILLISECOND,
@@ -138,9 +142,9 @@ const takeBatch = action((node, records: Msg<"Records">) => {
 });
 
 const processOne = action((node) => {
-  const { group, batch } = node.context;
+  const { group, batch, recent } = node.context;
   node.log("processed", { group, ...batch[0]! });
-  node.assign({ batch: batch.slice(1) });
+  node.assign({ batch: batch.slice(1), recent: [...recent.slice(-2), batch[0]!] });
 });
 
 const sendCommit = action((node) => node.send(BROKER, node.context.commit!));
@@ -155,8 +159,8 @@ export const consumerNode = machine({
   id: "consumer",
   on: {
     settings: { actions: applySettings({ session: ["heartbeat"] }) },
-    Rejoin: { guard: "is news", actions: planJoin },
-    Assignment: { guard: "answers its join", actions: keepAssignment },
+    Rejoin: { guard: "is a new rebalance", actions: planJoin },
+    Assignment: { guard: "matches its join", actions: keepAssignment },
     setup: { actions: endSetup },
   },
   after: { heartbeat: { actions: [sendHeartbeat, restartTimer("heartbeat")] } },
@@ -184,7 +188,7 @@ export const consumerNode = machine({
     committing: {
       entry: sendCommit,
       after: { commitRetry: { target: "committing", reenter: true } },
-      on: { CommitReply: { guard: "answers its commit", target: "idle", actions: endCommit } },
+      on: { CommitReply: { guard: "matches its commit", target: "idle", actions: endCommit } },
     },
   },
 });

@@ -1,24 +1,24 @@
-/** A consumer group as its coordinator sees it: members, owners of partitions and committed offsets. Pure. */
+/** A consumer group as its coordinator sees it: its members, partition owners, and committed offsets. All functions are pure. */
 import type { NodeId } from "#sdk";
 import type { Msg } from "./messages.ts";
 
 export interface Member {
   readonly id: NodeId;
-  /** Of its latest JoinGroup. */
+  /** The sequence number of the member's latest JoinGroup. */
   readonly seq: number;
-  /** The answer to it, kept for retries. Null: the member has joined the current rebalance and waits. */
+  /** The reply to that request, kept for retries. It's null while the member waits for the current rebalance to finish. */
   readonly answer: Msg<"Assignment"> | null;
 }
 
 export interface Group {
   readonly name: string;
-  /** How many rebalances have ended. */
+  /** The number of completed rebalances. */
   readonly generation: number;
   readonly rebalancing: boolean;
   readonly members: readonly Member[];
-  /** By partition. */
+  /** Each partition's owner, and the generation in which it got the partition. */
   readonly owners: readonly ({ readonly id: NodeId; readonly since: number } | null)[];
-  /** By partition: the offset at which a new owner starts. */
+  /** Each partition's committed offset, which is where a new owner starts. */
   readonly committed: readonly number[];
 }
 
@@ -28,14 +28,14 @@ export function emptyGroup(name: string, partitions: number): Group {
   return { name, generation: 0, rebalancing: false, members: [], owners, committed };
 }
 
-/** Removes members. That starts a rebalance, if any are left. */
+/** Removes members, and starts a rebalance if the group isn't empty. */
 export function remove(group: Group, ids: readonly NodeId[]): Group {
   const members = group.members.filter(({ id }) => !ids.includes(id));
   const owners = group.owners.map((owner) => (owner && ids.includes(owner.id) ? null : owner));
   return { ...group, members, owners, rebalancing: members.length > 0 };
 }
 
-/** A consumer joins the rebalance, or starts one. The partitions that it does not keep become free. */
+/** Adds a consumer to the current rebalance, or starts one. Frees the partitions that the consumer doesn't keep. */
 export function join(group: Group, id: NodeId, { seq, keeps }: Msg<"JoinGroup">): Group {
   const members = [...remove(group, [id]).members, { id, seq, answer: null }];
   members.sort((a, b) => a.id.length - b.id.length || (a.id < b.id ? -1 : 1));
@@ -43,24 +43,24 @@ export function join(group: Group, id: NodeId, { seq, keeps }: Msg<"JoinGroup">)
   return { ...group, members, owners, rebalancing: true };
 }
 
-/** Who should own each partition: shares differ by at most one, and owners keep as much as that allows. */
+/** Chooses each partition's owner so that the members' counts differ by at most one and as few partitions as possible move. */
 function balanced({ members, owners }: Group): NodeId[] {
-  const shares = new Map(members.map(({ id }) => [id, 0]));
+  const counts = new Map(members.map(({ id }) => [id, 0]));
   const give = (id: NodeId): NodeId => {
-    shares.set(id, shares.get(id)! + 1);
+    counts.set(id, counts.get(id)! + 1);
     return id;
   };
   const even = Math.floor(owners.length / members.length);
   let spare = owners.length % members.length;
-  const hasRoom = (share: number) => share < even || (share === even && spare-- > 0);
+  const hasRoom = (count: number) => count < even || (count === even && spare-- > 0);
   return owners
-    .map((owner) => (owner && hasRoom(shares.get(owner.id)!) ? give(owner.id) : null))
-    .map((kept) => kept ?? give([...shares].reduce((a, b) => (b[1] < a[1] ? b : a))[0]));
+    .map((owner) => (owner && hasRoom(counts.get(owner.id)!) ? give(owner.id) : null))
+    .map((kept) => kept ?? give([...counts].reduce((a, b) => (b[1] < a[1] ? b : a))[0]));
 }
 
 /**
- * Ends a rebalance that all members have joined. A partition that must move but still has an owner is in nobody’s assignment: the owner
- * gives it up, and a second rebalance hands it on (KIP-429).
+ * Completes a rebalance that all members have joined. A partition that must move but still has an owner is left out of every
+ * assignment. The owner then gives it up, and a second rebalance reassigns it (KIP-429).
  */
 export function assign(group: Group): Group {
   const generation = group.generation + 1;

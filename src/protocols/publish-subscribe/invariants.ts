@@ -1,6 +1,6 @@
-/** What a consumer group can rely on. Plain subscribers are promised nothing, and an event may be processed twice. */
+/** The guarantees for a consumer group. Plain subscribers get no guarantees, and an event may be processed twice. */
 import { defineChecks, violated, type ObservedEvent } from "#sdk";
-import { invariantInfo, proofs, type InGroup, type logEvents } from "./text.ts";
+import { invariantInfo, violations, type InGroup, type logEvents } from "./text.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
@@ -10,18 +10,18 @@ type Offsets = Readonly<Record<string, number>>;
 const keyOf = ({ group, partition }: InGroup) => `${group} ${partition}`;
 const offsetIn = (offsets: Offsets, at: InGroup) => offsets[keyOf(at)] ?? 0;
 
-/** Follows the first offset that a group has not processed. */
+/** Tracks the first offset that a group hasn't processed. */
 const advance = (next: Offsets, at: InGroup): Offsets =>
   at.offset === offsetIn(next, at) ? { ...next, [keyOf(at)]: at.offset + 1 } : next;
 
-const broken = (
-  how: keyof typeof proofs,
+const violation = (
+  how: keyof typeof violations,
   known: Offsets,
   at: InGroup,
   event: ObservedEvent<"log">,
 ) =>
   violated({
-    ...proofs[how](event.node, at, offsetIn(known, at)),
+    ...violations[how](event.node, at, offsetIn(known, at)),
     nodes: [event.node],
     events: [event.id],
   });
@@ -33,7 +33,7 @@ const noneSkipped = defineInvariant<Offsets>({
     log: {
       processed: advance,
       assigned: (next, at, event) =>
-        at.offset > offsetIn(next, at) ? broken("skipped", next, at, event) : next,
+        at.offset > offsetIn(next, at) ? violation("skipped", next, at, event) : next,
     },
   },
 });
@@ -44,7 +44,7 @@ const inOrder = defineInvariant<Offsets>({
   on: {
     log: {
       processed: (next, at, event) =>
-        at.offset > offsetIn(next, at) ? broken("early", next, at, event) : advance(next, at),
+        at.offset > offsetIn(next, at) ? violation("early", next, at, event) : advance(next, at),
     },
   },
 });
@@ -56,7 +56,7 @@ const offsetsGrow = defineInvariant<Offsets>({
     log: {
       committed: (last, at, event) =>
         at.offset < offsetIn(last, at)
-          ? broken("back", last, at, event)
+          ? violation("back", last, at, event)
           : { ...last, [keyOf(at)]: at.offset },
     },
   },

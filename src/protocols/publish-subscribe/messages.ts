@@ -1,21 +1,21 @@
-/** What the broker and its subscribers send. The producer sends the requests of `client.ts`. */
+/** The messages between the broker and its subscribers. The producer uses the shared client's requests. */
 import type { ClientReply } from "#sdk";
 
-/** A place in the log. Partitions and offsets count from 0. */
+/** A position in the log. Partitions and offsets count from 0. */
 export type Position = Readonly<{ partition: number; offset: number }>;
 
 /** An event in the log. `op` is the producer’s number for it. */
 export type Entry = Position & Readonly<{ key: string; op: number }>;
 
-/** A consumer’s place in a partition that it has owned since the generation `since`. */
+/** A consumer’s position in a partition. `since` is the generation in which it got the partition. */
 export type Claim = Position & Readonly<{ since: number }>;
 
-/** `seq` grows with each new request of a consumer. A retry and the reply repeat it. */
+/** A consumer increments `seq` for each new request. Retries and the reply carry the same number. */
 interface Fields {
   Subscribe: object;
   Subscribed: object;
   Notify: { entry: Entry };
-  /** Answered at once if one of these partitions has `least` events to read; else held until one has `most`. */
+  /** The broker replies immediately if a partition has `least` unread events. Otherwise, it waits until one has `most`. */
   Fetch: { positions: readonly Position[]; least: number; most: number };
   Records: { entries: readonly Entry[] };
   OffsetCommit: Claim & { group: string; seq: number };
@@ -32,5 +32,5 @@ export type Msg<T extends keyof Fields> = Readonly<{ type: T } & Fields[T]>;
 
 export type TopicMessage = { [T in keyof Fields]: Msg<T> }[keyof Fields] | ClientReply;
 
-/** The broker’s name, and its kind of node. */
+/** The broker’s node ID, which is also its kind. */
 export const BROKER = "broker";

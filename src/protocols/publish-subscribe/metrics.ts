@@ -1,4 +1,4 @@
-/** The log with its committed offsets, and who has processed which event. Readings are about the group `mail`. */
+/** Measures lag, delay, and who processed each event. The values describe the group `mail`. */
 import {
   axis,
   defineChecks,
@@ -9,6 +9,7 @@ import {
   SECOND,
   durationValue,
   numberOf,
+  valueColor,
   type Micros,
   type World,
 } from "#sdk";
@@ -21,13 +22,13 @@ export const MAIL = "mail";
 const { defineMetric } = defineChecks<typeof logEvents>();
 const brokers = nodeSelectors(BROKER);
 
-/** What the broker has on disk, also while it is down. */
+/** Returns what the broker has on disk, even while it's down. */
 export function topicIn(world: World): Stored {
   const { spec, disk } = brokers.one(world);
   return { ...(spec.config as Stored), ...disk };
 }
 
-/** How many events the group has not committed. */
+/** Returns the number of events that the group hasn't committed. */
 export function lagIn(world: World): number {
   const { logs, groups } = topicIn(world);
   return logs.reduce((sum, { length }, p) => sum + length - groups[MAIL]!.committed[p]!, 0);
@@ -50,26 +51,15 @@ export const log = defineMetric<Lags>({
     const series = [measuredSeries("lag", "this run", "steps", lags)];
     return [{ id: "lag", title: "Lag: events not yet committed", x, y, series }];
   },
-  figure(_, world) {
-    const { logs, groups } = topicIn(world);
-    const rows = groups[MAIL]!.committed.map((next, p) => ({
-      label: `P${p}`,
-      cells: logs[p]!.slice(-4).map(({ offset, key }) => ({
-        text: `${offset} ${key}`,
-        epoch: p + 1,
-        ...(offset >= next && { state: "open" as const }),
-      })),
-      note: `committed offset ${next}`,
-    }));
-    return { type: "table", title: "The log at the broker", rows };
-  },
 });
 
 interface Deliveries {
-  /** The latest events: when each was appended, and who has processed it. */
+  /** The latest events, each with the time it was appended and the nodes that processed it. */
   readonly events: readonly (Entry & Readonly<{ at: Micros; by: readonly string[] }>)[];
-  /** From the append of the event that was processed last; null if that is no longer among them. */
+  /** The time from append to processing for the last event processed, or null if `events` no longer has it. */
   readonly delay: Micros | null;
+  /** How many times the group processed an event, including duplicates. */
+  readonly emails: number;
   /** When the group last processed an event. */
   readonly processedAt: Micros | null;
   /** When an event was last appended, or processed by anyone. */
@@ -88,7 +78,7 @@ const credit = (
 
 export const processed = defineMetric<Deliveries>({
   id: "processed",
-  start: () => ({ events: [], delay: null, processedAt: null, changedAt: null }),
+  start: () => ({ events: [], delay: null, emails: 0, processedAt: null, changedAt: null }),
   measuredAt: ({ changedAt }) => changedAt,
   on: {
     log: {
@@ -103,12 +93,13 @@ export const processed = defineMetric<Deliveries>({
         const delay = known ? event.time - known.at : null;
         return {
           ...credit(all, entry, event),
-          ...(entry.group === MAIL && { delay, processedAt: event.time }),
+          ...(entry.group === MAIL && { delay, emails: all.emails + 1, processedAt: event.time }),
         };
       },
     },
   },
-  read: ({ delay, processedAt }) => [
+  read: ({ delay, emails, processedAt }) => [
+    metricValue("emails", "emails sent", emails),
     durationValue("delay", "delay of the last event", delay, {
       kind: "latency",
       measuredAt: processedAt,
@@ -121,12 +112,12 @@ export const processed = defineMetric<Deliveries>({
       ...(events.every(({ by }) => !by.includes(id)) && { note: "nothing" }),
       cells: events
         .slice(-4)
-        .map(({ by, offset, key, partition }) =>
-          by.includes(id) ? { text: `${offset} ${key}`, epoch: partition + 1 } : null,
+        .map(({ by, offset, key }) =>
+          by.includes(id) ? { text: `${offset} ${key}`, epoch: valueColor(key) } : null,
         ),
     }));
     const waited = numberOf(settings.parameters["batch"]) > 1 && delay !== null;
     const below = waited && { below: `Delay of the last event: ${formatSpan(delay)}` };
-    return { type: "table", title: "Who has processed what", rows, ...below };
+    return { type: "table", title: "Who processed each event", rows, ...below };
   },
 });

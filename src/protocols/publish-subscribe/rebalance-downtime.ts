@@ -1,4 +1,4 @@
-/** How long the partitions of the group `mail` stand still, beside the time that is computed for one crash. */
+/** Measures how long the partitions of the group `mail` are stalled, and computes the expected time for a single crash. */
 import {
   defineChecks,
   nodeSelectors,
@@ -22,12 +22,12 @@ import { MAIL, topicIn } from "./metrics.ts";
 
 const consumers = nodeSelectors<Consumer>("consumer");
 
-/** By partition, its stops in the latest outage. An outage lasts until no partition stands still. */
+/** Each partition's stalls during the latest outage. An outage lasts until no partition is stalled. */
 type Stops = readonly (readonly Readonly<{ from: Micros; to: Micros | null }>[])[];
 
 const isStalled = (stops: Stops[number]) => stops.at(-1)?.to === null;
 
-/** A partition stands still unless its owner is ready to read it, owner and broker run, and no direction between them is cut. */
+/** A partition is stalled unless its owner is ready to read it, the owner and the broker are running, and their link works both ways. */
 const stalledPartitions = (world: World): boolean[] =>
   topicIn(world).groups[MAIL]!.owners.map((owner, p) => {
     if (!owner) return true;
@@ -46,7 +46,7 @@ const MAX_DELAY = 20 * MILLISECOND;
 const NOT_ONE_CRASH = "this wasn’t a single crash in a stable group";
 
 /**
- * Computes the average standstill of an outage that begins in this step, in simulated µs. If an assumption of the
+ * Computes the average stall time of an outage that begins in this step, in simulated µs. If an assumption of the
  * formula fails, returns it as a clause.
  */
 function computed({ events }: StepView, world: World): Micros | string {
@@ -103,16 +103,12 @@ export const rebalanceDowntime = defineChecks().defineMetric<Outage>({
     return { stops: all, expected: isUnderWay ? expected : computed(step, world) };
   },
   read: ({ stops: all }, { time }) => [
-    percentValue(
-      "standing",
-      "partitions standing still",
-      all.filter(isStalled).length,
-      all.length,
-      { kind: "current" },
-    ),
+    percentValue("standing", "partitions stalled", all.filter(isStalled).length, all.length, {
+      kind: "current",
+    }),
     durationValue(
       "standstill",
-      "last standstill, average",
+      "average stall, last outage",
       mean(all, time),
       all.some(isStalled) ? { measuredAt: time } : {},
     ),
@@ -128,10 +124,10 @@ export const rebalanceDowntime = defineChecks().defineMetric<Outage>({
         ? `. ${formulaNote(expected)}`
         : `, ${seconds(expected)} computed`;
     const below = all.some(isStalled)
-      ? `Standing still now: ${all.filter(isStalled).length} of ${all.length}`
+      ? `Stalled now: ${all.filter(isStalled).length} of ${all.length}`
       : `Average: ${seconds(mean(all, time))} measured${formula}`;
     const longest = numberOf(parameters["session"]) + numberOf(parameters["setup"]);
     const to = Math.max(time, from + longest + 4 * SECOND);
-    return { type: "times", title: "When each partition stands still", from, to, lines, below };
+    return { type: "times", title: "When each partition is stalled", from, to, lines, below };
   },
 });

@@ -12,72 +12,73 @@ import type { Entry, Position } from "./messages.ts";
 import { FENCE } from "./broker.ts";
 import { COMMIT_AFTER } from "./consumer.ts";
 
-// What the nodes tell of themselves. For a child, a teacher writes news into books, and teams read them with bookmarks.
+// In the child's story, Owl writes a toy shop's orders in books, and helpers with bookmarks send thank-you cards.
 
-export const KAFKA = "Kreps, Narkhede & Rao 2011";
-export const GROUPS = "Kafka documentation, KafkaConsumer";
+const KAFKA = "Kreps, Narkhede & Rao 2011";
+const GROUPS = "Kafka documentation, KafkaConsumer";
 
-/** A group’s place in the log. */
+/** A group’s position in the log. */
 export type InGroup = Position & Readonly<{ group: string }>;
-/** `lag`: how many events the partition has from that offset on. */
+/** `lag` is the number of events in the partition at or after the committed offset. */
 type Commit = InGroup & Readonly<{ member: string; lag: number }>;
 
-/** `P0 P2`. */
+/** Formats a list of partitions, such as `P0 P2`. */
 export const partitionNames = (partitions: readonly number[]): string =>
   partitions.map((p) => `P${p}`).join(" ");
 
+/** Returns the letter of the book that stands for a partition in the child's story. */
+export const bookOf = (partition: number): string => String.fromCodePoint(65 + partition);
+
 export const logEvents = {
-  appended: (_, { key, partition, offset }: Entry) => ({
-    eli5: `The teacher writes ${key}’s news on page ${offset} of book P${partition}.`,
+  appended: (node, { key, partition, offset }: Entry) => ({
+    eli5: `${node} writes ${key}’s order on page ${offset} of book ${bookOf(partition)}.`,
     expert: `The broker appends ${key}’s event to P${partition} at offset ${offset}.`,
     weight: "detail",
   }),
   notified: (node, { key }: Entry) => ({
-    eli5: `${node} hears ${key}’s news.`,
-    expert: `${node} receives ${key}’s event and sends no acknowledgement.`,
+    eli5: `${node} hears about ${key}’s order.`,
+    expert: `${node} receives ${key}’s event and doesn’t acknowledge it.`,
     weight: "detail",
   }),
   processed: (node, { key, partition, offset }: Entry & InGroup) => ({
-    eli5: `${node} has read ${key}’s news on page ${offset} of book P${partition}.`,
-    expert: `${node} has processed ${key}’s event, offset ${offset} of P${partition}.`,
+    eli5: `${node} takes care of ${key}’s order on page ${offset} of book ${bookOf(partition)}.`,
+    expert: `${node} processes ${key}’s event at offset ${offset} of P${partition}.`,
     weight: "detail",
   }),
   committed: (_, { member, group, partition, offset }: Commit) => ({
-    eli5: `${member} has the bookmark in book P${partition} moved to page ${offset}.`,
-    expert: `${member} has committed offset ${offset} of P${partition} for the group ${group}.`,
+    eli5: `${member} moves the bookmark in book ${bookOf(partition)} to page ${offset}.`,
+    expert: `${member} commits offset ${offset} of P${partition} for the ${group} group.`,
     weight: "detail",
   }),
   fenced: (_, { member, partition }: Commit) => ({
-    eli5: `${member} may not move the bookmark. Its turn with book P${partition} was over.`,
-    expert: `The broker refuses ${member}’s commit for P${partition}: it belongs to an old assignment.`,
+    eli5: `${member} can’t move the bookmark, because that turn with book ${bookOf(partition)} is over.`,
+    expert: `The broker refuses ${member}’s commit for P${partition} because it’s from an old generation.`,
     source: GROUPS,
     weight: "turn",
   }),
-  removed: (_, { member }: { readonly member: string }) => ({
-    eli5: `The teacher has waited long enough. ${member} is out of the team.`,
-    expert: `${member} has not reported in time. The broker removes it from its group.`,
+  removed: (node, { member }: { readonly member: string }) => ({
+    eli5: `${node} gets tired of waiting and takes ${member} off the team.`,
+    expert: `${member} didn’t check in before the timeout, so the broker removes it from the group.`,
     source: GROUPS,
     weight: "turn",
   }),
   joins: (node, { keeps }: { readonly keeps: readonly number[] }) => ({
-    eli5: `${node} asks which books to read, ${keeps.length > 0 ? "and keeps its own for now" : "with empty hands"}.`,
-    expert: `${node} joins the rebalance and keeps ${partitionNames(keeps) || "no partition"}.`,
+    eli5: `${node} ${keeps.length > 0 ? "keeps reading" : "has no book"} and asks, “Which books are mine?”`,
+    expert: `${node} joins the rebalance and keeps ${partitionNames(keeps) || "no partitions"}.`,
     source: "KIP-429",
   }),
-  rebalanced: (_, { group, generation }: Readonly<{ group: string; generation: number }>) => ({
-    eli5: `The teacher hands out the books to the team ${group}.`,
-    expert: `All members of ${group} have joined. The broker sends the assignments of generation ${generation}.`,
+  rebalanced: (node, { group, generation }: Readonly<{ group: string; generation: number }>) => ({
+    eli5: `${node} passes out the books to the ${group} team.`,
+    expert: `Every member of the ${group} group has joined, so the broker sends the assignments for generation ${generation}.`,
     source: GROUPS,
     weight: "turn",
   }),
   assigned: (node, { partition, offset }: InGroup) => ({
-    eli5: `${node} gets book P${partition}. The bookmark is at page ${offset}.`,
+    eli5: `${node} gets book ${bookOf(partition)}. The bookmark is on page ${offset}.`,
     expert: `${node} takes over P${partition} at the committed offset, ${offset}.`,
     source: GROUPS,
   }),
 } satisfies LogEvents;
-
-// What the promises are called, and what is said when one is broken.
 
 const assumes = [disksSurvive];
 
@@ -85,67 +86,63 @@ export const invariantInfo = {
   noneSkipped: {
     id: "none-skipped",
     title: "No event is skipped",
-    eli5: "A consumer that takes over a partition leaves out no event that its group has yet to process.",
+    eli5: "A consumer that takes over a partition never skips an event that its group hasn’t processed.",
     source: KAFKA,
     assumes,
   },
   inOrder: {
     id: "partition-order",
     title: "Order within a partition",
-    eli5: "A group processes an event only after all earlier events of the same partition.",
+    eli5: "A group processes an event only after all earlier events in the same partition.",
     source: KAFKA,
     assumes,
   },
   offsetsGrow: {
     id: "offsets-grow",
-    title: "Committed offsets never go back",
-    eli5: "Work that a group has committed stays committed.",
+    title: "Committed offsets never decrease",
+    eli5: "Once a group commits its work, that work stays committed.",
     source: GROUPS,
     assumes,
   },
 } satisfies Record<string, InvariantInfo>;
 
-export const proofs = {
+export const violations = {
   skipped: (node: string, { partition, offset }: InGroup, next: number) => ({
-    eli5: `${node} starts at page ${offset}. But nobody in its team has read page ${next}.`,
-    expert: `${node} starts P${partition} at offset ${offset}, but its group has not processed offset ${next}.`,
+    eli5: `${node} starts on page ${offset}, but no one on the team took care of page ${next}.`,
+    expert: `${node} starts P${partition} at offset ${offset}, but its group hasn’t processed offset ${next}.`,
   }),
   early: (node: string, { partition, offset }: InGroup, next: number) => ({
-    eli5: `${node} has read page ${offset} before anybody in its team has read page ${next}.`,
-    expert: `${node} has processed offset ${offset} of P${partition}, but its group has not processed offset ${next}.`,
+    eli5: `${node} finished page ${offset} before anyone on the team finished page ${next}.`,
+    expert: `${node} processed offset ${offset} of P${partition}, but its group hasn’t processed offset ${next}.`,
   }),
   back: (_: string, { partition, offset }: InGroup, last: number) => ({
-    eli5: `The bookmark has moved back from page ${last} to page ${offset}.`,
-    expert: `The committed offset of P${partition} has gone back from ${last} to ${offset}.`,
+    eli5: `The bookmark moved backward, from page ${last} to page ${offset}.`,
+    expert: `The committed offset of P${partition} dropped from ${last} to ${offset}.`,
   }),
 };
-
-// The two rules about commits, and what history knows them by.
 
 export const rules: readonly Rule[] = [
   {
     id: COMMIT_AFTER,
     label: "commit after processing",
-    eli5: "Read the page first, then move the bookmark. Without it a page stays unread if you have to leave.",
+    eli5: "Send the card first, and then move the bookmark. Otherwise, someone gets no card if you fall asleep in between.",
     expert:
-      "A consumer commits an offset only after it has processed all events before it. Off: it commits first, and a crash skips events.",
+      "A consumer commits an offset only after processing every event before it. Without this rule, it commits first, so a crash can skip events.",
     source: GROUPS,
     realWorld:
-      "Kafka’s documentation warns that automatic commits give at-least-once delivery only if all records of one poll are processed before the next poll.",
+      "Kafka’s documentation warns that automatic commits give at-least-once delivery only if all records from one poll are processed before the next poll.",
   },
   {
     id: FENCE,
     label: "fence old members",
-    eli5: "Only the child whose turn it is may move the bookmark. Without it a child who has slept moves it back.",
+    eli5: "You can move the bookmark only when it’s your turn. Otherwise, a helper who just woke up could move it backward.",
     expert:
-      "The broker accepts a commit only under the partition’s current assignment. Off: a late commit overwrites a newer one.",
+      "The broker accepts a commit only from the partition’s current assignment. Without this rule, a late commit can overwrite a newer one.",
     source: GROUPS,
     realWorld:
       "Kafka’s Java consumer throws a CommitFailedException when the group has already rebalanced and given the partitions to another member.",
   },
 ];
-
-// What a learner may set.
 
 const plain = (...values: string[]) => values.map((value) => ({ value, label: value }));
 const seconds = (...values: number[]) => values.map((n) => ({ value: `${n}s`, label: `${n} s` }));
@@ -154,7 +151,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "rebalancing",
     label: "Rebalancing",
-    help: "In a rebalance an eager consumer gives up all its partitions, a cooperative one only those that must move.",
+    help: "During a rebalance, an eager consumer gives up all of its partitions, while a cooperative one gives up only those that must move.",
     values: [
       { value: "eager", label: "Eager" },
       { value: "cooperative", label: "Cooperative" },
@@ -170,14 +167,14 @@ export const parameters: readonly Parameter[] = [
   {
     id: "setup",
     label: "Setup time",
-    help: "How long a consumer needs to load its data for a partition that it has been given.",
+    help: "How long a consumer takes to load its data for a newly assigned partition.",
     values: seconds(0, 5),
     range: { min: "0s", max: "60s" },
   },
   {
     id: "batch",
     label: "Batch size",
-    help: "How many events a consumer fetches at once. After 2 s of waiting it accepts fewer.",
+    help: "How many events a consumer fetches at a time. It accepts fewer after waiting 2 seconds.",
     values: plain("1", "2", "5"),
     range: integerRange(1, 20),
   },
@@ -188,7 +185,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "consumers",
     label: "Consumers",
-    help: "How many consumers the group “mail” has.",
+    help: "How many mailers are in the consumer group.",
     values: plain("3", "1", "2", "10"),
     atStart: true,
     range: integerRange(1, 16),
@@ -204,7 +201,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "others",
     label: "Other subscribers",
-    help: "Who else reads the topic: a screen that subscribes without the log, and a second group, “stock”.",
+    help: "Who else reads the topic: a screen that only gets live events, and a second consumer group that tracks stock.",
     values: [
       { value: "screen", label: "Screen" },
       { value: "both", label: "Screen and stock" },

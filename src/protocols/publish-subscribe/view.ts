@@ -1,4 +1,4 @@
-/** How the producer, the broker, its subscribers and their messages show. */
+/** Draws the broker as its logs, with a flag at each committed offset, and each subscriber with its latest events. */
 import {
   clientRenderer,
   clientStyle,
@@ -7,13 +7,27 @@ import {
   createMessageRenderer,
   onDisk,
   createRenderer,
+  valueColor,
+  type Cell,
+  type Message,
   type MessageStyles,
+  type MessageView,
+  type ClientRequest,
+  type NodeRenderer,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import type { Broker, Stored } from "./broker.ts";
 import type { Consumer } from "./consumer.ts";
 import { logEvents, partitionNames } from "./text.ts";
-import type { TopicMessage } from "./messages.ts";
+import type { Entry, TopicMessage } from "./messages.ts";
+import { MAIL } from "./metrics.ts";
+import type { Subscriber } from "./subscriber.ts";
+
+/** With more partitions or consumers than this, the drawing leaves out details so that all of them fit. */
+const MAX_DETAILED = 4;
+/** The number of entries shown at the end of each log. */
+const ENTRIES = 6;
 
 const event = { glyph: "square", tone: "leader", legend: "events" } as const;
 const request = {
@@ -32,24 +46,36 @@ const brief = (claims: readonly { partition: number }[]) =>
 const messages: MessageStyles<TopicMessage> = {
   Subscribe: { ...request, label: "subscribe" },
   Subscribed: { ...answer, label: "ok" },
-  Notify: { ...event, label: ({ entry }) => entry.key },
+  Notify: {
+    ...event,
+    label: ({ entry }) => entry.key,
+    varies: ({ entry }) => ({ value: entry.key }),
+  },
   Fetch: { ...request, label: "fetch" },
   Records: {
     ...event,
     label: ({ entries }) => (entries.length > 1 ? `${entries.length} events` : entries[0]!.key),
+    varies: ({ entries }) => (entries.length > 1 ? {} : { value: entries[0]!.key }),
   },
   OffsetCommit: { ...request, label: ({ offset }) => `commit ${offset}` },
   CommitReply: {
     ...answer,
     label: "ok",
-    varies: ({ ok }) => (ok ? {} : { label: "refused", glyph: "cross", tone: "traitor" }),
+    varies: ({ ok }) =>
+      ok ? {} : { label: "refused: old generation", glyph: "cross", tone: "traitor" },
   },
   Heartbeat: { glyph: "ring", tone: "plain", label: "heartbeat", legend: "heartbeat" },
   Rejoin: { ...rebalance, label: "rejoin" },
   JoinGroup: { ...rebalance, label: "join" },
   Assignment: { ...rebalance, label: ({ claims }) => `take ${brief(claims) || "nothing"}` },
 };
-const message = createMessageRenderer(messages);
+const styled = createMessageRenderer(messages);
+
+/** Styles a message, and gives a publish request the color of its key. */
+function message(sent: Message): MessageView {
+  const key = sent.type === "ClientRequest" ? (sent as ClientRequest).operation.key : undefined;
+  return { ...styled(sent), ...(key !== undefined && { value: key }) };
+}
 
 const member = { role: "consumer", tone: "follower", shape: "circle", legend: "consumer" } as const;
 const plain = { role: "listener", tone: "follower", shape: "square" } as const;
@@ -60,57 +86,116 @@ const stateStyles = {
   fetching: member,
   processing: { ...member, ring: "work" },
   committing: member,
-  idle: { ...member, tone: "candidate", shape: "dashed", legend: "consumer that cannot read" },
+  idle: { ...member, tone: "candidate", shape: "dashed", legend: "consumer that isn’t reading" },
   subscribing: plain,
   listening: { ...plain, legend: "plain subscriber" },
 } satisfies Record<string, StateStyle>;
 const shared = { stateStyles, logEvents, message };
 
-const stored = ({ logs = [], groups = {} }: Partial<Stored>) => ({
-  fields: onDisk(
+/** Draws each partition as a tape. An entry turns pale once every group has committed it. */
+function tapesOf({ logs = [], groups = {} }: Partial<Stored>): NonNullable<NodeView["tapes"]> {
+  return logs.map((log, p) => {
+    const readers = Object.values(groups).map(({ owners, committed }) => {
+      const node = owners[p]?.id;
+      return { name: node ?? "no owner", offset: committed[p]!, ...(node && { node }) };
+    });
+    const entries = log.slice(-ENTRIES).map(({ offset, key }) => ({
+      text: logs.length > MAX_DETAILED || offset > 99 ? `${offset}` : `${offset} ${key}`,
+      ink: key,
+      title: `${key}’s event, at offset ${offset} of P${p}`,
+      ...(readers.every((reader) => offset < reader.offset) && { state: "consumed" as const }),
+    }));
+    return { label: `P${p}`, first: log.length - entries.length, entries, readers };
+  });
+}
+
+const stored = ({ logs = [], groups = {} }: Partial<Stored>) =>
+  onDisk(
     { "events by partition": logs.map(({ length }) => length).join(" ") || "none" },
     ...Object.values(groups).map(({ name, generation, owners, committed }) => ({
       [`${name}: generation`]: generation,
       [`${name}: owners`]: owners.map((owner) => owner?.id ?? "–").join(" "),
       [`${name}: committed offsets`]: committed.join(" "),
     })),
-  ),
-});
+  );
 
 const broker = createRenderer<Broker, Stored>({
   body: "broker",
   ...shared,
   view: (topic, stateName) => ({
-    ...stored(topic),
-    ...(stateName !== "stable" && { caption: stateName }),
+    tapes: tapesOf(topic),
+    ...(stateName === "stable"
+      ? { caption: `topic: orders · generation ${topic.groups[MAIL]!.generation}` }
+      : { caption: "rebalancing", severity: "warning" }),
   }),
-  down: stored,
+  fields: stored,
+  down: (disk) => ({ tapes: tapesOf(disk), fields: stored(disk) }),
 });
+
+const cellOf = ({ key, offset, partition }: Entry, settled: boolean): Cell => ({
+  text: key,
+  epoch: valueColor(key),
+  settled,
+  title: `${key}’s event at offset ${offset} of P${partition}, ${settled ? "processed" : "not processed yet"}`,
+});
+
+function statusOf(
+  { group, claims, batch, recent, commit, join }: Consumer,
+  stateName: string,
+): Pick<NodeView, "caption" | "severity"> {
+  const loading = brief(claims.filter(({ ready }) => !ready));
+  const [doing, did] = group === MAIL ? ["emailing", "emailed"] : ["counting for", "counted for"];
+  if (stateName === "idle" && join) return { caption: "joining", severity: "warning" };
+  if (stateName === "idle" && loading) return { caption: "stalled: setup", severity: "bad" };
+  if (stateName === "idle") return { caption: "no partition" };
+  if (loading) return { caption: `setup ${loading}`, severity: "warning" };
+  if (stateName === "processing") return { caption: `${doing} ${batch[0]!.key}` };
+  if (commit) return { caption: `commit ${commit.offset} · gen ${commit.since}` };
+  const last = recent.at(-1);
+  return last ? { caption: `${did} ${last.key}`, severity: "good" } : { caption: "waiting" };
+}
 
 const consumer = createRenderer<Consumer>({
   body: "server",
   ...shared,
-  view({ group, generation, claims, batch, join }, stateName) {
+  view(context, stateName) {
+    const { group, generation, claims, batch, recent } = context;
     const offsets = claims.map((it) => `P${it.partition}: ${it.offset}`).join(", ") || "none";
-    const loading = brief(claims.filter(({ ready }) => !ready));
-    const idle = join ? "joining" : claims.length > 0 ? "setup" : "no partition";
     return {
       role: group,
-      ...(loading && { caption: `setup ${loading}` }),
-      ...(stateName === "idle" && { caption: idle }),
-      ...(claims.length > 0 && { badge: { text: brief(claims), title: `holds ${named(claims)}` } }),
-      cells: batch.map(({ offset, key, partition }) => ({
-        text: batch.length > 1 ? `${offset}` : `${offset} ${key}`,
-        epoch: partition + 1,
-        settled: false,
-        title: `${key}’s event at offset ${offset} of P${partition}, not processed yet`,
-      })),
+      ...statusOf(context, stateName),
+      ...(claims.length > 0 && { badge: { text: brief(claims), title: `owns ${named(claims)}` } }),
+      cells: [...recent.map((one) => cellOf(one, true)), ...batch.map((one) => cellOf(one, false))],
       fields: inMemory({ generation, "next offsets": offsets }),
     };
   },
 });
 
-const subscriber = createRenderer({ body: "server", ...shared, view: () => ({}) });
+const subscriber = createRenderer<Subscriber>({
+  body: "server",
+  room: { cells: 1 },
+  ...shared,
+  view: ({ recent }) => ({
+    caption: recent.length > 0 ? "listening" : "no events received",
+    cells: recent.map((entry) => cellOf(entry, true)),
+  }),
+});
 
-export const renderers = { client: clientRenderer(message), broker, consumer, subscriber };
+const producer: NodeRenderer = { ...clientRenderer(message), body: "server" };
+
+/** Returns the renderers for a topic and a group of the given sizes, which decide how much room the nodes need. */
+export function renderersFor(partitions: number, consumers: number): Record<string, NodeRenderer> {
+  const tapes =
+    partitions > MAX_DETAILED
+      ? { count: partitions, entries: ENTRIES }
+      : ({ count: partitions, entries: ENTRIES, readers: true, wide: true } as const);
+  const room = consumers > MAX_DETAILED ? {} : { cells: consumers === 1 ? 2 : 1 };
+  return {
+    client: producer,
+    broker: { ...broker, room: { tapes } },
+    consumer: { ...consumer, room },
+    subscriber,
+  };
+}
+
 export const legend = createLegend([stateStyles], messages);
