@@ -61,7 +61,7 @@ const LOST: Readonly<
     expert: "The recipient is down.",
   },
   hand: {
-    word: "dropped by you",
+    word: "dropped",
     eli5: "You took it away.",
     expert: "You dropped it.",
   },
