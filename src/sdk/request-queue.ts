@@ -73,6 +73,16 @@ export interface QueueConfig {
   readonly service: Micros;
   /** The kind of node that receives a `Reset` when the server restarts. By default, no `Reset` is sent. */
   readonly resets?: string;
+  /** How many finished requests the server remembers in {@link QueueContext.finished}. By default, it keeps no record. */
+  readonly remembers?: number;
+}
+
+/** A record of finished work, for display. The server never consults it, so it still serves duplicates. */
+interface Finished {
+  /** The number of requests that the server has finished since it booted. */
+  readonly count: number;
+  /** The latest of them, oldest first. */
+  readonly recent: readonly Job[];
 }
 
 export interface QueueContext {
@@ -87,6 +97,8 @@ export interface QueueContext {
   readonly served: readonly (Job | null)[];
   /** How many times the server has booted. This field is durable. */
   readonly start: number;
+  /** Present only if {@link QueueConfig.remembers} is set and the server has finished a request. */
+  readonly finished?: Finished;
 }
 
 /**
@@ -228,8 +240,12 @@ export function defineQueueServer(
   const shed = { guard: "the queue is full", actions: [enqueue, rejectLast] } as const;
 
   const respond = action((node, { worker }: Done) => {
-    const { from, id, attempt } = node.context.served[worker]!;
-    node.send(from, { type: "Response", id, attempt });
+    const { served, config, finished } = node.context;
+    const job = served[worker]!;
+    node.send(job.from, { type: "Response", id: job.id, attempt: job.attempt });
+    if (!config.remembers) return;
+    const recent = [...(finished?.recent ?? []), job].slice(-config.remembers);
+    node.assign({ finished: { count: (finished?.count ?? 0) + 1, recent } });
   });
 
   const takeNext = action((node, done: NodeEvent & Done) => {

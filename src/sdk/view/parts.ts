@@ -149,6 +149,6 @@ export type Service = "served" | "degraded" | "failed";
 export interface Answer {
   readonly service: Service;
   readonly text: string;
-  /** A second line, such as `stale`. */
-  readonly note?: string;
+  /** A second line, such as `stale`. A renderer's `answer` can set it to undefined to remove the default. */
+  readonly note?: string | undefined;
 }
