@@ -11,7 +11,7 @@ test.each([
   ["set timeout 1s; set load 120%", "without bound"],
 ])("the formula is left out after “%s”", (script, reason) => {
   expect(figureOf(play(scenario, `rule retry off; ${script}`, 60), "clients")).toMatchObject({
-    rows: [{}, {}, { label: "as a share" }],
+    rows: [{}, {}, { label: "timeout rate" }],
     note: expect.stringContaining(reason),
   });
 });
@@ -19,7 +19,7 @@ test.each([
 test("the formula takes any load and timeout", () => {
   const run = play(scenario, "rule retry off; set load 75%; set timeout 2.2s", 60);
   expect(figureOf(run, "clients")).toMatchObject({
-    rows: [{}, {}, {}, { label: "computed", cells: [{ text: "36.8 %" }] }],
+    rows: [{}, {}, {}, { label: "predicted", cells: [{ text: "36.8%" }] }],
   });
 });
 
@@ -32,4 +32,14 @@ test("the progress check names an overload as the reason why nobody is served", 
   const result = resultOf(play(scenario, "6-challenge.txt", 60), "clients-served");
   expect(result.reason).toContain("s1 is overloaded");
   expect(result.expert).toContain("hasn’t been served");
+});
+
+test.each([
+  ["4-response-lost.txt", ["plain", "bad"]],
+  ["3-request-lost.txt", ["plain"]],
+  ["2-three-calls.txt", ["plain", "plain"]],
+])("in %s, only a second ticket for the same call is marked", (script, severities) => {
+  const { state, spec } = play(scenario, script, 5).world.node("s1");
+  const { tickets } = scenario.renderers["server"]!.view(state, spec);
+  expect(tickets?.map(({ severity }) => severity)).toEqual(severities);
 });

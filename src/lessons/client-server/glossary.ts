@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     term: "client and server",
     also: ["client", "server", "request and response"],
     about: TOPIC,
-    eli5: "The client asks, the server does what it is asked for.",
+    eli5: "The client asks for something, and the server does it.",
     expert:
-      "Two roles in one exchange: the client sends a request and waits for the response. The same program may be a server to some and a client of others.",
+      "The two roles in a call. The client sends a request and waits, and the server does the work and responds. One program can play both roles.",
     related: ["timeout", "retry"],
   },
   {
@@ -18,9 +18,9 @@ export const terms: readonly Term[] = [
     term: "timeout",
     also: ["deadline"],
     about: TOPIC,
-    eli5: "For how long you wait before you do something else.",
+    eli5: "How long you wait before you try something else.",
     expert:
-      "The longest time that a client waits for a response. When it ends, the outcome is unknown: nothing tells a lost message from a slow server.",
+      "The longest time that a client waits for a response. After a timeout, the outcome is unknown, because a lost message looks the same as a slow server.",
     related: ["outcome-unknown", "retry"],
   },
   {
@@ -28,9 +28,9 @@ export const terms: readonly Term[] = [
     term: "retry",
     also: ["retransmission"],
     about: TOPIC,
-    eli5: "To ask once more because no answer has come.",
+    eli5: "Asking again because no answer came.",
     expert:
-      "The same request, sent again after a timeout or an error. Safe where doing it twice is the same as doing it once; costly where the server is slow because it is overloaded.",
+      "Sending a request again after a timeout or an error. It’s safe if the request is idempotent, and it makes things worse if the server is overloaded.",
     related: ["idempotent", "timeout"],
   },
 ];

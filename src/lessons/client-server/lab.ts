@@ -2,9 +2,9 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "You and two friends order pancakes by passing notes to the kitchen. The cook has one pan and makes them one at a time.",
+    five: "Mia, Ben, and Zoe send notes to ask for merry-go-round tickets. Bear makes the tickets one at a time.",
     student:
-      "Three clients call a server that handles one request at a time. When no response arrives, a client can use a [timeout](term:timeout) to stop waiting and a [retry](term:retry) to ask again.",
+      "Three clients buy tickets from a server that handles one request at a time. When no response arrives, a client can use a [timeout](term:timeout) to stop waiting and a [retry](term:retry) to ask again.",
   },
   mainSetting: { rule: "retry" },
   traffic: { parameter: "load", unit: "load", values: ["none", "30%", "50%", "60%", "90%"] },
@@ -17,33 +17,41 @@ export const lab: LabGuide = {
     {
       down: "server",
       text: {
-        five: "A sleeping cook can’t tell you about the nap. All you know is that your pancake hasn’t come.",
+        five: "Bear can’t tell anyone about the nap. All the kids know is that no ticket came.",
         student:
           "There’s only one server, and it can’t announce that it’s down. To a client, a crash looks the same as a lost message or a long queue.",
+        expert:
+          "A crash empties the queue, and a client can’t tell whether it came before or after the work. The outcome of every open call is [unknown](term:outcome-unknown).",
       },
     },
     {
       settings: { retry: "on" },
       fault: "network",
       text: {
-        five: "Did your note get lost, or your pancake? You can’t tell. If you send a second note, the cook might make two.",
+        five: "Did the note get lost, or the ticket? The kids can’t tell. If they send a second note, Bear might make two tickets.",
         student:
           "A client can’t tell whether its request or the response was lost. It retries once after a timeout, so the server may do the work twice.",
+        expert:
+          "The server doesn’t filter duplicates, so a retry after a lost response executes the call again. That’s safe only if the call is [idempotent](term:idempotent).",
       },
     },
     {
       fault: "network",
       text: {
-        five: "You only send one note. If the note or the pancake gets lost, you go hungry.",
+        five: "Each kid sends only one note. If the note or the ticket gets lost, there’s no ride.",
         student:
           "Without retries, one lost message leaves a call unanswered. The client can’t tell whether the server did the work.",
+        expert:
+          "Sending each request once gives at-most-once semantics. A call that times out may have executed, but it never executes again because of a retry.",
       },
     },
     {
       text: {
-        five: "Notes wait in line for the pan. When lots of kids are hungry, a pancake can be late even though nothing got lost.",
+        five: "Notes wait in line for Bear. When the line is long, a ticket can be late even though nothing got lost.",
         student:
           "Requests wait in the server’s queue, so latency grows with load. A call can time out without any fault, and the server still does the work.",
+        expert:
+          "The server is an [M/M/1 queue](term:m-m-1-queue) that keeps working on abandoned calls. With one retry, timeouts can double the load, so an overload can sustain itself above 50%.",
       },
     },
   ],
@@ -51,15 +59,15 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Cut the line between c1 and the kitchen, then click c1. What happens when no pancake comes?",
+        five: "Snip the line between c1 and s1, then click c1. What happens when no ticket comes?",
         student:
-          "Cut the link between c1 and s1, then click c1. What does it do when no response arrives?",
+          "Cut the link between c1 and s1, then click c1. What happens when no response arrives?",
       },
     },
     {
       done: "crash s1",
       text: {
-        five: "Click the cook, s1, to start a nap. Can the kids tell that from a lost note?",
+        five: "Click s1 to start a nap. Can the kids tell that from a lost note?",
         student: "Crash s1. Can the clients tell a crash from a cut link?",
       },
     },
@@ -73,7 +81,7 @@ export const lab: LabGuide = {
     {
       done: "rule retry off",
       text: {
-        five: "Turn off “retry.” Does the cook start to catch up?",
+        five: "Turn off “retry.” Does s1 start to catch up?",
         student: "Turn off “retry” and watch the server’s queue. Does it keep growing?",
       },
     },

@@ -5,7 +5,7 @@ export default {
   title: "RPC, timeouts, and retries",
   chapter: "Communication",
   summary:
-    "Ask, wait, ask again: how programs talk to each other, and how asking twice can bring everything to a halt.",
+    "See how programs call each other over a network, and how a simple retry can sell a ticket twice or overload a server.",
   prerequisites: [],
   realWorld: ["HTTP", "gRPC", "database drivers", "DNS", "NFS"],
   difficulty: "beginner",

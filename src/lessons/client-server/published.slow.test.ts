@@ -1,4 +1,7 @@
-/** Calls as they end here, against queueing theory: one server, Poisson arrivals, exponential times of service (M/M/1). */
+/**
+ * Compares the simulation with queueing theory for one server with Poisson arrivals and exponential service times
+ * (M/M/1).
+ */
 import { expect, test } from "vitest";
 import { SECOND, totalsAt } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,13 +10,13 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { clients } from "../../protocols/client-server/metrics.ts";
 import { scenario as whole } from "./scenario.ts";
 
-/** Counted, not judged: that is quicker. */
+/** The scenario without its checks, which runs faster. */
 const scenario = { ...whole, monitors: [], metrics: [clients] };
 
 type Counts = ReturnType<typeof clients.start>;
 const countsOf = ({ world }: Run) => world.metrics[0] as Counts;
 
-/** Plays so many seconds, then lets the server work off its queue. @param timeout in mean times of service, without the way. */
+/** Plays a run, and then lets the server empty its queue. `timeout` is in mean service times, plus a round trip. */
 function played(seed: number, seconds: number, load: string, timeout: number, lines = ""): Run {
   const text = `scenario client-server\nseed ${seed}\nlatency all 100ms\n${lines}
 at ${seconds}s set load none`;
@@ -27,7 +30,7 @@ at ${seconds}s set load none`;
 /** Returns whether a recent call was answered in time, or none has ended yet. */
 const isAnswering = (run: Run): boolean => totalsAt(countsOf(run).outcomes, run.time).mean !== 0;
 
-const sum = (runs: readonly Run[], what: "answered" | "givenUp" | "inVain" | "served") =>
+const sum = (runs: readonly Run[], what: "answered" | "givenUp" | "wasted" | "served") =>
   runs.reduce((total, run) => total + countsOf(run)[what], 0);
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
@@ -36,7 +39,7 @@ test("without a fault, 5 calls of 100 are late, and all of them are served", () 
   const late = sum(runs, "givenUp") / (sum(runs, "answered") + sum(runs, "givenUp"));
   console.log(`late: ${(100 * late).toFixed(1)} % measured, 5 % computed`);
   expect(Math.abs(late - 0.05)).toBeLessThan(0.02);
-  expect(sum(runs, "inVain")).toBe(sum(runs, "givenUp"));
+  expect(sum(runs, "wasted")).toBe(sum(runs, "givenUp"));
 });
 
 test("at a load of 30 %, one retry costs 7 % more work", () => {
@@ -52,7 +55,7 @@ test("at a load of 60 %, the server ends with two requests for each call, and an
     const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
     while (run.time < 4 * 3_600 * SECOND && isAnswering(run)) run.seek(run.time + 300 * SECOND);
     expect(totalsAt(countsOf(run).requests, run.time).mean).toBe(2);
-    // For ever: nothing has changed a quarter of an hour later.
+    // The overload persists, so no call is answered in the next 15 minutes.
     const { answered } = countsOf(run);
     run.seek(run.time + 900 * SECOND);
     expect(countsOf(run).answered, `seed ${seed}`).toBe(answered);
@@ -63,7 +66,7 @@ test("of the calls that fail because messages are lost, 47 of 100 have been serv
   const runs = seeds(4).map((seed) =>
     played(seed, 1_800, "30%", 60, "loss all 10%\nrule retry off"),
   );
-  const share = sum(runs, "inVain") / sum(runs, "givenUp");
+  const share = sum(runs, "wasted") / sum(runs, "givenUp");
   console.log(`served of the failed: ${share.toFixed(3)} measured, 0.474 computed`);
   expect(Math.abs(share - 0.9 / 1.9)).toBeLessThan(4 * Math.sqrt(0.25 / sum(runs, "givenUp")));
 });

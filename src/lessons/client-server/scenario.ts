@@ -1,4 +1,4 @@
-/** Three clients and a server with one worker: requests, responses, a timeout and a retry. */
+/** Three clients who buy tickets from a server with one worker, using a timeout and one retry. */
 import { lesson, defineQueueServer, DEFAULT_FAULTS, type NodeSpec, type QueueConfig } from "#sdk";
 import {
   client,
@@ -6,7 +6,7 @@ import {
   SERVER,
   SERVICE,
   type ClientConfig,
-} from "../../protocols/client-server/client.ts";
+} from "../../protocols/client-server/machine.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/client-server/text.ts";
 import { presets } from "./text.ts";
@@ -17,15 +17,19 @@ import { progress } from "../../protocols/client-server/progress.ts";
 import { DELAYS } from "../../protocols/client-server/queueing.ts";
 import { legend, renderers } from "../../protocols/client-server/view.ts";
 
-const NAMES = ["c1", "c2", "c3"];
+const CLIENTS = ["c1", "c2", "c3"];
 
-const atServer: QueueConfig = { workers: 1, service: SERVICE };
-const atClient: ClientConfig = { server: "s1", clients: NAMES.length };
+/**
+ * The view finds duplicates among the remembered requests. At the highest load and the longest timeout, about 360
+ * requests arrive between a request and its retry.
+ */
+const atServer: QueueConfig = { workers: 1, service: SERVICE, remembers: 400 };
+const atClient: ClientConfig = { server: "s1", clients: CLIENTS.length };
 
 export const scenario = lesson({
   id: "client-server",
   nodes: [
-    ...NAMES.map((id): NodeSpec => ({ id, kind: CLIENT, behavior: client, config: atClient })),
+    ...CLIENTS.map((id): NodeSpec => ({ id, kind: CLIENT, behavior: client, config: atClient })),
     { id: "s1", kind: SERVER, behavior: defineQueueServer(() => 1), config: atServer },
   ],
   links: (from, to) =>
@@ -33,11 +37,19 @@ export const scenario = lesson({
       ? null
       : { latency: { type: "uniform", low: DELAYS[0], high: DELAYS[1] } },
   layout: {
-    c1: { x: 0.15, y: 0.16 },
-    c2: { x: 0.15, y: 0.46 },
-    c3: { x: 0.15, y: 0.76 },
-    s1: { x: 0.75, y: 0.46 },
+    c1: { x: 0.3, y: 0.12 },
+    c2: { x: 0.12, y: 0.5 },
+    c3: { x: 0.3, y: 0.88 },
+    s1: { x: 0.78, y: 0.5 },
   },
+  portrait: {
+    c1: { x: 0, y: 0.05 },
+    c2: { x: 0, y: 0.5 },
+    c3: { x: 0, y: 0.95 },
+    s1: { x: 1, y: 0.5 },
+  },
+  names: { c1: "Alice", c2: "Bob", c3: "Carol", s1: "Box office" },
+  childNames: { c1: "Mia", c2: "Ben", c3: "Zoe", s1: "Bear", response: "ticket" },
   parameters,
   lab,
   rules,

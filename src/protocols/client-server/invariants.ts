@@ -1,4 +1,4 @@
-/** What a client may rely on, judged by what happens to the messages of its calls. */
+/** The guarantees that a client gets, checked by following the messages of each call. */
 import {
   defineChecks,
   withoutEntry,
@@ -12,23 +12,21 @@ import {
   type Violation,
   type World,
 } from "#sdk";
-import { CLIENT, idOf, SERVER, timerOf, type Client } from "./client.ts";
+import { CLIENT, idOf, SERVER, timerOf, type Client } from "./machine.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, Request | Response>();
 const clients = nodeSelectors<Client>(CLIENT);
 const servers = nodeSelectors<QueueContext>(SERVER);
 
-// ── No call hangs ─────────────────────────────────────────────────────────────────────────────────────────────
-
-/** The ids of all calls that may still be answered: something of them is on its way or at the server. */
+/** Returns the IDs of the calls that can still get a response, because a message is in flight or at the server. */
 function alive(world: World): ReadonlySet<string> {
   const { queue = [], served = [] } = servers.getContext(servers.one(world)) ?? {};
   const ids = [...(world.arriving() as readonly (Request | Response)[]), ...queue, ...served];
   return new Set(ids.flatMap((id) => id?.id ?? []));
 }
 
-/** A call whose client would wait for ever, now that something is lost. */
+/** Reports a violation if a lost message or a crash leaves a client waiting forever. */
 function noneHangs(_: null, { id: event }: { readonly id: EventId }, world: World) {
   const living = alive(world);
   for (const node of clients.all(world)) {
@@ -37,8 +35,8 @@ function noneHangs(_: null, { id: event }: { readonly id: EventId }, world: Worl
     const hanging = calls.find(({ op }) => !timers.has(timerOf(op)) && !living.has(idOf(id, op)));
     if (hanging)
       return violated({
-        eli5: `${id} waits for a pancake that nobody makes, and will never stop waiting.`,
-        expert: `Nothing of call ${idOf(id, hanging.op)} is on its way or at the server, and ${id} has no timeout: it waits for ever.`,
+        eli5: `${id} will wait forever for a ticket that isn’t coming.`,
+        expert: `${id} will wait forever: call ${hanging.op} has no timeout, and none of its messages are in flight or at the server.`,
         nodes: [id],
         events: [event],
       });
@@ -49,15 +47,13 @@ function noneHangs(_: null, { id: event }: { readonly id: EventId }, world: Worl
 export const everyCallEnds = defineInvariant<null>({
   id: "every-call-ends",
   title: "Every call ends",
-  eli5: "Nobody stands at the hatch for ever.",
+  eli5: "No one waits forever.",
   source: "gRPC documentation, Deadlines",
   start: () => null,
   on: { drop: noneHangs, crash: noneHangs },
 });
 
-// ── One lost request does no harm ─────────────────────────────────────────────────────────────────────────────
-
-/** What has become of the requests of a call that the server has not received. */
+/** Counts the requests of a call that the server hasn't received yet. */
 interface Sent {
   readonly client: NodeId;
   readonly sent: number;
@@ -66,7 +62,7 @@ interface Sent {
 }
 type Calls = ReadonlyMap<string, Sent>;
 
-/** A call, after something has happened to it: broken when its client has given up after a single loss. */
+/** Updates a call, and reports a violation if its client gave up after only one lost request. */
 function after(calls: Calls, id: string, change: Partial<Sent>, event: EventId): Calls | Violation {
   const before = calls.get(id);
   if (!before) return calls;
@@ -75,8 +71,8 @@ function after(calls: Calls, id: string, change: Partial<Sent>, event: EventId):
   if (lost > 1) return withoutEntry(calls, id);
   if (!givenUp || lost < sent) return new Map(calls).set(id, call);
   return violated({
-    eli5: `One slip was lost, and ${client} never wrote a second one. The cook knows nothing of it.`,
-    expert: `Call ${id} lost a single request, and ${client} has given up. The server was running but never received the call.`,
+    eli5: `One note got lost, and ${client} never sent another, so no one made the ticket.`,
+    expert: `${client} gave up after only one lost request. The server was running, but it never received the call.`,
     nodes: [client],
     events: [event],
   });
@@ -85,7 +81,7 @@ function after(calls: Calls, id: string, change: Partial<Sent>, event: EventId):
 export const survivesOneLoss = defineInvariant<Calls>({
   id: "one-loss-is-no-harm",
   title: "A running server gets each call, even if one message is lost",
-  eli5: "If one slip is lost, the cook still hears of your pancake.",
+  eli5: "If one note gets lost, Bear still finds out that you want a ticket.",
   source: "Birrell & Nelson 1984, §3.2",
   start: () => new Map(),
   on: {
@@ -105,7 +101,7 @@ export const survivesOneLoss = defineInvariant<Calls>({
     deliver: { Request: (calls, { id }) => withoutEntry(calls, id) },
     drop: {
       Request(calls, { id }, { id: event }, world) {
-        // Nobody was there to get it.
+        // The guarantee covers only a server that is running.
         if (servers.one(world).status === "crashed") return withoutEntry(calls, id);
         return after(calls, id, { lost: (calls.get(id)?.lost ?? 0) + 1 }, event);
       },

@@ -1,4 +1,4 @@
-/** How calls end for the clients, and what the server makes of them. */
+/** Metrics for how calls end at the clients, and for how much work the server does. */
 import {
   axis,
   defineChecks,
@@ -23,32 +23,32 @@ import {
   type Table,
   type World,
 } from "#sdk";
-import { idOf, loadIn, RETRY, TIMEOUT, timeoutIn } from "./client.ts";
-import { DELAYS, lateShare, patienceIn } from "./queueing.ts";
+import { idOf, loadIn, RETRY, TIMEOUT, timeoutIn } from "./machine.ts";
+import { DELAYS, lateShare, totalTimeoutIn } from "./queueing.ts";
 import type { logEvents } from "./text.ts";
 
-/** A call that its client waits for. */
+/** A call that is in progress. */
 interface Open {
   readonly began: Micros;
   readonly requests: number;
-  /** The server has answered it, in time or not. */
+  /** Whether the server has sent a response, in time or not. */
   readonly served: boolean;
 }
 
-/** Calls that have ended within so long are one point of the curve. */
+/** Each point of the curve covers the calls that ended in this much simulated time. */
 const SPAN = MINUTE;
 /** Values describe the calls that ended within this much simulated time. */
 const WINDOW = 30 * SECOND;
 
 interface Calls {
   readonly open: ReadonlyMap<string, Open>;
-  /** Given up by their clients, and not served yet. */
+  /** The calls that their clients abandoned and the server hasn't served yet. */
   readonly orphans: ReadonlySet<string>;
   readonly answered: number;
   readonly givenUp: number;
-  /** Of those given up: served all the same. */
-  readonly inVain: number;
-  /** How often the server has served a request. */
+  /** The number of abandoned calls that the server served anyway. */
+  readonly wasted: number;
+  /** The number of requests that the server has served, including retries. */
   readonly served: number;
   readonly servedAt: Micros | null;
   /** Has a sample for each call that ended recently: 1 if it was answered, and otherwise 0. */
@@ -57,11 +57,11 @@ interface Calls {
   readonly requests: SlidingWindow;
   /** The first fault or change of settings in the run. */
   readonly fault: string | null;
-  /** How many of all have been answered, by the span in which they ended. */
+  /** The number of answered calls and of all calls, keyed by the span in which they ended. */
   readonly spans: Readonly<Record<number, { readonly answered: number; readonly all: number }>>;
 }
 
-/** A call ends for its client. */
+/** Records the end of a call. */
 function end(calls: Calls, id: string, answered: boolean, time: number): Calls {
   const { requests, served } = calls.open.get(id)!;
   const span = Math.floor(time / SPAN);
@@ -79,13 +79,13 @@ function end(calls: Calls, id: string, answered: boolean, time: number): Calls {
   if (answered) return { ...ended, answered: calls.answered + 1 };
   const givenUp = calls.givenUp + 1;
   return served
-    ? { ...ended, givenUp, inVain: calls.inVain + 1 }
+    ? { ...ended, givenUp, wasted: calls.wasted + 1 }
     : { ...ended, givenUp, orphans: new Set(calls.orphans).add(id) };
 }
 
 const { defineMetric } = defineChecks<typeof logEvents, Request | Response>();
 
-/** What clients and server have counted, as a meter that draws this of it. */
+/** Builds a metric that counts calls and displays them with the given functions. */
 const counting = (
   own: Pick<VisualMetric<Calls>, "id" | "read" | "plots" | "figure" | "measuredAt">,
 ): VisualMetric<Calls> =>
@@ -97,7 +97,7 @@ const counting = (
       orphans: new Set(),
       answered: 0,
       givenUp: 0,
-      inVain: 0,
+      wasted: 0,
       served: 0,
       servedAt: null,
       outcomes: slidingWindow(WINDOW),
@@ -127,7 +127,7 @@ const counting = (
           if (!calls.orphans.has(id)) return calls;
           const orphans = new Set(calls.orphans);
           orphans.delete(id);
-          return { ...calls, orphans, inVain: calls.inVain + 1 };
+          return { ...calls, orphans, wasted: calls.wasted + 1 };
         },
       },
       return: (calls, { node, time, data: { op, outcome } }) =>
@@ -157,7 +157,7 @@ function requestsPerCall({ requests, open }: Calls, now: Micros): number | null 
 
 /** Counts the open calls that would have ended within the window if they had a timeout. */
 function overdueCalls({ open }: Calls, { time, settings }: World): number {
-  const due = time - patienceIn(settings);
+  const due = time - totalTimeoutIn(settings);
   return [...open.values()].filter(({ began }) => began < due && began >= due - WINDOW).length;
 }
 
@@ -170,7 +170,7 @@ function formulaFault({ fault }: Calls, { settings }: World): string | null {
   return load >= 1 ? "the queue grows without bound at this load" : null;
 }
 
-const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
+const percent = (part: number): string => `${(100 * part).toFixed(1)}%`;
 
 /** Returns the percentage of answered calls in each minute. The last step ends with the latest call. */
 function answerCurve({ spans, outcomes }: Calls): (readonly [number, number])[] {
@@ -190,7 +190,7 @@ export const clients = counting({
         kind: "availability",
         tone: (value) => (value < 50 ? "bad" : "plain"),
       }),
-      metricValue("requests", "requests for each call", requestsPerCall(calls, world.time)),
+      metricValue("requests", "requests per call", requestsPerCall(calls, world.time)),
     ];
   },
   figure(calls, world) {
@@ -201,9 +201,9 @@ export const clients = counting({
     const computed = percent(lateShare(loadIn(parameters), timeoutIn(parameters)));
     const figure = table("What the clients see", {
       calls: answered + givenUp,
-      "given up": givenUp,
-      ...(showsShare && { "as a share": percent(givenUp / (answered + givenUp)) }),
-      ...(showsShare && fault === null && { computed }),
+      "timed out": givenUp,
+      ...(showsShare && { "timeout rate": percent(givenUp / (answered + givenUp)) }),
+      ...(showsShare && fault === null && { predicted: computed }),
     });
     return fault === null ? figure : { ...figure, note: formulaNote(fault) };
   },
@@ -212,7 +212,7 @@ export const clients = counting({
       id: "answers",
       title: "Calls answered in time",
       x: axis("minutes", { from: 0 }),
-      y: axis("of the calls", { unit: "%", from: 0, to: 100 }),
+      y: axis("calls", { unit: "%", from: 0, to: 100 }),
       series: [measuredSeries("answered", "this run", "steps", answerCurve(calls))],
     },
   ],
@@ -221,10 +221,10 @@ export const clients = counting({
 export const server = counting({
   id: "server",
   measuredAt: ({ servedAt }) => servedAt,
-  read: () => [],
-  figure: ({ served, givenUp, inVain }) =>
-    table("What the server has done", {
+  read: ({ served }) => [metricValue("sold", "tickets sold", served)],
+  figure: ({ served, givenUp, wasted }) =>
+    table("What the server did", {
       "tickets sold": served,
-      ...(givenUp > 0 && { "for calls given up": inVain }),
+      ...(givenUp > 0 && { "for calls that timed out": wasted }),
     }),
 });

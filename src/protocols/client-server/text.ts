@@ -1,8 +1,8 @@
 /** The text that this protocol shows to learners. */
 import type { LogEvents, Parameter, Rule } from "#sdk";
-import { RETRY, TIMEOUT } from "./client.ts";
+import { RETRY, TIMEOUT } from "./machine.ts";
 
-// What client and server tell of themselves. For a child, friends put slips of paper through a hatch, and a cook makes pancakes.
+// In the child's story, three friends send notes to Bear, who makes tickets for the merry-go-round.
 
 const RPC = "Birrell & Nelson 1984, §3";
 
@@ -12,67 +12,63 @@ interface OfCall {
 
 export const logEvents = {
   asked: (client) => ({
-    eli5: `${client} puts a slip through the hatch: “A pancake, please!”`,
+    eli5: `${client} sends a note: “One ticket, please!”`,
     expert: `${client} calls the server.`,
     weight: "detail",
   }),
   "asked-again": (client, _: OfCall) => ({
-    eli5: `No pancake has come. ${client} writes a second slip.`,
-    expert: `${client} has had no response in time and sends its request again.`,
+    eli5: `No ticket came, so ${client} sends a second note.`,
+    expert: `${client} times out and retries the request.`,
     source: RPC,
   }),
   "gave-up": (client, _: OfCall) => ({
-    eli5: `${client} has waited for too long and goes away hungry.`,
-    expert: `${client} has had no response in time and gives up. It does not know whether the server has done the work.`,
+    eli5: `${client} gets tired of waiting and gives up.`,
+    expert: `${client} times out and gives up, without knowing whether the server did the work.`,
     source: RPC,
   }),
   "came-too-late": (client, _: { readonly id: string }) => ({
-    eli5: `A pancake comes for ${client}, but ${client} no longer waits for it.`,
-    expert: `A response reaches ${client} after its call has ended. ${client} discards it.`,
+    eli5: `A ticket comes for ${client}, who isn’t waiting for it anymore.`,
+    expert: `${client} discards a response to a call that already ended.`,
     source: RPC,
   }),
   "started-empty": (server) => ({
-    eli5: `${server} is back at the stove. All slips are gone.`,
-    expert: `${server} has restarted with an empty queue: requests were in memory only.`,
+    eli5: `${server} wakes up, and all the notes are gone.`,
+    expert: `${server} restarts with an empty queue, because the requests were only in memory.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
-
-// The client’s two rules, and what history knows them by.
 
 export const rules: readonly Rule[] = [
   {
     id: TIMEOUT,
     label: "timeout",
-    eli5: "If no pancake comes for a long time, you stop waiting. Without it you stand at the hatch for ever when your slip is lost.",
+    eli5: "If no ticket comes for a long time, stop waiting. Otherwise, one lost note leaves you waiting forever.",
     expert:
-      "A call without a response ends after a fixed time. Off: a single lost message makes the client wait for ever.",
+      "A client stops waiting for a response after a fixed time. Without this rule, one lost message makes it wait forever.",
     source: "gRPC documentation, Deadlines",
     realWorld:
-      "gRPC sets no deadline by itself, and Python’s Requests has no timeout by default: their documentation warns that a call may hang. Pylint (W3101) and Ruff (S113) report calls without one.",
+      "By default, gRPC has no deadline and Python’s Requests has no timeout, and the documentation for both warns that a call can hang. Pylint (W3101) and Ruff (S113) flag Requests calls without one.",
   },
   {
     id: RETRY,
     label: "retry",
-    eli5: "If no pancake comes, you write a second slip. Without it one lost slip leaves you hungry.",
+    eli5: "If no ticket comes, send a second note. Otherwise, one lost note means no ride.",
     expert:
-      "A client that has had no response in time sends its request once more. Off: a request that is lost is never served.",
+      "After a timeout, a client sends its request one more time. Without this rule, a lost request is never served.",
     source: "Birrell & Nelson 1984, §3.2",
     realWorld:
-      "Birrell and Nelson’s callers retransmit until the server acknowledges. In their standard mode the AWS SDKs make three attempts by default.",
+      "In Birrell and Nelson’s RPC system, callers retransmit until the server acknowledges the request. The AWS SDKs make three attempts by default in standard mode.",
   },
 ];
-
-// What a learner may set: how much the clients ask, and for how long they wait.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "load",
     label: "Load",
-    help: "How much the clients ask: the share of its time for which the server is busy if each call needs one request.",
+    help: "The fraction of the time that the server is busy, not counting retries.",
     values: [
       { value: "30%", label: "30%" },
-      { value: "none", label: "Off", help: "Only you ask." },
+      { value: "none", label: "Off", help: "Clients send requests only when you click them." },
       { value: "50%", label: "50%" },
       { value: "60%", label: "60%" },
       { value: "90%", label: "90%" },
@@ -82,7 +78,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "timeout",
     label: "Timeout",
-    help: "How long a client waits for a response. The server needs half a second for a request, on average.",
+    help: "How long a client waits for a response. A request takes the server half a second on average.",
     values: [
       { value: "4s", label: "4 s" },
       { value: "1s", label: "1 s" },

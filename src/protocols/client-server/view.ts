@@ -1,17 +1,17 @@
-/** How the clients, their server, and requests and responses show. */
+/** How the clients, the box office, and their messages look. */
 import {
-  retryStyle,
   inMemory,
-  createLegend,
   createMessageRenderer,
   plural,
-  queueDecorations,
   queueFields,
   createRenderer,
   requestCountField,
   requestStyles,
   bootCountField,
+  valueColor,
   type Cell,
+  type LegendEntry,
+  type NodeView,
   type Job,
   type MessageStyles,
   type QueueContext,
@@ -19,91 +19,121 @@ import {
   type Response,
   type StateStyle,
 } from "#sdk";
-import { CLIENT, SERVER, type Client } from "./client.ts";
+import { CLIENT, SERVER, type Client } from "./machine.ts";
 import { logEvents } from "./text.ts";
 
+/** Names a request, which also gives it its color in flight and in the queue. */
+const kindOf = ({ attempt }: Pick<Job, "attempt">): string => (attempt > 1 ? "retry" : "request");
+
 const messages: MessageStyles<Request | Response> = {
-  Request: {
-    ...requestStyles.Request,
-    label: ({ attempt }) => (attempt > 1 ? "again" : "request"),
-  },
-  Response: { ...requestStyles.Response, label: "response" },
+  Request: { ...requestStyles.Request, label: kindOf, varies: (sent) => ({ value: kindOf(sent) }) },
+  Response: { ...requestStyles.Response, label: "response", varies: () => ({ value: "ticket" }) },
 };
 const message = createMessageRenderer(messages);
 
 const clientStyles = {
-  idle: { role: "client", tone: "client", shape: "rounded", legend: "client" },
+  idle: { role: "client", tone: "client", shape: "rounded" },
   waiting: { role: "client", tone: "client", shape: "rounded", ring: "timeout" },
 } satisfies Record<string, StateStyle>;
 
 const serverStyles = {
-  idle: { role: "server", tone: "plain", shape: "square", legend: "server, idle" },
+  idle: { role: "server", tone: "plain", shape: "square" },
   busy: {
     role: "server",
     tone: "follower",
     shape: "square",
     ring: "serviceTime",
-    legend: "server at work",
   },
 } satisfies Record<string, StateStyle>;
 
+/** Returns what a client says while it waits. */
+function speechOf({ calls }: Client): Pick<NodeView, "caption"> {
+  if (calls.length > 1) return { caption: `Waiting for ${calls.length} tickets` };
+  if (!calls[0]) return {};
+  return { caption: calls[0].attempt > 1 ? "Asking again…" : "One ticket, please" };
+}
+
 const clientRenderer = createRenderer<Client, Pick<Client, "op">>({
   body: "user",
+  room: {},
   stateStyles: clientStyles,
   logEvents,
-  help: { waiting: "Calls that have not ended.", "last call": "How it ended." },
+  help: { waiting: "The number of calls in progress.", "last call": "How the last call ended." },
   message,
-  view: ({ op, calls, last }) => ({
-    ...(calls.length > 1
-      ? { caption: plural(calls.length, "{n} call waits", "{n} calls wait") }
-      : calls.length === 1
-        ? { caption: "waits" }
-        : last !== null && { caption: last }),
+  answer: ({ outcome }) =>
+    outcome === "ok"
+      ? { text: "Got one ticket", note: undefined }
+      : { text: "Gave up", note: "no response" },
+  view: (client) => ({
+    ...speechOf(client),
     fields: [
-      ...requestCountField(op),
-      ...inMemory({ waiting: calls.length, "last call": last ?? "none" }),
+      ...requestCountField(client.op),
+      ...inMemory({ waiting: client.calls.length, "last call": client.last ?? "none" }),
     ],
   }),
   down: ({ op = 0 }) => ({ fields: requestCountField(op) }),
 });
 
-/** So many requests are shown at the server; the others are counted. */
-const SHOWN = 5;
+/** The number of waiting requests that fills the lane. Serving them takes about 6 s, more than the default timeout. */
+const LANE = 12;
+/** The number of requests that the state table lists. */
+const LISTED = 5;
+
+/** Returns the last two tickets and the status line. A second ticket for the same call is marked as a failure. */
+function salesOf({
+  finished,
+  start,
+}: QueueContext): Pick<NodeView, "tickets" | "caption" | "severity"> {
+  const { count = 0, recent = [] } = finished ?? {};
+  const tickets = recent.slice(-2).map((job) => {
+    const isDuplicate = recent.find(({ id }) => id === job.id) !== job;
+    return { text: job.from, severity: isDuplicate ? "bad" : "plain" } as const;
+  });
+  if (tickets.some(({ severity }) => severity === "bad"))
+    return { tickets, caption: "sold twice", severity: "bad" };
+  return {
+    tickets,
+    caption:
+      start > 1 ? `${count} sold since boot` : plural(count, "{n} ticket sold", "{n} tickets sold"),
+  };
+}
 
 const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>({
   body: "server",
+  room: { threads: 1, queue: LANE, tickets: true },
   stateStyles: serverStyles,
   logEvents,
   message,
   view: (server) => ({
-    ...queueDecorations(server, 1),
+    ...salesOf(server),
+    threads: [{ size: 1, busy: server.served.flatMap((job) => (job ? [kindOf(job)] : [])) }],
+    queue: { length: server.queue.length, items: server.queue.slice(0, LANE).map(kindOf) },
+    overloaded: server.queue.length > LANE,
     cells: [...server.served, ...server.queue]
-      .slice(0, SHOWN)
+      .slice(0, LISTED)
       .flatMap((job, index) => (job ? [cellOf(job, index === 0)] : [])),
     fields: queueFields(server, 1, [
       "waiting",
       server.queue.length,
-      "The queue, first come, first served. A crash forgets it.",
+      "The number of requests in the queue, which is first come, first served. A crash empties it.",
     ]),
   }),
   down: ({ start = 0 }) => ({ fields: bootCountField(start) }),
 });
 
 function cellOf({ from, attempt }: Job, inService: boolean): Cell {
-  const which = attempt > 1 ? `the second request for a call of ${from}` : `a request of ${from}`;
+  const which = attempt > 1 ? `a retry from ${from}` : `a request from ${from}`;
   return {
     text: from,
     settled: inService,
-    // Violet, like a retry on its way.
-    ...(attempt > 1 && { epoch: 6 }),
+    epoch: valueColor(kindOf({ attempt })),
     title: `${which}, ${inService ? "being served" : "waiting"}`,
   };
 }
 
 export const renderers = { [CLIENT]: clientRenderer, [SERVER]: serverRenderer };
 
-export const legend = createLegend([clientStyles, serverStyles], {
-  Request: messages.Request,
-  again: retryStyle("request, sent again"),
-  Response: messages.Response,
-});
+export const legend: readonly LegendEntry[] = [
+  { label: "request", tone: "plain", value: "request" },
+  { label: "retry", tone: "plain", value: "retry" },
+];
