@@ -58,7 +58,7 @@ test("a click crashes a node and another restarts it, and the pane says why it s
 test("clicks on a client send requests, and its menu can crash it", async ({ page }) => {
   await lab.open("cap");
   await lab.node("c1").click();
-  await expect(lab.button("Undo client Alice write x v1")).toBeVisible();
+  await expect(lab.button("Undo client Alice write x Home")).toBeVisible();
   await lab.node("c1").click();
   await expect(lab.button("Undo client Alice read x")).toBeVisible();
   await lab.node("c1").click({ button: "right" });
@@ -124,7 +124,7 @@ test("hovering says what a click does, and Inspect leaves the explanation in pla
   await lab.link("n2", "n4").hover();
   await expect(tooltip).toContainText("Click to cut B–D");
   await lab.node("c2").hover();
-  await expect(tooltip).toContainText("Click to send “write x v1”");
+  await expect(tooltip).toContainText("Click to send “write x Work”");
   await lab.node("n5").hover();
   await expect(tooltip).toContainText("Click to crash E");
   const { x, y } = await lab.centerOf(tooltip.getByRole("button", { name: "Inspect" }));

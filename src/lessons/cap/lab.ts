@@ -1,14 +1,17 @@
-import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Some friends each write down where you and your aunt will meet. You can call any of them to ask or to change the plan.",
+    five: "Mia and Ben want to meet. Each animal keeps the plan on a note, and the kids can ask about it or change it.",
     student:
-      "The [replicas](term:replica) each keep a copy of the same data, and two clients read and write it. When the network splits, the store can stay consistent or stay available, but not both.",
+      "The [replicas](term:replica) each keep a copy of the same data, and two clients read and write it. During a partition, the database can stay consistent or stay available, but not both.",
   },
   mainSetting: { parameter: "mode", captions: { CP: "consistent", AP: "available" } },
   traffic: workloadTraffic,
-  requests: writeThenRead("x"),
+  requests: {
+    c1: ["write x Home", "read x", "write x Beach", "read x"],
+    c2: ["write x Work", "read x", "write x Plaza", "read x"],
+  },
   window: 4 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [
@@ -20,7 +23,7 @@ export const lab: LabGuide = {
       settings: { mode: "CP" },
       down: "replica",
       text: {
-        five: "More than half of the friends have to be awake and talking. If the friend you call is asleep, you wait a while and then call another.",
+        five: "Careful animals need more than half of the group to be awake. If a kid’s animal is asleep, the kid waits a while and then asks another.",
         student:
           "In CP mode, each request needs a [majority](term:majority) of the replicas. A client whose own replica is down has to time out before it tries another.",
       },
@@ -29,7 +32,7 @@ export const lab: LabGuide = {
       settings: { mode: "AP" },
       down: "replica",
       text: {
-        five: "Any friend who’s awake answers right away, even with an old plan. If your friend is asleep, you wait a while and then call another.",
+        five: "A quick animal who’s awake answers right away, even from an old note. If a kid’s animal is asleep, the kid waits a while and then asks another.",
         student:
           "In AP mode, any running replica answers from its own copy, even if it’s stale. A client whose own replica is down has to time out before it tries another.",
       },
@@ -37,30 +40,34 @@ export const lab: LabGuide = {
     {
       settings: { mode: "CP" },
       text: {
-        five: "These friends are careful. They only answer after more than half of them have talked it over.",
+        five: "The animals are being careful. No one answers until more than half of them agree.",
         student:
           "In CP mode, a replica answers only after it hears from a [majority](term:majority). If it can’t reach that many, it refuses, and its client soon tries another replica.",
+        expert:
+          "In CP mode, each operation queries a [majority](term:majority) and then stores at one, which takes two round trips. Any two majorities overlap, so the register is [linearizable](term:linearizability), and a replica that can’t reach one has to refuse.",
       },
     },
     {
       settings: { mode: "AP" },
       text: {
-        five: "These friends answer right away and tell each other later. A friend who missed the news gives you the old plan.",
+        five: "The animals are being quick. They answer right away and send the news later, so an animal who missed it gives out the old plan.",
         student:
           "In AP mode, each replica answers from its own copy and updates the others later. A replica that has missed a write returns stale data.",
+        expert:
+          "In AP mode, each replica responds from its own copy and replicates asynchronously, using [hinted handoff](term:hinted-handoff) for peers that it can’t reach. Reads can be arbitrarily stale, and [version vectors](term:version-vector) detect concurrent writes.",
       },
     },
     {
       settings: { silence: "stop" },
       text: {
-        five: "These friends want everyone to know every plan. If one doesn’t pick up the phone, they all stop.",
+        five: "These animals want everyone to know every plan. If they can’t hear one animal, they all stop.",
         student:
           "In CA mode, the [primary](term:primary) waits for every replica, so one unreachable replica stops the whole store.",
       },
     },
     {
       text: {
-        five: "These friends go on without anyone who doesn’t pick up. Two groups can end up with two different plans.",
+        five: "These animals go on without anyone they can’t hear. Two groups can end up with two different plans.",
         student:
           "In this CA mode, replicas assume that a silent peer has crashed. After a partition, each side has its own primary, which is called [split brain](term:split-brain).",
       },
@@ -70,7 +77,7 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line between the friends. Who still gets an answer?",
+        five: "Draw a wall between the animals. Who still gets an answer?",
         student:
           "Draw a line that separates n1, n2, and c1 from the rest. Which client is still served?",
       },
@@ -78,21 +85,21 @@ export const lab: LabGuide = {
     {
       done: "set mode AP",
       text: {
-        five: "With a line between the friends, switch to AP. Does everyone hear the newest plan?",
+        five: "Leave the wall up, and switch to AP to make the animals quick. Does everyone hear the newest plan?",
         student: "With the network split, switch to AP and watch the stale reads.",
       },
     },
     {
       done: "heal",
       text: {
-        five: "Use “Heal all” and watch the friends catch up.",
+        five: "Use “Heal all” and watch the animals catch up.",
         student: "Use “Heal all” and watch the replicas converge. Which writes survive?",
       },
     },
     {
       done: "crash",
       text: {
-        five: "Switch to CP and put friends to sleep, one at a time. How many have to stay awake?",
+        five: "Switch to CP to make the animals careful. Then put them to sleep, one at a time. How many have to stay awake?",
         student: "Switch to CP and crash replicas one at a time. How many can the store lose?",
       },
     },

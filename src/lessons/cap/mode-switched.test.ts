@@ -1,4 +1,4 @@
-/** The mode is switched in the middle of a run: what clients were told is judged from the start all the same. */
+/** Tests that the checks still cover the whole history when the mode changes during a run. */
 import { expect, test } from "vitest";
 import { historyOf, operationsIn, SECOND } from "#sdk";
 import { check } from "../../checker/offline/check.ts";

@@ -1,4 +1,4 @@
-/** What AP keeps under random trouble, and what no setting promises that does not keep it. */
+/** Tests what AP mode guarantees under random faults, and that no setting claims a guarantee that it violates. */
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../sim/run.ts";
 import { FAULT_DURATION, runWithFaults } from "../../sim/testing/faulty-run.ts";

@@ -1,7 +1,4 @@
-/**
- * The CAP theorem: replicas far apart, a client beside each end, and a switch for what the store gives up when the
- * links between them are cut.
- */
+/** Replicas that are far apart, a client at each end, and a setting for what the store gives up in a partition. */
 import {
   afterMs,
   assuming,
@@ -53,10 +50,10 @@ const times: StoreTimes = {
   hint: 1_000 * MILLISECOND,
   heartbeat: 500 * MILLISECOND,
   silence: 1_600 * MILLISECOND,
-  grudge: 2_000 * MILLISECOND,
+  refusalNotice: 2_000 * MILLISECOND,
 };
 
-/** So long after the last fault and the last write copies are the same. */
+/** The replicas must converge within this long after the last fault and the last write. */
 const CONVERGED_WITHIN = 6 * SECOND + times.hint;
 
 const client: Omit<StoreClientConfig, "near" | "first" | "firstThought"> = {
@@ -75,13 +72,13 @@ function nodesOf(replicas: readonly NodeId[]): NodeSpec[] {
     ...client,
     // In the layout for five replicas, n5 is nearer to c1 than n4 is.
     near: replicas.length === 5 ? ["n1", "n2", "n3", "n5", "n4"] : replicas,
-    first: 1,
+    first: 0,
     firstThought: 60 * MILLISECOND,
   };
   const c2: StoreClientConfig = {
     ...client,
     near: replicas.toReversed(),
-    first: 2,
+    first: 1,
     firstThought: 220 * MILLISECOND,
   };
   return [
@@ -91,7 +88,7 @@ function nodesOf(replicas: readonly NodeId[]): NodeSpec[] {
   ];
 }
 
-/** Two stand left of x = 0.46, three right of it: one vertical stroke parts them. */
+/** Two replicas are left of x = 0.46 and three are right of it, so one vertical stroke separates them. */
 const LAYOUT_OF_FIVE: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.28, y: 0.24 },
   n2: { x: 0.36, y: 0.72 },
@@ -124,7 +121,7 @@ const portrait: Readonly<Record<NodeId, Position>> = {
   c2: { x: 0.5, y: 1 },
 };
 
-/** CP stores a write at a majority and leaves it there. AP spreads only what is written under AP. */
+/** Convergence assumes that the mode never changed, because AP mode spreads only the writes that it accepted. */
 const modeUnchanged: Assumption = (violations, event) =>
   event.type === "intervention" &&
   event.data.what.type === "set" &&
@@ -133,14 +130,14 @@ const modeUnchanged: Assumption = (violations, event) =>
         ...violations,
         {
           what: `the mode was changed at ${formatSeconds(event.time)}`,
-          needs: "this holds only for what is written afterwards",
+          needs: "this holds only for what is written afterward",
           until: Infinity,
           amend: (what) => (what.type === "set" && what.parameter === "mode" ? null : what),
         },
       ]
     : violations;
 
-/** Which mode promises linearizability; null for one that does not. */
+/** Returns the name of the mode if it guarantees linearizability, and null otherwise. */
 function invariant({ parameters }: Settings): string | null {
   if (parameters["mode"] === "CA") return parameters["silence"] === "stop" ? "CA" : null;
   return parameters["mode"] === "CP" ? "CP" : null;
@@ -156,10 +153,7 @@ function presetsOf(replicas: readonly NodeId[]) {
       "far-from-majority": () => [
         `partition n1 c1 | ${replicas.slice(1, -1).join(" ")} | ${replicas.at(-1)} c2`,
       ],
-      conflict(world) {
-        const number = world.counters.calls + 1;
-        return [`client c1 write x L${number}`, `client c2 write x R${number}`];
-      },
+      conflict: () => ["client c1 write x Home", "client c2 write x Work"],
       deaf: () => replicas.slice(1).map((id) => `cut ${id}>n1`),
       "half-a-write"(world) {
         // The second read needs a majority without n1 and n2.
@@ -168,10 +162,10 @@ function presetsOf(replicas: readonly NodeId[]) {
           "heal",
           "set workload off",
           "set mode CP",
-          // Whatever is under way is over by then, and the old value is everywhere.
+          // By then, earlier operations have finished, so the old value reaches every replica.
           afterMs(world, 2_000, "client c1 write x old"),
           afterMs(world, 4_000, "client c1 write x new"),
-          // The questions for tags have arrived, the answers still come back, and the value can reach only n2.
+          // The queries have arrived and their replies still get back, but the value can reach only n2.
           ...replicas.slice(2).map((id) => afterMs(world, 4_180, `cut n1>${id}`)),
           afterMs(world, 4_800, "crash n1"),
           afterMs(world, 5_000, isolate(world, "n2", ...right.slice(1), "c2")),
@@ -251,7 +245,7 @@ function linksWith(delay: number) {
 
 export const scenario = lesson({
   id: "cap",
-  version: 2,
+  version: 3,
   ...variantOf({}),
   variant: variantOf,
   names: {

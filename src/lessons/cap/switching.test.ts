@@ -59,7 +59,7 @@ test(
       expect(event?.data ?? null, `seed ${seed}`).toBe(null);
       expectFailedToBeGone(run);
       modes += run.script.steps.filter((step) => step.what.type === "set").length;
-      // Nobody is left waiting: whatever was asked before the end of trouble has been answered.
+      // Every request that was sent before the faults ended has a response.
       for (const node of run.world.nodes)
         for (const call of node.calls)
           expect(call.began, `seed ${seed}`).toBeGreaterThan(FAULT_DURATION);

@@ -1,87 +1,83 @@
 /** The text that this lesson shows to learners. */
 import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: "write-back",
     label: "reads write back",
-    eli5: "Before you tell somebody the newest note you saw, pin it to more than half of the boards. Otherwise the next friend may still be told the old one.",
+    eli5: "Before you tell anyone the newest plan, make sure that most of the animals have it. Otherwise, the next kid might hear the old one.",
     expert:
-      "CP: a read stores the version it is about to return at a majority first. Off: while a write is under way one read returns the new value and a later one the old (new–old inversion).",
+      "In CP mode, a read stores the value at a majority before returning it. Without this rule, one read can return a write that’s still in progress, and a later read can return the old value (a new–old inversion).",
     source: "Attiya, Bar-Noy & Dolev 1995, §3",
     realWorld:
-      "Lamport named what is missing without it in 1986: a regular register, not an atomic one. Cassandra calls it monotonic quorum reads and gets it from blocking read repair, a choice of each table since 4.0.",
+      "Without it, the register is only regular, not atomic (Lamport 1986). Cassandra calls the guarantee monotonic quorum reads and provides it with blocking read repair, a per-table option since version 4.0.",
   },
   {
     id: "hinted-handoff",
     label: "hinted handoff",
-    eli5: "Keep a list of the friends who have not said “got it”, and tell them again until they do.",
+    eli5: "Keep a list of the animals who haven’t said “Got it!” Send them the news again until they do.",
     expert:
-      "AP: an unacknowledged Replicate is kept as a durable hint and resent. Off: what was lost in a partition (as datagrams, or with a TCP connection) never reaches the other side, and the replicas do not converge.",
+      "In AP mode, a replica saves each unacknowledged write as a hint on disk and resends it. Without this rule, writes that are lost in a partition never reach the other side, so the replicas don’t converge.",
     source: "DeCandia 2007 §4.6",
     realWorld:
-      "Amazon’s shopping cart ran on it (Dynamo, 2007). Cassandra writes no more hints once a node has been away for three hours; what it missed after that comes only with a repair.",
+      "Amazon’s shopping cart relied on it (Dynamo, 2007). Cassandra stops saving hints once a node has been down for three hours, and only a repair delivers the writes that it misses after that.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "mode",
     label: "Mode",
-    help: "What the store keeps when it cannot keep everything.",
+    help: "Which guarantee the database keeps during a partition.",
     values: [
       {
         value: "CP",
         label: "CP",
-        help: "Consistent: a majority is asked before anybody is answered. Without one: no answer.",
+        help: "Consistent: a replica checks with a majority before it responds, and refuses if it can’t.",
       },
       {
         value: "AP",
         label: "AP",
-        help: "Available: every replica answers from its own copy and tells the others later.",
+        help: "Available: each replica responds from its own copy and updates the others later.",
       },
       {
         value: "CA",
         label: "CA",
-        help: "Consistent and available, as long as no link fails: one primary, and everybody has its copy.",
+        help: "Consistent and available until something fails: one primary writes to every replica.",
       },
     ],
   },
   {
     id: "conflicts",
     label: "Conflicting writes",
-    help: "What becomes of two writes that did not know of each other (AP, and CA after a split).",
+    help: "How the store resolves concurrent writes in AP mode, or in CA mode after a partition.",
     values: [
       {
         value: "last-write-wins",
         label: "Last write wins",
-        help: "The higher tag survives; the other write is lost, though it was acknowledged.",
+        help: "The write with the higher version survives. The other is lost, even though it was acknowledged.",
       },
       {
         value: "keep-both",
         label: "Keep both",
-        help: "Both are kept side by side until a write that has seen both replaces them.",
+        help: "Both values are kept until a client reads them and writes a replacement.",
       },
     ],
   },
   {
     id: "silence",
     label: "If a replica is unreachable (CA)",
-    help: "A crash and a cut look the same from afar. What a CA store does about it.",
+    help: "What the store does in CA mode, where it can’t tell a crash from a partition.",
     values: [
       {
         value: "stop",
         label: "Stop serving",
-        help: "The whole store refuses until everybody answers again.",
+        help: "The store refuses every request until all replicas can reach each other again.",
       },
       {
         value: "carry-on",
         label: "Keep serving",
-        help: "A silent node is taken for dead. After a partition both sides carry on: split brain.",
+        help: "Replicas assume that a silent peer has crashed. In a partition, both sides continue (split brain).",
       },
     ],
   },
@@ -108,12 +104,12 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset, keyed by its ID. */
 export const presetTexts = {
   "far-from-majority": {
     label: "Clients lose the majority",
     key: "M",
-    help: "Each client keeps only the replica beside it; the replicas in the middle have nobody to serve.",
+    help: "Each client can reach only its nearest replica, and no client can reach the rest.",
   },
   conflict: {
     label: "Concurrent writes",
@@ -123,12 +119,12 @@ export const presetTexts = {
   deaf: {
     label: "Replica can’t receive",
     key: "D",
-    help: "One-way cuts: the others still hear n1, but no replica's answer reaches it.",
+    help: "Cuts links in one direction, so the other replicas hear n1 but it can’t hear them.",
   },
   "half-a-write": {
     label: "Partial write",
     key: "O",
-    help: "Under CP a write reaches n2 alone before its coordinator crashes; one read asks n2, the next does not. It takes at least five replicas.",
+    help: "In CP mode, a write reaches only n2 before its coordinator crashes. One read then includes n2, and the next doesn’t. This needs at least five replicas.",
   },
 };
 

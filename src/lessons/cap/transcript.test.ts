@@ -1,6 +1,6 @@
 /**
- * Golden transcripts of the CAP store's set pieces, reviewed as text. A change of behaviour shows as a diff of these files;
- * `npx vitest run -u` writes them anew.
+ * Golden transcripts of typical runs in each mode. A change in behavior shows up as a diff, and `npx vitest run -u`
+ * rewrites them.
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";

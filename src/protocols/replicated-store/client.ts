@@ -1,8 +1,8 @@
 /**
- * A client of the store: asks one operation at a time, of the nearest replica that it does not take for dead. A request
- * that may have got lost is sent again to the same replica, which knows it for a copy; never to another one, which
- * would do it a second time. When its patience ends, a write may or may not have happened: the outcome is unknown.
- * After a timeout or a repeated refusal, it sends its next operations to another replica, as database drivers do.
+ * A client of the store. It sends one operation at a time to the nearest replica that it isn't avoiding. It resends a
+ * request only to the same replica, because another one would run it a second time. If it times out, a write's
+ * outcome is unknown. After a timeout or a repeated refusal, it sends its next operations to another replica, as
+ * database drivers do.
  */
 import {
   scaleByWorkload,
@@ -12,13 +12,14 @@ import {
   happens,
   idleState,
   lastOpNumber,
-  listProtocol,
   pick,
+  protocol,
   thinkTime,
   timeoutOutcome,
   type Behavior,
   type ClosedLoop,
   type CompletedOperation,
+  type ManualRequest,
   type Micros,
   type NextOperation,
   type NodeEvent,
@@ -31,31 +32,32 @@ import {
   type Received,
 } from "#sdk";
 import type { ClientMessage, Reply } from "./messages.ts";
+import { placeAt } from "./places.ts";
 import type { logEvents } from "./text.ts";
 
 export interface StoreClientConfig extends ThinkTime {
   /** Replicas, nearest first. */
   readonly near: readonly NodeId[];
   readonly keys: readonly string[];
-  /** The workload's values are `first`, `first + step`, …: no two clients write the same. */
+  /** The client writes the places at indexes `first`, `first + step`, and so on, so no value is written twice. */
   readonly first: number;
   readonly step: number;
-  /** When it first thinks of something, in local µs. */
+  /** The delay before the first automatic request, in µs on the client's clock. */
   readonly firstThought: Micros;
-  /** Share of reads in the workload, 0 to 1. */
+  /** The fraction of automatic requests that are reads, from 0 to 1. */
   readonly reads: number;
-  /** How long it waits for an answer, in local µs. */
+  /** How long the client waits for a response, in µs on its clock. */
   readonly timeout: Micros;
-  /** It sends the request again after this. */
+  /** The interval at which the client resends a request. */
   readonly resend: Micros;
-  /** For how long it avoids a replica that has not answered. */
+  /** How long the client avoids a replica that didn't respond. */
   readonly avoid: Micros;
 }
 
 interface LastAnswer extends CompletedOperation {
   readonly siblings?: readonly unknown[];
   readonly backwards: boolean;
-  /** Whether a replica said so; else nobody has answered. */
+  /** Whether a replica responded. It's false after a timeout. */
   readonly answered: boolean;
 }
 
@@ -64,13 +66,13 @@ export interface StoreClientContext extends ClosedLoop<LastAnswer> {
   /** The value of the `workload` setting. */
   readonly workload: string;
   readonly target: NodeId;
-  /** Replicas that did not answer, until when it avoids them (monotonic local time). */
+  /** The time until which the client avoids each replica, on its monotonic clock. */
   readonly avoided: Readonly<Record<NodeId, Micros>>;
   /** The kinds of operation that have failed and haven't succeeded since. While there are any, avoidance doesn't expire. */
   readonly unserved: readonly string[];
-  /** The highest tag it has met of each key: it notices itself when a read goes back behind it. */
+  /** The highest tag that the client has seen for each key, which lets it notice a read that goes backward. */
   readonly met: Readonly<Record<string, Tag>>;
-  /** The context of the last answer for each key: it says with a write what it has read. */
+  /** The context of the last response for each key. A write sends it to say what the client has read. */
   readonly contexts: Readonly<Record<string, VersionVector>>;
 }
 
@@ -111,7 +113,7 @@ function afterReply(client: StoreClientContext, { result, monotonic }: Received<
   return { avoided: others, unserved: unserved.filter((f) => f !== operation!.f) };
 }
 
-/** The answer's tag lies behind one that this client has met. */
+/** Returns whether a response is older than a version that this client has already seen. */
 function goesBack({ operation, met }: StoreClientContext, { result }: Reply): boolean {
   const newest = met[operation?.key ?? ""];
   if (newest === undefined || result.outcome !== "ok") return false;
@@ -120,87 +122,18 @@ function goesBack({ operation, met }: StoreClientContext, { result }: Reply): bo
 
 const workloadIn = ({ parameters }: Settings): string => parameters["workload"] ?? "on";
 
-const answers = ({ op }: StoreClientContext, reply: Reply) => reply.op === op;
-
-const builder = listProtocol<StoreClientContext, typeof logEvents, ClientMessage>()({
-  guards: {
-    "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ workload }) => workload !== "off",
-    "answers this": answers,
-    "goes back in time": (client, reply: Reply) =>
-      answers(client, reply) && goesBack(client, reply),
-  },
-  delays: {
-    firstThought: ({ config }) => config.firstThought,
-    thinkTime: (client, random) => scaleByWorkload(thinkTime(client, random), client.workload),
-    patience: ({ config }) => config.timeout,
-    resendInterval: ({ config }) => config.resend,
-  },
-});
-const { assign } = builder;
-
-/** Begins an operation. */
-const begin = <E extends NodeEvent>(next: NextOperation<StoreClientContext, E>) => [
-  assign((client, event: E) => {
-    const { via, ...operation } = next(client, event);
-    return { op: client.op + 1, operation, target: via ?? choose(client, event.monotonic) };
-  }),
-  builder.call(({ op, operation }) => ({ op, operation: operation! })),
-];
-
-/** The next operation of its workload. */
-function think({ config, op }: StoreClientContext, { random }: NodeEvent): Operation {
-  const { keys, reads, first, step } = config;
-  const key = pick(drawAgain(random, 1), keys);
-  return happens(drawAgain(random, 2), reads)
-    ? { f: "read", key }
-    : { f: "write", key, value: String(first + step * op) };
-}
-
-const sendRequest = builder.send(({ target, operation, op, contexts }) => {
-  const { f, key = "", value } = operation!;
-  return {
-    to: target,
-    message:
-      f === "read"
-        ? { type: "Read", op, key }
-        : { type: "Write", op, key, value, context: contexts[key] ?? {} },
-  };
-});
-
-const returnAnswer = builder.return(({ op }, { result }: Reply) => {
-  const { outcome, value, context: _, ...details } = result;
-  const valueField = outcome === "ok" ? { value } : {};
-  return { op, outcome, ...valueField, data: { ...details, answered: true } };
-});
-
-const takeAnswer = assign((client, reply: Received<Reply>) => {
-  const { outcome, value, tag, siblings, context: read } = reply.result;
-  const operation = client.operation!;
-  const key = operation.key!;
-  const backwards = goesBack(client, reply);
-  const known = tag !== null && !backwards && outcome === "ok";
-  return {
-    ...afterReply(client, reply),
-    met: known ? { ...client.met, [key]: tag } : client.met,
-    contexts: outcome === "ok" ? { ...client.contexts, [key]: read } : client.contexts,
-    last: {
-      ...{ operation, outcome, value, backwards, answered: true },
-      ...(siblings ? { siblings } : {}),
-    },
-  };
-});
-
-const idle = idleState(builder, "asking", begin, think);
-
-const clientNode = builder.machine({
-  id: "client",
-  context: ({ input }) => {
-    const config = input.config as StoreClientConfig;
+const { machine, action, restartTimer } = protocol<
+  ClientMessage,
+  typeof logEvents,
+  StoreClientContext,
+  ClientMessage | Reply
+>()({
+  initialContext(boot) {
+    const config = boot.config as StoreClientConfig;
     return {
       config,
-      workload: workloadIn(input.settings),
-      op: lastOpNumber(input),
+      workload: workloadIn(boot.settings),
+      op: lastOpNumber(boot),
       operation: null,
       target: config.near[0]!,
       avoided: {},
@@ -211,68 +144,114 @@ const clientNode = builder.machine({
       last: null,
     };
   },
-  initial: "starting",
-  on: {
-    settings: {
-      actions: assign((_, { settings }: { readonly settings: Settings }) => ({
-        workload: workloadIn(settings),
-      })),
-    },
+  durable: ["op"],
+  guards: {
+    "has something to ask": ({ queue }) => queue.length > 0,
+    working: ({ workload }) => workload !== "off",
+    "answers this": ({ op }, reply: Reply) => reply.op === op,
   },
+  delays: {
+    firstThought: ({ config }) => config.firstThought,
+    thinkTime: (client, random) => scaleByWorkload(thinkTime(client, random), client.workload),
+    patience: ({ config }) => config.timeout,
+    resendInterval: ({ config }) => config.resend,
+  },
+});
+
+/** Returns the actions that start the operation that `next` picks. */
+const begin = <E extends NodeEvent>(next: NextOperation<StoreClientContext, E>) => [
+  action((node, event: E) => {
+    const { via, ...operation } = next(node.context, event);
+    const op = node.context.op + 1;
+    node.assign({ op, operation, target: via ?? choose(node.context, node.monotonic) });
+    node.call(op, operation);
+  }),
+];
+
+/** Picks the next automatic operation. */
+function think({ config, op }: StoreClientContext, { random }: NodeEvent): Operation {
+  const { keys, reads, first, step } = config;
+  const key = pick(drawAgain(random, 1), keys);
+  return happens(drawAgain(random, 2), reads)
+    ? { f: "read", key }
+    : { f: "write", key, value: placeAt(first + step * op) };
+}
+
+const sendRequest = action((node) => {
+  const { target, operation, op, contexts } = node.context;
+  const { f, key = "", value } = operation!;
+  if (f === "read") node.send(target, { type: "Read", op, key });
+  else node.send(target, { type: "Write", op, key, value, context: contexts[key] ?? {} });
+});
+
+const finish = action((node, reply: Received<Reply>) => {
+  const client = node.context;
+  const { outcome, value, context: read, ...details } = reply.result;
+  const { tag, siblings, coordinator } = details;
+  const operation = client.operation!;
+  const key = operation.key!;
+  const ok = outcome === "ok";
+  const backwards = goesBack(client, reply);
+  node.return({
+    op: client.op,
+    outcome,
+    ...(ok && { value }),
+    data: { ...details, answered: true },
+  });
+  if (backwards) node.log("went-back", { key, value, tag, coordinator, met: client.met[key] });
+  node.assign({
+    ...afterReply(client, reply),
+    met: ok && tag !== null && !backwards ? { ...client.met, [key]: tag } : client.met,
+    contexts: ok ? { ...client.contexts, [key]: read } : client.contexts,
+    last: { operation, outcome, value, backwards, answered: true, ...(siblings && { siblings }) },
+  });
+});
+
+const giveUp = action((node) => {
+  const { op, target } = node.context;
+  const operation = node.context.operation!;
+  const { f, key = "", value } = operation;
+  const outcome = timeoutOutcome(node.context);
+  const data = { coordinator: target, reason: `${target} does not answer`, answered: false };
+  node.return({ op, outcome, data });
+  node.log("no-answer", { f, key, value, replica: target, outcome });
+  node.assign({
+    ...afterFailure(node.context, node.monotonic, true),
+    last: { operation, outcome, value: null, backwards: false, answered: false },
+  });
+});
+
+const queueCommand = action((node, command: ManualRequest) =>
+  node.assign(enqueue(node.context, command)),
+);
+
+const applySettings = action((node, { settings }: { readonly settings: Settings }) =>
+  node.assign({ workload: workloadIn(settings) }),
+);
+
+const idle = idleState(
+  { assign: (change) => action((node) => node.assign(change(node.context))) },
+  "asking",
+  begin,
+  think,
+);
+
+const clientNode = machine({
+  id: "client",
+  initial: "starting",
+  on: { settings: { actions: applySettings } },
   states: {
     starting: { ...idle, after: { firstThought: idle.after.thinkTime } },
     idle,
     asking: {
-      entry: [builder.persist(({ op }) => ({ op })), sendRequest],
+      entry: sendRequest,
       on: {
-        command: { actions: assign(enqueue) },
-        Reply: [
-          {
-            guard: "goes back in time",
-            target: "idle",
-            actions: [
-              returnAnswer,
-              builder.log("went-back", ({ operation, met }, { result }: Reply) => {
-                const { value, tag, coordinator } = result;
-                const key = operation!.key!;
-                return { key, value, tag, coordinator, met: met[key] };
-              }),
-              takeAnswer,
-            ],
-          },
-          { guard: "answers this", target: "idle", actions: [returnAnswer, takeAnswer] },
-        ],
+        command: { actions: queueCommand },
+        Reply: { guard: "answers this", target: "idle", actions: finish },
       },
       after: {
-        resendInterval: { actions: [sendRequest, builder.restart("resendInterval")] },
-        patience: {
-          target: "idle",
-          actions: [
-            builder.return((client) => ({
-              op: client.op,
-              outcome: timeoutOutcome(client),
-              data: {
-                coordinator: client.target,
-                reason: `${client.target} does not answer`,
-                answered: false,
-              },
-            })),
-            builder.log("no-answer", (client) => {
-              const { f, key = "", value } = client.operation!;
-              return { f, key, value, replica: client.target, outcome: timeoutOutcome(client) };
-            }),
-            assign((client, { monotonic }) => ({
-              ...afterFailure(client, monotonic, true),
-              last: {
-                operation: client.operation!,
-                outcome: timeoutOutcome(client),
-                value: null,
-                backwards: false,
-                answered: false,
-              },
-            })),
-          ],
-        },
+        resendInterval: { actions: [sendRequest, restartTimer("resendInterval")] },
+        patience: { target: "idle", actions: giveUp },
       },
     },
   },

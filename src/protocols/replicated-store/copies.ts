@@ -1,14 +1,14 @@
-/** What is anywhere in a running store, for the judges: read off disks and off messages under way. */
+/** Reads the store's data from disks and in-flight messages, for the checks. */
 import type { NodeState, Siblings, World } from "#sdk";
 import type { Copies, StoreMessage } from "./messages.ts";
 import type { ReplicaContext } from "./state.ts";
 
-/** A replica's disk. A replica keeps nothing of a key's versions in memory alone. */
+/** Returns the data on a replica's disk, which is all the data that it has. */
 function onDisk(node: NodeState): Copies {
   return (node.disk as Partial<ReplicaContext>).copies ?? {};
 }
 
-/** What a replica holds of each key, as texts that are equal when the versions are. */
+/** Returns a string for each of a replica's keys. Two strings are equal if their versions are. */
 export function versionsHeld(node: NodeState): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(onDisk(node)).map(([key, versions]) => [
@@ -20,7 +20,7 @@ export function versionsHeld(node: NodeState): Readonly<Record<string, string>> 
   );
 }
 
-/** Every value of each key on a disk or in a message; null where some replica has none. */
+/** Returns each key's values on disks and in messages, including null if some replica lacks the key. */
 export function valuesPresent(world: World): ReadonlyMap<string, readonly unknown[]> {
   const replicas = world.nodes.filter((node) => node.spec.kind === "replica");
   const found = new Map<string, Set<unknown>>();

@@ -1,10 +1,10 @@
-/** **AP**: the own copy first; the others hear of it afterwards, from hints on disk until they have acknowledged it. */
+/** AP mode, in which a replica writes locally and keeps a hint on disk until each peer acknowledges the write. */
 import { compareTags, newest, ruleOn, type NodeId, type Received } from "#sdk";
 import type { Ack, Replicate } from "./messages.ts";
 import type { Change, ReplicaContext } from "./state.ts";
 import { copyOf, written } from "./merging.ts";
 
-/** Writes to the own copy; everybody else is owed it until they acknowledge. */
+/** Writes to the local copy and adds a hint for every peer. */
 export function writeLocally(context: ReplicaContext): Change {
   const { request } = context.current!;
   const versions = written(context, request);
@@ -28,21 +28,21 @@ export function replicateMessage(context: ReplicaContext, key: string): Replicat
   return { type: "Replicate", key, versions: copyOf(context, key) };
 }
 
-/** Every hint, again. */
+/** Returns one message for each hint. */
 export function handOff(context: ReplicaContext) {
   return Object.entries(context.hints).flatMap(([to, keys]) =>
     keys.map((key) => ({ to, message: replicateMessage(context, key) })),
   );
 }
 
-/** Peers with a hint. */
+/** Returns the peers that have a hint waiting. */
 export function owed(context: Pick<ReplicaContext, "hints">): NodeId[] {
   return Object.entries(context.hints)
     .filter(([, keys]) => keys.length > 0)
     .map(([peer]) => peer);
 }
 
-/** Whether a peer now has everything that is here of a key, and a hint for it can go. */
+/** Returns whether an acknowledgment covers all local versions of a key that has a hint. */
 export function settlesHint(context: ReplicaContext, ack: Received<Ack>): boolean {
   return (
     (context.hints[ack.from] ?? []).includes(ack.key) &&

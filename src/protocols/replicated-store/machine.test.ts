@@ -28,7 +28,7 @@ const times: StoreTimes = {
   hint: SECOND,
   heartbeat: SECOND,
   silence: 2 * SECOND,
-  grudge: SECOND,
+  refusalNotice: SECOND,
 };
 
 function settings(mode: Mode, conflicts = "last-write-wins"): Settings {

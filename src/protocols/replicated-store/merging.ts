@@ -1,4 +1,4 @@
-/** A replica’s copies: what others’ versions make of them, and which writes did not know of each other. */
+/** Merges other replicas' versions into a replica's own, and detects concurrent writes. */
 import {
   siblings,
   type Merge,
@@ -16,8 +16,8 @@ type RemoteVersions = Pick<Replicate, "key" | "versions">;
 type RemoteStore = Pick<Sync, "copies">;
 
 /**
- * How versions become one here. CP goes by tags alone: its register has one value. AP and CA after a split have what the
- * knob `conflicts` says.
+ * Returns the merge function. CP mode always keeps the highest tag, and the other modes follow the `conflicts`
+ * setting.
  */
 export function mergeOf(context: ReplicaContext): Merge {
   return context.mode !== "CP" && context.conflicts === "keep-both"
@@ -29,12 +29,15 @@ export function copyOf(context: ReplicaContext, key: string): Siblings {
   return context.copies[key] ?? [];
 }
 
-/** Whether a write stands beside what its client has not read. In CA the primary puts all writes in one order, and the later one replaces. */
+/**
+ * Returns whether a write keeps the versions that its client hasn't read. In CA mode it never does, because the
+ * primary orders all writes.
+ */
 function keepsSiblings({ mode, conflicts }: ReplicaContext): boolean {
   return mode === "AP" && conflicts === "keep-both";
 }
 
-/** A key's versions after a client's write to the own copy. */
+/** Returns a key's versions after a client's write to the local copy. */
 export function written(context: ReplicaContext, request: Request): Siblings {
   const own = copyOf(context, request.key);
   const tag = nextTag(context, [own], request.context);
@@ -43,21 +46,21 @@ export function written(context: ReplicaContext, request: Request): Siblings {
     : siblings.overwrite(own, request.value, tag);
 }
 
-/** The own versions that a write does not replace, since its client has not read them. */
+/** Returns the local versions that a write doesn't replace, because its client hasn't read them. */
 export function unreadBy(context: ReplicaContext, { key, context: read }: Request): Siblings {
   return keepsSiblings(context)
     ? copyOf(context, key).filter((version) => !siblings.hasSeen(read, version))
     : [];
 }
 
-/** The copies after another replica's versions of one key have arrived. */
+/** Merges in another replica's versions of one key. */
 export function take(context: ReplicaContext, { key, versions }: RemoteVersions): Change {
   const own = copyOf(context, key);
   const merged = mergeOf(context)(own, versions);
   return merged === own ? {} : { copies: { ...context.copies, [key]: merged } };
 }
 
-/** The copies after another replica's whole store has arrived. */
+/** Merges in all of another replica's data. */
 export function takeAll(context: ReplicaContext, { copies }: RemoteStore): Change {
   let next = context;
   for (const [key, versions] of Object.entries(copies))
@@ -65,27 +68,18 @@ export function takeAll(context: ReplicaContext, { copies }: RemoteStore): Chang
   return next === context ? {} : { copies: next.copies };
 }
 
-/** Whether these versions would change anything here. */
-export function changesLocalCopy(
-  context: ReplicaContext,
-  { key, versions }: RemoteVersions,
-): boolean {
-  const own = copyOf(context, key);
-  return mergeOf(context)(own, versions) !== own;
-}
-
-/** What a merge means for those who wrote: nothing, siblings, or an acknowledged write thrown away. */
+/** The result of merging concurrent writes: the values that were kept, and those that were lost. */
 export interface Conflict {
   readonly key: string;
   readonly kept: readonly unknown[];
   readonly lost: readonly unknown[];
-  /** One of the lost writes was coordinated here; where none is lost, one of those kept. */
+  /** Whether this replica coordinated a lost write or, if none was lost, a kept one. */
   readonly own: boolean;
 }
 
 /**
- * The conflict that a replica's versions and those that arrive make anew; null when either side has seen what the other
- * brings. CP has none: its register goes by tags alone.
+ * Returns the new conflict between the local versions and those that arrived, or null if one side has seen all of the
+ * other's. CP mode has no conflicts, because it compares only tags.
  */
 export function conflictBetween(
   context: ReplicaContext,
@@ -106,7 +100,7 @@ export function conflictBetween(
   };
 }
 
-/** The conflicts between a replica's whole store and one that arrives. */
+/** Returns the conflicts between this replica's data and another's. */
 export function conflictsBetween(context: ReplicaContext, { copies }: RemoteStore): Conflict[] {
   return Object.entries(copies).flatMap(
     ([key, versions]) => conflictBetween(context, { key, versions }) ?? [],
@@ -117,13 +111,13 @@ function has(versions: Siblings, version: Version): boolean {
   return versions.some((held) => siblings.compareTags(held.tag, version.tag) === 0);
 }
 
-/** Versions that the writer of the others had not seen. */
+/** Returns the versions that the writers of `others` hadn't seen. */
 function unseen(versions: Siblings, others: Siblings): Siblings {
   const seen = siblings.causalContext(others);
   return versions.filter((version) => !siblings.hasSeen(seen, version));
 }
 
-/** A tag above all these and above what the client has read, never given before. */
+/** Returns an unused tag that is higher than those in `seen` and those that the client has read. */
 export function nextTag(
   context: ReplicaContext,
   seen: readonly Siblings[],

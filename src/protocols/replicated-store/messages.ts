@@ -1,10 +1,10 @@
-/** The replicated store's messages, by the field's names (Attiya, Bar-Noy & Dolev 1995; DeCandia 2007; Alsberg & Day 1976). */
+/** The store's messages (Attiya, Bar-Noy, and Dolev 1995; DeCandia 2007; Alsberg and Day 1976). */
 import type { NodeId, Outcome, Siblings, Tag, VersionVector } from "#sdk";
 
-/** Which two of consistency, availability and tolerance of partitions the store is set to. */
+/** The two guarantees that the store aims for, out of consistency, availability, and partition tolerance. */
 export type Mode = "CP" | "AP" | "CA";
 
-/** A client's operation; a client numbers its operations, so that a copy of a request is known for one. */
+/** A client's read. Clients number their operations so that replicas can detect duplicates. */
 export interface Read {
   readonly type: "Read";
   readonly op: number;
@@ -16,7 +16,7 @@ export interface Write {
   readonly op: number;
   readonly key: string;
   readonly value: unknown;
-  /** The context of the client's last answer for this key: what it has read, and so may replace (DeCandia 2007 §4.4). */
+  /** The versions that the client has read, which this write may replace (DeCandia 2007, section 4.4). */
   readonly context: VersionVector;
 }
 
@@ -29,11 +29,11 @@ export interface Result {
   readonly tag: Tag | null;
   /** All values that were found side by side, when there were several. */
   readonly siblings?: readonly unknown[];
-  /** Names all versions that this answer tells of, and all that they have replaced. */
+  /** Covers the versions in this result and all the versions that they replaced. */
   readonly context: VersionVector;
   readonly coordinator: NodeId;
   readonly mode: Mode;
-  /** Why it was not done, in English: it is data. */
+  /** The reason why the operation didn't succeed. */
   readonly reason?: string;
 }
 
@@ -43,13 +43,13 @@ export interface Reply {
   readonly result: Result;
 }
 
-/** Names a client's operation among replicas. */
+/** Identifies a client's operation in messages between replicas. */
 export interface Ticket {
   readonly client: NodeId;
   readonly op: number;
 }
 
-/** CP, first phase: "what do you have of this key?" */
+/** Asks for a replica's versions of a key. This is the first phase in CP mode. */
 export interface Query extends Ticket {
   readonly type: "Query";
   readonly key: string;
@@ -60,7 +60,7 @@ export interface QueryReply extends Ticket {
   readonly versions: Siblings;
 }
 
-/** CP, second phase, and the primary's synchronous copy in CA: "keep this, and say when you have it on disk." */
+/** Asks a replica to write versions to disk. This is the second phase in CP mode, and a write in CA mode. */
 export interface Store extends Ticket {
   readonly type: "Store";
   readonly key: string;
@@ -78,14 +78,14 @@ export interface Replicate {
   readonly versions: Siblings;
 }
 
-/** Names what has arrived, so that the sender's hint goes only when that is still all it has. */
+/** Lists the versions that arrived, so that the sender keeps its hint if it has newer ones by now. */
 export interface Ack {
   readonly type: "Ack";
   readonly key: string;
   readonly tags: readonly Tag[];
 }
 
-/** CA: a replica sends its client's operation on to the primary. */
+/** Passes a client's request to the primary in CA mode. */
 export interface Forward extends Ticket {
   readonly type: "Forward";
   readonly f: "read" | "write";
@@ -99,12 +99,12 @@ export interface ForwardReply extends Ticket {
   readonly result: Result;
 }
 
-/** CA: "I am here." A node that is not heard counts as silent. */
+/** Tells the other replicas in CA mode that the sender is running. */
 export interface Heartbeat {
   readonly type: "Heartbeat";
 }
 
-/** CA: a primary that begins, or whose view has changed, compares everything with everybody in the view. */
+/** Carries all of a primary's data to its view, when it takes over or the view changes. */
 export interface Sync {
   readonly type: "Sync";
   readonly round: number;

@@ -1,4 +1,4 @@
-/** **CP**: the register of Attiya, Bar-Noy & Dolev, which asks a majority first and stores at a majority then. */
+/** CP mode: the register of Attiya, Bar-Noy, and Dolev, which queries a majority and then stores at a majority. */
 import {
   lastWriteWins,
   majority,
@@ -20,7 +20,7 @@ export function ticketOf({ request }: Coordination): Ticket {
   return { client: request.client, op: request.op };
 }
 
-/** Whether a reply is about the operation under way. */
+/** Returns whether a reply belongs to the current operation. */
 export function isForCurrentRequest({ current }: ReplicaContext, { client, op }: Ticket): boolean {
   return current?.request.client === client && current.request.op === op;
 }
@@ -46,12 +46,12 @@ export function recordStored(context: ReplicaContext, { from }: Received<StoreRe
   return { current: { ...current, stored: [...current.stored, from] } };
 }
 
-/** Of all that the query has found, the version of the highest tag. */
+/** Returns the version with the highest tag that the query found. */
 export function newestFound(context: ReplicaContext): Siblings {
   return Object.values(context.current!.copies).reduce((a, b) => lastWriteWins(a, b), []);
 }
 
-/** Who answered the query with something older than what was found. */
+/** Returns the replicas that answered the query with an older version. */
 export function behind(context: ReplicaContext): NodeId[] {
   const found = newestFound(context);
   return Object.entries(context.current!.copies)
@@ -60,8 +60,8 @@ export function behind(context: ReplicaContext): NodeId[] {
 }
 
 /**
- * The second phase begins: a write stores its value under a tag above all that a majority has; a read stores again
- * what it is about to return. The coordinator's own copy comes first.
+ * Starts the second phase by updating the coordinator's own copy. A write stores its value under a tag higher than
+ * any that the query found, and a read stores the value that it's about to return.
  */
 export function beginStoring(context: ReplicaContext): Change {
   const current = context.current!;

@@ -1,4 +1,4 @@
-/** Operations as they are taken, coordinated one at a time, and answered. */
+/** Accepts requests, starts them one at a time, and builds their responses. */
 import {
   newest,
   causalContext,
@@ -10,10 +10,10 @@ import {
 import type { ClientMessage, Forward, Result, StoreMessage } from "./messages.ts";
 import type { Request, Coordination, ReplicaContext, Change } from "./state.ts";
 
-/** Asks for an operation. */
+/** A request from a client, or one that another replica forwarded. */
 export type IncomingRequest = Received<ClientMessage | Forward>;
 
-/** A request in one form, whether a client asks or another replica forwards. */
+/** Converts either kind of incoming request to the form that a replica stores. */
 export function requestOf(message: IncomingRequest): Request {
   const { from, op, key } = message;
   switch (message.type) {
@@ -30,7 +30,7 @@ export function requestOf(message: IncomingRequest): Request {
   }
 }
 
-/** A copy of a request is not taken again, also not after a crash. */
+/** Returns whether this replica has already accepted the request, even before a crash. */
 export function isCopy(context: ReplicaContext, message: IncomingRequest): boolean {
   const request = requestOf(message);
   return (context.asked[request.client] ?? 0) >= request.op;
@@ -44,7 +44,7 @@ export function accept(context: ReplicaContext, message: IncomingRequest): Chang
   };
 }
 
-/** Begins to coordinate the operation that has waited longest. */
+/** Makes the oldest waiting request the current operation. */
 export function takeNext(context: ReplicaContext): Change {
   const request = context.queue[0]!;
   return {
@@ -59,14 +59,12 @@ export function takeNext(context: ReplicaContext): Change {
   };
 }
 
-// ── Answering ─────────────────────────────────────────────────────────────────────────────────────────────────
-
 interface Sent {
   readonly to: NodeId;
   readonly message: StoreMessage;
 }
 
-/** Sends a result to the node that waits for it. */
+/** Returns the message that carries a result to the node that is waiting for it. */
 export function replyTo({ client, op, replyTo: to }: Request, result: Result): Sent {
   return {
     to,
@@ -75,7 +73,7 @@ export function replyTo({ client, op, replyTo: to }: Request, result: Result): S
   };
 }
 
-/** The answer to an operation that was done: the value of highest tag, and its siblings where there are some. */
+/** Returns a successful result, with the value that has the highest tag and any siblings. */
 export function done(context: ReplicaContext, versions: Siblings): Result {
   const version = newest(versions);
   return {
@@ -89,7 +87,7 @@ export function done(context: ReplicaContext, versions: Siblings): Result {
   };
 }
 
-/** The answer to one that was not, or of which nothing is known. */
+/** Returns the result of an operation that failed or whose outcome is unknown. */
 export function notDone(context: ReplicaContext, outcome: Outcome, reason: string): Result {
   return {
     outcome,
@@ -103,15 +101,15 @@ export function notDone(context: ReplicaContext, outcome: Outcome, reason: strin
 }
 
 /**
- * How an operation ends that is given up now, in Jepsen's terms: a read never has an effect; a write certainly had
- * none as long as nobody was told to store it; beyond that nobody knows.
+ * Returns the outcome of giving up now, in Jepsen's terms. A read fails, and so does a write that no replica was
+ * asked to store. Any other write's outcome is unknown.
  */
 export function outcomeWhenGivenUp(coordination: Coordination): Outcome {
   const { request, versions, primary } = coordination;
   return request.f === "write" && (versions !== null || primary !== null) ? "unknown" : "fail";
 }
 
-/** The operation is over: its answer is remembered in case it gets lost. */
+/** Ends the current operation and remembers its result, in case the response is lost. */
 export function finish(context: ReplicaContext, result: Result): Change {
   const { request } = context.current!;
   return {
@@ -121,7 +119,7 @@ export function finish(context: ReplicaContext, result: Result): Change {
   };
 }
 
-/** Everything open is answered before the store changes its mode: nobody is left to guess. */
+/** Returns a response to every pending request, so that no client is left waiting when the mode changes. */
 export function answersAtSwitch(context: ReplicaContext): readonly Sent[] {
   const reason = "the store was switched over";
   const waiting = context.queue.map((request) =>

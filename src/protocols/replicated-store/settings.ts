@@ -1,19 +1,19 @@
-/** What new settings make of a replica. */
+/** Applies new settings to a replica. */
 import { lastWriteWins, type NodeId, type Settings } from "#sdk";
 import { type ReplicaContext, type Change, settingsOf } from "./state.ts";
 import type { Mode } from "./messages.ts";
-import { inOrder } from "./one-site.ts";
+import { inOrder } from "./primary.ts";
 
 export interface Changed {
   readonly settings: Settings;
 }
 
-/** Whether the store is switched over to another mode, and to this one. */
+/** Returns whether the new settings switch the store to `mode` from another mode. */
 export function switchesTo(context: ReplicaContext, { settings }: Changed, mode: Mode): boolean {
   return mode !== context.mode && settingsOf(settings).mode === mode;
 }
 
-/** New settings: a changed mode leaves nothing under way; a changed way with conflicts applies to what is there. */
+/** Applies new settings. A new mode drops pending requests, and a new conflict policy applies to existing data. */
 export function learnSettings(context: ReplicaContext, { settings }: Changed): Change {
   const next = settingsOf(settings);
   const switched = next.mode !== context.mode;
@@ -26,20 +26,20 @@ export function learnSettings(context: ReplicaContext, { settings }: Changed): C
         ]),
       )
     : context.copies;
-  // What one replica has settled the old way and another one the new way would never be compared again.
-  const anew = next.mode === "AP" && !switched && next.conflicts !== context.conflicts;
-  const everybody = next.silencePolicy === "stop" ? { view: inOrder(context, context.peers) } : {};
+  // Replicas may have resolved a conflict under different policies, so they must exchange every key again.
+  const resends = next.mode === "AP" && !switched && next.conflicts !== context.conflicts;
+  const fullView = next.silencePolicy === "stop" ? { view: inOrder(context, context.peers) } : {};
   return {
     ...next,
-    ...everybody,
+    ...fullView,
     copies,
     ...(switched ? { current: null, queue: [], refusal: null } : {}),
-    ...(anew ? { hints: owedBy(context.peers, Object.keys(copies).sort()) } : {}),
+    ...(resends ? { hints: owedBy(context.peers, Object.keys(copies).sort()) } : {}),
     ...(next.rules["hinted-handoff"] === false ? { hints: {} } : {}),
   };
 }
 
-/** Hints of these keys for each of these peers. */
+/** Returns hints for all of these keys and peers. */
 function owedBy(peers: readonly NodeId[], keys: readonly string[]): ReplicaContext["hints"] {
   return Object.fromEntries(peers.map((peer) => [peer, keys]));
 }

@@ -1,38 +1,31 @@
-/** What the store's chart asks of a replica, by name, and how long it waits. */
-import { listProtocol, ruleOn } from "#sdk";
-import { changesLocalCopy, conflictBetween, conflictsBetween } from "./merging.ts";
+/** A replica's initial state, guards, and timers. */
+import { protocol, ruleOn } from "#sdk";
 import type { StoreMessage, SyncReply } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { givesUp, primaryOf, storedByView, syncSettled, viewAnsweredSync } from "./one-site.ts";
+import { primaryOf, storedByView, syncSettled, viewAnsweredSync } from "./primary.ts";
 import { owed, settlesHint } from "./local-copy.ts";
 import { behind, isForCurrentRequest, queryAnswered, storedByMajority } from "./register.ts";
 import { isCopy, requestOf, type IncomingRequest } from "./requests.ts";
 import { switchesTo, type Changed } from "./settings.ts";
-import type { ReplicaContext } from "./state.ts";
+import { startState, type ReplicaContext } from "./state.ts";
 
-export const store = listProtocol<ReplicaContext, typeof logEvents, StoreMessage>()({
+export const store = protocol<StoreMessage, typeof logEvents, ReplicaContext>()({
+  initialContext: startState,
+  durable: ["issued", "copies", "hints", "asked"],
   guards: {
     "to CP": (replica, event: Changed) => switchesTo(replica, event, "CP"),
     "to AP": (replica, event: Changed) => switchesTo(replica, event, "AP"),
     "to CA": (replica, event: Changed) => switchesTo(replica, event, "CA"),
     "set to CP": ({ mode }) => mode === "CP",
     "set to AP": ({ mode }) => mode === "AP",
-    "answered before": ({ answers }, message: IncomingRequest) => {
+    "already answered": ({ answers }, message: IncomingRequest) => {
       const { client, op } = requestOf(message);
       return answers[client]?.op === op;
     },
-    "asked before": isCopy,
+    "already received": isCopy,
     "operation waiting": ({ queue }) => queue.length > 0,
     "about this operation": isForCurrentRequest,
-    "brings nothing new": (replica, brought: Parameters<typeof changesLocalCopy>[1]) =>
-      !changesLocalCopy(replica, brought),
-    "conflicts with own copy": (replica, brought: Parameters<typeof conflictBetween>[1]) =>
-      conflictBetween(replica, brought) !== null,
-    "conflicts with own copies": (replica, brought: Parameters<typeof conflictsBetween>[1]) =>
-      conflictsBetween(replica, brought).length > 0,
-    "round answered with conflicts": (replica, reply: SyncReply) =>
-      replica.sync?.round === reply.round && conflictsBetween(replica, reply).length > 0,
-    "asks to read": (_, message: IncomingRequest) => requestOf(message).f === "read",
+    "is a read": (_, message: IncomingRequest) => requestOf(message).f === "read",
     "query majority": queryAnswered,
     "read finds old copies": (replica) =>
       queryAnswered(replica) && replica.current!.request.f === "read" && behind(replica).length > 0,
@@ -43,12 +36,11 @@ export const store = listProtocol<ReplicaContext, typeof logEvents, StoreMessage
       !ruleOn(replica, "write-back"),
     "hints pending": (replica) => owed(replica).length > 0,
     "no hints": (replica) => owed(replica).length === 0,
-    "has it all": settlesHint,
-    "somebody is silent": ({ silencePolicy, silent }) =>
+    "covers the hint": settlesHint,
+    "a replica is silent": ({ silencePolicy, silent }) =>
       silencePolicy === "stop" && silent.length > 0,
-    "everybody answers": ({ silencePolicy, silent }) =>
+    "no replica is silent": ({ silencePolicy, silent }) =>
       silencePolicy !== "stop" || silent.length === 0,
-    "gives somebody up": givesUp,
     "is primary": (replica) => primaryOf(replica) === replica.id,
     "is not primary": (replica) => primaryOf(replica) !== replica.id,
     "view not compared": ({ synced }) => !synced,
@@ -57,7 +49,7 @@ export const store = listProtocol<ReplicaContext, typeof logEvents, StoreMessage
     "stored by the whole view": storedByView,
     "copies agree": (replica) => viewAnsweredSync(replica) && syncSettled(replica),
     "copies differed": (replica) => viewAnsweredSync(replica) && !syncSettled(replica),
-    "of this round": ({ sync }, { round }: SyncReply) => sync?.round === round,
+    "about this round": ({ sync }, { round }: SyncReply) => sync?.round === round,
   },
   delays: {
     patience: ({ times }) => times.timeout,
@@ -65,6 +57,6 @@ export const store = listProtocol<ReplicaContext, typeof logEvents, StoreMessage
     resendInterval: ({ times }) => times.resend,
     hintInterval: ({ times }) => times.hint,
     heartbeatInterval: ({ times }) => times.heartbeat,
-    grudge: ({ times }) => times.grudge,
+    refusalNotice: ({ times }) => times.refusalNotice,
   },
 });

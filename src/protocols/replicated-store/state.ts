@@ -1,29 +1,29 @@
 /**
- * A replica's state. The pure functions that move it stand beside, by what they are for: `requests.ts`, `merging.ts`, `settings.ts`, and a
- * file for each mode (`register.ts` for CP, `own-copy.ts` for AP, `one-site.ts` for CA). Control flow is in `machine.ts`.
+ * A replica's state. The pure functions that change it are in `requests.ts`, `merging.ts`, `settings.ts`, and one
+ * file per mode: `register.ts` for CP, `local-copy.ts` for AP, and `primary.ts` for CA.
  */
 import type { Boot, Micros, NodeId, Settings, Siblings, VersionVector } from "#sdk";
 import type { Copies, Mode, Result } from "./messages.ts";
 
-/** How long things take, in local µs. */
+/** A replica's timeouts and intervals, in µs on its own clock. */
 export interface StoreTimes {
   /** How long a coordinator waits for enough replicas before it refuses. */
   readonly timeout: Micros;
-  /** How long a replica waits for the primary to answer what it forwarded: longer than the primary's own patience. */
+  /** How long a replica waits for the primary's response. It must be longer than `timeout`. */
   readonly forwardTimeout: Micros;
-  /** A node that has not answered is asked again after this. */
+  /** How long a replica waits before it resends a request to another replica. */
   readonly resend: Micros;
-  /** Hints are tried again after this. */
+  /** The interval between attempts to deliver hints. */
   readonly hint: Micros;
-  /** CA: a replica says that it is there this often … */
+  /** The interval between heartbeats in CA mode. */
   readonly heartbeat: Micros;
-  /** … and counts as silent when it has not been heard for this long. */
+  /** How long a replica can go unheard in CA mode before it counts as silent. */
   readonly silence: Micros;
-  /** How long a replica shows that it has refused somebody. */
-  readonly grudge: Micros;
+  /** How long a replica shows that it refused a request. */
+  readonly refusalNotice: Micros;
 }
 
-/** A client's operation as a replica took it. */
+/** A client's request, as a replica stores it. */
 export interface Request {
   readonly client: NodeId;
   readonly op: number;
@@ -32,20 +32,20 @@ export interface Request {
   readonly value: unknown;
   /** What the client has read of this key. */
   readonly context: VersionVector;
-  /** Who wants the answer: the client, or the replica that forwarded it. */
+  /** The node that gets the response: the client, or the replica that forwarded the request. */
   readonly replyTo: NodeId;
 }
 
 /** The operation that a replica is coordinating. */
 export interface Coordination {
   readonly request: Request;
-  /** What replicas have answered to the query, by replica, the coordinator's own included. */
+  /** Each replica's answer to the query, including the coordinator's. */
   readonly copies: Copies;
-  /** What is being stored; null while nothing has been sent to be stored. */
+  /** The versions that are being stored, or null before that phase begins. */
   readonly versions: Siblings | null;
-  /** Who has it on disk. */
+  /** The replicas that have those versions on disk. */
   readonly stored: readonly NodeId[];
-  /** CA: the primary that it was forwarded to. It stays: a second one might do it a second time. */
+  /** In CA mode, the primary that got the request. It never changes, so the request can't run twice. */
   readonly primary: NodeId | null;
 }
 
@@ -59,30 +59,30 @@ export interface ReplicaContext {
   readonly rules: Readonly<Record<string, boolean>>;
 
   // On disk.
-  /** Its copy of every key. */
+  /** This replica's copy of every key. */
   readonly copies: Copies;
-  /** The highest counter it has given to a write of its own; none is given twice. */
+  /** The highest counter that this replica has put in a tag. It never reuses one. */
   readonly issued: number;
-  /** The last operation it has taken of each client; an older or equal number is a copy of a request. */
+  /** The latest operation number from each client. A request without a higher one is a duplicate. */
   readonly asked: Readonly<Record<NodeId, number>>;
-  /** AP: keys whose present versions a peer has not acknowledged. */
+  /** In AP mode, the keys whose current versions each peer hasn't acknowledged. */
   readonly hints: Readonly<Record<NodeId, readonly string[]>>;
 
   // In memory.
   readonly current: Coordination | null;
   readonly queue: readonly Request[];
-  /** The last answer to each client, for when it got lost. */
+  /** The last response to each client, kept in case it has to be resent. */
   readonly answers: Readonly<Record<NodeId, { readonly op: number; readonly result: Result }>>;
-  /** Why it last refused somebody. */
+  /** The reason for the latest refusal. */
   readonly refusal: string | null;
 
   // CA, in memory.
   /** Monotonic local time at which each peer was last heard. */
   readonly heard: Readonly<Record<NodeId, Micros>>;
   readonly silent: readonly NodeId[];
-  /** Whom it takes for being there, itself included, in the scenario's order. */
+  /** The replicas that this one believes are running, including itself, sorted by ID. */
   readonly view: readonly NodeId[];
-  /** As primary: everybody in the view has been compared with. */
+  /** Whether this replica, as primary, has compared its data with the whole view. */
   readonly synced: boolean;
   readonly sync: {
     readonly round: number;
@@ -105,18 +105,17 @@ export function settingsOf(
   };
 }
 
-/** A replica as it starts: what its disk holds, and nothing else. */
+/** Returns the state of a replica with an empty disk. */
 export function startState(boot: Boot): ReplicaContext {
-  const disk = boot.disk as Partial<Pick<ReplicaContext, "copies" | "issued" | "asked" | "hints">>;
   return {
     id: boot.id,
     peers: boot.peers,
     times: boot.config as StoreTimes,
     ...settingsOf(boot.settings),
-    copies: disk.copies ?? {},
-    issued: disk.issued ?? 0,
-    asked: disk.asked ?? {},
-    hints: disk.hints ?? {},
+    copies: {},
+    issued: 0,
+    asked: {},
+    hints: {},
     current: null,
     queue: [],
     answers: {},

@@ -4,9 +4,9 @@ import type { Conflict } from "./merging.ts";
 import { owed } from "./local-copy.ts";
 import type { ReplicaContext } from "./state.ts";
 
-// Each note of a replica or a client as a sentence: to a child (five friends each keep a copy of the class's notice board; the hallway door between them can be shut), and to an expert with the paper's section.
+// In the child's story, five animals each keep a note that says where two friends will meet.
 
-/** The operation that a note is about. */
+/** The operation that a log event is about. */
 interface OperationData {
   readonly client: NodeId;
   readonly f: string;
@@ -14,7 +14,7 @@ interface OperationData {
   readonly value: unknown;
 }
 
-/** Who answered the query, and who has stored what was written, by the time it was refused. */
+/** A refused operation, with the replicas that had answered its query and stored its value. */
 interface RefusedOperation extends OperationData {
   readonly outcome: Outcome;
   readonly heard: readonly NodeId[];
@@ -38,7 +38,7 @@ interface SiblingsData extends OperationData {
   readonly siblings: readonly unknown[];
 }
 
-/** What a client has read, and the newer version that it had met before. */
+/** The value that a client read, and the newer version that it had seen earlier. */
 interface WentBack {
   readonly key: string;
   readonly value: unknown;
@@ -54,16 +54,16 @@ interface NoAnswer extends Omit<OperationData, "client"> {
 
 export const logEvents = {
   refused: (n, data: RefusedOperation) => {
-    const { client, key, value, outcome, heard, stored } = data;
+    const { client, value, outcome, heard, stored } = data;
     const unsure = outcome === "unknown";
     return {
       label: "refused",
       eli5: unsure
-        ? `${n} had begun to pin ${key} = ${text(value)} to the boards, but too few friends said “done”. Nobody can promise that it stays, nor that it goes.`
-        : `${n} asked around, but only ${heard.length} of the boards could be seen. ${n} would rather say “ask later” than say something wrong.`,
+        ? `${n} started passing ${text(value)} around, but too few animals said “Got it!” It might stick, or it might not.`
+        : `${n} can’t reach enough animals and tells ${client}, “Sorry, not now.”`,
       expert: unsure
-        ? `${n} stored ${client}'s ${operation(data)} at ${list(stored)} only: no majority acknowledged within its patience, and the outcome is unknown.`
-        : `${n} refused ${client}'s ${operation(data)}: only ${list(heard)} answered the query, and two minorities could disagree. The operation certainly had no effect.`,
+        ? `${n} gives up on ${client}’s ${operation(data)}. Only ${list(stored)} confirmed it, which isn’t a majority, so the outcome is unknown.`
+        : `${n} refuses ${client}’s ${operation(data)}. Only ${list(heard)} answered the query, which isn’t a majority. The operation has no effect.`,
       source: "Gilbert & Lynch 2002, Theorem 1; Attiya, Bar-Noy & Dolev 1995",
       weight: "turn",
     };
@@ -73,29 +73,26 @@ export const logEvents = {
     { key, value, behind }: OperationData & { readonly behind: readonly NodeId[] },
   ) => ({
     label: "read repair",
-    eli5: `${list(behind)} had an old note for ${key}. ${n} copies the newest, ${text(value)}, to the other boards before it answers.`,
-    expert: `${n}'s query found ${list(behind)} behind; it writes ${key} = ${text(value)} back to a majority before it returns it, so that no later read can see the older value.`,
+    eli5: `${list(behind)} had an old note. ${n} passes ${text(value)} around before answering.`,
+    expert: `${n} finds an old version at ${list(behind)}. It writes ${key} = ${text(value)} back to a majority before responding, so no later read can return the old value.`,
     source: "Attiya, Bar-Noy & Dolev 1995, §3",
   }),
   "handing-off": (n, context: Pick<ReplicaContext, "hints">) => {
     const who = owed(context);
     return {
       label: "handing off",
-      eli5: `${n} still owes news to ${who.join(", ")} and knocks at the door again.`,
-      expert:
-        who.length === 1
-          ? `${n} resends what ${who[0]} has not acknowledged; the hints stay on disk until then.`
-          : `${n} resends what ${who.join(", ")} have not acknowledged; the hints stay on disk until then.`,
+      eli5: `${n} sends the news to ${list(who)} again.`,
+      expert: `${n} resends its unacknowledged writes to ${list(who)}. The hints stay on disk until they’re acknowledged.`,
       source: "DeCandia 2007 §4.6, hinted handoff",
       weight: "detail",
     };
   },
   conflict: (n, { conflicts }: Conflicts) => ({
     label: "conflict",
-    eli5: `${n} finds that two friends wrote without knowing of each other: ${conflicts.map(({ key, kept }) => `${key} is ${kept.map(text).join(" and ")}`).join("; ")}. It keeps both notes until somebody decides.`,
-    expert: `${n} received versions concurrent with its own (neither vector covers the other) and keeps them as siblings: ${conflicts.map(({ key, kept }) => `${key} = {${kept.map(text).join(", ")}}`).join("; ")}.`,
+    eli5: `${n} hears two different plans and keeps both: ${conflicts.map(({ kept }) => list(kept)).join("; ")}.`,
+    expert: `${n} receives versions that are concurrent with its own and keeps them as siblings: ${conflicts.map(({ key, kept }) => `${key} = {${kept.map(text).join(", ")}}`).join("; ")}.`,
     source: "DeCandia 2007 §4.4; Parker et al. 1983",
-    // Told aloud by those who wrote; the others find the same a little later.
+    // Only the replicas that coordinated these writes get a caption, because the rest report the same conflict.
     weight: conflicts.some(({ own }) => own) ? "turn" : "detail",
   }),
   "write-lost": (n, { conflicts }: Conflicts) => {
@@ -103,22 +100,22 @@ export const logEvents = {
     const own = all.some((conflict) => conflict.own);
     return {
       label: "write lost",
-      eli5: `Two friends wrote without knowing of each other. ${n} keeps ${all.map((conflict) => `${conflict.key} = ${conflict.kept.map(text).join(", ")}`).join("; ")} and throws ${all.map((conflict) => conflict.lost.map(text).join(", ")).join("; ")} away, whatever its writer was told.`,
-      expert: `Last write wins: ${dropped(all, n)}. Nobody asks whether that write was acknowledged.`,
+      eli5: `${n} hears two different plans, keeps ${list(all.flatMap(({ kept }) => kept))}, and erases ${list(all.flatMap(({ lost }) => lost))}.`,
+      expert: `Last write wins: ${dropped(all, n)}, even if it was acknowledged.`,
       source: "DeCandia 2007 §6; Brewer 2012",
       weight: own ? "turn" : "detail",
     };
   },
   unread: (n, { client, key, value, siblings }: SiblingsData) => ({
-    label: "both stay",
-    eli5: `${client} pins ${key} = ${text(value)} without having read ${list(siblings)}. So ${n} lets both hang side by side.`,
-    expert: `${client}'s write ${key} = ${text(value)} replaces only what its context covers, and ${client} has not read ${list(siblings)}: both stay as siblings.`,
+    label: "siblings kept",
+    eli5: `${client} picks ${text(value)} without knowing about ${list(siblings)}, so ${n} keeps them all.`,
+    expert: `${client} writes ${key} = ${text(value)} without having read ${list(siblings)}, so ${n} keeps them as siblings.`,
     source: "DeCandia 2007 §4.4",
   }),
   merged: (n, { client, key, value, siblings }: SiblingsData) => ({
     label: "merged",
-    eli5: `${n} had ${list(siblings)} side by side for ${key}. Now ${text(value)} takes the place of all of them.`,
-    expert: `${client} had read the siblings ${list(siblings)}, and its write ${key} = ${text(value)} says so in its context. It replaces all of them, at every replica.`,
+    eli5: `${n} had ${list(siblings)} on one note. Now it just says ${text(value)}.`,
+    expert: `${client} read the siblings ${list(siblings)}, so its write of ${key} = ${text(value)} replaces all of them.`,
     source: "DeCandia 2007 §4.4",
   }),
   "primary-silent": (
@@ -130,20 +127,14 @@ export const logEvents = {
     }: OperationData & { readonly primary: NodeId | null; readonly outcome: Outcome },
   ) => ({
     label: "primary silent",
-    eli5:
-      outcome === "unknown"
-        ? `${n} asked the head board at ${primary} and got no answer. Perhaps it was written there, perhaps not.`
-        : `${n} asked the head board at ${primary} and got no answer.`,
-    expert:
-      outcome === "unknown"
-        ? `${n} forwarded ${data.client}'s ${operation(data)} to the primary ${primary} and heard nothing within its patience; the outcome is unknown.`
-        : `${n} forwarded ${data.client}'s ${operation(data)} to the primary ${primary} and heard nothing within its patience; the outcome is fail.`,
+    eli5: `${n} asked ${primary}, who’s in charge, but got no answer.${outcome === "unknown" ? " Maybe the plan changed, and maybe it didn’t." : ""}`,
+    expert: `${n} times out after forwarding ${data.client}’s ${operation(data)} to the primary, ${primary}. ${outcome === "unknown" ? "The outcome is unknown" : "The operation fails"}.`,
     source: "Alsberg & Day 1976",
   }),
   primary: (n, { view }: View) => ({
     label: "primary",
-    eli5: `${n} keeps the head board now, and ${others(view, n)} copy from it.`,
-    expert: `${n} has the lowest id in its view {${list(view)}}, has compared copies with all of it, and serves as primary.`,
+    eli5: `${n} is in charge now.`,
+    expert: `${n} becomes the primary. It has the lowest ID in its view (${list(view)}) and has compared data with every member.`,
     source: "Alsberg & Day 1976",
     weight: "turn",
   }),
@@ -151,58 +142,52 @@ export const logEvents = {
     n,
     { missing, ...data }: OperationData & { readonly missing: readonly NodeId[] },
   ) => ({
-    label: "not everybody",
-    eli5: `Not everybody has copied ${data.key} = ${text(data.value)}: ${list(missing)} did not answer. ${n} cannot say “done”.`,
-    expert: `${list(missing)} did not acknowledge ${data.client}'s ${operation(data)} in time. Some copies have it, so the outcome is unknown.`,
+    label: "write unconfirmed",
+    eli5: `${list(missing)} never said “Got it!” about ${text(data.value)}, so ${n} can’t say “Okay!”`,
+    expert: `${list(missing)} didn’t acknowledge ${data.client}’s ${operation(data)} in time. Some replicas have the value, so the outcome is unknown.`,
     source: "Alsberg & Day 1976",
   }),
   "store-stops": (n, { silent }: Unheard) => ({
     label: "store stops",
-    eli5: `${n} does not hear ${list(silent)}. The rule is “all boards or none”, so it says no to everybody until they are back.`,
-    expert: `${n} has not heard from ${list(silent)} for longer than a heartbeat allows. Without them a synchronous store can only stop: consistent, and unavailable on every side.`,
+    eli5: `${n} can’t hear ${list(silent)}, and won’t answer until everyone is back.`,
+    expert: `${n} stops serving because it hasn’t heard from ${list(silent)}. Writes need every replica, so it stays consistent but becomes unavailable.`,
     source: "Gilbert & Lynch 2002; Brewer 2000",
     weight: "turn",
   }),
   "store-resumes": (n) => ({
     label: "store resumes",
-    eli5: `${n} hears everybody again and goes on.`,
-    expert: `Every peer of ${n} has been heard again; it serves after the primary has compared all copies.`,
+    eli5: `${n} can hear everyone again.`,
+    expert: `${n} is no longer waiting for a silent replica. It resumes serving once the primary has compared all copies.`,
     source: "Brewer 2000",
   }),
   "view-changed": (n, { view, silent }: View & Unheard) => ({
     label: "view changed",
-    eli5: `${n} does not hear ${list(silent)}, takes them for gone, and goes on with ${others(view, n)}. If they are only behind a shut door, they think the same.`,
-    expert: `${n} dropped ${list(silent)} from its view {${list(view)}}. A crash and a partition look alike from here; if it is a partition, the other side has a primary too: split brain.`,
+    eli5: `${n} can’t hear ${list(silent)} and goes on without them. But they might just be behind a wall!`,
+    expert: `${n} drops ${list(silent)} from its view, which leaves ${list(view)}. If the cause is a partition and not a crash, the other side has a primary too (split brain).`,
     source: "Gilbert & Lynch 2002, §3; Brewer 2000",
     weight: "turn",
   }),
   "refused-stopped": (n, { silent, ...data }: OperationData & Unheard) => ({
-    label: "refused stopped",
-    eli5: `${n} says no to ${data.client}: ${list(silent)} cannot be heard.`,
-    expert: `${n} refused ${data.client}'s ${operation(data)}: ${list(silent)} silent. It had no effect.`,
+    label: "refused while stopped",
+    eli5: `${n} can’t hear ${list(silent)} and tells ${data.client}, “Sorry, not now.”`,
+    expert: `${n} refuses ${data.client}’s ${operation(data)} because it can’t hear ${list(silent)}. The operation has no effect.`,
     source: "Gilbert & Lynch 2002",
   }),
   "went-back": (c, { key, value, coordinator, tag, met }: WentBack) => ({
     label: "went back",
-    eli5: `${c} is told ${key} = ${text(value)}, but it has seen something newer before. That board is behind.`,
-    expert: `${c} read ${key} = ${text(value)} from ${coordinator}, ${formatTag(tag)}, after it had met ${formatTag(met)}: its reads are not even monotonic.`,
+    eli5: `${c} hears ${text(value)}, but already knows a newer plan. ${coordinator} has an old note.`,
+    expert: `${c} reads ${key} = ${text(value)} (${formatTag(tag)}) from ${coordinator} after seeing ${formatTag(met)}, which violates monotonic reads.`,
     source: "Terry 1994, monotonic reads and read your writes",
   }),
   "no-answer": (c, { replica, outcome, ...data }: NoAnswer) => ({
     label: "no answer",
-    eli5:
-      outcome === "unknown"
-        ? `${c} gets no answer from ${replica} and will ask another friend. Was ${data.key} = ${text(data.value)} written? Nobody can tell.`
-        : `${c} gets no answer from ${replica} and will ask another friend.`,
-    expert:
-      outcome === "unknown"
-        ? `${c} gave up on ${replica}; its ${operation(data)} may or may not have taken effect: it must not be repeated elsewhere. The next goes to another replica.`
-        : `${c} gave up on ${replica}; its ${operation(data)} had no effect. The next goes to another replica.`,
+    eli5: `${c} gets no answer from ${replica} and will ask another animal next time.${outcome === "unknown" ? " Did the plan change? There’s no way to tell." : ""}`,
+    expert: `${c} times out waiting for ${replica} and will try another replica next. Its ${operation(data)} ${outcome === "unknown" ? "may have taken effect, so it isn’t safe to repeat elsewhere" : "has no effect"}.`,
     source: "Birrell & Nelson 1984",
   }),
 } satisfies LogEvents;
 
-/** What was kept and what was not, conflict by conflict. */
+/** Describes the winner and the losers of each conflict. */
 function dropped(all: readonly Conflict[], node: NodeId): string {
   return all
     .map(({ key, kept, lost }) => {
@@ -213,15 +198,11 @@ function dropped(all: readonly Conflict[], node: NodeId): string {
 }
 
 function operation({ f, key, value }: Omit<OperationData, "client">): string {
-  return f === "write" ? `write ${key} = ${text(value)}` : `read of ${key}`;
+  return f === "write" ? `write of ${key} = ${text(value)}` : `read of ${key}`;
 }
 
 function formatTag(tag: Tag | null | undefined): string {
   return tag ? `tag ${tag.counter} by ${tag.by}` : "nothing";
-}
-
-function others(view: readonly NodeId[], node: NodeId): string {
-  return list(view.filter((id) => id !== node));
 }
 
 function text(value: unknown): string {
@@ -229,24 +210,24 @@ function text(value: unknown): string {
 }
 
 function list(values: readonly unknown[]): string {
-  return values.map(text).join(", ") || "nobody";
+  return new Intl.ListFormat("en-US").format(values.map(text)) || "no one";
 }
 
-/** What the inspector’s rows are for, by their names. */
+/** The help for each row of the inspector. */
 export const help = {
-  phase: "What it is doing for a client.",
-  view: "Whom it takes for being there; the lowest id is the primary.",
-  hints: "Who has not acknowledged which key's present versions.",
-  issued: "The highest counter given to a write of its own; none is given twice.",
-  operations: "How many it has asked; the number is kept, so that none is used twice.",
-  asks: "The nearest replica that it does not take for dead.",
-  "last answer": "What the last operation came to.",
+  phase: "What the replica is doing for a client.",
+  view: "The replicas that it believes are running. The one with the lowest ID is the primary.",
+  hints: "The keys whose current versions each replica hasn’t acknowledged.",
+  issued: "The highest counter that it has put in a tag. It never reuses one.",
+  operations: "Requests sent so far. Saved to disk so that no number is reused.",
+  asks: "The nearest replica that the client isn’t avoiding.",
+  "last answer": "The result of the last operation.",
   coordinates:
-    "The operation under way. A crash forgets it; its client then does not know what became of it.",
-  found: "What replicas have answered to the query.",
+    "The operation in progress. A crash erases it, and the client never learns the outcome.",
+  found: "The replicas’ answers to the query.",
 };
 
-/** For rows that their name does not identify. */
+/** The help for rows whose names vary. */
 export const rowHelp = {
-  key: "Value, tag (counter and writer), and the writes that its writer had seen; several side by side are siblings.",
+  key: "The value, its tag (counter and writer), and the writes that its writer had seen. Multiple values are siblings.",
 };

@@ -1,4 +1,4 @@
-/** How the store's replicas, clients and messages show. */
+/** How the store's replicas, clients, and messages look. */
 import {
   describeOperation,
   formatValue,
@@ -28,10 +28,10 @@ import type { StoreClientContext } from "./client.ts";
 import { help, logEvents, rowHelp } from "./text.ts";
 import type { Copies, ForwardReply, Mode, Reply, StoreMessage } from "./messages.ts";
 import { owed } from "./local-copy.ts";
-import { primaryOf } from "./one-site.ts";
+import { primaryOf } from "./primary.ts";
 import type { Coordination, ReplicaContext, Request } from "./state.ts";
 
-// ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
+// Messages
 
 /** Gives a message the color of the value that it carries, if it carries one. */
 const carrying = (value: unknown): Partial<MessageView> =>
@@ -40,7 +40,7 @@ const carrying = (value: unknown): Partial<MessageView> =>
 const carryingVersions = ({ versions }: { readonly versions: Siblings }) =>
   carrying(versions[0]?.value);
 
-/** What an operation came to, on its way back: a circle, or a cross where it was not done. */
+/** Returns the style of a response: a circle if the operation succeeded, and a cross otherwise. */
 const result = (tone: Tone): MessageStyle<Reply | ForwardReply> => ({
   glyph: "circle",
   tone,
@@ -120,13 +120,13 @@ function describeField(name: string, value: unknown): string {
   return formatValue(value);
 }
 
-// ── Replicas ──────────────────────────────────────────────────────────────────────────────────────────────────
+// Replicas
 
-/** What a store keeps in each mode. */
+/** The tooltip of each mode's badge. */
 const MODE_LEGENDS: Readonly<Record<Mode, string>> = {
-  CP: "CP: consistent; a node answers only together with a majority",
-  AP: "AP: available; each node answers from its own copy",
-  CA: "CA: consistent and available as long as no link fails; one primary, and everybody has its copy",
+  CP: "CP (consistent): a replica responds only after it hears from a majority",
+  AP: "AP (available): each replica responds from its own copy",
+  CA: "CA (consistent and available until something fails): one primary writes to every replica",
 };
 
 const idle: StateStyle = { role: "replica", tone: "follower", shape: "circle", legend: "replica" };
@@ -143,43 +143,39 @@ const refusing: StateStyle = {
   shape: "dashed",
   legend: "refuses",
 };
-/** For a client, and for other replicas. */
+/** The style of a replica that is working on a request. */
 const serving: StateStyle = { ...idle, tone: "client" };
 const catchingUp: StateStyle = { ...idle, tone: "plain" };
 
 const phaseOf = (stateName: string): string => stateName.slice(stateName.lastIndexOf(".") + 1);
 
-/** What shows of each phase, under the replica and around it. */
+/** Returns the status line and the timer ring for a phase. */
 function phaseStyle(
   phase: string,
   context: ReplicaContext,
 ): Partial<Pick<NodeView, "caption" | "ring">> {
   const { current } = context;
-  const five = context.peers.length + 1;
-  const what = current ? `${current.request.f} ${current.request.key}` : "";
+  const total = context.peers.length + 1;
   switch (phase) {
     case "querying":
       return {
-        caption: `${what}: ${Object.keys(current!.copies).length} of ${five} answered`,
+        caption: `${Object.keys(current!.copies).length} of ${total} answered`,
         ring: "patience",
       };
     case "storing":
       return {
-        caption: `${what}: ${current!.stored.length} of ${context.mode === "CA" ? context.view.length : five} stored`,
+        caption: `${current!.stored.length} of ${context.mode === "CA" ? context.view.length : total} stored`,
         ring: "patience",
       };
     case "forwarding":
-      return { caption: `${what}: asks ${current!.primary}`, ring: "forwardPatience" };
+      return { caption: `forwarded to ${current!.primary}`, ring: "forwardPatience" };
     case "comparing":
-      return { caption: "compares copies" };
+      return { caption: "comparing copies" };
     case "handingOff":
-      return { caption: `unconfirmed: ${owed(context).join(" ")}`, ring: "hintInterval" };
+      return { caption: `resend to ${owed(context).join(" ")}`, ring: "hintInterval" };
     case "refusing":
       return {
-        caption:
-          context.mode === "CA"
-            ? `refuses: ${context.silent.join(" ")} silent`
-            : "no majority: refuses",
+        caption: context.mode === "CA" ? `can’t hear ${context.silent.join(" ")}` : "no majority",
       };
     default:
       return context.refusal === null ? {} : { caption: context.refusal };
@@ -215,7 +211,7 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaContext>({
       ...style,
       badge: { text: mode, title: MODE_LEGENDS[mode] },
       ...phaseStyle(phase, context),
-      // Only AP acknowledges before others have it; hints of an earlier AP say nothing of what came since.
+      // Only AP mode acknowledges a write early. In another mode, leftover hints don't describe the current value.
       ...contentsOf(copies, mode === "AP" ? hints : {}),
       severity: phase === "refusing" ? "bad" : phase === "handingOff" ? "warning" : "plain",
     };
@@ -228,7 +224,7 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaContext>({
       ...inMemory({ phase }, ...(current ? coordinationRows(current, mode) : [])),
       ...inMemory({ waiting: queue.map(describeRequest).join(", ") || null }),
       ...(mode === "CA"
-        ? inMemory({ view: context.view.join(" "), silent: context.silent.join(" ") || "nobody" })
+        ? inMemory({ view: context.view.join(" "), silent: context.silent.join(" ") || "none" })
         : []),
     ];
   },
@@ -289,17 +285,24 @@ function contentsOf(
   hints: ReplicaContext["hints"],
 ): Pick<NodeView, "cells" | "rows"> {
   const cells = cellsOf(copies, hints);
-  const rows = cells.map(({ column, settled, title, conflict = false }): StoredRow => ({
-    key: column!,
-    value: formatValues(copies[column!]!),
-    pending: !settled,
-    conflict,
-    title,
-  }));
+  const rows = cells.flatMap(({ column: key = "", settled, title }): StoredRow[] => {
+    const versions = copies[key]!;
+    // The siblings of a lone key have room for a row each, so that they keep their own colors.
+    const groups =
+      cells.length === 1 && versions.length === 2 ? versions.map((one) => [one]) : [versions];
+    const conflict = versions.length > 1;
+    return groups.map((group) => ({
+      key,
+      value: formatValues(group),
+      pending: !settled,
+      conflict,
+      title,
+    }));
+  });
   return { cells, rows };
 }
 
-/** One cell a key, coloured by its newest version, so that copies that differ differ in colour. */
+/** Returns one cell per key. Its color comes from its version, so that different copies look different. */
 function cellsOf(copies: Copies, hints: ReplicaContext["hints"]): Cell[] {
   return Object.entries(copies)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
@@ -327,12 +330,12 @@ function titleOf(key: string, versions: string, waiting: readonly string[]): str
     : `${key}: ${versions}; not yet acknowledged by ${waiting.join(" ")}`;
 }
 
-/** Tags that are near each other get different colours of the cycle of eight, also when only the writer differs. */
+/** Gives nearby tags different colors, even if only their writers differ. */
 function colorOf(tag: Tag): number {
   return tag.counter + 3 * Number(tag.by.replace(/\D/g, ""));
 }
 
-// ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
+// Clients
 
 function lastAnswer({ last }: StoreClientContext): string | undefined {
   if (last === null) return undefined;
@@ -368,7 +371,7 @@ export const storeClientRenderer = createRenderer<StoreClientContext>({
         ...inMemory({
           asks: target,
           "last answer": last?.backwards
-            ? `${answer}, older than what it had met before`
+            ? `${answer}, older than a value that it saw earlier`
             : (answer ?? "none"),
           workload: workloadLabel({ workload }),
           waiting: queue.map(describeOperation).join(", ") || null,

@@ -1,4 +1,4 @@
-/** **CA**: one site, whose copies are written together, through its primary. */
+/** CA mode, in which a primary writes to every replica in its view before it responds. */
 import { newest, sameVersions, type NodeId, type Received, type StepInput } from "#sdk";
 import type { Forward, Sync, SyncReply } from "./messages.ts";
 import type { ReplicaContext, Change } from "./state.ts";
@@ -7,17 +7,17 @@ import { ticketOf } from "./register.ts";
 
 type ClockInput = Pick<StepInput, "monotonic">;
 
-/** Itself and these peers, in the scenario's order. */
+/** Returns this replica and the given peers, sorted by ID. */
 export function inOrder(context: ReplicaContext, peers: readonly NodeId[]): readonly NodeId[] {
   return [context.id, ...peers].sort();
 }
 
-/** The lowest id of the view leads. */
+/** Returns the primary, which is the replica with the lowest ID in the view. */
 export function primaryOf(context: ReplicaContext): NodeId {
   return context.view[0] ?? context.id;
 }
 
-/** A replica begins in CA: everybody gets the benefit of the doubt. */
+/** Starts CA mode by assuming that every replica is running. */
 export function enterCA(context: ReplicaContext, { monotonic }: ClockInput): Change {
   return {
     heard: Object.fromEntries(context.peers.map((peer) => [peer, monotonic])),
@@ -28,7 +28,7 @@ export function enterCA(context: ReplicaContext, { monotonic }: ClockInput): Cha
   };
 }
 
-/** Who is silent by now, and what follows for the view. */
+/** Updates the list of silent replicas, and the view that follows from it. */
 export function refreshView(
   context: ReplicaContext,
   { monotonic }: ClockInput,
@@ -45,7 +45,7 @@ export function refreshView(
           context.peers.filter((peer) => !silent.includes(peer)),
         );
   const same = view.length === context.view.length && view.every((id, i) => id === context.view[i]);
-  // A node that was silent may have missed something: the primary compares before it goes on.
+  // A node that was silent may have missed writes, so the primary has to compare data again.
   const sameSilent =
     silent.length === context.silent.length && silent.every((id, i) => id === context.silent[i]);
   return {
@@ -56,18 +56,12 @@ export function refreshView(
   };
 }
 
-/** A peer has been heard. */
+/** Records that a message arrived from a peer. */
 export function markAlive(context: ReplicaContext, { from, ...input }: Received<object>): Change {
   return refreshView(context, input, { ...context.heard, [from]: input.monotonic });
 }
 
-/** Whether looking around now would drop somebody from the view. */
-export function givesUp(context: ReplicaContext, input: ClockInput): boolean {
-  const { view = context.view } = refreshView(context, input);
-  return context.view.some((id) => !view.includes(id));
-}
-
-/** The primary's write: to its own copy, then to everybody in the view. */
+/** Applies the current write to the primary's own copy. */
 export function beginPrimaryWrite(context: ReplicaContext): Change {
   const current = context.current!;
   const versions = written(context, current.request);
@@ -110,7 +104,7 @@ export function viewAnsweredSync(context: ReplicaContext): boolean {
   return context.view.every((id) => id === context.id || answered.includes(id));
 }
 
-/** Whether the comparison has brought nothing that the others have not been sent. */
+/** Returns whether the other replicas were already sent everything that this round found. */
 export function syncSettled(context: ReplicaContext): boolean {
   const sent = context.sync?.sent ?? {};
   return Object.entries(context.copies).every(

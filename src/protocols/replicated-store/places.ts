@@ -1,0 +1,11 @@
+/** The values that clients write by themselves. They're short enough to fit inside a replica on a phone. */
+const PLACES = `Park Zoo Lake Cafe Gym Pier Mall Farm Pool Rink Hill Barn Cave Dock Fair Pond
+  Camp Deli Inn Bay Dam Fort Mill Yard Spa Club Bank Cove Port Hall Lawn Shop
+  Oslo Rome Lima Bern Kyiv Riga Doha Nice Bali Fiji Maui Reno Waco Cork York Bonn
+  Baku Pisa Graz Lyon Kobe Pune Goa Rio Cuba Peru Iowa Utah Ohio Guam Laos Mali`.split(/\s+/);
+
+/** Returns a different place for each index from 0 up. Once the list runs out, it repeats as `Park2`, `Zoo2`, and so on. */
+export function placeAt(index: number): string {
+  const round = Math.floor(index / PLACES.length);
+  return `${PLACES[index % PLACES.length]}${round === 0 ? "" : round + 1}`;
+}
