@@ -210,7 +210,9 @@ function text(value: unknown): string {
 }
 
 function list(values: readonly unknown[]): string {
-  return new Intl.ListFormat("en-US").format(values.map(text)) || "no one";
+  const words = values.map(text);
+  if (words.length < 3) return words.join(" and ") || "no one";
+  return `${words.slice(0, -1).join(", ")}, and ${words.at(-1)}`;
 }
 
 /** The help for each row of the inspector. */
