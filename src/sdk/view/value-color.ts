@@ -1,4 +1,4 @@
-/** The numbers of the `--term-N` color tokens that values use. Token 5 is left out because it looks like a failure. */
+/** The numbers of the `--term-N` color tokens that values use. Token 5 is too dull for a value. */
 const COLORS = [1, 4, 2, 8, 6, 3, 7];
 /** This seed gives different colors to words that lessons contrast, such as Park and Zoo. */
 const SEED = 379103;
