@@ -539,7 +539,13 @@ function collectTags({
     isDirectionHighlighted(scene.highlight, from, to);
   const tags = plan.layout.dots
     ? []
-    : queueTags(marks.filter(isOnHighlightedLink), scene.packets.values(), scene.network, time);
+    : queueTags(
+        marks.filter(isOnHighlightedLink),
+        scene.packets.values(),
+        scene.network,
+        time,
+        scene.nameOf,
+      );
   for (const mark of marks) {
     // A paused message that has no room for a pill gets a tag wherever one fits.
     const readable =

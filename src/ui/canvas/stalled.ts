@@ -43,6 +43,7 @@ export function queueTags(
   packets: Iterable<PacketFrame>,
   { stalls }: NetworkFrame,
   time: number,
+  nameOf: (id: string) => string = (id) => id,
 ): Tag[] {
   const stalled = marks.filter(isStalled);
   if (stalled.length === 0) return [];
@@ -58,7 +59,7 @@ export function queueTags(
     const next = stalls?.stuck.find(here);
     const left = (Math.max(0, (next?.due ?? 0) - time) / 1_000_000).toFixed(1);
     const text = next
-      ? `${front.from}: ${countText}, ${next.givesUp ? "timeout" : "retry"} in ${left} s`
+      ? `${nameOf(front.from)}: ${countText}, ${next.givesUp ? "timeout" : "retry"} in ${left} s`
       : countText;
     return [{ x, y, text, shorter: countText, centered: true, required: false }];
   });
