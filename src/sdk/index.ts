@@ -257,7 +257,7 @@ export type {
   TreeBlock,
   Waterfall,
 } from "./view/figure.ts";
-export type { StoredRow, ThreadPool } from "./view/parts.ts";
+export type { StoredRow, Tape, ThreadPool } from "./view/parts.ts";
 export type { Plot, Series } from "./view/plot.ts";
 export type { Position } from "./view/scenario-view.ts";
 export type {

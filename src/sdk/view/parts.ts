@@ -64,6 +64,8 @@ export type Countdown = string | { readonly until: Micros; readonly span: Micros
 export interface StoredRow {
   readonly key?: string;
   readonly value: string;
+  /** Replaces `key = value`. Unlike `value`, it gets display names. */
+  readonly text?: string;
   /** Marks a value that isn't confirmed or committed yet. */
   readonly pending?: boolean;
   readonly conflict?: boolean;
@@ -90,6 +92,8 @@ interface WaitingLine {
 interface TapeEntry {
   readonly text: string;
   readonly ink: Ink;
+  /** Two or three characters to write after the entry's index, such as `t2` for its term. */
+  readonly tag?: string;
   /** A `pending` entry could still be lost, a `consumed` one is done with, and a `conflict` will be overwritten. */
   readonly state?: "pending" | "consumed" | "conflict";
   readonly title?: string;
@@ -101,6 +105,11 @@ export interface Tape {
   /** The index of `entries[0]`. */
   readonly first: number;
   readonly entries: readonly TapeEntry[];
+  /**
+   * Marks a leader's log with its term. An entry of another tape is drawn as a conflict if the tape with the highest
+   * authority has a different `ink` at that index.
+   */
+  readonly authority?: number;
   /** Each reader's `offset` is the index that it reads next. The kit computes the lag. */
   readonly readers?: readonly {
     readonly name: string;

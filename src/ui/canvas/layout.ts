@@ -213,16 +213,17 @@ function closest(
   return free ? packRows(choices[0]!, area, gap) : null;
 }
 
-/** Pins the nodes that have a tape beside them in one column, so that their tapes line up. */
+/** Pins the nodes that have a tape beside them in one column, in the order of their hints, so that their tapes line up. */
 function stackTapes(
   items: Item[],
   anatomies: readonly Anatomy[],
   area: Box,
   narrow: boolean,
 ): Item[] {
-  const taped = items.filter(
-    (_, i) => anatomies[i]!.slots.tapes && anatomies[i]!.kind !== "broker",
-  );
+  const downward = (a: Item, b: Item): number => a.hint.y - b.hint.y;
+  const taped = items
+    .filter((_, i) => anatomies[i]!.slots.tapes && anatomies[i]!.kind !== "broker")
+    .toSorted(downward);
   if (taped.length < 2) return items;
   const right = Math.max(...taped.map(({ extent }) => extent.x + extent.width));
   const x =
@@ -231,7 +232,7 @@ function stackTapes(
     right -
     (area.width < NARROW ? 0 : Math.max(0, (area.width - right) * 0.15));
   // On a phone, the other nodes get a row above the column.
-  const others = items.filter((item) => !taped.includes(item));
+  const others = items.filter((item) => !taped.includes(item)).toSorted(downward);
   const top = narrow ? Math.max(0, ...others.map(({ extent }) => extent.height + 2)) : 0;
   const step = (area.height - top) / taped.length;
   return items.map((item) => {

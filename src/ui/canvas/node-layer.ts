@@ -9,7 +9,7 @@ import { drawDial, isTurning } from "./kit/dials.ts";
 import { drawNode, type DrawnNode } from "./kit/draw-node.ts";
 import { ringColor } from "./kit/hash-ring.ts";
 import { Pen, type Sign } from "./kit/pen.ts";
-import { endOf, tapeRangeOf, withFailedReaders, type TapeRange } from "./kit/tapes.ts";
+import { endOf, rangeKey, tapeRangeOf, withFailedReaders, type TapeRange } from "./kit/tapes.ts";
 import type { RenderFrame } from "./renderer.ts";
 import { nameOf, type Scene } from "./scene.ts";
 
@@ -52,7 +52,7 @@ export class NodeLayer {
         this.transitions.delete(id);
     }
     const range = dots ? this.range : tapeRangeOf(scene.nodes.values());
-    const shifted = range.first !== this.range.first || range.end !== this.range.end;
+    const shifted = rangeKey(range) !== rangeKey(this.range);
     for (const [id, sent] of scene.nodes) {
       const frame = withFailedReaders(sent, scene.nodes);
       const before = this.seen.get(id);

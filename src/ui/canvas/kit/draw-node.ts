@@ -197,7 +197,7 @@ function drawInsides(
   pen: Pen,
   anatomy: Anatomy,
   frame: NodeFrame,
-  { range, slide }: NodeOptions,
+  { range, slide, quiet }: NodeOptions,
 ): void {
   const { slots, room, kind } = anatomy;
   const { view } = frame;
@@ -222,7 +222,8 @@ function drawInsides(
       placeholders: kind === "cache",
     });
   if (slots.threads && view.threads) drawThreads(pen, slots.threads, view.threads);
-  if (slots.tapes && view.tapes) drawTapes(pen, anatomy, view.tapes, { range, slide, down });
+  if (slots.tapes && view.tapes)
+    drawTapes(pen, anatomy, view.tapes, { range, slide, down, plain: quiet });
   if (!slots.outcomes?.height) return;
   // A user that holds something, such as a version, shows it in place of the outcomes.
   const taken = kind === "user" && anatomy.detail !== "full" && (view.badge || view.ring) ? 46 : 0;

@@ -6,8 +6,8 @@ import { DASHED, type Pen } from "./pen.ts";
 
 type Row = NonNullable<Parts["rows"]>[number];
 
-export function rowText({ key, value }: Row): string {
-  return key === undefined ? value : `${key} = ${value}`;
+export function rowText({ key, value, text }: Row): string {
+  return text ?? (key === undefined ? value : `${key} = ${value}`);
 }
 
 /** Draws up to `count` rows. With `placeholders`, an unused row is a dashed outline, as in an empty cache. */

@@ -9,6 +9,8 @@ import { DASHED, type Pen } from "./pen.ts";
 export interface TapeRange {
   readonly first: number;
   readonly end: number;
+  /** The tape with the highest `authority`, if any tape has one. */
+  readonly reference?: Tape | undefined;
 }
 
 /** The entries that are sliding in: those at or after each tape's previous end. `progress` goes from 0 to 1. */
@@ -23,12 +25,28 @@ export function endOf({ first, entries }: Tape): number {
 
 export function tapeRangeOf(nodes: Iterable<NodeFrame>): TapeRange {
   let [first, end] = [Infinity, 0];
+  let reference: Tape | undefined;
   for (const { view } of nodes) {
     if (!view.tapes) continue;
-    for (const tape of view.tapes)
+    for (const tape of view.tapes) {
       [first, end] = [Math.min(first, tape.first), Math.max(end, endOf(tape))];
+      if ((tape.authority ?? -1) > (reference?.authority ?? -1)) reference = tape;
+    }
   }
-  return { first, end };
+  return { first, end, reference };
+}
+
+/** Returns text that is equal for two ranges if every tape looks the same in both. */
+export function rangeKey({ first, end, reference }: TapeRange): string {
+  return `${first} ${end} ${reference?.first} ${reference?.entries.map(({ ink }) => ink).join()}`;
+}
+
+/** Returns whether a tape's entry conflicts, either by its own state or by differing from the reference tape. */
+export function conflictsAt(tape: Tape, index: number, { reference }: TapeRange): boolean {
+  const [own, other] = [tape, reference].map((one) => one?.entries[index - one.first]);
+  if (own?.state === "conflict") return true;
+  if (!own || !other || own.state === "consumed" || other.state === "consumed") return false;
+  return own.ink !== other.ink;
 }
 
 /** Returns the indexes of one of a broker's tapes, including the empty slot at which a caught-up reader points. */
@@ -56,7 +74,12 @@ export function drawTapes(
   pen: Pen,
   { slots, kind, detail, room }: Anatomy,
   tapes: readonly Tape[],
-  { range, slide, down }: { range: TapeRange; slide: Slide | undefined; down: boolean },
+  {
+    range,
+    slide,
+    down,
+    plain,
+  }: { range: TapeRange; slide: Slide | undefined; down: boolean; plain: boolean },
 ): void {
   const { palette, ctx } = pen;
   const slot = slots.tapes!;
@@ -95,7 +118,12 @@ export function drawTapes(
         pen.rect(grow(box, -1), 5, { stroke: palette.line, width: 1, dash: DASHED });
         continue;
       }
-      if (!inside && row === 0) pen.text(String(index), box.x + box.width / 2, y - 9, quiet);
+      if (!inside && row === 0) {
+        const dot = index < 10 ? " · " : "·";
+        const tagged = entry.tag && `${index}${dot}${entry.tag}`;
+        const label = tagged && !plain && pen.measure(tagged, quiet) <= quiet.max ? tagged : index;
+        pen.text(String(label), box.x + box.width / 2, y - 9, quiet);
+      }
       const entering = slide && index >= (slide.ends[row] ?? Infinity) ? 1 - slide.progress : 0;
       const pending = entry.state === "pending" || entry.state === "conflict";
       ctx.globalAlpha = 1 - entering;
@@ -104,7 +132,7 @@ export function drawTapes(
         faded: down || entry.state === "consumed",
       });
       ctx.globalAlpha = 1;
-      if (entry.state === "conflict") drawConflict(pen, box);
+      if (conflictsAt(tape, index, range)) drawConflict(pen, box);
       pen.sign(box, entry.title ?? `Entry ${index}: ${entry.text}`);
     }
     if (room.tapes!.readers)
