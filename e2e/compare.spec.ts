@@ -22,7 +22,7 @@ test.describe("branches", () => {
     await lab.moreTools();
     await lab.button("Branches (2)").click();
     const dialog = page.getByRole("dialog", { name: "Branches" });
-    const name = dialog.getByRole("textbox", { name: "Branch name: before you crash n1" });
+    const name = dialog.getByRole("textbox", { name: "Branch name: before you crash A" });
     await name.fill("nobody falls");
     await name.press("Enter");
     const named = dialog.getByRole("listitem", { name: "nobody falls" });
@@ -30,7 +30,7 @@ test.describe("branches", () => {
     await named.getByRole("button", { name: "Switch to branch" }).click();
     await expect.poll(async () => (await lab.state()).hash).toBe(first);
     await expect(page.getByRole("list", { name: "Other branches" })).toContainText(
-      "after you crash n1",
+      "after you crash A",
     );
 
     await lab.button("Branches (2)").click();
@@ -52,13 +52,13 @@ test.describe("branches", () => {
     await lab.button("Branches (2)").click();
     await page.getByRole("dialog").getByRole("button", { name: "Compare" }).click();
     const left = page.getByRole("region", { name: "this branch" });
-    const right = page.getByRole("region", { name: "before you crash n1" });
-    await expect(left.getByRole("button", { name: "Node n1, down" })).toBeAttached();
-    await expect(right.getByRole("button", { name: /^Node n1, (leader|follower)/ })).toBeAttached();
+    const right = page.getByRole("region", { name: "before you crash A" });
+    await expect(left.getByRole("button", { name: "Node A, down" })).toBeAttached();
+    await expect(right.getByRole("button", { name: /^Node A, (leader|follower)/ })).toBeAttached();
     // A new intervention, such as this crash, applies only to the current branch of the run.
     await intervene(page, "crash n2");
-    await expect(left.getByRole("button", { name: "Node n2, down" })).toBeAttached();
-    await expect(right.getByRole("button", { name: /^Node n2, (leader|follower)/ })).toBeAttached();
+    await expect(left.getByRole("button", { name: "Node B, down" })).toBeAttached();
+    await expect(right.getByRole("button", { name: /^Node B, (leader|follower)/ })).toBeAttached();
     await lab.button("Stop comparing").first().click();
     await expect(right).toBeHidden();
     expect(lab.consoleErrors).toEqual([]);
@@ -122,14 +122,14 @@ test.describe("two runs of the same script", () => {
     await choice.focus();
     await page.keyboard.press("Enter");
     const right = page.getByRole("region", { name: "without pre-vote" });
-    await expect(right.getByRole("button", { name: /^Node n1, / })).toBeAttached();
+    await expect(right.getByRole("button", { name: /^Node A, / })).toBeAttached();
     // The second run's canvas is read-only, so pressing Enter on one of its nodes only selects that node.
-    await right.getByRole("button", { name: /^Node n3, / }).focus();
+    await right.getByRole("button", { name: /^Node C, / }).focus();
     await page.keyboard.press("Enter");
     await lab.run("Go to Inspector");
     await expect(
       page.getByRole("region", { name: "Inspector" }).getByRole("heading").first(),
-    ).toContainText("n3");
+    ).toContainText(/C(?![a-z])/);
     expect((await lab.state()).hash).toBe(hash);
     await lab.button("Stop comparing").first().focus();
     await page.keyboard.press("Enter");

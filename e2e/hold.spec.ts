@@ -45,11 +45,11 @@ test.describe("manual delivery", () => {
       await expect.poll(async () => (await names()).join()).not.toBe(all.join());
       await expect.poll(inList).toBe(true);
     };
-    await take((name) => name.startsWith("Fire now: n2’s election timeout"));
+    await take((name) => name.startsWith("Fire now: B’s election timeout"));
     const role = async (id: string) =>
       (await lab.state()).nodes.find((node) => node.id === id)?.role;
     for (let i = 0; i < 40 && (await role("n2")) !== "leader"; i++)
-      await take((name) => name.startsWith("Deliver") && !name.includes("c1"));
+      await take((name) => name.startsWith("Deliver") && !name.includes("Alice"));
     expect(await role("n2")).toBe("leader");
     expect((await lab.state()).time).toBe(0);
     const script = await lab.script();
@@ -78,7 +78,7 @@ test.describe("manual delivery", () => {
     await page.keyboard.press("Delete");
     await expect(deliver).toHaveCount(count);
     await page.getByLabel("Filter by node").selectOption("c1");
-    await expect(list.getByRole("button", { name: /^Fire now: n3’s/ })).toHaveCount(0);
+    await expect(list.getByRole("button", { name: /^Fire now: C’s/ })).toHaveCount(0);
     await page.keyboard.press("g");
     await expect(list).toBeHidden();
     const script = await lab.script();
@@ -109,10 +109,10 @@ test.describe("manual delivery", () => {
     await lab.inspect(lab.link("n1", "n3"));
     const pane = page.getByRole("region", { name: "Inspector" });
     await pane.getByRole("button", { name: "Hold messages" }).first().click();
-    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/held from n1 to n3/);
+    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/held from A to C/);
     await lab.goTo(9.6);
     const list = page.getByRole("list", { name: "Pending messages" });
-    await expect(list.getByRole("button", { name: /^Deliver .* from n1 to n3/ })).toHaveCount(1);
+    await expect(list.getByRole("button", { name: /^Deliver .* from A to C/ })).toHaveCount(1);
     await pane.getByRole("button", { name: "Release messages" }).click();
     await expect(list).toBeHidden();
   });

@@ -51,7 +51,7 @@ test.describe("touch interactions", () => {
 
   test("a long press opens a menu", async ({ page }) => {
     await touch("touchStart", await lab.centerOf(lab.node("n4")));
-    const menu = page.getByRole("menu", { name: "n4" });
+    const menu = page.getByRole("menu", { name: "D" });
     await expect(menu).toBeVisible();
     await touch("touchEnd");
     await expect(menu).toBeVisible();

@@ -165,13 +165,13 @@ test.describe("canvas interactions", () => {
       page.mouse.click(a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share);
     await page.keyboard.press("x");
     await cutAt(0.3);
-    await expect(lab.link("n2", "n5")).toHaveAccessibleName(/cut from n2 to n5 only/);
+    await expect(lab.link("n2", "n5")).toHaveAccessibleName(/cut from B to E only/);
     await cutAt(0.3);
     await expect(lab.link("n2", "n5")).not.toHaveAccessibleName(/cut/);
     await cutAt(0.7);
-    await expect(lab.link("n2", "n5")).toHaveAccessibleName(/cut from n5 to n2 only/);
+    await expect(lab.link("n2", "n5")).toHaveAccessibleName(/cut from E to B only/);
     await cutAt(0.5);
-    await expect(lab.link("n2", "n5")).toHaveAccessibleName("Link n2 to n5, cut");
+    await expect(lab.link("n2", "n5")).toHaveAccessibleName("Link B to E, cut");
     const script = await lab.script();
     for (const line of ["cut n2>n5", "heal n2>n5", "cut n5>n2", "cut n2-n5"])
       expect(script).toContain(line);
@@ -188,14 +188,14 @@ test.describe("canvas interactions", () => {
       await page.keyboard.press("Enter");
     };
     await set("Latency", "400ms");
-    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/changed: n1→n3 400ms/);
+    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/changed: A→C 400ms/);
     await set("Jitter", "100ms");
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/300ms–500ms/);
     await set("Loss rate", "20");
     await set("Duplication rate", "10%");
     await pane.getByRole("radio", { name: "FIFO" }).first().check({ force: true });
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(
-      /changed: n1→n3 300ms–500ms, 20% loss, 10% duplicated, FIFO/,
+      /changed: A→C 300ms–500ms, 20% loss, 10% duplicated, FIFO/,
     );
     await pane.getByRole("button", { name: "Reset to default" }).click();
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/changed/);
@@ -227,7 +227,7 @@ test.describe("canvas interactions", () => {
 
   test("the context menu opens with the mouse or the keyboard", async ({ page }) => {
     await lab.node("n5").click({ button: "right" });
-    const menu = page.getByRole("menu", { name: "n5" });
+    const menu = page.getByRole("menu", { name: "E" });
     await expect(menu.getByRole("menuitem").first()).toBeFocused();
     await page.keyboard.press("ArrowDown");
     await page.keyboard.press("Enter");
@@ -283,14 +283,13 @@ test.describe("canvas interactions", () => {
           .locator("[data-link]")
           .evaluateAll((all) => all.map((one) => one.getAttribute("aria-label") ?? ""))
       ).filter((name) => name.includes("cut"));
-    const [leader] = (await lab.state()).nodes
-      .filter((node) => node.role === "leader")
-      .map((node) => node.id);
+    const { nodes, names } = await lab.state();
+    const leader = names[nodes.find((node) => node.role === "leader")!.id];
     await split(`Isolate ${leader}`);
     await expect.poll(async () => (await cut()).length).toBe(5);
     await split("Ring topology");
     await expect.poll(async () => (await cut()).length).toBe(5);
-    expect((await cut()).every((name) => !name.includes("c1"))).toBe(true);
+    expect((await cut()).every((name) => !name.includes("Alice"))).toBe(true);
     await split(`${leader} can’t receive`);
     await expect
       .poll(async () => (await cut()).every((name) => new RegExp(`to ${leader} only`).test(name)))
@@ -298,14 +297,16 @@ test.describe("canvas interactions", () => {
     await split("Split brain");
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut/);
     await split(`Bridged by ${leader}`);
-    await expect.poll(async () => (await cut()).some((name) => name.includes(leader!))).toBe(false);
+    await expect
+      .poll(async () => (await cut()).some((name) => new RegExp(`\\b${leader}\\b`).test(name)))
+      .toBe(false);
     // The “Pick nodes…” dialog can cut the link between any two nodes.
     await split("Pick nodes…");
     const dialog = page.getByRole("dialog");
     await dialog.getByRole("combobox", { name: /^Nodes/ }).selectOption("n4");
     await dialog.getByLabel("and").selectOption("n5");
-    await dialog.getByRole("button", { name: "Cut n4–n5" }).click();
-    await expect.poll(cut).toEqual(["Link n4 to n5, cut"]);
+    await dialog.getByRole("button", { name: "Cut D–E" }).click();
+    await expect.poll(cut).toEqual(["Link D to E, cut"]);
     expect(await lab.script()).toContain("partition");
   });
 
@@ -359,9 +360,9 @@ test.describe("canvas interactions", () => {
     const crashed = await hash();
     await page.evaluate(() => window.netsplit.do("cut n1-n2; slow n4 50ms"));
     const both = await hash();
-    await lab.button(/^Undo cut n1-n2/).click();
+    await lab.button(/^Undo cut A-B/).click();
     await expect.poll(hash).toBe(crashed);
-    await expect(page.getByText(/^Undone: cut n1-n2/)).toBeVisible();
+    await expect(page.getByText(/^Undone: cut A-B/)).toBeVisible();
     await page.keyboard.press("Control+z");
     await expect.poll(hash).toBe(whole);
     await page.keyboard.press("Control+Shift+z");

@@ -123,11 +123,11 @@ test.describe("start-time settings", () => {
     const left = page.getByRole("region", { name: "Servers: 5" });
     const right = page.getByRole("region", { name: "Servers: 3" });
     await lab.goTo(3);
-    await expect(left.getByRole("button", { name: /^Node n5, / })).toBeAttached();
-    await expect(right.getByRole("button", { name: /^Node n3, / })).toBeAttached();
-    await expect(right.getByRole("button", { name: /^Node n5, / })).toHaveCount(0);
+    await expect(left.getByRole("button", { name: /^Node E, / })).toBeAttached();
+    await expect(right.getByRole("button", { name: /^Node C, / })).toBeAttached();
+    await expect(right.getByRole("button", { name: /^Node E, / })).toHaveCount(0);
     await intervene(page, "crash n2");
     for (const side of [left, right])
-      await expect(side.getByRole("button", { name: "Node n2, down" })).toBeAttached();
+      await expect(side.getByRole("button", { name: "Node B, down" })).toBeAttached();
   });
 });

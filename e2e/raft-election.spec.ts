@@ -60,7 +60,7 @@ test.describe("the Raft election lesson", () => {
       .filter({ hasText: "Election Safety" })
       .or(page.getByRole("alertdialog"));
     await expect(banner).toBeVisible({ timeout: 20_000 });
-    await expect(banner).toContainText(/n\d and n\d/);
+    await expect(banner).toContainText(/[A-E] and [A-E]/);
     expect(
       (await lab.state()).verdicts.find((verdict) => verdict.name === "election-safety")?.verdict,
     ).toBe("violated");

@@ -157,7 +157,7 @@ test("a search from the current time keeps the earlier interventions in its coun
   await bad.panel.getByRole("radio", { name: "From current time" }).check({ force: true });
   await bad.searchButton.click();
   await expect(bad.found).toBeVisible(LONG_TIMEOUT);
-  await expect(bad.found.getByRole("listitem").filter({ hasText: "crash n5" })).toHaveCount(1);
+  await expect(bad.found.getByRole("listitem").filter({ hasText: "crash E" })).toHaveCount(1);
   const times = await bad.found.getByRole("listitem").locator("time").allTextContents();
   expect(Number.parseFloat(times.at(-1)!)).toBeGreaterThan(4);
 });

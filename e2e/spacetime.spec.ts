@@ -84,7 +84,7 @@ test.describe("the space-time diagram", () => {
     await view.open();
     const { hash } = await lab.state();
     const before = await view.viewport();
-    const body = await view.pointAt(before.from / 1_000_000 + 2, "n4");
+    const body = await view.pointAt(before.from / 1_000_000 + 2, "D");
     await page.mouse.move(body.x, body.y + 13);
     await page.mouse.down();
     await page.mouse.move(body.x + 150, body.y + 13, { steps: 5 });
@@ -100,7 +100,7 @@ test.describe("the space-time diagram", () => {
     await expect.poll(async () => (await view.viewport()).from).toBe(0);
     const all = (await view.viewport()).span;
     expect(all).toBeGreaterThanOrEqual(12_000_000);
-    await view.line("n1").focus();
+    await view.line("A").focus();
     await page.keyboard.press("+");
     await expect.poll(async () => (await view.viewport()).span).toBeLessThan(all);
     const { from } = await view.viewport();
@@ -134,7 +134,7 @@ test.describe("the space-time diagram", () => {
     await view.enter();
     for (let i = 0; i < 12; i++) await page.keyboard.press("ArrowLeft");
     const name = (await view.event.getAttribute("aria-label"))!;
-    expect(name).toMatch(/^(n\d|c\d), .+, at \d+\.\d{3} s$/);
+    expect(name).toMatch(/^([A-E]|Alice), .+, at \d+\.\d{3} s$/);
     const id = Number(await view.event.getAttribute("data-event"));
     await page.keyboard.press("Enter");
     await expect(view.eventDescription).toHaveText(
@@ -178,7 +178,7 @@ test.describe("the space-time diagram", () => {
     expect(await name()).toBe(first);
     await page.keyboard.press("End");
     const line = (await name()).slice(0, 2);
-    await page.keyboard.press(line === "n1" ? "ArrowDown" : "ArrowUp");
+    await page.keyboard.press(line === "A," ? "ArrowDown" : "ArrowUp");
     expect((await name()).slice(0, 2)).not.toBe(line);
     await page.keyboard.press("Enter");
     await view.tool("Jump to event").click();
@@ -197,15 +197,15 @@ test.describe("the space-time diagram", () => {
     const stage = lab.canvas.locator("canvas");
     const drawn = async () => Number(await stage.getAttribute("data-draws"));
     const before = await drawn();
-    await view.line("n3").hover();
+    await view.line("C").hover();
     await expect.poll(drawn).toBeGreaterThan(before);
     await lab.node("n2").hover();
-    await expect(view.line("n2")).toHaveAttribute("data-pointed", "");
-    await expect(view.line("n3")).not.toHaveAttribute("data-pointed");
+    await expect(view.line("B")).toHaveAttribute("data-pointed", "");
+    await expect(view.line("C")).not.toHaveAttribute("data-pointed");
     await lab.tab("Event log").click();
     await lab.node("n2").hover();
-    await expect(page.locator('[data-pointed="true"]').first()).toContainText("n2");
-    await expect(page.locator('[data-pointed="true"]').filter({ hasText: /^n3/ })).toHaveCount(0);
+    await expect(page.locator('[data-pointed="true"]').first()).toContainText(/B(?![a-z])/);
+    await expect(page.locator('[data-pointed="true"]').filter({ hasText: /^C\b/ })).toHaveCount(0);
   });
 
   test("can be saved as a standalone image", async ({ page }) => {
@@ -229,7 +229,7 @@ test.describe("the space-time diagram", () => {
     expect(found.error).toBeNull();
     expect(found.foreign).toBe(false);
     expect(found.paths).toBeGreaterThan(20);
-    for (const word of ["n1", "n5", "c1", "leader", "down"]) expect(found.words).toContain(word);
+    for (const word of ["A", "E", "Alice", "leader", "down"]) expect(found.words).toContain(word);
   });
 });
 

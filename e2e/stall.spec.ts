@@ -12,14 +12,14 @@ test("links can be stalled with the cut tool, the menu, or the list, and their m
 
   await page.keyboard.press("x");
   await page.getByRole("switch", { name: "TCP mode (delay instead of drop)" }).click();
-  const { x, y } = await lab.centerOf(link("n3 to n4"));
+  const { x, y } = await lab.centerOf(link("C to D"));
   await page.mouse.click(x, y);
-  await expect(link("n3 to n4")).toHaveAccessibleName(/stalled/);
+  await expect(link("C to D")).toHaveAccessibleName(/stalled/);
 
-  await link("n1 to n3").focus();
+  await link("A to C").focus();
   await page.keyboard.press("Shift+F10");
-  await page.getByRole("menuitem", { name: /Stall n1 → n3/ }).press("Enter");
-  await expect(link("n1 to n3")).toHaveAccessibleName(/stalled from n1 to n3 only/);
+  await page.getByRole("menuitem", { name: /Stall A → C/ }).press("Enter");
+  await expect(link("A to C")).toHaveAccessibleName(/stalled from A to C only/);
 
   await lab.goTo(10.9);
   const [oldest] = (await lab.messages()).toSorted((a, b) => a - b);

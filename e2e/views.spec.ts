@@ -16,7 +16,7 @@ test.describe("state tables", () => {
     const region = page.getByRole("region", { name: "Node state" });
     await expect(region.getByRole("columnheader", { name: /^On disk/ }).first()).toBeVisible();
     await expect(region.getByRole("columnheader", { name: /^In memory/ }).first()).toBeVisible();
-    const row = region.getByRole("row", { name: /^n1/ });
+    const row = region.getByRole("row", { name: /^A\b/ });
     await expect(row.getByText(/entry 1, term \d+/).first()).toBeAttached();
     await page.evaluate(() => window.netsplit.do("crash n1"));
     await expect(row).toContainText("down");
@@ -133,7 +133,7 @@ test.describe("export", () => {
       await lab.caption.locator("p > span").first().innerText(),
     );
     expect(drawn.broken).toBe(false);
-    for (const word of ["n1", "n2", "n3", "n4", "n5", "leader", "follower", "candidate"])
+    for (const word of ["A", "B", "C", "D", "E", "leader", "follower", "candidate"])
       expect(drawn.words).toContain(word);
 
     const lines = (await textOf(await taken(page, /^Trace \(JSONL\)/))).trimEnd().split("\n");
@@ -188,11 +188,11 @@ test("the event log can be filtered by text, node, and event type", async ({ pag
   const rows = page.getByRole("list", { name: "Events" }).getByRole("listitem");
   await page.getByRole("combobox", { name: "Event type" }).selectOption("Your actions");
   await expect(rows).toHaveCount(1);
-  await expect(rows).toContainText("You crashed n3");
+  await expect(rows).toContainText("You crashed C");
   await page.getByRole("combobox", { name: "Event type" }).selectOption({ label: "Timers" });
   await page.getByRole("combobox", { name: "Filter by node", exact: true }).selectOption("n2");
   await expect(rows.first()).toContainText(/timer|timeout/);
-  for (const text of await rows.allInnerTexts()) expect(text).toContain("n2");
+  for (const text of await rows.allInnerTexts()) expect(text).toMatch(/\bB\b/);
   await page.getByRole("searchbox", { name: "Search the event log" }).fill("no such word");
   await expect(page.getByText("No events match.")).toBeVisible();
   // Clicking “why?” in the caption clears the event log's search filter, which would otherwise hide the explanation.

@@ -44,6 +44,7 @@ export class SpacetimeView {
     return this.diagram.locator("button[data-event]");
   }
 
+  /** Returns a node's timeline, given the name that the page shows for it. */
   line(node: string): Locator {
     return this.diagram.getByRole("button", { name: `Timeline for ${node}`, exact: true });
   }
@@ -82,7 +83,7 @@ export class SpacetimeView {
   /** Returns the page coordinates of the playhead's handle on the time axis, when the playhead is at `seconds`. */
   async playheadHandleAt(seconds: number): Promise<{ x: number; y: number }> {
     const box = (await this.canvas.boundingBox())!;
-    const { x } = await this.pointAt(seconds, "n1");
+    const { x } = await this.pointAt(seconds, "A");
     return { x, y: box.y + box.height - 14 };
   }
 

@@ -528,8 +528,8 @@ export const terms: readonly Term[] = [
   },
   {
     id: "empty-entry",
-    term: "empty entry",
-    also: ["no-op"],
+    term: "no-op entry",
+    also: ["empty entry", "no-op"],
     about: "The log",
     eli5: "A new captain’s first page, with nothing on it.",
     expert:

@@ -63,7 +63,7 @@ export function downtimes(high: number, latency = uniformMs(7, 8)): readonly num
   return Array.from({ length: TRIALS }, (_, i) => trial(i + 1)).sort((a, b) => a - b);
 }
 
-/** The share of trials that have a leader again, over the time since the crash. */
+/** Plots the percentage of trials that have a new leader against the time since the crash. */
 function curve(high: number): Series {
   const ended = downtimes(high).filter(Number.isFinite);
   const share = (count: number) => (100 * count) / TRIALS;
@@ -74,7 +74,7 @@ function curve(high: number): Series {
 
 let plot: Plot | undefined;
 
-/** It does not depend on the open run, and is measured when somebody first looks. */
+/** The plot doesn't depend on the open run. It's computed the first time that it's shown. */
 export const figure16: VisualMetric<null> = {
   id: "elections",
   // The experiment runs its own clusters, so an outage in the open run can't make it stale.
@@ -85,7 +85,7 @@ export const figure16: VisualMetric<null> = {
   plots: () => [
     (plot ??= {
       id: "figure-16",
-      title: `A leader crashes, ${TRIALS} times for each range of timeouts. Grey: the Raft paper`,
+      title: `A leader crashes, ${TRIALS} times for each range of timeouts. Gray: the Raft paper`,
       x: axis("ms since the crash", { from: 0, to: WATCHED }),
       y: axis("has a new leader", { unit: "%", from: 0, to: 100 }),
       series: [

@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Five friends on a soccer team need a captain to say where they’ll play. If the captain stops calling, they vote for a new one.",
+    five: "The animals on Mia’s soccer team need a captain to keep track of where they’ll play. If the captain stops calling, they vote for a new one.",
     student:
-      "Five servers elect a [leader](term:leader) to handle the client’s requests. The leader sends [heartbeats](term:heartbeat), and a follower that stops hearing them tries to get elected.",
+      "The servers elect a [leader](term:leader) to handle the client’s requests. The leader sends [heartbeats](term:heartbeat), and a follower that stops hearing them tries to get elected.",
   },
   mainSetting: { parameter: "random-timeouts" },
   traffic: workloadTraffic,
@@ -20,6 +20,8 @@ export const lab: LabGuide = {
       settings: { "random-timeouts": "off" },
       text: {
         five: "All the egg timers are set to the same time. Friends whose timers ring together all want to be captain, so they can split the votes.",
+        expert:
+          "Without randomization, only jitter in message delays separates the timers. Election Safety still holds, but liveness depends on one server getting about a message delay ahead.",
         student:
           "Every server has the same election timeout, so followers that lose the leader become candidates at nearly the same time. That can cause one [split vote](term:split-vote) after another.",
       },
@@ -28,6 +30,8 @@ export const lab: LabGuide = {
       fault: "network",
       text: {
         five: "A friend who can’t hear the captain asks for a vote. It takes three of the five friends to pick a captain or to settle a plan.",
+        expert:
+          "Any two quorums intersect, so a deposed leader can append but can’t commit. With check quorum, it steps down by itself. With pre-vote, the minority’s terms don’t grow.",
         student:
           "A follower can’t tell a cut link from a crashed leader. Winning an election and committing a write both take a [majority](term:majority), so a minority can do neither. Followers only redirect, so a client also has to reach the leader.",
       },
@@ -36,13 +40,17 @@ export const lab: LabGuide = {
       down: "server",
       text: {
         five: "If the captain stops calling, someone’s egg timer rings, and that friend asks for votes. It takes three of the five to win.",
+        expert:
+          "A cluster of 2f + 1 servers tolerates f crashes. A restarted server reloads currentTerm, votedFor, and its log from disk, and rejoins as a follower.",
         student:
-          "The cluster needs three of its five servers. If the leader goes silent, a follower’s [election timeout](term:election-timeout) expires and it asks for votes. Requests wait until there’s a new leader.",
+          "The cluster needs a majority of its servers. If the leader goes silent, a follower’s [election timeout](term:election-timeout) expires and it asks for votes. Requests wait until there’s a new leader.",
       },
     },
     {
       text: {
         five: "The captain keeps calling to say, “I’m still here!” After each call, the friends reset their egg timers.",
+        expert:
+          "Raft stays live when the broadcast time is much shorter than the election timeout. Safety doesn’t depend on timing: it needs only one durable vote per server per term.",
         student:
           "Each heartbeat resets a follower’s [election timeout](term:election-timeout). The timeouts are random, so when the heartbeats stop, one server usually asks for votes before the others do.",
       },

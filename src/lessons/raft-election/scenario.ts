@@ -1,6 +1,6 @@
 /**
- * Raft's elections: five servers as far apart as continents (so that every message can be followed by eye), one client
- * that keeps them honest about their logs.
+ * Raft's leader election, with five servers and one client. The links are as slow as those between continents, so that
+ * every message is easy to follow.
  */
 import {
   afterMs,
@@ -33,7 +33,9 @@ import * as elections from "../../protocols/raft/invariants/elections.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import {
   faultsOfCluster,
+  raftChildNames,
   raftFaults,
+  raftNames,
   raftRenderers,
   raftTimers,
   ringLayout,
@@ -42,12 +44,13 @@ import {
 } from "../../protocols/raft/lesson.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
-import { raftLegend } from "../../protocols/raft/view.ts";
+import { voteRenderer, raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, logIn, raftOf, serversOf, serversUp } from "../../protocols/raft/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { presetTexts, rules } from "./text.ts";
 import { figure16 } from "./figure-16.ts";
 import { partialPartition, strandedLeader } from "./partial-partitions.ts";
+import { leaders } from "./leaders.ts";
 import { lab } from "./lab.ts";
 
 const times: RaftConfig = {
@@ -99,7 +102,7 @@ function lengthOf(world: World, id: NodeId): number {
   return lastIndex(logIn(world.node(id)));
 }
 
-/** When the last that a server hears of its present leader, should it crash now, is an election timeout old. */
+/** Returns when a server would start granting pre-votes if its leader crashed now. */
 function leaseEnd(world: World, id: NodeId): Micros {
   const node = world.node(id);
   const lastHeard = raftOf(node)?.lastHeard ?? null;
@@ -121,7 +124,7 @@ const presets = definePresets(presetTexts, {
     const leader = leaderOf(world);
     const others = serversUp(world).filter((id) => id !== leader);
     if (others.length < 2) return [];
-    // With pre-vote nobody is promised a vote while anybody has heard the crashed leader within an election timeout.
+    // A server refuses pre-votes for one election timeout after it last heard from the leader.
     const silent = Math.max(...others.map((id) => leaseEnd(world, id))) + MILLISECOND;
     const when = world.settings.rules["pre-vote"] === false ? "" : `at ${formatDuration(silent)} `;
     return [
@@ -133,7 +136,7 @@ const presets = definePresets(presetTexts, {
     const leader = leaderOf(world);
     const followers = serversUp(world).filter((id) => id !== leader);
     if (leader === null || followers.length !== 4) return [];
-    // The candidates are those with the longest logs, so that nobody refuses them for another reason.
+    // The servers with the longest logs become the candidates, so that no voter rejects them for being out of date.
     const [first, second, voter, other] = followers.sort(
       (a, b) => lengthOf(world, b) - lengthOf(world, a),
     ) as [NodeId, NodeId, NodeId, NodeId];
@@ -172,16 +175,21 @@ const own = lesson({
   links: serviceLinks([120_000, 200_000], [60_000, 90_000]),
   parameters: [
     workloadParameter,
-    { ...serversParameter("How many servers the cluster has.", 5, 3, 7), excludeFromSearch: true },
+    {
+      ...serversParameter("The number of servers in the cluster.", 5, 3, 7),
+      excludeFromSearch: true,
+    },
   ],
   rules,
   monitors: [elections.electionSafety, elections.healthyLeaderStays, elections.leaderHasQuorum],
-  metrics: [figure16],
+  metrics: [figure16, leaders],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],
   timers: raftTimers,
-  renderers: raftRenderers,
+  renderers: { ...raftRenderers, server: voteRenderer },
+  names: raftNames,
+  childNames: raftChildNames,
   layout,
   legend: raftLegend,
   presets,

@@ -1,90 +1,88 @@
 /** The text that this lesson shows to learners. */
 import type { Rule } from "#sdk";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: "one-vote-per-term",
     label: "one vote per term",
-    eli5: "Everybody may say yes only once in each election. Without it two friends can both win.",
+    eli5: "Everyone gets one vote in each election. Without this rule, two friends can both win.",
     expert:
-      "A server grants at most one vote in a term, so that two candidates cannot both hold a majority. Off: two leaders in one term.",
+      "A server grants at most one vote per term, so two candidates can’t both get a majority. Without this rule, a term can have two leaders.",
     source: "Raft §5.2",
     realWorld:
-      "Zeebe, 2020: a follower forgot its vote as soon as it heard of a leader and then voted again; two leaders shared a term (camunda/camunda issue 5356).",
+      "In 2020, a Zeebe follower forgot its vote when it heard from a leader and then voted again, so one term had two leaders (camunda/camunda issue 5356).",
   },
   {
     id: "durable-vote",
     label: "durable vote",
-    eli5: "Whom you voted for is written down before you say it, so that a nap does not make you vote twice.",
+    eli5: "Write your vote down before you say it, so you’ll still remember it after a nap.",
     expert:
-      "currentTerm and votedFor reach disk before the reply. Off: a restarted server votes again in the same term.",
+      "A server writes currentTerm and votedFor to disk before it replies. Without this rule, a restarted server can vote twice in one term.",
     source: "Raft Figure 2, persistent state",
     realWorld:
-      "Lamport’s legislators wrote in indelible ink for the same reason (The Part-Time Parliament, 1998). raft-java was found in 2025 to vote for itself without writing that down (issue 57).",
+      "Lamport’s legislators used indelible ink for the same reason (The Part-Time Parliament, 1998). A 2025 bug report found that raft-java didn’t persist its vote for itself (issue 57).",
   },
   {
     id: "pre-vote",
     label: "pre-vote",
-    eli5: "Before you start an election, ask whether anybody would vote for you. Without it one who was away overthrows a good captain.",
+    eli5: "Before you start an election, ask if anyone would vote for you. Otherwise, a friend who’s been away can push out a good captain.",
     expert:
-      "A server enters a new term only when a majority would vote for it and hears no leader. Off: a rejoining server deposes a healthy leader.",
+      "A server starts a new term only if a majority would vote for it and hasn’t heard from a leader. Without this rule, a rejoining server can depose a healthy leader.",
     source: "Ongaro 2014 §9.6",
     realWorld:
-      "Cloudflare, 2 November 2020: a switch failed by half, and one etcd server that no longer heard the leader stood for election again and again; the API suffered for 6 h 33 min. etcd has had pre-vote on by default since 3.5 (2021).",
+      "On November 2, 2020, a switch at Cloudflare partly failed. An etcd server that couldn’t hear the leader kept starting elections, and the API was degraded for 6 hours and 33 minutes. Pre-vote has been etcd’s default since 3.5 (2021).",
   },
   {
     id: "check-quorum",
     label: "check quorum",
-    eli5: "A captain who hears from too few friends steps down. Without it a captain nobody can answer stays for ever.",
+    eli5: "A captain who can’t hear enough friends stops being captain. Otherwise, the team could be stuck forever.",
     expert:
-      "A leader that hears no majority for an election timeout steps down. Off: with a one-way link, no progress and no election.",
+      "A leader steps down if it doesn’t hear from a majority for an election timeout. Without this rule, a one-way link failure can block both commits and elections.",
     source: "Ongaro 2014 §6.2",
     realWorld:
-      "Howard and Abraham, 2020: with pre-vote alone a leader that has lost its majority can stay for ever. CockroachDB, which had left it off, turned it on in 2023 because partial partitions could make ranges unavailable for good (pull request 104042).",
+      "Howard and Abraham (2020) showed that with pre-vote alone, a leader that has lost its majority can stay forever. CockroachDB turned on check quorum in 2023, because partial partitions could make ranges permanently unavailable (pull request 104042).",
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The label, shortcut, and help text of each preset. */
 export const presetTexts = {
   "split-vote": {
     label: "Split vote",
     key: "V",
-    help: "The leader crashes, and the timers of all others ring at the same moment: nobody gets a majority.",
+    help: "Crashes the leader and fires every other server’s timer at the same time, so no candidate gets a majority.",
   },
   "nap-after-voting": {
     label: "Restart after voting",
     key: "N",
-    help: "Two candidates stand in one term. A voter says yes to the first, crashes, wakes, and is asked by the second.",
+    help: "Starts two candidates in one term. A server votes for the first, restarts, and then gets the second one’s request.",
   },
   "isolate-leader": {
     label: "Isolate the leader",
     key: "I",
-    help: "Cuts the leader off from everybody else, client and all.",
+    help: "Cuts the leader off from every other node, including the client.",
   },
   "minority-leader": {
     label: "Leader in the minority",
     key: "M",
-    help: "A partition leaves the leader with one follower and the client; the other three can elect another.",
+    help: "Leaves the leader with a minority of the servers and the client. The majority can elect a new leader.",
   },
   "deaf-leader": {
     label: "Leader can’t receive",
     key: "D",
-    help: "One-way cuts of datagrams: the leader's heartbeats still arrive, but no answer reaches it.",
+    help: "Cuts every link to the leader in one direction. Its heartbeats still arrive, but the replies are lost.",
   },
   "deaf-over-tcp": {
     label: "Leader can’t receive (TCP mode)",
-    help: "The same fault as stalls, repaired after 7 s. The leader falls silent and is replaced. Its old heartbeats arrive almost 6 s after the repair.",
+    help: "Stalls every link to the leader for 7 seconds. The leader goes silent and is replaced, and its old heartbeats arrive almost 6 seconds after the links heal.",
   },
   "partial-partition": {
     label: "Partial partition",
     key: "L",
-    help: "Three servers hear each other, the leader among them; each of the other two hears only one of the three. Pre-vote and check-quorum go off: the two overthrow one leader after another.",
+    help: "Keeps the leader and two followers connected, while each of the other two reaches only one of them. With pre-vote and check quorum off, those two depose one leader after another.",
   },
   "stranded-leader": {
     label: "Stranded leader",
     key: "Q",
-    help: "One server is down, and of the others the leader hears only one, which hears the other two. With pre-vote on and check-quorum off nothing is committed any more.",
+    help: "Crashes one server and leaves the leader connected to one follower, which can reach the other two. With pre-vote on and check quorum off, nothing can be committed.",
   },
 };

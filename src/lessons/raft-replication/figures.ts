@@ -1,11 +1,11 @@
 /**
- * The logs of Figures 7 and 8 of the Raft paper, as servers' disks. The entries write a key of their own, so that they
- * meddle with nobody's reads.
+ * The logs of Figures 7 and 8 of the Raft paper, as servers' disks. The entries write to a separate key, so they
+ * don't affect the clients' reads.
  */
 import { createLog, type Disk } from "#sdk";
 import type { Entry } from "../../protocols/raft/messages.ts";
 
-/** The entry that the leader of a term put at an index: everywhere the same. */
+/** Returns the entry that a term's leader created at an index, which is the same on every server. */
 function entry(term: number, index: number): Entry {
   return {
     term,
@@ -24,8 +24,8 @@ function disk(currentTerm: number, votedFor: string | null, terms: readonly numb
 }
 
 /**
- * Figure 7: the log of the leader that is about to come to power for term 8, and (a) to (f). The leader of term 7, here (d), has
- * the votes of a majority, so that nobody can lead that term again.
+ * Figure 7: the log of the leader that is about to be elected in term 8, and (a) to (f). The leader of term 7, here (d), has
+ * the votes of a majority, so no other server can win that term.
  */
 export const figure7: Readonly<Record<string, Disk>> = {
   n1: disk(7, "n5", [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]),

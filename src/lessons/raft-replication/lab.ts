@@ -2,7 +2,7 @@ import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "The friends on a soccer team each keep a notebook of games. The captain writes each new game down and calls the others so they can copy it.",
+    five: "The animals on Mia and Ben’s soccer team each keep a notebook of games. The captain writes each new game down and calls the others so they can copy it.",
     student:
       "Each server keeps a copy of the same [log](term:log). The leader appends every request, sends it to the followers, and responds once the entry is [committed](term:commit).",
   },
@@ -17,6 +17,8 @@ export const lab: LabGuide = {
       settings: { "log-matching-check": "off" },
       text: {
         five: "The friends copy each new line without checking the line above it. A friend who missed a call can end up with a different notebook.",
+        expert:
+          "Without the check of prevLogIndex and prevLogTerm, Log Matching no longer holds, so servers can apply different commands at the same index.",
         student:
           "Followers accept new entries without checking the previous one. A follower that missed entries or kept outdated ones can end up with a log that differs from the leader’s.",
       },
@@ -25,6 +27,8 @@ export const lab: LabGuide = {
       fault: "network",
       text: {
         five: "A game is settled only when more than half of the friends have written it down. A captain who can’t reach that many can’t settle anything.",
+        expert:
+          "commitIndex advances only to a current-term entry that a majority of matchIndex values cover. A deposed leader’s uncommitted suffix is truncated where it conflicts with the new leader’s log.",
         student:
           "A leader commits an entry only after a [majority](term:majority) stores it. A leader that’s cut off can still append entries, but a newer leader may overwrite them. Followers only redirect, so a client has to reach the leader.",
       },
@@ -33,6 +37,8 @@ export const lab: LabGuide = {
       down: "server",
       text: {
         five: "More than half of the friends have to be awake to settle a game. A friend who wakes up copies the missing lines from the captain.",
+        expert:
+          "The election restriction gives every new leader all committed entries. A restarted follower catches up through AppendEntries, or through InstallSnapshot if the leader has compacted its log.",
         student:
           "Committing an entry takes a [majority](term:majority), not every server. If the leader is down, requests wait for an election. A server that comes back gets its missing entries from the leader.",
       },
@@ -40,6 +46,8 @@ export const lab: LabGuide = {
     {
       text: {
         five: "The captain asks, “Does your last line match mine?” If it doesn’t, they go back until it does and copy from there.",
+        expert:
+          "The consistency check on prevLogIndex and prevLogTerm maintains Log Matching by induction. After a rejection, the leader lowers that follower’s nextIndex and retries.",
         student:
           "The leader sends each entry along with the index and term of the previous one. If a follower’s log doesn’t match, the leader backs up and resends from the last matching entry.",
       },
@@ -63,9 +71,9 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around the captain and c1, and then use “Heal all” after a while. Which lines get crossed out?",
+        five: "Draw a line around the captain and Mia, and then use “Heal all” after a while. Which lines get crossed out?",
         student:
-          "Separate the leader and c1 from the rest, wait for a new leader, and use “Heal all.” Which entries get overwritten?",
+          "Separate the leader and Alice from the rest, wait for a new leader, and use “Heal all.” Which entries get overwritten?",
       },
     },
     {

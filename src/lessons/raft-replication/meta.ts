@@ -4,7 +4,7 @@ export default {
   id: "raft-replication",
   title: "Raft: log replication",
   chapter: "Consensus and commit",
-  summary: "What a majority has written down stays, no matter who leads next.",
+  summary: "Once a write is committed, it survives every change of leader.",
   prerequisites: ["raft-election"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "RabbitMQ quorum queues"],
   difficulty: "intermediate",

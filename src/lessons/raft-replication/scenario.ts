@@ -1,6 +1,6 @@
 /**
- * Raft's log: five servers and two clients that write and read; what a majority holds is committed, applied, and in time
- * replaced by a snapshot. The start may be empty, or one of the paper's figures.
+ * Raft's log replication, with five servers and two clients. Entries are committed, applied, and eventually replaced by a
+ * snapshot. The logs start out empty or as in one of the paper's figures.
  */
 import {
   afterMs,
@@ -33,20 +33,22 @@ import * as logSafety from "../../protocols/raft/invariants/log-safety.ts";
 import { effectOnce } from "../../protocols/raft/invariants/requests.ts";
 import {
   faultsOfCluster,
+  raftChildNames,
   raftFaults,
+  raftNames,
   raftRenderers,
   raftTimers,
-  ringLayout,
   serverIds,
 } from "../../protocols/raft/lesson.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
-import { raftLegend } from "../../protocols/raft/view.ts";
+import { logRenderer, raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/selectors.ts";
 import { parameters, presetTexts, rules } from "./text.ts";
 import { figure7, figure8 } from "./figures.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
+import { lostCommits } from "./lost-commits.ts";
 import { lab } from "./lab.ts";
 
 const config: RaftConfig = {
@@ -84,51 +86,29 @@ function nodesOf(servers: number, disks: Readonly<Record<NodeId, Disk>>): NodeSp
   ];
 }
 
-const five: Readonly<Record<NodeId, Position>> = {
-  n1: { x: 0.5, y: 0.14 },
-  n2: { x: 0.16, y: 0.34 },
-  n3: { x: 0.82, y: 0.34 },
-  n4: { x: 0.3, y: 0.72 },
-  n5: { x: 0.68, y: 0.72 },
-  c1: { x: 0.08, y: 0.88 },
-  c2: { x: 0.92, y: 0.88 },
-};
-
-const three: Readonly<Record<NodeId, Position>> = {
-  n1: { x: 0.5, y: 0.16 },
-  n2: { x: 0.22, y: 0.58 },
-  n3: { x: 0.78, y: 0.58 },
-  c1: { x: 0.08, y: 0.88 },
-  c2: { x: 0.92, y: 0.88 },
-};
-
-const seven: Readonly<Record<NodeId, Position>> = {
-  n1: { x: 0.5, y: 0.12 },
-  n2: { x: 0.16, y: 0.26 },
-  n3: { x: 0.84, y: 0.26 },
-  n4: { x: 0.14, y: 0.58 },
-  n5: { x: 0.84, y: 0.58 },
-  n6: { x: 0.32, y: 0.84 },
-  n7: { x: 0.66, y: 0.84 },
-  c1: { x: 0.06, y: 0.92 },
-  c2: { x: 0.94, y: 0.92 },
-};
+/** Puts the servers in one column, so that their logs line up, and the clients on its left. */
+function layoutOf(servers: number): Readonly<Record<NodeId, Position>> {
+  const column = serverIds(servers).map(
+    (id, i) => [id, { x: 0.45, y: (i + 0.5) / servers }] as const,
+  );
+  return { ...Object.fromEntries(column), c1: { x: 0.08, y: 0.25 }, c2: { x: 0.08, y: 0.75 } };
+}
 
 function variant(choices: Readonly<Record<string, string>>): LessonVariant {
   switch (choices["start"]) {
     case "figure-7":
-      return { nodes: nodesOf(7, figure7), layout: seven };
+      return { nodes: nodesOf(7, figure7), layout: layoutOf(7) };
     case "figure-8":
-      return { nodes: nodesOf(5, figure8), layout: five };
+      return { nodes: nodesOf(5, figure8), layout: layoutOf(5) };
     default: {
       const servers = numberOf(choices["servers"]);
-      const layout = { 3: three, 5: five, 7: seven }[servers] ?? ringLayout(servers, ["c1", "c2"]);
+      const layout = layoutOf(servers);
       return { nodes: nodesOf(servers, {}), layout, faults: faultsOfCluster(servers) };
     }
   }
 }
 
-/** Figure 8 (c) and (d): n1 is elected again, its old entry comes to a majority, and n5 follows. The times fit the seed. */
+/** Figure 8 (c) and (d): n1 is reelected, its old entry reaches a majority, and n5 takes over. The times depend on the seed. */
 const FIGURE_8 = [
   "seed 1",
   "set start figure-8",
@@ -141,7 +121,7 @@ const FIGURE_8 = [
   "at 1.36s cut n1>n3",
   "at 1.5s crash n1",
   "at 1.5s restart n5",
-  // The first time it learns of the newer term, the second time nobody has heard a leader lately.
+  // The first timeout teaches n5 the newer term. By the second, no server has heard from a leader recently.
   "at 1.6s fire n5 electionTimeout",
   "at 2.45s fire n5 electionTimeout",
 ];
@@ -188,13 +168,15 @@ const own = lesson({
     assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
     storedIsCommitted,
   ],
-  metrics: [latencies("latency", readWriteSeries)],
+  metrics: [latencies("latency", readWriteSeries), lostCommits],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],
   timers: raftTimers,
-  renderers: raftRenderers,
-  layout: five,
+  renderers: { ...raftRenderers, server: logRenderer },
+  names: raftNames,
+  childNames: raftChildNames,
+  layout: layoutOf(5),
   legend: raftLegend,
   presets,
   lab,

@@ -2,62 +2,58 @@
 import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { serversParameter } from "../../protocols/raft/lesson.ts";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: "log-up-to-date-vote",
     label: "up-to-date vote",
-    eli5: "Nobody votes for a friend whose notebook lags behind its own. Without it a captain who missed agreed pages tears them out of all the others.",
+    eli5: "Don’t vote for a friend whose notebook is behind yours. Otherwise, the new captain might erase a plan that was already settled.",
     expert:
-      "A voter refuses a candidate whose log ends earlier than its own: in a lower last term, or in the same at a lower index. Off: a leader may lack committed entries and have them deleted everywhere.",
+      "A server rejects a candidate whose last entry has a lower term, or the same term and a lower index (the election restriction). Without this rule, a new leader can overwrite committed entries.",
     source: "Raft §5.4.1",
     realWorld:
-      "Kafka’s unclean leader election: until 0.11 (2017) a replica that had missed acknowledged messages could by default become leader, and they were lost (KIP-106). Valkey’s cluster on Raft, still in the making, got this check only when restarts were tested (pull request 3887, 2026).",
+      "Until version 0.11 (2017), Kafka by default let a replica that had missed acknowledged messages become the leader, which lost them (KIP-106). Valkey’s unreleased Raft cluster gained this check only when restarts were tested (pull request 3887, 2026).",
   },
   {
     id: "commit-own-term-only",
-    label: "commit in the own term only",
-    eli5: "A captain counts only copies of its own pages; older ones are agreed along with them. Without it a page that already counted as agreed may be torn out.",
+    label: "commit current term only",
+    eli5: "A captain counts only the copies of their own lines. Older lines get settled along with them. Otherwise, a settled line could be erased.",
     expert:
-      "A leader commits an entry by counting copies only when it is of its own term; earlier entries are committed with it. Off: an old entry on a majority counts as committed and may still be overwritten (Figure 8).",
+      "A leader counts replicas only for entries from its current term, and earlier entries are committed along with them. Without this rule, a committed entry can be overwritten (Figure 8).",
     source: "Raft §5.4.2, Figure 8",
     realWorld:
-      "It is the trap of the paper’s Figure 8; the Raft lab of MIT’s course 6.824 has tests named after it (“Figure 8”).",
+      "This is the bug in Figure 8 of the paper. The Raft lab in MIT’s 6.824 has tests named after it.",
   },
   {
     id: "log-matching-check",
     label: "log matching check",
-    eli5: "Before a friend copies a page it looks whether the page before is the right one. Without it pages get into wrong places, and notebooks tell different stories.",
+    eli5: "Before you copy a line, check that the line before it matches. Otherwise, the notebooks can end up with different plans.",
     expert:
-      "A follower refuses AppendEntries when it holds no entry of prevLogTerm at prevLogIndex. Off: logs that share an entry may differ before it, and servers apply different commands at one index.",
+      "A follower rejects AppendEntries unless its entry at prevLogIndex has the term prevLogTerm. Without this rule, logs can diverge, and servers can apply different commands at the same index.",
     source: "Raft §5.3",
     realWorld:
-      "Kafka’s followers once cut their logs back to the high watermark instead of comparing leader epochs; after quick changes of leader, messages were lost or replicas diverged (KIP-101, 2016; KIP-279, 2018).",
+      "Kafka’s followers used to truncate their logs to the high watermark instead of comparing leader epochs. After rapid leader changes, messages were lost or replicas diverged (KIP-101, 2016; KIP-279, 2018).",
   },
   {
     id: "client-sessions",
     label: "client sessions",
-    eli5: "Orders have numbers, and one that was done is not done again. Without it a repeated order is done twice, and may bring back an old value.",
+    eli5: "Every request has a number, so the team can tell when someone asks twice. Otherwise, an old plan could come back.",
     expert:
-      "The state machine keeps each client’s last request number and its answer, and skips what was done. Off: at-least-once execution, which is not linearizable.",
+      "The state machine saves each client’s last request number and response, and skips duplicates. Without this rule, requests run at least once, which isn’t linearizable.",
     source: "Raft §8; Ongaro 2014 §6.3",
     realWorld:
-      "etcd keeps no client sessions, and jetcd, its Java client, repeated requests that might have succeeded: transactions ran twice, or succeeded after an error (Jepsen, jetcd 0.8.2, 2024).",
+      "etcd has no client sessions, and its Java client retried requests that might have succeeded. Transactions ran twice or succeeded after an error (Jepsen, jetcd 0.8.2, 2024).",
   },
   {
     id: "empty-entry",
-    label: "empty entry",
-    eli5: "A new captain first writes an empty page of its own. Without it the old captain’s last pages are not agreed until somebody asks for something new.",
+    label: "no-op entry",
+    eli5: "A new captain starts by writing “Hi!” Otherwise, the old captain’s last lines aren’t settled until someone asks for something new.",
     expert:
-      "A new leader appends an entry without a command (a no-op), and commits the entries of earlier terms along with it. Off: nothing unsafe happens, but they stay uncommitted until a client sends a new request.",
+      "A new leader appends a no-op, and committing it also commits the entries from earlier terms. Without this rule, Raft is still safe, but those entries wait for the next client request.",
     source: "Raft §8, §5.4.2",
     realWorld:
-      "Figure 2 of the paper lacks it, and so does Ongaro’s RaftScope, where it was reported as a bug in 2016 (pull request 15). Canonical’s Raft library, under dqlite, added it with pull request 336 of 2022; DLedger was asked for it in 2023 (issue 305).",
+      "Figure 2 of the paper omits the no-op. So does Ongaro’s RaftScope, where that was reported as a bug in 2016 (pull request 15). The Raft library behind dqlite added it in 2022 (pull request 336), and DLedger got a request for it in 2023 (issue 305).",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   workloadParameter,
@@ -65,7 +61,7 @@ export const parameters: readonly Parameter[] = [
     id: "batch",
     range: integerRange(1, 100),
     label: "Entries per message",
-    help: "How many entries of the log travel in one AppendEntries.",
+    help: "The maximum number of log entries in one AppendEntries message.",
     values: [
       { value: "1", label: "1" },
       { value: "16", label: "16" },
@@ -75,13 +71,13 @@ export const parameters: readonly Parameter[] = [
     id: "snapshots",
     range: integerRange(1, 1_000, "entries"),
     label: "Snapshots",
-    help: "After how many applied entries a server takes a snapshot in their place.",
+    help: "How many entries a server applies before it replaces them with a snapshot.",
     values: [
       { value: "8", label: "Every 8 entries" },
       { value: "off", label: "Never" },
     ],
   },
-  serversParameter("How many servers the cluster has, when it starts empty.", 5, 3),
+  serversParameter("The number of servers, if the logs start out empty.", 5, 3),
   {
     id: "start",
     label: "Initial logs",
@@ -95,31 +91,31 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The label, shortcut, and help text of each preset. */
 export const presetTexts = {
   "figure-7": {
     label: "Figure 7",
     key: "7",
-    help: "Opens the paper's Figure 7: seven servers with the logs of a leader and of followers (a) to (f), and the leader is elected.",
+    help: "Loads the seven logs from Figure 7 of the paper and elects its leader.",
   },
   "figure-8": {
     label: "Figure 8",
     key: "8",
-    help: "Opens the paper's Figure 8 with its rule switched off: an old entry stands on a majority, counts as committed, and is overwritten.",
+    help: "Plays Figure 8 of the paper with its commit rule off. An old entry reaches a majority, is committed, and is then overwritten.",
   },
   "crash-leader": {
     label: "Crash the leader",
     key: "L",
-    help: "The leader crashes with whatever it had not replicated, and comes back after five seconds.",
+    help: "Crashes the leader and restarts it five seconds later.",
   },
   "lagging-follower": {
     label: "Lagging follower",
     key: "Z",
-    help: "A follower sleeps for fifteen seconds. When it wakes, the entries that it misses are in a snapshot.",
+    help: "Pauses a follower for 15 seconds. By the time it resumes, the entries that it missed are in a snapshot.",
   },
   "divergent-logs": {
     label: "Diverging logs",
     key: "D",
-    help: "The leader is cut off with client c1 and appends what it cannot commit, while the others elect another. Healed after six seconds.",
+    help: "Isolates the leader and c1 for six seconds. The leader appends entries that it can’t commit while the other servers elect a new one.",
   },
 };

@@ -1,4 +1,4 @@
-/** The knobs that every lesson on Raft has: how long election timeouts are, and whether they are random (§5.2, §5.6). */
+/** The parameters that every Raft lesson has: how long election timeouts are, and whether they are random (§5.2, §5.6). */
 import {
   formatDuration,
   SECOND,
@@ -11,12 +11,12 @@ import { electionTimeout, randomTimeouts } from "./text.ts";
 import type { RaftConfig } from "./state.ts";
 import { SERVER } from "./selectors.ts";
 
-/** Of the lesson's own timeouts. Heartbeats stay as they are, so the shortest come near their interval. */
+/** Multiples of the lesson's own timeouts. The heartbeat interval doesn't change, so the shortest timeout is close to it. */
 const FACTORS = [1, 2, 0.5, 0.25];
 
 const RANGE = { min: "100ms", max: "20s" };
 
-/** The lesson with both knobs. The timeout is chosen before the start: leases and pre-votes count on all servers having the same. */
+/** Adds both parameters to a lesson. The timeout is fixed at the start, because leases and pre-votes need all servers to agree on it. */
 export function withElectionParameters(scenario: LessonScenario): LessonScenario {
   const own = scenario.nodes.find(({ kind }) => kind === SERVER)!.config as RaftConfig;
   const values = FACTORS.map((factor) => ({

@@ -1,4 +1,4 @@
-/** What every lesson on Raft shares: its nodes' looks, the names of its timers, what clients may be asked by hand. */
+/** The renderers, names, timers, faults, and operations that the Raft lessons share. */
 import {
   clientRenderer,
   clientTimers,
@@ -21,7 +21,7 @@ export const raftTimers: readonly string[] = [
   ...clientTimers,
 ];
 
-/** What five servers of a Raft cluster must bear: two of them down, anything lost or doubled, clocks that are nearly right. */
+/** The faults that five servers must tolerate: two crashes, lost and duplicated messages, and slight clock drift. */
 export const raftFaults = { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 };
 
 /** Returns the fault model for a cluster of this size, in which any minority can be down. */
@@ -44,6 +44,36 @@ export function serverIds(count: number): NodeId[] {
   return Array.from({ length: count }, (_, i) => `n${i + 1}`);
 }
 
+/** The display names of the servers and clients. */
+export const raftNames: Readonly<Record<NodeId, string>> = {
+  c1: "Alice",
+  c2: "Bob",
+  ...Object.fromEntries(serverIds(9).map((id, i) => [id, "ABCDEFGHI"[i]!])),
+};
+
+const ANIMALS = ["Owl", "Fox", "Bear", "Duck", "Frog", "Cat", "Deer", "Goat", "Mole"];
+
+/** The characters and words of the child's story, in which a soccer team picks a captain and places to play. */
+export const raftChildNames: Readonly<Record<string, string>> = {
+  c1: "Mia",
+  c2: "Ben",
+  ...Object.fromEntries(serverIds(9).map((id, i) => [id, ANIMALS[i]!])),
+  leader: "captain",
+  follower: "player",
+  candidate: "“Pick me!”",
+  down: "asleep",
+  partition: "wall",
+  x: "plan",
+  y: "next",
+  Rome: "Zoo",
+  Oslo: "Park",
+  Lima: "Pool",
+  Paris: "Lake",
+  Kyiv: "Farm",
+  Bern: "Gym",
+  "no-op": "Hi!",
+};
+
 /** Places any number of servers on a ring, and up to two clients in the bottom corners. */
 export function ringLayout(
   servers: number,
@@ -60,7 +90,7 @@ export const raftRenderers: Readonly<Record<string, NodeRenderer>> = {
   client: clientRenderer(viewMessage),
 };
 
-/** What an administrator may be asked by hand. Several servers are written `n1+n4`. */
+/** The operations that a user can send as the administrator. Several servers are written `n1+n4`. */
 export const membershipOperations: readonly OperationSpec[] = [
   { f: "add", label: "add a server", arguments: ["value"] },
   { f: "remove", label: "remove a server", arguments: ["value"] },

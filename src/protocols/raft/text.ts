@@ -12,7 +12,7 @@ import {
 import type { VoteRejection } from "./elections.ts";
 import type { ChangeRejection, LogEnd, Request } from "./messages.ts";
 
-// Each note of a Raft server as a sentence: to a child (captains and egg timers), and to an expert with the paper's section.
+// Each log event has a sentence for a child, a sentence for an expert, and a source.
 
 interface InTerm {
   readonly term: number;
@@ -63,7 +63,7 @@ interface ChangeRefused extends OfClient {
 /** A reason at both levels. */
 type Reason = Required<Pick<Narration, "eli5" | "expert" | "source">>;
 
-/** What refused a vote. */
+/** The reasons for refusing a vote. */
 const VOTE_REJECTIONS: Readonly<Record<VoteRejection, (node: NodeId, data: Refused) => Reason>> = {
   "stale-term": (n, { candidate, term, ownTerm }) => ({
     eli5: `${candidate} is running in an election that is already over.`,
@@ -71,17 +71,17 @@ const VOTE_REJECTIONS: Readonly<Record<VoteRejection, (node: NodeId, data: Refus
     source: "Raft §5.1",
   }),
   "already-voted": (n, { votedFor, term }) => ({
-    eli5: `${n} has given its one vote to ${votedFor} already.`,
-    expert: `${n} voted for ${votedFor} in term ${term}; a server votes once a term, so that two majorities cannot form.`,
+    eli5: `${n} already voted for ${votedFor}.`,
+    expert: `${n} already voted for ${votedFor} in term ${term}, and a server gets only one vote per term.`,
     source: "Raft §5.2",
   }),
   "log-behind": (n, { candidate, theirLast, ownLast }) => ({
-    eli5: `${candidate}'s notebook misses pages that ${n} has. A captain must know everything that was agreed.`,
-    expert: `${candidate}'s log ends at entry ${theirLast.lastLogIndex} of term ${theirLast.lastLogTerm}, ${n}'s at entry ${ownLast.lastLogIndex} of term ${ownLast.lastLogTerm}. A candidate must be at least as up to date as its voters.`,
+    eli5: `${candidate}'s notebook is behind ${n}'s, and a captain has to know every plan.`,
+    expert: `${candidate}'s log ends at entry ${theirLast.lastLogIndex} (term ${theirLast.lastLogTerm}), but ${n}'s ends at entry ${ownLast.lastLogIndex} (term ${ownLast.lastLogTerm}). A candidate must be at least as up to date as its voters.`,
     source: "Raft §5.4.1",
   }),
   "leader-alive": (n, { leader }) => ({
-    eli5: `${n} has just heard the captain, so there is nothing to vote about.`,
+    eli5: `${n} just heard from the captain, so the team doesn't need a new one.`,
     expert: `${n} heard from ${leader === n ? "itself, the leader," : (leader ?? "a leader")} less than an election timeout ago. PreVote keeps a server that was away from deposing a healthy leader.`,
     source: "Ongaro 2014 §9.6",
   }),
@@ -100,35 +100,35 @@ function describeRejection(node: NodeId, data: Refused, label: string, lead: str
 /** Why a leader does not change the members. */
 const CHANGE_REJECTIONS: Readonly<Record<ChangeRejection, Reason>> = {
   "change-under-way": {
-    eli5: "the change before is not agreed yet, and two at once could make two crews.",
+    eli5: "the last change isn't settled yet, and two changes together could split the team.",
     expert:
-      "the latest configuration in its log is not committed. Two changes under way could leave majorities that share no server.",
+      "the latest configuration in its log isn't committed. Two concurrent changes could create majorities that don't overlap.",
     source: "Ongaro 2014 §4.1",
   },
   "no-own-commit": {
-    eli5: "it is a new captain and first must see that a page of its own is agreed.",
+    eli5: "a new captain has to get one of their own lines settled first.",
     expert:
-      "it has not committed an entry of its own term, so an older leader's change may still be about.",
+      "it hasn't committed an entry in its own term, so an earlier leader's change might still be pending.",
     source: "Ongaro, raft-dev, July 2015",
   },
   "not-one-server": {
-    eli5: "only one friend may join or leave at a time.",
+    eli5: "only one friend can join or leave at a time.",
     expert:
-      "without joint consensus the configurations may differ by one server only, so that their majorities overlap.",
+      "without joint consensus, the configurations can differ by only one server, so that their majorities overlap.",
     source: "Ongaro 2014 §4.1",
   },
   "unknown-server": {
-    eli5: "nobody of that name is here.",
-    expert: "it names no server that exists.",
+    eli5: "there's no one here with that name.",
+    expert: "that server doesn't exist.",
     source: "Ongaro 2014 §4.1",
   },
   "nobody-left": {
-    eli5: "nobody would be left.",
+    eli5: "no one would be left.",
     expert: "no voter would be left.",
     source: "Ongaro 2014 §4.1",
   },
   "catch-up-failed": {
-    eli5: "the newcomer did not manage to copy the notebook.",
+    eli5: "the new friend didn't finish copying the notebook.",
     expert: "the new server did not catch up within four election timeouts.",
     source: "Ongaro 2014 §4.2.1",
   },
@@ -139,13 +139,13 @@ const list = (nodes: readonly NodeId[]) => nodes.join(", ");
 export const logEvents = {
   "pre-vote-started": (n, { term }: InTerm) => ({
     label: "pre vote started",
-    eli5: `${n}'s timer rang: it heard no captain. Before it makes a fuss it asks around: “Would you vote for me?”`,
-    expert: `${n}'s election timeout elapsed; it polls for term ${term} without entering it.`,
+    eli5: `${n}'s timer rings. Before starting an election, ${n} asks, “Would you vote for me?”`,
+    expert: `${n}'s election timeout expired, so it asked for pre-votes for term ${term} without entering that term.`,
     source: "Ongaro 2014 §9.6",
   }),
   "pre-vote-granted": (n, { candidate, term }: Candidacy) => ({
     label: "pre vote granted",
-    eli5: `${n} would vote for ${candidate}: it has not heard a captain either.`,
+    eli5: `${n} hasn't heard from a captain either, and would vote for ${candidate}.`,
     expert: `${n} granted ${candidate} a pre-vote for term ${term}.`,
     source: "Ongaro 2014 §9.6",
     weight: "detail",
@@ -154,29 +154,29 @@ export const logEvents = {
     describeRejection(n, a, "pre vote refused", `${n} would not vote for ${a.candidate}:`),
   "election-started": (n, { term }: InTerm) => ({
     label: "election started",
-    eli5: `${n} wants to be captain number ${term}. It votes for itself and asks everybody else.`,
-    expert: `${n} began an election: term ${term}, its own vote, RequestVote to all.`,
+    eli5: `${n} wants to be captain number ${term} and asks everyone, “Will you vote for me?”`,
+    expert: `${n} started an election for term ${term}, voted for itself, and sent RequestVote to the other servers.`,
     source: "Raft §5.2",
   }),
   "vote-granted": (n, { candidate, term }: Candidacy) => ({
     label: "vote granted",
-    eli5: `${n} gives its one vote of election ${term} to ${candidate}.`,
-    expert: `${n} voted for ${candidate} in term ${term}, after writing the vote to disk.`,
+    eli5: `${n} votes for ${candidate} in election ${term}.`,
+    expert: `${n} voted for ${candidate} in term ${term}.`,
     source: "Raft §5.2",
   }),
   "vote-refused": (n, a: Refused) =>
-    describeRejection(n, a, "vote refused", `${n} refused ${a.candidate} its vote:`),
+    describeRejection(n, a, "vote refused", `${n} refused to vote for ${a.candidate}:`),
   "split-vote": (n, { term, votes }: Votes) => ({
     label: "split vote",
-    eli5: `Nobody got enough votes in election ${term}. ${n}'s timer rang again, so it tries once more.`,
-    expert: `${n} gathered only ${votes.length} votes in term ${term} before its timeout; randomised timeouts make another split unlikely.`,
+    eli5: `${n} didn't get enough votes in election ${term}. The timer rings again, so ${n} tries again.`,
+    expert: `${n} timed out in term ${term} with a vote count of ${votes.length}, which isn't a majority, so it tries again.`,
     source: "Raft §5.2",
     weight: "turn",
   }),
   "election-lost": (n, { term, refused }: Votes) => ({
     label: "election lost",
-    eli5: `${n} cannot win election ${term} any more: too many said no. It waits for the next.`,
-    expert: `${n} stands down in term ${term}: refused by ${list(refused)}, it can no longer reach a majority.`,
+    eli5: `Too many friends said no, so ${n} can't win election ${term}.`,
+    expert: `${n} was rejected by ${list(refused)} in term ${term}. It can no longer reach a majority, so it became a follower.`,
     source: "Raft §5.2",
     weight: "turn",
   }),
@@ -185,42 +185,42 @@ export const logEvents = {
     { term, votes, empty = true }: Pick<Votes, "term" | "votes"> & { readonly empty?: boolean },
   ) => ({
     label: "election won",
-    eli5: `${n} is captain number ${term}: ${votes.length} friends said yes, and that is more than half.`,
-    expert: `${n} won term ${term} with the votes of ${list(votes)}${empty ? ", opens it with an empty entry" : ""} and announces itself.`,
+    eli5: `${n} is captain number ${term}! ${votes.length} friends said yes, and that's more than half.`,
+    expert: `${n} won term ${term} with votes from ${list(votes)}${empty ? " and appended a no-op entry" : ""}.`,
     source: "Raft §5.2, §8",
     weight: "turn",
   }),
   "leader-recognised": (n, { leader, term }: OfLeader & InTerm) => ({
-    label: "leader recognised",
-    eli5: `${n} hears the captain ${leader} and turns its timer back.`,
-    expert: `${n} recognised ${leader} as the leader of term ${term}.`,
+    label: "leader recognized",
+    eli5: `${n} hears from Captain ${leader} and resets the timer.`,
+    expert: `${n} recognized ${leader} as the leader of term ${term}.`,
     source: "Raft §5.2",
     weight: "detail",
   }),
   "stale-leader": (n, { leader, term, ownTerm }: OfLeader & Newer) => ({
     label: "stale leader",
-    eli5: `${leader} still thinks it is captain, but ${n} knows of a newer election and says so.`,
-    expert: `${n} rejected AppendEntries of ${leader}'s old term ${term}; its own is ${ownTerm}.`,
+    eli5: `${n} tells ${leader}, “You're not the captain anymore. There's been a newer election.”`,
+    expert: `${n} is in term ${ownTerm}, so it rejected ${leader}'s AppendEntries from term ${term}.`,
     source: "Raft §5.1",
   }),
   "stepped-down": (n, { from, term, ownTerm }: Newer & { readonly from: NodeId }) => ({
     label: "stepped down",
-    eli5: `${n} heard of election ${term}, newer than its own, and stands back.`,
-    expert: `${n} saw term ${term} from ${from}, higher than its ${ownTerm}, and became a follower.`,
+    eli5: `${n} finds out about election ${term} and goes back to being a player.`,
+    expert: `${n} saw term ${term} in a message from ${from}, so it left term ${ownTerm} and became a follower.`,
     source: "Raft §5.1",
     weight: "turn",
   }),
   "lost-quorum": (n, { term, heard }: InTerm & { readonly heard: readonly NodeId[] }) => ({
     label: "lost quorum",
-    eli5: `${n} is captain, but too few friends answer. It steps down rather than lead nobody.`,
-    expert: `${n} heard only from ${list(heard) || "nobody"} within an election timeout: less than a majority with itself, so it gave up term ${term}.`,
+    eli5: `Too few friends are answering, so ${n} stops being captain.`,
+    expert: `${n} heard from ${heard.length === 0 ? "no followers" : `only ${list(heard)}`} for an election timeout. That isn't a majority, so it stepped down in term ${term}.`,
     source: "Ongaro 2014 §6.2",
     weight: "turn",
   }),
   "log-repair": (n, { follower, next }: OfFollower & { readonly next: number }) => ({
     label: "log repair",
-    eli5: `${follower}'s notebook differs from the captain's. ${n} looks further back for the last page they share.`,
-    expert: `${follower} rejected the consistency check; ${n} tries again from entry ${next}.`,
+    eli5: `${follower}'s notebook doesn't match, so ${n} looks for the last line that does.`,
+    expert: `${follower}'s log failed the consistency check, so ${n} retries from entry ${next}.`,
     source: "Raft §5.3",
   }),
   "entry-committed": (
@@ -230,64 +230,64 @@ export const logEvents = {
     label: "entry committed",
     eli5:
       from === index
-        ? `More than half of the notebooks have page ${index} now: it is agreed, and ${n} may read it out.`
-        : `More than half of the notebooks have pages ${from} to ${index} now: they are agreed, and ${n} may read them out.`,
-    expert: `${n}, leading term ${term}, found ${from === index ? `entry ${index}` : `entries ${from} to ${index}`} on a majority: committed, with all before.`,
+        ? `More than half of the notebooks have line ${index}, so it's settled.`
+        : `More than half of the notebooks have lines ${from} to ${index}, so they're settled.`,
+    expert: `${n}, the leader of term ${term}, committed ${from === index ? `entry ${index}` : `entries ${from} to ${index}`}, which a majority has stored.`,
     source: "Raft §5.3, §5.4.2",
     weight: "detail",
   }),
   "snapshot-taken": (n, { index, term }: InTerm & At) => ({
     label: "snapshot taken",
-    eli5: `${n}'s notebook has grown thick. It writes the result of pages 1 to ${index} on one sheet and tears old pages out.`,
+    eli5: `${n}'s notebook is getting full, so ${n} sums up lines 1 to ${index} on one page.`,
     expert: `${n} took a snapshot of its state machine up to entry ${index} of term ${term} and discarded older entries.`,
     source: "Raft §7",
   }),
   "snapshot-sent": (n, { follower, index }: OfFollower) => ({
     label: "snapshot sent",
-    eli5: `${follower} needs pages that ${n} has torn out. ${n} sends it the sheet with their result.`,
-    expert: `${follower} is behind ${n}'s first entry: ${n} sends its snapshot up to entry ${index} instead.`,
+    eli5: `${follower} needs lines that ${n} has erased, so ${n} sends the summary page.`,
+    expert: `${follower} needs entries that ${n} has discarded, so ${n} sent its snapshot up to entry ${index}.`,
     source: "Raft §7, InstallSnapshot RPC",
   }),
   "snapshot-installed": (n, { leader, index }: OfLeader & At) => ({
     label: "snapshot installed",
-    eli5: `${n} takes over ${leader}'s sheet, in place of pages 1 to ${index}.`,
-    expert: `${n} installed ${leader}'s snapshot: its state machine stands at entry ${index}.`,
+    eli5: `${n} copies ${leader}'s summary of lines 1 to ${index}.`,
+    expert: `${n} installed ${leader}'s snapshot, which brings its state machine up to entry ${index}.`,
     source: "Raft §7, Figure 13",
   }),
   "duplicate-recognised": (n, { client, op }: Request) => ({
-    label: "duplicate recognised",
-    eli5: `${client} has asked for this before. ${n} gives the same answer as then and does nothing more.`,
-    expert: `${n} found request ${op} in ${client}'s session: it answers as before and changes nothing.`,
+    label: "duplicate recognized",
+    eli5: `${client} already asked for this, so ${n} just repeats the answer.`,
+    expert: `${n} found request ${op} in ${client}'s session, so it returned the saved response without applying the request again.`,
     source: "Raft §8; Ongaro 2014 §6.3",
   }),
   "read-queued": (n, { client, index, round }: OfClient & At & { readonly round: number }) => ({
     label: "read queued",
-    eli5: `${client} wants to know something. Before it answers, ${n} asks around whether it is still captain.`,
+    eli5: `${client} has a question. Before answering, ${n} asks the team, “Am I still captain?”`,
     expert: `${n} notes commit index ${index} for ${client}'s read and begins heartbeat round ${round} to confirm that it still leads.`,
     source: "Ongaro 2014 §6.4",
     weight: "detail",
   }),
   "read-confirmed": (n, { clients, index }: At & { readonly clients: readonly NodeId[] }) => ({
     label: "read confirmed",
-    eli5: `More than half say that ${n} is still captain. So what its notebook says is the newest, and it answers ${list(clients)}.`,
-    expert: `A majority answered the round: ${n} still led when it began, so that its state at entry ${index} or later answers ${list(clients)}.`,
+    eli5: `More than half say that ${n} is still captain, so ${n} answers ${list(clients)}.`,
+    expert: `A majority confirmed that ${n} was still the leader, so it answered ${list(clients)} from its state at entry ${index} or later.`,
     source: "Ongaro 2014 §6.4",
   }),
   "read-unconfirmed": (n, { client }: OfClient) => ({
     label: "read unconfirmed",
-    eli5: `${n} believes that it is captain and answers ${client} without asking anybody.`,
-    expert: `${n} answered ${client} from its own state without confirming that it still leads: it may have been deposed unawares.`,
+    eli5: `${n} answers ${client} without checking who's captain now.`,
+    expert: `${n} answered ${client} from its own state without confirming that it's still the leader.`,
     source: "Raft §8",
   }),
   "lease-read": (n, { client, left }: OfClient & { readonly left: Micros }) => ({
     label: "lease read",
-    eli5: `${n} heard from more than half a moment ago, and they promised to choose nobody else for a while. So it answers ${client} at once.`,
+    eli5: `More than half of the team just agreed to keep ${n} as captain for a while, so ${n} answers ${client} right away.`,
     expert: `${n} answered ${client} from its state: by its own clock its lease lasts ${formatSeconds(left)} longer.`,
     source: "Ongaro 2014 §6.4.1",
   }),
   "follower-read": (n, { client, index }: OfClient & At) => ({
     label: "follower read",
-    eli5: `${n} tells ${client} what its own notebook says, be it old or new.`,
+    eli5: `${n} reads ${client} what's in the notebook, even though it might be old.`,
     expert: `${n} answered ${client} from its state at entry ${index}, which may be behind.`,
     source: "Ongaro 2014 §6.4",
   }),
@@ -351,71 +351,71 @@ export const logEvents = {
   redirected: (n, { client, leader }: OfClient & { readonly leader: NodeId | null }) => ({
     label: "redirected",
     eli5: leader
-      ? `${n} is not the captain and sends ${client} to ${leader}.`
-      : `${n} is not the captain and knows of none.`,
+      ? `${n} isn't the captain and sends ${client} to ${leader}.`
+      : `${n} isn't the captain and doesn't know who is.`,
     expert: leader
-      ? `${n} rejected ${client}'s request: only the leader appends, and it believes that is ${leader}.`
-      : `${n} rejected ${client}'s request: only the leader appends; it knows no leader.`,
+      ? `${n} isn't the leader, so it redirected ${client} to ${leader}.`
+      : `${n} rejected ${client}'s request, because it isn't the leader and doesn't know who is.`,
     source: "Raft §8",
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
+// The names of the invariants, and the messages for their violations.
 
 export const invariantInfo = {
   electionSafety: {
     id: "election-safety",
     title: "Election Safety",
-    eli5: "In each election at most one captain is chosen.",
+    eli5: "An election never has two winners.",
     source: "Raft §5.2, Figure 3",
   },
   leaderHasQuorum: {
     id: "leader-has-quorum",
     title: "A leader leads a majority",
-    eli5: "A captain whom most friends cannot answer does not stay captain.",
+    eli5: "A captain who can't hear most of the team stops being captain.",
     source: "Ongaro 2014 §6.2",
   },
   healthyLeaderStays: {
     id: "healthy-leader-stays",
     title: "A healthy leader is not deposed",
-    eli5: "While most friends hear their captain, nobody who was away can overthrow it.",
+    eli5: "A friend who's been away can't push out a captain who's doing fine.",
     source: "Ongaro 2014 §9.6",
   },
   storedIsCommitted: {
     id: "stored-is-committed",
     title: "A log that a majority stores is committed",
-    eli5: "When most friends have the captain's whole notebook, every page in it is agreed.",
+    eli5: "When most friends have copied the captain's whole notebook, every line is settled.",
     source: "Raft §5.4.2, §8",
   },
   stateMachineSafety: {
     id: "state-machine-safety",
     title: "State Machine Safety",
-    eli5: "What one friend has read out from page 5 of the notebook, nobody reads out differently.",
+    eli5: "Once a line is settled, it says the same thing for everyone.",
     source: "Raft §5.4.3, Figure 3",
   },
   leaderCompleteness: {
     id: "leader-completeness",
     title: "Leader Completeness",
-    eli5: "Every new captain's notebook has all the pages that were agreed.",
+    eli5: "A new captain always has every settled line.",
     source: "Raft §5.4, Figure 3",
   },
   logMatching: {
     id: "log-matching",
     title: "Log Matching",
-    eli5: "If two notebooks have the same page 5 from the same captain, all pages before it are the same too.",
+    eli5: "If two notebooks have the same line from the same captain, all the lines before it match too.",
     source: "Raft §5.3, Figure 3",
   },
   leaderAppendOnly: {
     id: "leader-append-only",
     title: "Leader Append-Only",
-    eli5: "A captain only adds pages to its notebook; it never tears one out.",
+    eli5: "A captain only adds lines and never erases one.",
     source: "Raft §5.3, Figure 3",
   },
   effectOnce: {
     id: "effect-once",
     title: "A repeated request takes effect once",
-    eli5: "If you ask twice because you heard no answer, it is still done only once.",
+    eli5: "If you ask twice because you didn't hear the answer, it still happens only once.",
     source: "Raft §8; Ongaro 2014 §6.3",
   },
 };
@@ -426,8 +426,8 @@ export const verdicts = {
     expert: `${first} and ${id} were both elected leader in term ${term}.`,
   }),
   leaderWithoutQuorum: (id: string, since: Micros, currentTerm: number) => ({
-    eli5: `${id} stays captain although most friends have not answered it since ${formatSeconds(since)}.`,
-    expert: `${id} is still leader of term ${currentTerm}, though no majority has answered it since ${formatSeconds(since)}: nothing can be committed, and nobody else is elected where its heartbeats still arrive.`,
+    eli5: `${id} is still captain, even though most friends haven't answered since ${formatSeconds(since)}.`,
+    expert: `${id} is still the leader of term ${currentTerm}, but it hasn't heard from a majority since ${formatSeconds(since)}. It can't commit anything, and followers that get its heartbeats won't replace it.`,
   }),
   leaderDeposed: (
     id: string,
@@ -435,12 +435,12 @@ export const verdicts = {
     majority: string,
     leading: { id: string; currentTerm: number },
   ) => ({
-    eli5: `${id} starts election ${currentTerm} although ${majority} all hear their captain ${leading.id}.`,
-    expert: `${id} entered term ${currentTerm} and will depose ${leading.id}, which leads term ${leading.currentTerm} in unbroken touch with the majority ${majority}.`,
+    eli5: `${id} starts election ${currentTerm}, even though ${majority} can all hear Captain ${leading.id}.`,
+    expert: `${id} entered term ${currentTerm} and will depose ${leading.id}, the leader of term ${leading.currentTerm}, which never lost contact with its majority (${majority}).`,
   }),
   leftUncommitted: (id: string, currentTerm: number, index: number, term: number) => ({
-    eli5: `Most friends have page ${index} of captain ${id}'s notebook, but it is not agreed. It waits until somebody asks for something new.`,
-    expert: `A majority stores all of ${id}'s log, but it cannot commit entry ${index} of term ${term}: it has no entry of its own term ${currentTerm}, until a client sends a new request.`,
+    eli5: `Most friends have line ${index} of Captain ${id}'s notebook, but it won't be settled until someone asks for something new.`,
+    expert: `A majority has stored ${id}'s whole log, but it can't commit entry ${index} from term ${term} until a client request gives it an entry in term ${currentTerm}.`,
   }),
   appliedDifferently: (
     node: string,
@@ -448,8 +448,8 @@ export const verdicts = {
     first: { node: string; term: number },
     term: number,
   ) => ({
-    eli5: `${node} read out something else from page ${index} than ${first.node} had before.`,
-    expert: `${node} applied entry ${index} of term ${term}, where ${first.node} had applied entry ${index} of term ${first.term}: the state machines have parted.`,
+    eli5: `${node} and ${first.node} followed different plans from line ${index}.`,
+    expert: `${node} applied entry ${index} from term ${term}, but ${first.node} applied entry ${index} from term ${first.term}. Their state machines have diverged.`,
   }),
   committedEntryMissing: (
     id: string,
@@ -458,15 +458,15 @@ export const verdicts = {
     entry: { term: number; by: string; in: number },
     held: string,
   ) => ({
-    eli5: `${id} became captain although page ${index}, which everybody had agreed on, is missing from its notebook.`,
-    expert: `${id} leads term ${term} without entry ${index} of term ${entry.term}, which ${entry.by} committed in term ${entry.in}; there it holds ${held}.`,
+    eli5: `${id} became captain without line ${index}, which was already settled.`,
+    expert: `${id} leads term ${term} without entry ${index} of term ${entry.term}, which ${entry.by} committed in term ${entry.in}. At that index, it has ${held}.`,
   }),
   logsDiffer: (id: string, other: string, agreed: number, index: number, term: number) => ({
-    eli5: `The notebooks of ${id} and ${other} have the same page ${agreed}, but different pages ${index} before it.`,
+    eli5: `${id} and ${other} have the same line ${agreed}, but they disagree about line ${index}.`,
     expert: `${id} and ${other} both hold entry ${agreed} of term ${term}, yet their entries ${index} differ.`,
   }),
   entryRemoved: (after: { id: string; currentTerm: number }, index: number) => ({
-    eli5: `Captain ${after.id} tore page ${index} out of its notebook.`,
+    eli5: `Captain ${after.id} erased line ${index}.`,
     expert: `${after.id}, leading term ${after.currentTerm}, no longer holds its entry ${index}.`,
   }),
   doneTwice: (client: string, write: Operation, op: number, firstIndex: number, index: number) => ({
@@ -475,32 +475,32 @@ export const verdicts = {
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for each inspector row. */
 export const help = {
   currentTerm: "The latest term it has seen.",
-  votedFor: "Who got its vote in this term.",
+  votedFor: "The candidate that it voted for in this term.",
   log: "All entries, committed or not, that no snapshot has replaced.",
   snapshot: "The state machine as of that entry, in place of the entries.",
-  leader: "Whom it believes to lead this term.",
-  commitIndex: "Up to here a majority holds the log.",
-  "last heard": "When the leader was last heard, by its own clock.",
-  store: "What the committed entries amount to.",
-  sessions: "Each client's last request that was done; what is asked again is not done again.",
-  granted: "Who has said yes.",
+  leader: "The leader of this term, as far as it knows.",
+  commitIndex: "The index of the last entry that it knows is committed.",
+  "last heard": "When it last heard from the leader, by its own clock.",
+  store: "The result of applying the committed entries.",
+  sessions: "Each client's last applied request, which is used to detect duplicates.",
+  granted: "The servers that have granted their votes.",
   nextIndex: "The next entry to send to each follower.",
-  matchIndex: "How far each follower's log is known to agree.",
+  matchIndex: "The last index at which each follower's log is known to match.",
   "heard from": "Followers that answered since the last quorum check.",
-  round: "Its heartbeats are numbered, so that it knows which of them a majority has answered.",
+  round: "The number of its latest round of heartbeats.",
   "reads waiting": "Reads that wait for a majority to confirm that it still leads.",
-  "lease until": "Until then, by its own clock, it answers reads at once.",
+  "lease until": "Until this time on its own clock, it answers reads immediately.",
 };
 
-// What the knobs of elections are for.
+// The election parameters.
 
 export const electionTimeout: Omit<Parameter, "values"> = {
   id: "election-timeout",
   label: "Election timeout",
-  help: "How long a follower waits for its leader. Short finds a crash sooner, but too short deposes leaders that are well.",
+  help: "How long a follower waits to hear from the leader. A short timeout detects crashes sooner, but can depose a healthy leader.",
   atStart: true,
   excludeFromSearch: true,
 };
@@ -508,7 +508,7 @@ export const electionTimeout: Omit<Parameter, "values"> = {
 export const randomTimeouts: Parameter = {
   id: "random-timeouts",
   label: "Random timeouts",
-  help: "Off: every election timeout is the shortest one. Servers that begin to wait together split the vote again and again.",
+  help: "When this is off, every server uses the shortest timeout, so servers that start waiting together keep splitting the vote.",
   excludeFromSearch: true,
   values: [
     { value: "on", label: "On" },

@@ -1,4 +1,4 @@
-/** How Raft's servers and their messages show. */
+/** Draws Raft's servers and their messages. */
 import {
   describeOperation,
   EMPTY_LOG,
@@ -25,6 +25,8 @@ import {
   type NodeStyle,
   type Rows,
   type StateStyle,
+  type StoredRow,
+  type Tape,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
 import type { Command, RaftMessage } from "./messages.ts";
@@ -44,7 +46,7 @@ const stateStyles = {
   preCandidate: { role: "asking", tone: "candidate", shape: "dashed", ring: "electionTimeout" },
 } satisfies Record<string, StateStyle>;
 
-/** A follower without a vote: one that waits to be added, or has been removed. */
+/** The style of a follower that can't vote, because it's waiting to be added or has been removed. */
 const SPARE = { role: "no vote", tone: "plain", shape: "rounded" } as const;
 
 const reply = { glyph: "circle", tone: "follower" } as const;
@@ -129,7 +131,42 @@ const style: NodeStyle<RaftContext, RaftDisk> = {
 
 export const serverRenderer = createRenderer(style);
 
-/** Also says what a server has carried out: what it would answer by itself. */
+/** Draws a server with its vote in the current term and the last write in its log. */
+export const voteRenderer = createRenderer<RaftContext, RaftDisk>({
+  ...style,
+  room: { role: true, rows: 2 },
+  view: (server, stateName) => ({
+    ...style.view(server, stateName),
+    rows: rowsOf(server.votedFor, server.log, server.commitIndex),
+  }),
+  down: (disk) => ({
+    ...style.down!(disk),
+    rows: rowsOf(
+      disk.votedFor ?? null,
+      disk.log ?? EMPTY_LOG,
+      disk.snapshot?.lastIncludedIndex ?? 0,
+    ),
+  }),
+});
+
+/** Draws a server with its log beside it, so that all the logs line up. */
+export const logRenderer = createRenderer<RaftContext, RaftDisk>({
+  ...style,
+  room: { tapes: { count: 1, entries: 7 }, status: 0 },
+  view(server, stateName) {
+    const tape = tapeOf(server.log, server.commitIndex);
+    return {
+      ...style.view(server, stateName),
+      tapes: [stateName === "leader" ? { ...tape, authority: server.currentTerm } : tape],
+    };
+  },
+  down: (disk) => ({
+    ...style.down!(disk),
+    tapes: [tapeOf(disk.log ?? EMPTY_LOG, disk.snapshot?.lastIncludedIndex ?? 0)],
+  }),
+});
+
+/** Adds the server's store to its status line, which shows what a local read would return. */
 export const storeRenderer = createRenderer<RaftContext, RaftDisk>({
   ...style,
   view(server, stateName) {
@@ -139,7 +176,7 @@ export const storeRenderer = createRenderer<RaftContext, RaftDisk>({
   },
 });
 
-/** What a server is busy with, in a few words; null when nothing is worth a line. */
+/** Returns a server's status line, or null if there's nothing to report. */
 function captionOf(server: RaftContext, stateName: string): string | null {
   const { configuration, index } = server.members;
   const { voters, outgoing } = configuration;
@@ -148,10 +185,10 @@ function captionOf(server: RaftContext, stateName: string): string | null {
     const count =
       stateName === "candidate"
         ? plural(length, "{n} vote", "{n} votes")
-        : plural(length, "{n} promise", "{n} promises");
+        : plural(length, "{n} pre-vote", "{n} pre-votes");
     return `${count}, needs ${isJoint(configuration) ? "two majorities" : majority(voters.length)}`;
   }
-  // Until a leader is known, everybody wants to know who got the vote.
+  // A follower's vote matters only until it learns who won.
   if (stateName === "follower" && server.leader === null && server.votedFor !== null)
     return isVoter(configuration, server.id) || server.votedFor !== server.id
       ? `voted for ${server.votedFor}`
@@ -226,13 +263,13 @@ function termBadge(term: number): Badge {
   return { text: String(term), epoch: term, title: `term ${term}` };
 }
 
-/** How many entries are shown. */
+/** The maximum number of entries in a view. */
 const SHOWN = 24;
 
-/** Most steps leave a log and its commit index as they were. */
+/** Caches each log's cells, because most steps change neither the log nor its commit index. */
 const shownOf = new WeakMap<Log<Command>, { commitIndex: number; cells: readonly Cell[] }>();
 
-/** The log's last entries, by term; in front of them what a snapshot stands for. */
+/** Returns a cell for each of the log's last entries, preceded by one for the snapshot. */
 function cellsOf(log: Log<Command>, commitIndex: number): readonly Cell[] {
   const known = shownOf.get(log);
   if (known?.commitIndex === commitIndex) return known.cells;
@@ -267,7 +304,54 @@ function makeCells(log: Log<Command>, commitIndex: number): Cell[] {
   return [compacted, ...cells];
 }
 
-/** What an entry writes. */
+/** Returns rows for a vote and the log's last write. The candidate's number picks the color, so that rivals differ. */
+function rowsOf(votedFor: string | null, log: Log<Command>, commitIndex: number): StoredRow[] {
+  const vote: StoredRow =
+    votedFor === null
+      ? { value: "none", text: "no vote", pending: true, title: "It hasn’t voted in this term." }
+      : {
+          value: votedFor.slice(1),
+          text: `vote: ${votedFor}`,
+          title: `It voted for ${votedFor} in this term.`,
+        };
+  const position = log.entries.findLastIndex(({ command }) => valueIn(command) !== null);
+  const command = log.entries[position]?.command;
+  if (command?.is !== "operation") return [vote];
+  const value = formatValue(command.operation.value);
+  const pending = log.baseIndex + position + 1 > commitIndex;
+  const title = `The last write in its log${pending ? ", not known to be committed" : ""}`;
+  return [vote, { value, text: `${command.operation.key} = ${value}`, pending, title }];
+}
+
+/** Caches tapes by the cells that they're made from. */
+const tapes = new WeakMap<readonly Cell[], Tape>();
+
+/** Returns the end of a log as a tape. Each index that a snapshot has replaced gets a pale entry. */
+function tapeOf(log: Log<Command>, commitIndex: number): Tape {
+  const cells = cellsOf(log, commitIndex);
+  const known = tapes.get(cells);
+  if (known) return known;
+  const end = lastIndex(log);
+  const first = Math.max(1, end - SHOWN + 1);
+  const entries = Array.from({ length: end - first + 1 }, (_, i): Tape["entries"][number] => {
+    const index = first + i;
+    if (index <= log.baseIndex)
+      return { text: "snap", ink: log.baseTerm, state: "consumed", title: cells[0]!.title };
+    const { term, command } = log.entries[index - log.baseIndex - 1]!;
+    return {
+      text: valueIn(command) ?? (command.is === "operation" ? command.operation.f : "no-op"),
+      ink: term,
+      tag: `t${term}`,
+      title: cells.at(index - end - 1)!.title,
+      ...(index > commitIndex && { state: "pending" }),
+    };
+  });
+  const tape = { first, entries };
+  tapes.set(cells, tape);
+  return tape;
+}
+
+/** Returns the value that an entry writes, or null if it isn't a write. */
 function valueIn(command: Command): string | null {
   if (command.is !== "operation" || command.operation.f !== "write") return null;
   return formatValue(command.operation.value);
@@ -276,7 +360,7 @@ function valueIn(command: Command): string | null {
 function describeCommand(command: Command): string {
   switch (command.is) {
     case "noop":
-      return "empty, opens the term";
+      return "no-op that starts the term";
     case "operation":
       return describeOperation(command.operation);
     case "configuration":
