@@ -137,7 +137,7 @@ test("the split-vote preset splits the vote, with or without pre-vote", async ()
         (row) =>
           row.time >= 12 * SECOND &&
           row.label === "election lost" &&
-          row.expert.includes(`term ${term + 1}:`),
+          row.expert.includes(`in term ${term + 1}. It can no longer`),
       );
       expect(lost.length, `seed ${seed}, pre-vote ${rule}`).toBeGreaterThanOrEqual(3);
     }
