@@ -374,7 +374,8 @@ function drawDynamicLayer(
     );
   for (const { path, box, state } of breakersOf(scene, plan)) drawBreaker(pen, path, box, state);
   nodes.drawDials(ctx, renderFrame);
-  drawPulses(ctx, palette, layout, renderFrame.pulses, renderFrame.now);
+  // A pulse sweeps across its node's badge, so a paused run, which shows the settled state, has none.
+  if (scene.playing) drawPulses(ctx, palette, layout, renderFrame.pulses, renderFrame.now);
   drawNodeHighlight(ctx, renderFrame, scene.pointed, false);
   drawNodeHighlight(ctx, renderFrame, scene.selected, true);
   const envelopes = usesEnvelopes(marks, layout);
