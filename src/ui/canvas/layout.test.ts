@@ -194,4 +194,20 @@ describe("footprints", () => {
     }));
     expect(layOut(grid, 1280, 720, false).dots).toBe(true);
   });
+
+  it("keep the body of the only database among dots, if it has space", () => {
+    const grid = Array.from({ length: 100 }, (_, i) => ({
+      id: `n${i}`,
+      kind: "server",
+      room: {},
+      place: { x: (i % 10) / 18, y: Math.floor(i / 10) / 9 },
+    }));
+    const bodiesWith = (x: number) => {
+      const db = { id: "db", kind: "database", room: { rows: 1 }, place: { x, y: 0.5 } };
+      const { positions } = layOut([...grid, db], 1280, 720, false);
+      return [...positions.values()].filter(({ anatomy }) => anatomy).map(({ id }) => id);
+    };
+    expect(bodiesWith(0.9)).toEqual(["db"]);
+    expect(bodiesWith(0.2)).toEqual([]);
+  });
 });

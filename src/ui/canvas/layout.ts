@@ -7,6 +7,7 @@ import { isLargeCluster, type NodeInfo } from "../../worker/messages/manifest.ts
 import { fitInto, packRows, separate, type Item } from "./arrange.ts";
 import {
   boxAround,
+  boxesOverlap,
   distance,
   grow,
   placeBox,
@@ -49,7 +50,7 @@ export interface Layout {
   readonly r: number;
   /** The factor by which bodies and text are enlarged. It's never below 1. */
   readonly scale: number;
-  /** Whether the nodes are drawn as dots. */
+  /** Whether the nodes are drawn as dots. A node that is the only one of its kind may still have a body. */
   readonly dots: boolean;
   /** Whether there are too many nodes to list their links or to give each one a button. */
   readonly largeCluster: boolean;
@@ -145,17 +146,9 @@ export function layOut(
     const positions = nodes.map(({ id, kind, room }, i): NodePosition => {
       const anatomy = anatomies[i]!;
       const at = { x: Math.round(points[i]!.x), y: Math.round(points[i]!.y) };
-      const box = placeBox(anatomy.body, at, scale);
       return {
         id,
-        ...at,
-        r: Math.min(box.width, box.height) / 2,
-        ring: Math.max(box.width, box.height) / 2,
-        box,
-        solid: placeBox(anatomy.solid, at, scale),
-        footprint: placeBox(anatomy.footprint, at, scale),
-        anatomy,
-        scale,
+        ...placeBody(anatomy, at, scale),
         client: kind === "client",
         look: anatomy.kind === "user" ? users++ : 0,
         ownWords: room === undefined,
@@ -170,12 +163,29 @@ export function layOut(
       positions: byId(positions),
     };
   }
+  const { r, positions } = layOutDots(nodes, area, toCanvas, fill);
   return {
     ...shared,
-    ...layOutDots(nodes, area, toCanvas, fill),
+    r,
+    positions: withLandmarks(nodes, positions, area, nameOf),
     scale: 1,
     dots: true,
     circle: null,
+  };
+}
+
+/** Returns the geometry of a body whose center is `at`. */
+function placeBody(anatomy: Anatomy, at: Point, scale: number) {
+  const box = placeBox(anatomy.body, at, scale);
+  return {
+    ...at,
+    r: Math.min(box.width, box.height) / 2,
+    ring: Math.max(box.width, box.height) / 2,
+    box,
+    solid: placeBox(anatomy.solid, at, scale),
+    footprint: placeBox(anatomy.footprint, at, scale),
+    anatomy,
+    scale,
   };
 }
 
@@ -326,6 +336,47 @@ function layOutDots(
     };
   });
   return { r, positions: byId(positions) };
+}
+
+/** The space around a body among dots. It keeps a dot's repaint area away from the body. */
+const LANDMARK_GAP = 8;
+
+/**
+ * Gives a body back to each dot that is the only node of its kind and declares `room`, such as the one database behind
+ * a hundred web servers. They all stay dots if their bodies would touch another node.
+ */
+function withLandmarks(
+  nodes: readonly NodeInfo[],
+  dots: Layout["positions"],
+  area: Box,
+  nameOf: (id: string) => string,
+): Layout["positions"] {
+  const unique = nodes.filter(
+    (node) =>
+      node.room &&
+      node.kind !== "client" &&
+      !nodes.some((other) => other !== node && other.kind === node.kind),
+  );
+  for (const detail of ["full", "tight", "brief", "small"] as const) {
+    const bodies = unique.map((node): NodePosition => {
+      const dot = dots.get(node.id)!;
+      const anatomy = anatomyOf(node, nameOf(node.id), detail);
+      const { x, y, width, height } = anatomy.footprint;
+      const at = {
+        x: Math.round(Math.max(area.x - x, Math.min(area.x + area.width - width - x, dot.x))),
+        y: Math.round(Math.max(area.y - y, Math.min(area.y + area.height - height - y, dot.y))),
+      };
+      return { ...dot, ...placeBody(anatomy, at, 1) };
+    });
+    const all = [...new Map([...dots, ...byId(bodies)]).values()];
+    const isClear = (body: NodePosition) =>
+      all.every(
+        (other) =>
+          other === body || !boxesOverlap(grow(body.footprint, LANDMARK_GAP), other.footprint),
+      );
+    if (bodies.every(isClear)) return byId(all);
+  }
+  return dots;
 }
 
 /** Returns the distance between the closest pair of points. */

@@ -58,7 +58,7 @@ export class NodeLayer {
       const before = this.seen.get(id);
       if (shifted && frame.view.tapes) changed.add(id);
       if (before?.frame === frame) continue;
-      const look = lookOf(frame, dots);
+      const look = lookOf(frame, dots && !plan.layout.positions.get(id)?.anatomy);
       this.seen.set(id, { frame, look });
       if (before?.look === look) continue;
       changed.add(id);

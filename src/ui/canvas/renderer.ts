@@ -166,7 +166,8 @@ export class Renderer {
   withPills(marks: readonly Mark[], around: Surroundings): Mark[] {
     const { scene, plan, palette, ghosts } = around;
     const { layout } = plan;
-    if (marks.length === 0 || layout.dots || marks.length > MANY_MESSAGES) return [...marks];
+    if (layout.dots) return hideBehind(marks, this.nodes.occupied());
+    if (marks.length === 0 || marks.length > MANY_MESSAGES) return [...marks];
     const few = usesEnvelopes(marks, layout) && scene.quiet !== true;
     const size = glyphSize(layout.r, marks.length);
     const lost = ghosts
@@ -319,6 +320,15 @@ export class Renderer {
       if (boxesOverlap(repaintBox(other), box)) this.nodes.paint(ctx, other.id, renderFrame);
     ctx.restore();
   }
+}
+
+/** Hides the moving messages that are passing behind one of the boxes. */
+function hideBehind(marks: readonly Mark[], boxes: readonly Box[]): Mark[] {
+  return marks.map((mark) =>
+    mark.waits === null && boxes.some((box) => boxesOverlap(box, boxAround(mark, 12, 12)))
+      ? { ...mark, covered: true }
+      : mark,
+  );
 }
 
 /** The parts of a scene that the cached layers show. */
