@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
-test("a confirmed write that the database loses violates durability, outside the model", () => {
+test("an acknowledged write that the database loses violates durability, outside the model", () => {
   const script =
     "set workload off; at 1s client w1 write menu Oslo; at 2s crash db; at 2.1s restart db";
   expect(resultOf(play(scenario, script, 3), "durable").verdict).toBe("holds");
@@ -12,11 +12,20 @@ test("a confirmed write that the database loses violates durability, outside the
   expect(result.expert).toContain("db’s disk was wiped");
 });
 
-test("a read that misses a confirmed write is stale with write-back, too", () => {
+test("a read that misses an acknowledged write is stale with write-back, too", () => {
   const verdictOf = (script: string) =>
     resultOf(play(scenario, script, 4), "no-stale-reads").verdict;
   expect(verdictOf("8-write-back.txt")).toBe("violated");
   expect(verdictOf("set policy write-back; set writes 50")).toBe("holds");
+});
+
+test.each([
+  ["3-an-old-value-comes-late.txt", "w3", "stale"],
+  ["4-a-lease.txt", "w3", null],
+  ["8-write-back.txt", "w2", "stale"],
+  ["8-write-through.txt", "w2", null],
+])("%s marks the read of %s as %s", (script, id, word) => {
+  expect(play(scenario, script, 2).world.node(id).annotation).toBe(word);
 });
 
 test.each(["crash cache", "crash db"])("reads count against the hit ratio after “%s”", (fault) => {

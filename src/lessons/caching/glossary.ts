@@ -1,4 +1,4 @@
-/** The words of caches, in English. */
+/** The glossary terms for caching. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Scaling out";
@@ -9,9 +9,9 @@ export const terms: readonly Term[] = [
     term: "cache-aside",
     also: ["look-aside cache", "lazy loading"],
     about: TOPIC,
-    eli5: "First look at the board. If it is empty, ask the cook and write the answer on the board.",
+    eli5: "Check the board first. If it’s empty, ask the cook and write the answer on the board.",
     expert:
-      "The application reads the cache first, loads from the database after a miss and sets the value itself. After a write to the database it deletes the copy.",
+      "The application reads the cache first. After a miss, it queries the database and fills the cache itself. After a write to the database, it deletes the cached copy.",
     related: ["time-to-live", "cache-stampede"],
   },
   {
@@ -21,7 +21,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "How long the chalk lasts on the board.",
     expert:
-      "How long a copy may be used before it must be loaded anew. It bounds how old a read can be when an invalidation is lost, and each end of it costs a miss.",
+      "How long a cached copy can be used before it expires. It limits how stale a read can be when an invalidation is lost, but each expiration costs a miss.",
     related: ["cache-aside", "cache-stampede"],
   },
   {
@@ -29,9 +29,9 @@ export const terms: readonly Term[] = [
     term: "cache stampede",
     also: ["dog-piling"],
     about: TOPIC,
-    eli5: "The board is empty, and all children run to the cook at once.",
+    eli5: "The board is empty, so all the kids run to the cook at the same time.",
     expert:
-      "A busy key leaves the cache, and all who miss it load the same value: 1 + reads per second × time until the new copy is there. Remedies: single flight, refreshing early, serving the old value meanwhile.",
+      "A popular key expires, and every reader that misses sends the same query. That makes 1 + reads per second × refill time queries. You can prevent it with single flight, by refreshing early, or by serving the stale value during the refill.",
     related: ["cache-aside", "time-to-live", "single-flight"],
   },
   {
@@ -39,9 +39,9 @@ export const terms: readonly Term[] = [
     term: "single flight",
     also: ["request coalescing", "request collapsing"],
     about: TOPIC,
-    eli5: "One child asks the cook, and the others wait for the answer.",
+    eli5: "One kid asks the cook, and the others wait for the answer.",
     expert:
-      "Of several requests for the same thing at the same time only one is carried out, and all get its result. Within one process it is a map of calls under way; across processes it takes a lock or a lease at the cache.",
+      "When several requests need the same value at the same time, only one loads it, and the rest share the result. Within a process, this takes a map of the calls in progress. Across processes, it takes a lock or a lease at the cache.",
     related: ["cache-stampede"],
   },
 ];

@@ -5,10 +5,15 @@ export const lab: LabGuide = {
     five: "The cook knows what’s for lunch, but the kitchen is far away. The kids write the answer on a board so that everyone can read it quickly.",
     student:
       "Web servers show a lunch menu that’s stored in a slow database. A cache keeps a copy in memory until its [time to live](term:time-to-live) runs out, so most reads skip the database.",
+    expert:
+      "One key is stored in a database with 60 ms queries and cached with a [time to live](term:time-to-live). Each miss comes with a lease, as in Facebook’s memcached.",
   },
   mainSetting: { parameter: "policy" },
   traffic: workloadTraffic,
-  requests: { "*": ["write menu {value}", "read menu"] },
+  requests: {
+    w1: ["write menu pizza", "read menu", "write menu soup", "read menu"],
+    "*": ["write menu tacos", "read menu", "write menu salad", "read menu"],
+  },
   window: 3 * SECOND,
   stuckAfter: 0.5 * SECOND,
   metrics: [
@@ -20,7 +25,7 @@ export const lab: LabGuide = {
       settings: { policy: "cache-aside", "invalidate-after-write": "on" },
       down: "cache",
       text: {
-        five: "Without the board, the kids have to ask the cook. A kid who changes lunch has to wait until the board can be wiped.",
+        five: "Without the board, the kids have to ask the cook. A kid who changes lunch has to wait until the board can be erased.",
         student:
           "When the cache doesn’t respond, reads fall back to the slower database. A write isn’t acknowledged until the cached copy has been deleted, so writes need the cache.",
       },
@@ -31,7 +36,7 @@ export const lab: LabGuide = {
       text: {
         five: "New lunches go on the board first, and the cook hears later. If the board gets erased before then, the new lunch is forgotten.",
         student:
-          "With write-back, a crash of the cache loses acknowledged writes that haven’t reached the database. Reads can fall back to the database, but new writes need the cache.",
+          "With write-back, a cache crash loses acknowledged writes that haven’t reached the database. Reads can fall back to the database, but new writes need the cache.",
       },
     },
     {
@@ -61,6 +66,54 @@ export const lab: LabGuide = {
       },
     },
     {
+      fault: "none",
+      settings: { policy: "cache-aside", "invalidate-after-write": "off" },
+      text: {
+        five: "Nobody erases the board when lunch changes. The old lunch stays up until the chalk fades.",
+        student:
+          "Writes go to the database, but nothing deletes the cached copy. After a write, that copy is stale until it expires.",
+        expert: "Without invalidation, the TTL is the only bound on staleness.",
+      },
+    },
+    {
+      fault: "none",
+      settings: { lease: "off" },
+      text: {
+        five: "Nobody checks tickets. If lunch changes while a kid is walking back from the kitchen, that kid writes the old lunch on the board.",
+        student:
+          "The cache ignores leases. If a write happens during another server’s query, that server can put the old value back in the cache.",
+        expert:
+          "A set can overwrite a later invalidation. The window for this stale set lasts from the start of the query until the set arrives.",
+      },
+    },
+    {
+      fault: "none",
+      settings: { "single-flight": "off" },
+      text: {
+        five: "Nobody waits for a turn. Every kid who finds the board empty runs to the cook.",
+        student:
+          "Every web server that misses sends its own query. The more reads arrive while the cache is empty, the bigger the [stampede](term:cache-stampede).",
+      },
+    },
+    {
+      fault: "none",
+      settings: { policy: "write-back" },
+      text: {
+        five: "New lunches go on the board first, and the cook hears a little later.",
+        student:
+          "The cache acknowledges each write immediately and sends it to the database up to half a second later. Until then, the copy is dirty, and a cache crash would lose it.",
+      },
+    },
+    {
+      fault: "none",
+      settings: { policy: "write-through" },
+      text: {
+        five: "When lunch changes, the cook hears first, and then the new lunch goes on the board.",
+        student:
+          "The cache forwards each write to the database and then updates its own copy, so a write doesn’t cause a miss.",
+      },
+    },
+    {
       text: {
         five: "The kids check the board first. If it’s empty or they can’t see it, they take the long walk to the kitchen.",
         student:
@@ -72,16 +125,24 @@ export const lab: LabGuide = {
     {
       done: "crash cache",
       text: {
-        five: "Click the cache to take the board away. How long does it take to find out what’s for lunch?",
+        five: "Click the board to take it away. How long does it take to find out what’s for lunch?",
         student: "Crash the cache and watch the latency. Where do the reads go now?",
       },
     },
     {
       done: "crash db",
       text: {
-        five: "Use “Heal all,” wait a moment, and put the cook, db, to sleep. What still works?",
+        five: "Use “Heal all,” wait a moment, and put the cook to sleep. What still works?",
         student:
-          "Use “Heal all,” let the cache refill, and crash db. Which requests still succeed?",
+          "Use “Heal all,” let the cache refill, and crash the database. Which requests still succeed?",
+      },
+    },
+    {
+      done: "rule invalidate-after-write off",
+      text: {
+        five: "Use “Heal all,” and turn off “invalidate after write” so that nobody erases the board. Does it still match the cook?",
+        student:
+          "Use “Heal all,” and turn off the rule “invalidate after write.” How long does the cache disagree with the database?",
       },
     },
     {
@@ -89,7 +150,7 @@ export const lab: LabGuide = {
       text: {
         five: "Switch to write-back, then put the cook to sleep again. Can the kids change lunch now?",
         student:
-          "Switch to write-back, which starts a new run, and crash db again. Do writes succeed now?",
+          "Switch to write-back, which starts a new run, and crash the database again. Do writes succeed now?",
       },
     },
   ],

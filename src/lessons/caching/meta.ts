@@ -4,7 +4,7 @@ export default {
   id: "caching",
   title: "Caching",
   chapter: "Scaling out",
-  summary: "A fast copy in front of a slow database: when is it old, and what if it is gone?",
+  summary: "A cache makes reads fast. What happens when its copy is stale, or suddenly gone?",
   prerequisites: [],
   realWorld: ["memcached", "Redis", "nginx", "Varnish", "Caffeine"],
   difficulty: "beginner",

@@ -1,11 +1,11 @@
-/** Late and doubled messages, and a fast clock, with all rules on. */
+/** Late and duplicated messages, and a fast clock, with all rules on. */
 import { expect, test } from "vitest";
 import { checkClaims } from "../../sdk/teaching/claims.ts";
 import { scenario } from "./scenario.ts";
 
 test.each(
   Object.entries({
-    "write-through: a late confirmation does not bring an older version back": `
+    "write-through: a late acknowledgment does not bring an older version back": `
 set policy write-through
 set ttl 1
 latency cache>db 1500ms
@@ -23,7 +23,7 @@ at 1s client w1 write menu pizza
 at 1.6s latency cache>db 10ms
 at 1.7s client w1 write menu rice
 #= 4s db [menu=rice]`,
-    "a doubled write is committed once": `
+    "a duplicated write is committed once": `
 duplication w1>db 100%
 at 1s client w1 write menu pizza
 #try => never db note committed: version=3`,

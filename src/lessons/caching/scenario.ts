@@ -1,4 +1,4 @@
-/** Web servers of a school that show what there is for lunch: a database knows it, and a cache answers in its place. */
+/** Web servers show a school's lunch menu, which is stored in a database and copied into a cache. */
 import {
   dataOperations,
   nodeGroup,
@@ -20,7 +20,7 @@ import { parameters, rules } from "../../protocols/caching/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { KEY } from "../../protocols/caching/messages.ts";
-import { herd, hits } from "../../protocols/caching/metrics.ts";
+import { herd, hits, staleness } from "../../protocols/caching/metrics.ts";
 import {
   boundedStaleness,
   durable,
@@ -28,24 +28,25 @@ import {
   oneLoad,
 } from "../../protocols/caching/invariants.ts";
 import { progress } from "../../protocols/caching/progress.ts";
-import { legend, renderers } from "../../protocols/caching/view.ts";
+import { legend, renderersFor } from "../../protocols/caching/view.ts";
 import { webServer } from "../../protocols/caching/web-server.ts";
 
 const FIRST = { value: "soup", version: 1 };
+const KIDS = ["Lily", "Max", "Zoe"];
 
-/** Web servers under each other, ten at most, and then in further columns. */
+/** Places up to three web servers in a column, and more than that in a grid. */
 function inRows(web: readonly NodeId[]): Record<NodeId, Position> {
-  const rows = Math.min(10, web.length);
+  const rows = web.length > 3 ? Math.ceil(Math.sqrt(web.length)) : web.length;
   const position = (i: number): Position => ({
-    x: web.length > rows ? 0.05 + 0.06 * Math.floor(i / rows) : 0.15,
-    y: 0.08 + (0.8 * ((i % rows) + 0.5)) / rows,
+    x: web.length > rows ? 0.05 + (0.45 / rows) * Math.floor(i / rows) : 0.15,
+    y: 0.04 + (0.9 * ((i % rows) + 0.5)) / rows,
   });
   return Object.fromEntries(web.map((id, i) => [id, position(i)]));
 }
 
 function variantOf({ servers, policy }: Choices) {
   const web = Array.from({ length: numberOf(servers) }, (_, i) => `w${i + 1}`);
-  // Three web servers read 9.9 times a second, a hundred 1,000 times.
+  // Together, three web servers read 9.9 times per second, and a hundred read 1,000 times.
   const [low, high] = web.length > 3 ? [75, 85] : [183, 383];
   const config = { thinkLow: low * MILLISECOND, thinkHigh: high * MILLISECOND };
   const nodes: NodeSpec[] = [
@@ -55,15 +56,25 @@ function variantOf({ servers, policy }: Choices) {
   ];
   const layout = {
     ...inRows(web),
-    cache: { x: web.length > 3 ? 0.74 : 0.5, y: 0.18 },
-    db: { x: web.length > 3 ? 0.9 : 0.84, y: 0.66 },
+    cache: { x: 0.86, y: 0.22 },
+    db: { x: 0.86, y: 0.74 },
   };
-  /** Only what is written through the cache goes from there to the database. */
+  /** The cache talks to the database only if writes go through the cache. */
   const areLinked = (a: NodeSpec, b: NodeSpec): boolean =>
     a.kind === "client" ? b.kind !== "client" : b.kind === "client" || policy !== "cache-aside";
   const latency = uniformMs(8, 12);
   const links = (from: NodeSpec, to: NodeSpec) => (areLinked(from, to) ? { latency } : null);
-  return { nodes, layout, links };
+  const named = (nameOf: (i: number) => string) =>
+    Object.fromEntries(web.map((id, i) => [id, nameOf(i)]));
+  return {
+    nodes,
+    layout,
+    portrait: layout,
+    links,
+    renderers: renderersFor(web.length > 3),
+    names: { ...named((i) => `Web ${i + 1}`), cache: "Cache", db: "Database" },
+    childNames: { ...named((i) => KIDS[i] ?? `Kid ${i + 1}`), cache: "Board", db: "Cook" },
+  };
 }
 
 const STAMPEDE = ["set servers 100", "set ttl 1", "set writes 0", "rule single-flight off"];
@@ -72,20 +83,20 @@ const WEB_TIMERS = ["thinkTime", "cacheTimeout", "databaseTimeout", "shortWait",
 
 export const scenario = lesson({
   id: "caching",
+  version: 2,
   ...variantOf({ servers: "3", policy: "cache-aside" }),
   variant: variantOf,
   parameters,
   lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable, progress],
-  metrics: [herd, hits],
+  metrics: [herd, hits, staleness],
   operations: dataOperations,
   keys: [KEY],
   object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },
   timers: [...WEB_TIMERS, "ttl", "flush", "query"],
   presets: definePresets(presetTexts, { stampede: STAMPEDE, race: ["set workload off", ...RACE] }),
   faults: { ...DEFAULT_FAULTS, stall: true },
-  renderers,
   legend,
   pace: 0.1,
   counterexamples,

@@ -1,18 +1,19 @@
 /**
- * The cache: fast, small, and all in memory. A copy lives for the time to live (TTL), counted from when its value was asked for.
+ * An in-memory cache for one key. A copy expires after its time to live (TTL), counted from when it was requested.
  *
- * Leases are those of Nishtala 2013, section 3.2.1. A reader that misses gets one, and sets the value with it; a write makes all earlier leases
- * void. While one is out, others who miss are told to wait. (There a key has one lease in ten seconds. Here the next may go out once the
- * value is set, or after a second.)
+ * Leases follow Nishtala 2013, section 3.2.1. A reader that misses gets a lease and must present it to fill the cache,
+ * and a write revokes all earlier leases. While a lease is outstanding, other readers are told to wait. The paper
+ * issues one lease per key every ten seconds. This cache issues the next one once it's been filled, or after a second.
  */
 import {
-  listProtocol,
   MILLISECOND,
+  numberOf,
+  protocol,
   ruleOn,
   SECOND,
-  numberOf,
   type Micros,
   type NodeId,
+  type ProtocolNode,
   type Received,
   type Settings,
   type StepInput,
@@ -21,9 +22,9 @@ import type { logEvents } from "./text.ts";
 import {
   LEASE,
   SINGLE_FLIGHT,
+  type CachingMessage,
   type Copy,
   type Delete,
-  type FromCache,
   type Get,
   type Lease,
   type Put,
@@ -33,45 +34,59 @@ import {
 
 export interface Cache extends Settings {
   readonly copy: Copy | null;
-  /** When the copy's value was asked for. */
+  /** When the copy's value was requested. */
   readonly since: Lease;
   readonly started: Micros;
-  /** The last lease given. Those from before a crash are smaller than `started`. */
+  /** The last lease issued. Leases from before a crash are smaller than `started`. */
   readonly last: Lease;
-  /** The last lease that a write has made void. */
-  readonly voided: Lease;
-  /** The last web server that was sent to the database, until there is a copy again. */
-  readonly loader: { readonly id: NodeId; readonly lease: Lease } | null;
-  /** The newest version that was written through. It outlives the copy, because confirmations can overtake each other. */
+  /** Every lease up to this one is revoked. */
+  readonly revoked: Lease;
+  /** The last web server that got a lease, until the cache is filled, and its value if the cache refused it. */
+  readonly loader: {
+    readonly id: NodeId;
+    readonly lease: Lease;
+    readonly refused?: unknown;
+  } | null;
+  /** The newest version that was written through. It outlives the copy, because acknowledgments can be reordered. */
   readonly newest: number;
 }
 
-/** How long the others wait for a web server that loads the value. */
+type CacheNode = ProtocolNode<CachingMessage, typeof logEvents, Cache>;
+
+/** How long other readers wait for the web server that holds the lease, in µs. */
 export const LOADING = SECOND;
 
+/** Returns the time to live, in µs. */
 export const ttlIn = ({ parameters }: Settings): Micros =>
   Math.round(numberOf(parameters["ttl"]) * SECOND);
 
 const isAlive = (cache: Cache, { lease, monotonic }: Received<Set | Updated>): boolean =>
   lease + ttlIn(cache) > monotonic;
 
-const { machine, assign, reply, log, send, restart } = listProtocol<
-  Cache,
-  typeof logEvents,
-  FromCache
->()({
+const { machine, action } = protocol<CachingMessage, typeof logEvents, Cache>()({
+  initialContext: ({ settings, monotonic }) => ({
+    ...settings,
+    copy: null,
+    since: 0,
+    started: monotonic,
+    last: monotonic,
+    revoked: monotonic,
+    loader: null,
+    newest: 0,
+  }),
   guards: {
-    "somebody loads it": ({ loader, voided, ...cache }, { monotonic }: StepInput) =>
+    "a lease is outstanding": ({ loader, revoked, ...cache }, { monotonic }: StepInput) =>
       ruleOn(cache, SINGLE_FLIGHT) &&
       !!loader &&
-      loader.lease > Math.max(voided, monotonic - LOADING),
-    "lease is void": (cache, { lease }: Set) => ruleOn(cache, LEASE) && lease <= cache.voided,
+      loader.lease > Math.max(revoked, monotonic - LOADING),
+    "lease is revoked": (cache, { lease }: Set) => ruleOn(cache, LEASE) && lease <= cache.revoked,
     "is within the TTL": isAlive,
-    "writes back": ({ parameters }) => parameters["policy"] === "write-back",
-    "is overtaken": ({ newest }, { version }: Updated) => version < newest,
-    // After a crash the cache cannot know whether an earlier write has been overtaken.
-    "is recent": (cache, it: Received<Updated>) => it.lease > cache.started && isAlive(cache, it),
-    "confirms the copy": ({ since }, { lease }: Updated) => lease === since,
+    "uses write-back": ({ parameters }) => parameters["policy"] === "write-back",
+    "is outdated": ({ newest }, { version }: Updated) => version < newest,
+    // After a crash, the cache can't tell whether an earlier write has been overwritten.
+    "is recent": (cache, update: Received<Updated>) =>
+      update.lease > cache.started && isAlive(cache, update),
+    "acknowledges the copy": ({ since }, { lease }: Updated) => lease === since,
   },
   delays: {
     ttl: (cache, _, { monotonic }) => Math.max(0, cache.since + ttlIn(cache) - monotonic),
@@ -79,98 +94,105 @@ const { machine, assign, reply, log, send, restart } = listProtocol<
   },
 });
 
-const nextLease = assign(({ last }, at: StepInput) => ({ last: Math.max(last + 1, at.monotonic) }));
-const voidLeases = assign(({ last }) => ({ voided: last }));
-const keep = assign((_, { value, version, lease }: Set | Updated) => ({
-  copy: { value, version },
-  since: lease,
-  loader: null,
-}));
+function issueLease(node: CacheNode): Lease {
+  const last = Math.max(node.context.last + 1, node.monotonic);
+  node.assign({ last });
+  return last;
+}
 
-const hit = { actions: reply(({ copy }, { op }: Get) => ({ type: "Hit", op, ...copy! })) };
-const miss = [
-  nextLease,
-  assign(({ last }, { from }: Received<Get>) => ({ loader: { id: from, lease: last } })),
-  log("missed", ({ loader }) => ({ by: loader!.id })),
-  reply(({ last }, { op }: Get) => ({ type: "Miss", op, lease: last })),
-];
-const refuse = log("refused", (_, { value, from }: Received<Set>) => ({ value, by: from }));
-const logDeleted = log("deleted", ({ copy }) => copy);
-const deleted = reply((_, { op }: Delete) => ({ type: "Deleted", op }));
+function revokeLeases(node: CacheNode): void {
+  node.assign({ revoked: node.context.last });
+}
 
-/** Write-through: the write is confirmed when the database has it. */
-const passOn = send(({ last }, { op, value, from }: Received<Put>) => ({
-  to: "db",
-  message: { type: "Update", op, value, by: from, lease: last },
-}));
-const confirm = [
-  voidLeases,
-  assign(({ newest }, { version }: Updated) => ({ newest: Math.max(newest, version) })),
-  send((_, { by, op, version }: Updated) => ({ to: by, message: { type: "Stored", op, version } })),
-];
+const hit = action((node, { op }: Get) => node.reply({ type: "Hit", op, ...node.context.copy! }));
 
-/** Write-back: the write is confirmed at once and flushed later. */
-const keepDirty = [
-  nextLease,
-  voidLeases,
-  assign(({ last }, { value }: Put) => ({ copy: { value, version: null }, since: last })),
-  log("kept-back", ({ copy }) => copy),
-  reply((_, { op }: Put) => ({ type: "Stored", op, version: null })),
-];
-const flush = send(({ copy, since }) => ({
-  to: "db",
-  message: { type: "Update", op: since, value: copy!.value, by: "cache", lease: since },
-}));
+const miss = action((node, { op, from }: Received<Get>) => {
+  const lease = issueLease(node);
+  node.assign({ loader: { id: from, lease } });
+  node.log("missed", { by: from });
+  node.reply({ type: "Miss", op, lease });
+});
 
-const EMPTY = { copy: null, since: 0, loader: null, newest: 0 };
+const tellToWait = action((node, { op }: Get) => node.reply({ type: "Wait", op }));
+
+const fill = action((node, { value, version, lease }: Set | Updated) =>
+  node.assign({ copy: { value, version }, since: lease, loader: null }),
+);
+
+const refuse = action((node, { value, lease, from }: Received<Set>) => {
+  const { loader } = node.context;
+  if (loader?.lease === lease) node.assign({ loader: { ...loader, refused: value } });
+  node.log("refused", { value, by: from });
+});
+
+const invalidate = action((node, { op }: Delete) => {
+  node.log("deleted", node.context.copy ?? {});
+  revokeLeases(node);
+  node.reply({ type: "Deleted", op });
+});
+
+const expire = action((node) => node.log("expired", node.context.copy!));
+const dropCopy = action((node) => node.assign({ copy: null }));
+
+/** With write-through, the cache forwards a write and acknowledges it once the database has it. */
+const forward = action((node, { op, value, from }: Received<Put>) =>
+  node.send("db", { type: "Update", op, value, by: from, lease: issueLease(node) }),
+);
+
+const acknowledge = action((node, { by, op, version }: Updated) => {
+  revokeLeases(node);
+  node.assign({ newest: Math.max(node.context.newest, version) });
+  node.send(by, { type: "Stored", op, version });
+});
+
+/** With write-back, the cache acknowledges a write immediately and flushes it later. */
+const keepDirty = action((node, { op, value }: Put) => {
+  const copy = { value, version: null };
+  node.assign({ copy, since: issueLease(node) });
+  revokeLeases(node);
+  node.log("kept-back", copy);
+  node.reply({ type: "Stored", op, version: null });
+});
+
+const flush = action((node) => {
+  const { copy, since } = node.context;
+  node.send("db", { type: "Update", op: since, value: copy!.value, by: "cache", lease: since });
+  node.restartTimer("flush");
+});
 
 export const cache = machine({
   id: "cache",
-  context({ input: { settings, monotonic } }) {
-    return { ...EMPTY, ...settings, started: monotonic, last: monotonic, voided: monotonic };
-  },
   initial: "empty",
   on: {
     Set: [
-      { guard: "lease is void", actions: refuse },
-      { guard: "is within the TTL", target: ".clean", actions: keep },
+      { guard: "lease is revoked", actions: refuse },
+      { guard: "is within the TTL", target: ".clean", actions: fill },
     ],
-    Delete: { target: ".empty", actions: [logDeleted, voidLeases, deleted] },
-    Put: [
-      { guard: "writes back", target: ".dirty", actions: keepDirty },
-      { actions: [nextLease, passOn] },
-    ],
+    Delete: { target: ".empty", actions: invalidate },
+    Put: [{ guard: "uses write-back", target: ".dirty", actions: keepDirty }, { actions: forward }],
     Updated: [
-      { guard: "writes back" },
-      { guard: "is overtaken", actions: confirm },
-      { guard: "is recent", target: ".clean", actions: [keep, ...confirm] },
-      { target: ".empty", actions: confirm },
+      { guard: "uses write-back" },
+      { guard: "is outdated", actions: acknowledge },
+      { guard: "is recent", target: ".clean", actions: [fill, acknowledge] },
+      { target: ".empty", actions: acknowledge },
     ],
   },
   states: {
     empty: {
-      entry: assign(() => ({ copy: null })),
-      on: {
-        Get: [
-          {
-            guard: "somebody loads it",
-            actions: reply((_, { op }: Get) => ({ type: "Wait", op })),
-          },
-          { actions: miss },
-        ],
-      },
+      entry: dropCopy,
+      on: { Get: [{ guard: "a lease is outstanding", actions: tellToWait }, { actions: miss }] },
     },
     clean: {
-      on: { Get: hit },
-      after: { ttl: { target: "empty", actions: log("expired", ({ copy }) => copy) } },
+      on: { Get: { actions: hit } },
+      after: { ttl: { target: "empty", actions: expire } },
     },
     dirty: {
       on: {
-        Get: hit,
+        Get: { actions: hit },
         Put: { actions: keepDirty },
-        Updated: { guard: "confirms the copy", target: "clean", actions: keep },
+        Updated: { guard: "acknowledges the copy", target: "clean", actions: fill },
       },
-      after: { flush: { actions: [flush, restart("flush")] } },
+      after: { flush: { actions: flush } },
     },
   },
 });

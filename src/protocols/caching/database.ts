@@ -1,75 +1,67 @@
-/** The database: slow, and right. A query answers with what was there when it began. */
-import { listProtocol, MILLISECOND, type NodeId, type Received } from "#sdk";
+/** A slow database with one row. A query returns the row as it was when the query started. */
+import { MILLISECOND, protocol, type NodeId, type Received } from "#sdk";
 import type { logEvents } from "./text.ts";
-import type { Query, Row, Update, Updated } from "./messages.ts";
+import type { CachingMessage, Query, Row, Update } from "./messages.ts";
 
 export interface Database {
-  /** On disk. */
   readonly row: { readonly value: unknown; readonly version: number };
-  /** The number of each writer's last update, so that a doubled or overtaken one changes nothing. On disk. */
+  /** The number of each writer's last update, so that a duplicate or late update changes nothing. */
   readonly applied: Readonly<Record<NodeId, number>>;
-  /** How many queries it has begun, and how many of them are under way. */
-  readonly begun: number;
+  /** How many queries have started, and how many of those are still running. */
+  readonly started: number;
   readonly running: number;
 }
 
-/** How long a query takes. */
+/** How long a query takes, in µs. */
 export const QUERY = 60 * MILLISECOND;
 
-type Answer = { readonly type: "answer"; readonly to: NodeId; readonly message: Row };
+/** The data of a `query` timer, which fires when the query finishes. */
+interface Result {
+  readonly client: NodeId;
+  readonly message: Row;
+}
 
-const { machine, assign, setTimer, send, persist, log, reply } = listProtocol<
-  Database,
-  typeof logEvents,
-  Row | Updated
->()({
+const { machine, action } = protocol<CachingMessage, typeof logEvents, Database>()({
+  initialContext: () => ({ row: { value: null, version: 0 }, applied: {}, started: 0, running: 0 }),
+  durable: ["row", "applied"],
   guards: {
-    "none runs": ({ running }) => running === 0,
+    "no query is running": ({ running }) => running === 0,
     "is new": ({ applied }, { by, op }: Update) => op > (applied[by] ?? 0),
   },
-  delays: {},
 });
 
-const start = [
-  assign(({ begun, running }) => ({ begun: begun + 1, running: running + 1 })),
-  setTimer(({ row, begun }, { op, from }: Received<Query>) => {
-    const event: Answer = { type: "answer", to: from, message: { type: "Row", op, ...row } };
-    return { id: `query ${begun}`, label: "query", delay: QUERY, event };
-  }),
-];
-const answer = [
-  send((_, { to, message }: Answer) => ({ to, message })),
-  assign(({ running }) => ({ running: running - 1 })),
-];
-const commit = [
-  assign(({ row, applied }, { value, by, op }: Update) => ({
-    row: { value, version: row.version + 1 },
-    applied: { ...applied, [by]: op },
-  })),
-  persist(({ row, applied }) => ({ row, applied })),
-  log("committed", ({ row }) => row),
-];
-const confirm = reply(({ row }, { op, by, lease }: Update) => ({
-  type: "Updated",
-  op,
-  by,
-  lease,
-  ...row,
-}));
+const startQuery = action((node, { op, from }: Received<Query>) => {
+  const { row, started, running } = node.context;
+  node.assign({ started: started + 1, running: running + 1 });
+  const data: Result = { client: from, message: { type: "Row", op, ...row } };
+  node.setTimer("query", QUERY, { id: `query ${started + 1}`, data });
+});
 
-const EMPTY = { row: { value: null, version: 0 }, applied: {}, begun: 0, running: 0 };
+const finishQuery = action((node, { client, message }: Result) => {
+  node.send(client, message);
+  node.assign({ running: node.context.running - 1 });
+});
 
-/** Its row at the first start is its disk's. */
+const commit = action((node, { value, by, op }: Update) => {
+  const row = { value, version: node.context.row.version + 1 };
+  node.assign({ row, applied: { ...node.context.applied, [by]: op } });
+  node.log("committed", row);
+});
+
+const acknowledge = action((node, { op, by, lease }: Update) =>
+  node.reply({ type: "Updated", op, by, lease, ...node.context.row }),
+);
+
+/** The scenario puts the initial row on the database's disk. */
 export const database = machine({
   id: "database",
-  context: ({ input: { disk } }) => ({ ...EMPTY, ...disk }),
   initial: "idle",
-  on: { Update: [{ guard: "is new", actions: [...commit, confirm] }, { actions: confirm }] },
+  on: { Update: [{ guard: "is new", actions: [commit, acknowledge] }, { actions: acknowledge }] },
   states: {
-    idle: { on: { Query: { target: "busy", actions: start } } },
+    idle: { on: { Query: { target: "busy", actions: startQuery } } },
     busy: {
-      always: { guard: "none runs", target: "idle" },
-      on: { Query: { actions: start }, answer: { actions: answer } },
+      always: { guard: "no query is running", target: "idle" },
+      on: { Query: { actions: startQuery }, query: { actions: finishQuery } },
     },
   },
 });

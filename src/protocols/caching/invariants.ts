@@ -1,4 +1,4 @@
-/** What readers may rely on, judged by what web servers were told. Each answer says which version of the database it is. */
+/** The guarantees of a cache, checked against the responses that web servers get. Each response carries a version. */
 import {
   clocksAgree,
   defineChecks,
@@ -9,7 +9,6 @@ import {
   type InvariantInfo,
   type Micros,
   type NodeId,
-  type Settings,
   type EventId,
   type World,
 } from "#sdk";
@@ -24,69 +23,36 @@ import {
   type logEvents,
 } from "./text.ts";
 import type { CachingMessage } from "./messages.ts";
+import {
+  missedWrite,
+  notWriteBack,
+  onceAcknowledged,
+  withAcknowledgment,
+  withWrite,
+  type Deadline,
+  type Write,
+} from "./writes.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, CachingMessage>();
 
-// ── How old a read may be ─────────────────────────────────────────────────────────────────────────────────────
-
-interface Write {
-  readonly version: number;
-  readonly value: unknown;
-  readonly committed: Micros;
-  /** When its web server was told; missing until then. */
-  readonly returned?: Micros;
-}
-
-/** Beyond this many writes, every other old one is forgotten, so that the list still reaches back over any TTL. */
-const REMEMBERED = 300;
-
-function withWrite(writes: readonly Write[], write: Write): readonly Write[] {
-  const kept =
-    writes.length < REMEMBERED
-      ? writes
-      : writes.filter((_, i) => i % 2 === 0 || i > REMEMBERED / 2);
-  return [...kept, write];
-}
-
-/** The version of the row that the database starts with. */
-const FIRST_VERSION = 1;
-
-/** With write-back, the cache orders the writes and answers without a version, so the value identifies the write. */
-function cachedVersion(writes: readonly Write[], value: unknown, reported: unknown): unknown {
-  if (typeof reported === "number" && reported <= FIRST_VERSION) return reported;
-  return writes.findLast((write) => write.value === value)?.version;
-}
-
-/** Write-back answers before the database knows, and may lose what it has answered. */
-const notWriteBack = ({ parameters }: Settings): boolean => parameters["policy"] !== "write-back";
-
-/** No read may miss a write if it begins later than `due` says for that write. */
-const readsFind = (info: InvariantInfo, due: (write: Write, settings: Settings) => Micros) =>
+/** Builds an invariant that requires every read to see the writes whose deadline passed before the read began. */
+const readsFind = (info: InvariantInfo, due: Deadline) =>
   defineInvariant<readonly Write[]>({
     ...info,
     guaranteed: notWriteBack,
     start: () => [],
     on: {
       log: {
-        committed: (writes, { version, value }, { time }, { settings }) =>
-          notWriteBack(settings) ? withWrite(writes, { version, value, committed: time }) : writes,
-        "kept-back"(writes, { value }, { time }) {
-          const version = (writes.at(-1)?.version ?? FIRST_VERSION) + 1;
-          return withWrite(writes, { version, value, committed: time });
-        },
+        committed: (writes, row, { time }, { settings }) =>
+          notWriteBack(settings) ? withWrite(writes, row, time) : writes,
+        "kept-back": (writes, { value }, { time }) => withWrite(writes, { value }, time),
       },
       return(writes, { node, id, time, data: result }, { settings }) {
-        const { operation, outcome, value, data, began } = result;
-        if (outcome !== "ok") return writes;
-        const version = notWriteBack(settings)
-          ? data?.["version"]
-          : cachedVersion(writes, operation.value ?? value, data?.["version"]);
-        if (typeof version !== "number") return writes;
-        if (operation.f === "write")
-          return writes.map((it) => (it.version === version ? { returned: time, ...it } : it));
-        const missed = writes.find((it) => it.version > version && due(it, settings) < began);
-        if (!missed) return writes;
-        const text = staleRead(node, version, began, missed);
+        if (result.operation.f === "write")
+          return withAcknowledgment(writes, result, time, settings);
+        const stale = missedWrite(writes, result, due, settings);
+        if (!stale) return writes;
+        const text = staleRead(node, stale.version, result.began, stale.missed);
         return violated({ ...text, nodes: [node], events: [id] });
       },
     },
@@ -94,18 +60,16 @@ const readsFind = (info: InvariantInfo, due: (write: Write, settings: Settings) 
 
 export const noStaleReads = readsFind(
   { ...invariantInfo.noStaleReads, assumes: [disksSurvive] },
-  ({ returned }) => returned ?? Infinity,
+  onceAcknowledged,
 );
 
-/** The cache's clock may be a little off. */
+/** This factor allows for drift in the cache's clock. */
 const SLACK = 1.1;
 
 export const boundedStaleness = readsFind(
   { ...invariantInfo.boundedStaleness, assumes: [disksSurvive, clocksAgree, timersFire(SECOND)] },
   ({ committed }, settings) => committed + SLACK * ttlIn(settings),
 );
-
-// ── What the database has to bear ─────────────────────────────────────────────────────────────────────────────
 
 const over = () => null;
 
@@ -129,10 +93,8 @@ export const oneLoad = defineInvariant<{ readonly by: NodeId; readonly at: Micro
   },
 });
 
-// ── What a crash may take ─────────────────────────────────────────────────────────────────────────────────────
-
-/** The newest write that a web server was told is done. */
-interface Confirmed {
+/** The newest write that was acknowledged to a web server. */
+interface Acknowledged {
   readonly by: NodeId;
   readonly value: unknown;
   readonly version: number;
@@ -144,14 +106,14 @@ const rowIn = (world: World) =>
   (world.node("db").disk as Partial<Database>).row ?? { value: null, version: 0 };
 
 /** Reports a violation unless the database has the write or a newer one. */
-function checkStored(write: Confirmed | null, event: EventId, world: World) {
+function checkStored(write: Acknowledged | null, event: EventId, world: World) {
   if (write === null || rowIn(world).version >= write.version) return write;
   const { by, value } = write;
   return violated({ ...writeLost(by, value), nodes: [by, "db"], events: [write.event, event] });
 }
 
-/** Reads the database’s disk whenever a write is confirmed and whenever a node restarts. */
-export const durable = defineInvariant<Confirmed | null>({
+/** Reads the database’s disk whenever a write is acknowledged and whenever a node restarts. */
+export const durable = defineInvariant<Acknowledged | null>({
   ...invariantInfo.durable,
   guaranteed: notWriteBack,
   assumes: [disksSurvive],
@@ -161,7 +123,7 @@ export const durable = defineInvariant<Confirmed | null>({
     return(newest, { node, id, data: { operation, outcome, data } }, world) {
       if (operation.f !== "write" || outcome !== "ok") return newest;
       const row = rowIn(world);
-      // A write-back cache confirms a write without a version.
+      // A write-back cache acknowledges a write without a version.
       const reported = data?.["version"] as number | null;
       if (reported === null && row.value !== operation.value)
         return violated({ ...onlyCached(node), nodes: [node, "cache"], events: [id] });

@@ -1,36 +1,39 @@
-/** What web servers, cache and database say to each other. All of it is about one key. */
-import type { NodeId } from "#sdk";
+/** The messages between the web servers, the cache, and the database. They all concern a single key. */
+import { MILLISECOND, type NodeId } from "#sdk";
 
-/** A lease is the cache's monotonic time at the miss, made unique. So it says also how old the value may be that it brings. */
+/** A lease is the cache's monotonic time at a miss, in µs, made unique. It also bounds the age of the loaded value. */
 export type Lease = number;
 
-/** A value as the database had it. `version` counts the database's writes; null: the database has not seen it yet. */
+/** A value and its version, which counts the database's writes. The version is null until the database has the value. */
 export interface Copy {
   readonly value: unknown;
   readonly version: number | null;
 }
 
-/** `op` is the number of the operation that a message is about. */
+/** `op` is the number of the operation that a message belongs to. */
 type OperationMessage<T, Fields = unknown> = Readonly<{ type: T; op: number } & Fields>;
 
 export type Get = OperationMessage<"Get">;
-/** Not there: load it from the database. */
+/** Tells a web server to load the value from the database. */
 export type Miss = OperationMessage<"Miss", { lease: Lease }>;
-/** Puts into the cache what was loaded. */
+/** Fills the cache with a value that was loaded from the database. */
 export type Set = OperationMessage<"Set", Copy & { lease: Lease }>;
 export type Delete = OperationMessage<"Delete">;
 /** A write that goes through the cache. */
 export type Put = OperationMessage<"Put", { value: unknown }>;
 export type Query = OperationMessage<"Query">;
 export type Row = OperationMessage<"Row", Copy>;
-/** `by` has numbered it: a web server, or the cache for a flush. `lease`: when the cache got the write; 0 if it did not. */
+/**
+ * A write to the database. `by` is the node that chose `op`: a web server, or the cache for a flush. `lease` is when
+ * the cache received the write, or 0 if the write didn't go through the cache.
+ */
 export type Update = OperationMessage<"Update", { value: unknown; by: NodeId; lease: Lease }>;
-/** The row after an update. It repeats `by` and `lease`, so that the cache need not remember them. */
+/** The row after an update. It repeats `by` and `lease`, so the cache doesn't have to remember them. */
 export type Updated = OperationMessage<"Updated", Omit<Update, "type"> & { version: number }>;
 
-export type FromWeb = Get | Set | Delete | Put | Query | Update;
+type FromWeb = Get | Set | Delete | Put | Query | Update;
 type Stored = OperationMessage<"Stored", Pick<Copy, "version">>;
-export type FromCache =
+type FromCache =
   | OperationMessage<"Hit", Copy>
   | Miss
   | OperationMessage<"Wait">
@@ -41,9 +44,12 @@ export type CachingMessage = FromWeb | FromCache | Row | Updated;
 
 export const KEY = "menu";
 
-/** Off: a write leaves the old copy in the cache. */
+/** Formats a lease for display, in whole milliseconds. */
+export const formatLease = (lease: Lease): string => String(Math.floor(lease / MILLISECOND));
+
+/** Without this rule, a write leaves the old copy in the cache. */
 export const INVALIDATE = "invalidate-after-write";
-/** Off: all who miss load the same value. */
+/** Without this rule, every web server that misses queries the database. */
 export const SINGLE_FLIGHT = "single-flight";
-/** Off: the cache takes a value also after it was deleted. */
+/** Without this rule, the cache accepts a value that was loaded before the last write. */
 export const LEASE = "lease";

@@ -1,4 +1,4 @@
-/** How many reads reach the database, beside what the formulas say. */
+/** Measures how many reads reach the database, compares that with the formulas, and marks stale reads. */
 import {
   scaleByWorkload,
   axis,
@@ -18,6 +18,7 @@ import {
   slidingWindow,
   totalsAt,
   withSample,
+  type Annotation,
   type TableRow,
   type ThinkTime,
   type World,
@@ -26,23 +27,31 @@ import {
 } from "#sdk";
 import { ttlIn } from "./cache.ts";
 import { QUERY } from "./database.ts";
-import type { logEvents } from "./text.ts";
+import { staleRead, type logEvents } from "./text.ts";
 import { SINGLE_FLIGHT, type CachingMessage } from "./messages.ts";
+import {
+  missedWrite,
+  notWriteBack,
+  onceAcknowledged,
+  withAcknowledgment,
+  withWrite,
+  type Write,
+} from "./writes.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, CachingMessage>();
 
-/** One message's time on average. */
+/** The average delay of a message, in µs. */
 const HOP = 10 * MILLISECOND;
-/** From a miss in the cache until the new copy is there: two messages, the query, two messages. */
+/** The time from a miss until the cache is refilled, in µs. It takes four messages and a query. */
 export const REFILL = 4 * HOP + QUERY;
 
-/** How many queries one run-out costs without single flight: all that come until the new copy is there. */
+/** Returns the queries that one expiration causes without single flight, if the refill takes `seconds`. */
 export const stampede = (readsPerSecond: number, seconds: number): number =>
   1 + readsPerSecond * seconds;
-/** Hits of a key that is read so often in the life of one copy: all but the first. */
-export const hitShare = (readsInOneLife: number): number => readsInOneLife / (1 + readsInOneLife);
+/** Returns the hit rate, from 0 to 1, of a key that gets this many reads per TTL after each miss. */
+export const hitRate = (readsInOneLife: number): number => readsInOneLife / (1 + readsInOneLife);
 
-/** Reads a second by all web servers while they work by themselves and find a copy. */
+/** Returns the total rate of automatic reads, assuming that they all hit. */
 export function readsPerSecond(world: World): number {
   const servers = nodeSelectors("client").all(world);
   const { thinkLow, thinkHigh } = servers[0]!.spec.config as ThinkTime;
@@ -64,14 +73,12 @@ const changesSettings = ({ events }: StepView): boolean =>
     (event) => event.type === "intervention" && ["set", "rule"].includes(event.data.what.type),
   );
 
-// ── One key runs out ──────────────────────────────────────────────────────────────────────────────────────────
-
 interface Herd {
-  /** Queries sent since the copy last went, whether or not they reached the database. */
+  /** Queries sent since the copy was last removed, whether or not they reached the database. */
   readonly queries: number;
   /** The first fault or change of settings since then. */
   readonly fault: string | null;
-  /** Under way at the database, now and before: seconds and number. */
+  /** The number of queries that the database is running. `past` holds its history. */
   readonly running: number;
   readonly past: readonly (readonly [seconds: number, running: number])[];
 }
@@ -115,8 +122,8 @@ export const herd = defineMetric<Herd>({
       id: "queries",
       title: "Queries at the database",
       x: axis("time", { unit: "s" }),
-      // A web server has one at a time; the others are cache and database.
-      y: axis("queries at once", { from: 0, to: nodes.length - 2 }),
+      // Each web server runs one query at a time. The other two nodes are the cache and the database.
+      y: axis("running queries", { from: 0, to: nodes.length - 2 }),
       series: [measuredSeries("now", "this run", "steps", [...past, [time / SECOND, running]])],
     },
   ],
@@ -136,8 +143,6 @@ export const herd = defineMetric<Herd>({
     return { type: "table", title: "Queries since the copy expired", rows, ...note };
   },
 });
-
-// ── All that is read ──────────────────────────────────────────────────────────────────────────────────────────
 
 /** The reads that have ended since the settings last changed, including those that bypassed the cache or failed. */
 interface Reads {
@@ -160,7 +165,7 @@ const NO_READS: Reads = {
 /** The formula ignores the refill time and the spacing of reads, so both have to be this many times below the TTL. */
 const NEGLIGIBLE = 5;
 
-/** Names the assumption of {@link hitShare} that fails, or returns null. */
+/** Names the assumption of {@link hitRate} that fails, or returns null. */
 function hitFormulaFault({ fault }: Reads, world: World): string | null {
   const other = workloadFault(world) ?? fault;
   if (other !== null) return other;
@@ -191,25 +196,25 @@ export const hits = defineMetric<Reads>({
     const { mean } = totalsAt(recent, time);
     const share = mean && Math.round(1_000 * mean) / 10;
     return [
-      metricValue("hits", "hits in the last 10 s", share, { unit: "%", kind: "availability" }),
+      metricValue("hits", "hit rate in the last 10 s", share, { unit: "%", kind: "availability" }),
     ];
   },
   figure(reads, world) {
     const { all } = reads;
     if (all === 0) return null;
-    const computed = hitShare((readsPerSecond(world) * ttlIn(world.settings)) / SECOND);
+    const computed = hitRate((readsPerSecond(world) * ttlIn(world.settings)) / SECOND);
     const fault = hitFormulaFault(reads, world);
     const row = (label: string, share: number, queries: number, tone?: "candidate") => ({
       label,
       cells: [
-        { text: `${(100 * share).toFixed(1)} %` },
+        { text: `${(100 * share).toFixed(1)}%` },
         { text: (1_000 * queries).toFixed(1), ...(tone && { tone }) },
       ],
     });
     return {
       type: "table",
       title: `TTL ${world.settings.parameters["ttl"]} s, ${numeral(all)} reads`,
-      columns: ["hits", "queries per 1,000 reads"],
+      columns: ["hit rate", "queries per 1,000 reads"],
       rows: [
         row("this run", reads.hits / all, reads.queries / all, "candidate"),
         ...(fault === null ? [row("computed", computed, 1 - computed)] : []),
@@ -217,4 +222,35 @@ export const hits = defineMetric<Reads>({
       ...(fault !== null && { note: formulaNote(fault) }),
     };
   },
+});
+
+interface Staleness {
+  readonly writes: readonly Write[];
+  readonly annotation: Annotation | null;
+}
+
+/** Marks every stale read at the web server that got it. */
+export const staleness = defineMetric<Staleness>({
+  id: "staleness",
+  start: () => ({ writes: [], annotation: null }),
+  on: {
+    log: {
+      committed: (state, row, { time }, { settings }) =>
+        notWriteBack(settings) ? { ...state, writes: withWrite(state.writes, row, time) } : state,
+      "kept-back": (state, { value }, { time }) => ({
+        ...state,
+        writes: withWrite(state.writes, { value }, time),
+      }),
+    },
+    return(state, { node, id, time, data: result }, { settings }) {
+      if (result.operation.f === "write")
+        return { ...state, writes: withAcknowledgment(state.writes, result, time, settings) };
+      const stale = missedWrite(state.writes, result, onceAcknowledged, settings);
+      if (!stale) return state;
+      const text = staleRead(node, stale.version, result.began, stale.missed);
+      return { ...state, annotation: { node, word: "stale", cause: id, ...text } };
+    },
+  },
+  read: () => [],
+  annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
 });

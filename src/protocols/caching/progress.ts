@@ -10,17 +10,17 @@ import {
 } from "#sdk";
 import { LOADING, ttlIn, type Cache } from "./cache.ts";
 import { QUERY } from "./database.ts";
-import { PATIENCE, type WebServer } from "./web-server.ts";
+import { TIMEOUT, type WebServer } from "./web-server.ts";
 
 const webServers = nodeSelectors<WebServer>("client");
 const caches = nodeSelectors<Cache>("cache");
 
-/** A write takes up to four messages, which have to fit into the web server’s patience. */
+/** A write takes up to four messages, which have to arrive before the web server gives up. */
 const LIMITS = { maxDelay: 600 * MILLISECOND };
 /** A web server bypasses a cache that is slower than this. */
 const CACHE_LIMITS = { maxDelay: 49 * MILLISECOND };
 
-/** Single flight makes readers wait for whoever holds the lease, even if that web server can’t fill the cache. */
+/** Single flight makes readers wait for the lease holder, even if that web server can’t fill the cache. */
 function loaderFault(world: World, loader: NodeId): string | null {
   // The four messages of a refill have to arrive before the lease or the copy expires.
   const limits = { maxDelay: (Math.min(LOADING, ttlIn(world.settings)) - QUERY) / 4 };
@@ -45,4 +45,4 @@ function blockedBy(world: World, id: NodeId): string | null {
   return link(id, "db") ?? (isWaiting ? loaderFault(world, loader.id) : null);
 }
 
-export const progress = clientsServed({ within: PATIENCE + SECOND / 2, blockedBy });
+export const progress = clientsServed({ within: TIMEOUT + SECOND / 2, blockedBy });

@@ -12,7 +12,7 @@ import {
 } from "#sdk";
 import { INVALIDATE, KEY, LEASE, SINGLE_FLIGHT } from "./messages.ts";
 
-// What nodes tell of themselves. For a child, the database is the cook of a school, who knows what there is for lunch; the cache is the board at the door, and the web servers are the children who want to know.
+// In the child's story, the database is a school's cook, the cache is a chalkboard, and the web servers are kids.
 
 interface Value {
   readonly value: unknown;
@@ -22,68 +22,73 @@ const NISHTALA = "Nishtala 2013";
 
 export const logEvents = {
   missed: (_, { by }: { readonly by: NodeId }) => ({
-    eli5: `The board is empty. ${by} takes a ticket and runs to the cook.`,
-    expert: `${KEY} is not in the cache. ${by} gets a lease and loads it from the database.`,
+    eli5: `The board is empty, so ${by} takes a ticket and goes to ask the cook.`,
+    expert: `The cache has no copy of the ${KEY}, so ${by} gets a lease and queries the database.`,
     source: `${NISHTALA} §3.2.1`,
   }),
   refused: (_, { value, by }: Value & { readonly by: NodeId }) => ({
-    eli5: `${by} wants to write “${formatValue(value)}” on the board, but its ticket is no longer good.`,
-    expert: `The cache refuses ${KEY} = ${formatValue(value)} from ${by}: its lease is from before the last write or restart.`,
+    eli5: `${by} wants to write ${formatValue(value)} on the board, but that ticket isn’t good anymore.`,
+    expert: `The cache refuses ${formatValue(value)} from ${by}, because a write or restart revoked its lease.`,
     source: `${NISHTALA} §3.2.1`,
     weight: "turn",
   }),
-  deleted: (_, { value }: Value) => ({
-    eli5: `“${formatValue(value)}” is wiped off the board.`,
-    expert: `The cache deletes its copy ${KEY} = ${formatValue(value)}.`,
+  deleted: (_, { value }: Partial<Value>) => ({
+    eli5:
+      value === undefined
+        ? "The board gets erased, even though it’s already empty."
+        : `The word ${formatValue(value)} gets erased from the board.`,
+    expert:
+      value === undefined
+        ? "The cache receives a delete, but it has no copy to remove."
+        : `The cache deletes its copy, ${formatValue(value)}.`,
     source: `${NISHTALA} §2`,
   }),
   expired: (_, { value }: Value) => ({
-    eli5: `“${formatValue(value)}” has faded: the chalk lasts only for a while.`,
-    expert: `The time to live of ${KEY} = ${formatValue(value)} is over.`,
+    eli5: `The word ${formatValue(value)} fades away. Chalk doesn’t last forever.`,
+    expert: `The cached copy, ${formatValue(value)}, expires.`,
     source: "memcached, protocol.txt",
   }),
   "kept-back": (_, { value }: Value) => ({
-    eli5: `“${formatValue(value)}” stands on the board. The cook does not know it yet.`,
-    expert: `The cache confirms ${KEY} = ${formatValue(value)} before the database has it.`,
+    label: "dirty copy",
+    eli5: `The board says ${formatValue(value)}, but the cook doesn’t know yet.`,
+    expert: `The cache acknowledges ${formatValue(value)} before the database has it.`,
     weight: "detail",
   }),
   committed: (_, { value, version }: Value & { readonly version: number }) => ({
-    eli5: `The cook writes down: “${formatValue(value)}”.`,
-    expert: `The database commits ${KEY} = ${formatValue(value)} as version ${version}.`,
+    eli5: `The cook changes lunch to ${formatValue(value)}.`,
+    expert: `The database commits ${formatValue(value)} as version ${version}.`,
     weight: "detail",
   }),
   bypassed: (node) => ({
-    eli5: `${node} cannot see the board and asks the cook.`,
-    expert: `The cache does not answer ${node} in time. It asks the database, and does not set what it gets.`,
+    eli5: `${node} can’t see the board and goes to ask the cook.`,
+    expert: `The cache doesn’t respond in time, so ${node} queries the database and won’t cache the result.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-// What the promises are called, and what is said when one breaks.
-
 export const invariantInfo = {
   noStaleReads: {
     id: "no-stale-reads",
-    title: "A read finds every write that was confirmed before it began",
-    eli5: "Once it is announced that lunch has changed, nobody reads the old lunch any more.",
+    title: "No stale reads: a read sees every write that was acknowledged before it began",
+    eli5: "Once lunch has changed, nobody hears about the old lunch.",
     source: "Nishtala 2013 §3.2.1; Lamport 1986 (regular register)",
   },
   boundedStaleness: {
     id: "bounded-staleness",
-    title: "Bounded staleness: no read is older than the time to live",
-    eli5: "The writing on the board is never older than the chalk lasts.",
+    title: "Bounded staleness: no read is out of date by more than the time to live",
+    eli5: "Old news never stays on the board after the chalk should have faded.",
     source: "Nishtala 2013 §2",
   },
   oneLoad: {
     id: "one-load",
     title: "The cache sends one reader at a time to the database",
-    eli5: "When the board is empty, only one child runs to the cook.",
+    eli5: "When the board is empty, only one kid goes to ask the cook.",
     source: "Nishtala 2013 §3.2.1",
   },
   durable: {
     id: "durable",
-    title: "Durability: a confirmed write is in the database",
-    eli5: "When lunch is announced, the cook knows it.",
+    title: "Durability: every acknowledged write is in the database",
+    eli5: "When a kid says that lunch has changed, the cook knows about it.",
     source: "Gray & Reuter 1993",
   },
 };
@@ -94,91 +99,87 @@ export const staleRead = (
   began: Micros,
   missed: { readonly version: number; readonly committed: Micros },
 ) => ({
-  eli5: `${node} reads an old lunch off the board. It was changed at ${formatSeconds(missed.committed)}.`,
-  expert: `${node} reads version ${read} of menu. Version ${missed.version} was committed at ${formatSeconds(missed.committed)}, before the read began at ${formatSeconds(began)}.`,
+  eli5: `${node} hears about the old lunch, even though lunch has already changed.`,
+  expert: `${node} reads version ${read} of the menu, but version ${missed.version} was committed at ${formatSeconds(missed.committed)}, before the read began at ${formatSeconds(began)}.`,
 });
 
 export const secondLoad = (first: string, since: Micros, second: string) => ({
-  eli5: `${first} is on its way to the cook. Now ${second} runs there, too, and asks the same.`,
-  expert: `${first} has been loading menu since ${formatSeconds(since)}, and the cache sends ${second} to the database for the same value.`,
+  eli5: `${first} already went to ask the cook. Now ${second} goes to ask the very same thing.`,
+  expert: `${first} has been loading the menu since ${formatSeconds(since)}, and the cache sends ${second} to the database for the same value.`,
 });
 
 export const onlyCached = (node: string) => ({
-  eli5: `${node} announces lunch, but only the board knows it. If it is wiped now, nobody does.`,
-  expert: `${node} has a confirmation for menu, but only the cache has the value. A crash of the cache would lose it.`,
+  eli5: `${node} wrote a new lunch on the board, but the cook doesn’t know. If the board gets erased now, it’s forgotten.`,
+  expert: `${node}’s write was acknowledged, but only the cache has the value. If the cache crashes now, the write is lost.`,
 });
 
 export const writeLost = (node: string, value: unknown) => ({
-  eli5: `${node} announced “${formatValue(value)}” for lunch, but the cook has forgotten it.`,
-  expert: `${node}’s write of ${formatValue(value)} was confirmed, but the database has neither that value nor a newer one.`,
+  eli5: `${node} changed lunch to ${formatValue(value)}, but the cook forgot.`,
+  expert: `${node}’s write of ${formatValue(value)} was acknowledged, but the database has neither that value nor a newer one.`,
 });
 
-/** What the inspector's rows mean. */
+/** The help text for the inspector's rows. */
 export const help = {
-  operations: "How many it has done; the number is kept, so that none is used twice.",
-  waiting: "What it was asked for meanwhile.",
-  "last lease": "A lease is the cache’s time at a miss, in microseconds.",
-  "void up to": "A write makes all leases so far void.",
-  queries: "How many it works on now.",
+  operations: "Operations started so far. Saved so that no number is reused.",
+  waiting: "Requests that arrived while this server was busy.",
+  "last lease": "A lease’s number is the cache’s clock at the time of the miss, in milliseconds.",
+  "revoked up to": "A write revokes every lease issued so far.",
+  queries: "How many queries are running right now.",
 };
-
-// What each rule is for, and what history knows it by.
 
 export const rules: readonly Rule[] = [
   {
     id: INVALIDATE,
     label: "invalidate after write",
-    eli5: "A child who tells the cook of another lunch also wipes the board. Without it all go on reading the old lunch.",
+    eli5: "A kid who changes lunch also erases the board. Otherwise, everyone keeps reading the old lunch.",
     expert:
-      "Cache-aside: a write to the database is followed by a delete in the cache. Off: the old copy is served until its time to live ends.",
+      "With cache-aside, a web server deletes the cached copy after it writes to the database. Without this rule, the cache serves the stale copy until it expires.",
     source: "Nishtala 2013 §2",
     realWorld:
-      "Facebook’s web servers delete the key after a write. Since that reached only their own caches, a daemon beside each database, mcsqueal, sends the deletes to all others (Nishtala 2013 §4.1).",
+      "Facebook’s web servers delete the key after a write. That only reaches their own cluster’s caches, so a daemon on each database, mcsqueal, sends the deletes to the other clusters (Nishtala 2013 §4.1).",
   },
   {
     id: SINGLE_FLIGHT,
     label: "single flight",
-    eli5: "When the board is empty, one child runs to the cook, and the others wait. Without it all of them run.",
+    eli5: "When the board is empty, one kid goes to ask the cook, and the others wait. Otherwise, they all run to the kitchen.",
     expert:
-      "While one web server loads a value, others who miss it are told to wait. Off: each of them sends the same query to the database.",
+      "While one web server loads a value, other servers that miss are told to wait. Without this rule, they all send the same query to the database.",
     source: "Nishtala 2013 §3.2.1",
     realWorld:
-      "Facebook, September 2010: all clients took a value in the cache for invalid and asked the databases for it, with hundreds of thousands of queries a second. The site was down for 2.5 hours (R. Johnson, “More details on today’s outage”).",
+      "In September 2010, every Facebook client treated a cached value as invalid and queried the databases for it, hundreds of thousands of times per second. The site was down for 2.5 hours (R. Johnson, “More Details on Today’s Outage”).",
   },
   {
     id: LEASE,
-    label: "lease",
-    eli5: "Only a child with a good ticket may write on the board. Whenever it is wiped, all tickets are void. Without it a slow child writes yesterday’s lunch on it.",
+    label: "check leases",
+    eli5: "You need a ticket to write on the board, and erasing the board cancels all the tickets. Otherwise, a slow kid could write the old lunch.",
     expert:
-      "A value may be set only with the lease of its miss, and a write makes that void. Off: a value that was loaded before the write is set after it, and stays.",
+      "The cache accepts a value only with a valid lease, and a write revokes all earlier leases. Without this rule, a value that was loaded before a write can be cached after it.",
     source: "Nishtala 2013 §3.2.1",
     realWorld:
-      "The npm package cache-manager 7.2.9 has none: a load that began before a write puts the old value over the new one. Without a time to live it stays for good.",
+      "The npm package cache-manager 7.2.9 has no leases, so a load that starts before a write overwrites the new value with the old one. Without a time to live, the old value stays forever.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "policy",
     label: "Write policy",
-    help: "What a web server does to change a value.",
+    help: "How a web server changes a value.",
     values: [
       {
         value: "cache-aside",
         label: "Cache-aside",
-        help: "It writes to the database and deletes the copy.",
+        help: "The web server writes to the database and then deletes the cached copy.",
       },
       {
         value: "write-through",
         label: "Write-through",
-        help: "It writes to the cache, which writes to the database before it confirms.",
+        help: "The web server writes to the cache, which updates the database before it acknowledges the write.",
       },
       {
         value: "write-back",
         label: "Write-back",
-        help: "The cache confirms at once and writes to the database later.",
+        help: "The cache acknowledges a write immediately and updates the database later.",
       },
     ],
     atStart: true,
@@ -186,7 +187,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "ttl",
     label: "Time to live",
-    help: "How long a copy may stay in the cache.",
+    help: "How long a copy stays in the cache before it expires.",
     values: ["10", "5", "1"].map((value) => ({ value, label: `${value} s` })),
     range: { min: "0.2", max: "300", unit: "s" },
     atStart: true,
@@ -203,7 +204,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "writes",
     label: "Write ratio",
-    help: "How many of the requests that web servers think of are writes.",
+    help: "The percentage of automatic requests that are writes.",
     values: ["10", "1", "0"].map((value) => ({ value, label: `${value}%` })),
     range: { min: "0", max: "100", unit: "%" },
   },

@@ -1,23 +1,24 @@
-/** How nodes and messages show. */
+/** How the web servers, the cache, the database, and their messages look. */
 import {
+  createLegend,
+  createMessageRenderer,
+  createRenderer,
   describeOperation,
   formatValue,
   inMemory,
-  createLegend,
-  createMessageRenderer,
   onDisk,
-  describeLastOutcome,
   plural,
-  createRenderer,
   ruleOn,
+  valueColor,
   type Cell,
   type MessageStyles,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import type { Cache } from "./cache.ts";
 import type { Database } from "./database.ts";
 import { help, logEvents } from "./text.ts";
-import { KEY, LEASE, type CachingMessage, type Copy } from "./messages.ts";
+import { formatLease, KEY, LEASE, type CachingMessage, type Copy } from "./messages.ts";
 import type { WebServer } from "./web-server.ts";
 
 const web: StateStyle = {
@@ -26,78 +27,147 @@ const web: StateStyle = {
   shape: "rounded",
   legend: "web server",
 };
-const loading: StateStyle = { ...web, tone: "candidate", legend: "waits for the database" };
+const loading: StateStyle = { ...web, tone: "candidate", legend: "waiting for the database" };
 const cache: StateStyle = { role: "empty", tone: "follower", shape: "square", legend: "cache" };
-const clean = { ...cache, role: "filled", ring: "ttl" };
-const db: StateStyle = { role: "database", tone: "leader", shape: "hexagon", legend: "database" };
+const db: StateStyle = { role: "database", tone: "follower", shape: "hexagon", legend: "database" };
 
-const value = (message: Pick<Copy, "value">) => `${KEY} = ${formatValue(message.value)}`;
+const valueOf = ({ value }: Pick<Copy, "value">) => formatValue(value);
+/** Gives a message the color of the value that it carries. */
+const varies = (message: Pick<Copy, "value">) => ({ value: valueOf(message) });
 
 const styles: MessageStyles<CachingMessage> = {
-  Get: { glyph: "diamond", tone: "client", label: `get ${KEY}`, legend: "asks the cache" },
-  Hit: { glyph: "circle", tone: "follower", label: value, legend: "answer of the cache" },
-  Miss: { glyph: "circle", tone: "follower", label: "miss" },
-  Wait: { glyph: "circle", tone: "follower", label: "wait" },
-  Set: { glyph: "square", tone: "client", label: (m) => `set ${value(m)}`, legend: "sets a copy" },
-  Delete: { glyph: "cross", tone: "client", label: `delete ${KEY}`, legend: "deletes a copy" },
-  Deleted: { glyph: "circle", tone: "follower", label: "deleted" },
-  Put: { glyph: "square", tone: "client", label: (m) => `write ${value(m)}` },
-  Stored: { glyph: "circle", tone: "follower", label: "done" },
-  Query: { glyph: "triangle", tone: "candidate", label: `query ${KEY}`, legend: "query" },
-  Row: { glyph: "circle", tone: "leader", label: value, legend: "answer of the database" },
-  Update: {
-    glyph: "square",
+  Get: { glyph: "diamond", tone: "client", label: `get ${KEY}` },
+  Hit: { glyph: "circle", tone: "follower", label: (m) => `hit · ${valueOf(m)}`, varies },
+  Miss: {
+    glyph: "circle",
     tone: "candidate",
-    label: (m) => `write ${value(m)}`,
-    legend: "write",
+    label: (m) => `miss · lease ${formatLease(m.lease)}`,
   },
-  Updated: { glyph: "circle", tone: "leader", label: "written" },
+  Wait: { glyph: "ring", tone: "client", label: "wait" },
+  Set: {
+    glyph: "square",
+    tone: "client",
+    label: (m) => `set ${valueOf(m)} · lease ${formatLease(m.lease)}`,
+    varies,
+  },
+  Delete: { glyph: "cross", tone: "client", label: `delete ${KEY}` },
+  Deleted: { glyph: "circle", tone: "client", label: "deleted" },
+  Put: { glyph: "square", tone: "client", label: (m) => `write ${valueOf(m)}`, varies },
+  Stored: { glyph: "circle", tone: "client", label: "done" },
+  Query: { glyph: "triangle", tone: "candidate", label: `query ${KEY}` },
+  Row: { glyph: "circle", tone: "follower", label: valueOf, varies },
+  Update: { glyph: "square", tone: "client", label: (m) => `write ${valueOf(m)}`, varies },
+  Updated: { glyph: "circle", tone: "client", label: "written" },
 };
 
 export const legend = createLegend([{ web, loading, cache, db }], styles);
 
-/** Each version has its own colour. */
-function cells(copy?: Copy | null): Cell[] {
-  if (!copy) return [];
-  const cell = { text: `${KEY}=${formatValue(copy.value)}`, column: KEY };
-  if (copy.version === null) return [{ ...cell, settled: false, title: "only the cache has it" }];
-  return [{ ...cell, settled: true, epoch: copy.version, title: `version ${copy.version}` }];
+/** Returns a stored value as a row for the canvas and as a cell for the state table. */
+function contents(copy?: Copy | null, expires?: string) {
+  if (!copy) return { rows: [], cells: [] };
+  const value = valueOf(copy);
+  const settled = copy.version !== null;
+  const title = settled ? `version ${copy.version}` : "dirty: only the cache has it";
+  const cell: Cell = {
+    text: `${KEY}=${value}`,
+    column: KEY,
+    settled,
+    title,
+    epoch: valueColor(value),
+  };
+  return {
+    rows: [{ value, title, pending: !settled, ...(expires && { expires }) }],
+    cells: [cell],
+  };
 }
+
+type Status = Pick<NodeView, "caption" | "severity" | "rows">;
+
+/** Returns what a web server is doing, and the value that it's writing or that it last read or wrote. */
+function webStatus({ operation, last, lease }: WebServer, stateName: string): Status {
+  if (stateName === "idle") {
+    if (!last) return {};
+    if (last.outcome !== "ok") return { caption: `${last.operation.f} timed out`, severity: "bad" };
+    const wrote = last.operation.f === "write";
+    const value = formatValue(wrote ? last.operation.value : last.value);
+    return { rows: [{ value }], caption: `${wrote ? "wrote" : "read"} ${value}` };
+  }
+  if (operation?.f === "write") {
+    const value = formatValue(operation.value);
+    const caption = stateName === "busy.deleting" ? "deleting the copy" : `writing ${value}`;
+    return { rows: [{ value, pending: true }], caption };
+  }
+  if (stateName !== "busy.loading")
+    return { caption: stateName === "busy.waiting" ? "told to wait" : "asking the cache" };
+  return { caption: lease === null ? "skips the cache" : `has lease ${formatLease(lease)}` };
+}
+
+/** Returns the state of the cache's latest lease, or why its copy is at risk. */
+function cacheStatus({ copy, loader, revoked, ...settings }: Cache): Status {
+  if (copy?.version === null) return { caption: "dirty", severity: "warning" };
+  if (!ruleOn(settings, LEASE)) return { caption: "ignores leases" };
+  if (copy || !loader) return {};
+  const lease = `lease ${formatLease(loader.lease)}`;
+  if (loader.lease > revoked) return { caption: `${lease} valid` };
+  return "refused" in loader
+    ? { caption: `refused ${formatValue(loader.refused)}`, severity: "good" }
+    : { caption: `${lease} revoked`, severity: "warning" };
+}
+
+/** With more queries than this at the same time, the database is drawn as overloaded. */
+const MANY_QUERIES = 20;
 
 const shared = { logEvents, help, message: createMessageRenderer(styles) };
 
-export const renderers = {
-  client: createRenderer<WebServer>({
-    body: "server",
-    ...shared,
-    stateStyles: { idle: web, busy: web, "busy.loading": loading },
-    view({ op, operation, queue, last }, stateName) {
-      const caption =
-        stateName === "idle" ? describeLastOutcome({ last }) : `${describeOperation(operation!)} …`;
-      const waiting = inMemory({ waiting: queue.map(describeOperation).join(", ") || null });
-      return { ...(caption && { caption }), fields: [...onDisk({ operations: op }), ...waiting] };
-    },
+const webRenderer = createRenderer<WebServer>({
+  body: "server",
+  room: { rows: 1 },
+  ...shared,
+  stateStyles: { idle: web, busy: web, "busy.loading": loading },
+  view: (server, stateName) => ({
+    ...webStatus(server, stateName),
+    fields: [
+      ...onDisk({ operations: server.op }),
+      ...inMemory({ waiting: server.queue.map(describeOperation).join(", ") || null }),
+    ],
   }),
-  cache: createRenderer<Cache>({
-    body: "cache",
-    ...shared,
-    stateStyles: { empty: cache, clean, dirty: { ...cache, role: "dirty" } },
-    view({ copy, loader, last, voided, ...settings }) {
-      const fields = inMemory({ "last lease": last, "void up to": voided });
-      if (copy || !loader || !ruleOn(settings, LEASE)) return { cells: cells(copy), fields };
-      const state = loader.lease > voided ? "valid" : "void";
-      return { caption: `${loader.id}’s lease: ${state}`, fields };
-    },
+});
+
+const cacheRenderer = createRenderer<Cache>({
+  body: "cache",
+  room: { rows: 1 },
+  ...shared,
+  stateStyles: {
+    empty: cache,
+    clean: { ...cache, role: "filled" },
+    dirty: { ...cache, role: "dirty" },
+  },
+  view: (state, stateName) => ({
+    ...contents(state.copy, stateName === "clean" ? "ttl" : undefined),
+    ...cacheStatus(state),
+    fields: inMemory({
+      "last lease": formatLease(state.last),
+      "revoked up to": formatLease(state.revoked),
+    }),
   }),
+});
+
+/** Returns the renderers. With `crowded`, the web servers that are waiting for a query line up at the database. */
+export const renderersFor = (crowded: boolean) => ({
+  client: webRenderer,
+  cache: cacheRenderer,
   database: createRenderer<Database, Database>({
     body: "database",
+    room: { rows: 1, ...(crowded && { queue: MANY_QUERIES }) },
     ...shared,
     stateStyles: { idle: db, busy: db },
     view: ({ row, running }) => ({
-      cells: cells(row),
+      ...contents(row),
+      ...(crowded && { queue: { length: running, items: [valueOf(row)] } }),
+      ...(running > MANY_QUERIES && { overloaded: true, severity: "bad" }),
       caption: running === 0 ? "idle" : plural(running, "{n} query", "{n} queries"),
       fields: inMemory({ queries: running }),
     }),
-    down: ({ row }) => ({ cells: cells(row) }),
+    down: ({ row }) => contents(row),
   }),
-};
+});

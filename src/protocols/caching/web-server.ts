@@ -1,25 +1,30 @@
 /**
- * A web server that looks into the cache before it asks the database, and puts there what it had to load: a look-aside cache, also called
- * cache-aside (Nishtala 2013, section 2). It does one thing after the other. The knob `policy` says how it writes.
+ * A web server that uses a cache-aside (or look-aside) cache, as in Nishtala 2013, section 2. It reads the cache first,
+ * and after a miss, it queries the database and fills the cache. It handles one request at a time. The `policy`
+ * parameter selects how it writes.
  */
 import {
   between,
   clientParts,
-  listProtocol,
+  drawAgain,
   MILLISECOND,
   nextDataOperation,
-  SECOND,
   numberOf,
+  pick,
+  protocol,
+  SECOND,
+  type ManualRequest,
   type NodeId,
+  type Operation,
+  type ProtocolNode,
   type Settings,
-  type StepInput,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import {
   INVALIDATE,
   KEY,
+  type CachingMessage,
   type Copy,
-  type FromWeb,
   type Lease,
   type Miss,
   type Row,
@@ -29,27 +34,44 @@ import {
 export interface WebServer extends Settings, clientParts.ClosedLoop {
   readonly id: NodeId;
   readonly config: clientParts.ThinkTime;
-  /** The lease for the value that it loads now. */
+  /** The lease for the value that this server is loading. */
   readonly lease: Lease | null;
-  /** The database's version after its write. */
+  /** The database's version after this server's last write. */
   readonly version: number | null;
 }
 
-/** How long a web server works on an operation before it gives up, in µs on its clock. */
-export const PATIENCE = 3 * SECOND;
+type WebNode = ProtocolNode<CachingMessage, typeof logEvents, WebServer>;
 
-const builder = listProtocol<WebServer, typeof logEvents, FromWeb>()({
+/** How long a web server works on an operation before it gives up, in µs on its clock. */
+export const TIMEOUT = 3 * SECOND;
+
+/** The values of automatic writes. */
+const DISHES = ["tacos", "pasta", "salad", "sushi", "fish", "stew", "curry", "rice", "beans"];
+
+const { machine, action } = protocol<CachingMessage, typeof logEvents, WebServer>()({
+  initialContext: (boot) => ({
+    ...boot.settings,
+    id: boot.id,
+    config: boot.config as clientParts.ThinkTime,
+    op: clientParts.lastOpNumber(boot),
+    operation: null,
+    lease: null,
+    version: null,
+    queue: [],
+    last: null,
+  }),
+  durable: ["op"],
   guards: {
-    working: ({ parameters }) => parameters["workload"] !== "off",
-    "has something to ask": ({ queue }) => queue.length > 0,
-    reads: ({ operation }) => operation?.f === "read",
+    "automatic requests are on": ({ parameters }) => parameters["workload"] !== "off",
+    "has a queued request": ({ queue }) => queue.length > 0,
+    "is a read": ({ operation }) => operation?.f === "read",
     "writes to the cache": ({ parameters }) => parameters["policy"] !== "cache-aside",
-    "answers this": ({ op }, answer: { readonly op: number }) => answer.op === op,
+    "is the current request": ({ op }, answer: { readonly op: number }) => answer.op === op,
     "invalidates after write": ({ op, rules }, answer: Updated) =>
       answer.op === op && rules[INVALIDATE] !== false,
   },
   delays: {
-    // The first pause may be short, so that they do not all ask in step.
+    // The first pause can be shorter, so that the servers don't all send their requests in lockstep.
     thinkTime: ({ config, operation, parameters }, random) =>
       clientParts.scaleByWorkload(
         between(random, operation ? config.thinkLow : 0, config.thinkHigh),
@@ -58,70 +80,96 @@ const builder = listProtocol<WebServer, typeof logEvents, FromWeb>()({
     cacheTimeout: () => 100 * MILLISECOND,
     databaseTimeout: () => 300 * MILLISECOND,
     shortWait: (_, random) => between(random, 15 * MILLISECOND, 25 * MILLISECOND),
-    patience: () => PATIENCE,
+    patience: () => TIMEOUT,
   },
 });
-const { assign, send, log } = builder;
 
-function think({ id, op, parameters }: WebServer, { random }: StepInput) {
-  const reads = 1 - numberOf(parameters["writes"]) / 100;
-  return nextDataOperation({ type: "data", keys: [KEY], reads }, random, op + 1, id);
+function begin(node: WebNode, operation: Operation): void {
+  const op = node.context.op + 1;
+  node.assign({ op, operation, lease: null });
+  node.call(op, operation);
 }
 
-const begin = <E>(next: clientParts.NextOperation<WebServer, E>) => [
-  assign((web, event: E) => ({ op: web.op + 1, operation: next(web, event), lease: null })),
-  builder.persist(({ op }) => ({ op })),
-  builder.call(({ op, operation }) => ({ op, operation: operation! })),
-];
+const beginManual = action((node, { operation }: ManualRequest) => begin(node, operation));
 
-const finish = [
-  assign(({ operation }, { value = null }: Partial<Copy>) => ({
-    last: { operation: operation!, outcome: "ok", value },
-  })),
-  builder.return(({ op, last, version: written }, { version = written }: Partial<Copy>) => ({
-    op,
-    outcome: "ok",
-    value: last!.value,
-    data: { version },
-  })),
-];
-const done = { guard: "answers this", target: "#web.idle", actions: finish } as const;
+const beginQueued = action((node) => {
+  const [operation, ...queue] = node.context.queue;
+  node.assign({ queue });
+  begin(node, operation!);
+});
 
-const details = { reason: "nobody answered in time", answered: false };
-const giveUp = [
-  assign((web) => ({
-    last: { operation: web.operation!, outcome: clientParts.timeoutOutcome(web), value: null },
-  })),
-  builder.return(({ op, last }) => ({ op, outcome: last!.outcome, data: details })),
-];
+const beginAutomatic = action((node) => {
+  const { id, op, parameters } = node.context;
+  const reads = 1 - numberOf(parameters["writes"]) / 100;
+  const next = nextDataOperation({ type: "data", keys: [KEY], reads }, node.random, op + 1, id);
+  const value = pick(drawAgain(node.random, 3), DISHES);
+  begin(node, next.f === "write" ? { ...next, value } : next);
+});
 
-const sendRequest = (type: "Get" | "Query" | "Delete", to: NodeId) =>
-  send(({ op }) => ({ to, message: { type, op } }));
-const keepLease = assign((_, { lease }: Miss) => ({ lease }));
-const keepVersion = assign((_, { version }: Updated) => ({ version }));
-const set = send(({ lease }, { op, value, version }: Row) =>
-  lease === null ? null : { to: "cache", message: { type: "Set", op, value, version, lease } },
+const enqueue = action((node, request: ManualRequest) =>
+  node.assign(clientParts.enqueue(node.context, request)),
 );
 
-const NEW = { operation: null, lease: null, version: null, queue: [], last: null };
+const finish = action((node, answer: Partial<Copy> & { readonly op: number }) => {
+  const { value = null, version = node.context.version } = answer;
+  const { op, operation } = node.context;
+  node.assign({ last: { operation: operation!, outcome: "ok", value } });
+  node.return({ op, outcome: "ok", value, data: { version } });
+});
+const done = { guard: "is the current request", target: "#web.idle", actions: finish } as const;
 
-export const webServer = builder.machine({
+const giveUp = action((node) => {
+  const { op, operation } = node.context;
+  const outcome = clientParts.timeoutOutcome(node.context);
+  node.assign({ last: { operation: operation!, outcome, value: null } });
+  node.return({ op, outcome, data: { reason: "nobody answered in time", answered: false } });
+});
+
+const sendRequest = (type: "Get" | "Query" | "Delete", to: NodeId) =>
+  action((node) => node.send(to, { type, op: node.context.op }));
+
+const sendUpdate = action((node) => {
+  const { id, op, operation } = node.context;
+  node.send("db", { type: "Update", op, value: operation!.value, by: id, lease: 0 });
+});
+
+const sendPut = action((node) => {
+  const { op, operation } = node.context;
+  node.send("cache", { type: "Put", op, value: operation!.value });
+});
+
+const keepLease = action((node, { lease }: Miss) => node.assign({ lease }));
+const keepVersion = action((node, { version }: Updated) => node.assign({ version }));
+const logBypass = action((node) => node.log("bypassed", {}));
+
+/** A server that bypassed the cache has no lease, so it can't fill the cache. */
+const fillCache = action((node, { op, value, version }: Row) => {
+  const { lease } = node.context;
+  if (lease !== null) node.send("cache", { type: "Set", op, value, version, lease });
+});
+
+export const webServer = machine({
   id: "web",
-  context({ input }) {
-    const config = input.config as clientParts.ThinkTime;
-    return { ...NEW, ...input.settings, id: input.id, config, op: clientParts.lastOpNumber(input) };
-  },
   initial: "idle",
   states: {
-    idle: clientParts.idleState(builder, "busy", begin, think),
+    idle: {
+      always: { guard: "has a queued request", target: "busy", actions: beginQueued },
+      on: { command: { target: "busy", actions: beginManual } },
+      after: {
+        thinkTime: [
+          { guard: "automatic requests are on", target: "busy", actions: beginAutomatic },
+          { target: "idle", reenter: true },
+        ],
+      },
+    },
     busy: {
       initial: "choosing",
-      on: { command: { actions: assign(clientParts.enqueue) } },
+      on: { command: { actions: enqueue } },
       after: { patience: { target: "idle", actions: giveUp } },
       states: {
         choosing: {
           always: [
-            { guard: "reads", target: "looking" },
+            { guard: "is a read", target: "looking" },
             { guard: "writes to the cache", target: "putting" },
             { target: "updating" },
           ],
@@ -130,22 +178,19 @@ export const webServer = builder.machine({
           entry: sendRequest("Get", "cache"),
           on: {
             Hit: done,
-            Miss: { guard: "answers this", target: "loading", actions: keepLease },
-            Wait: { guard: "answers this", target: "waiting" },
+            Miss: { guard: "is the current request", target: "loading", actions: keepLease },
+            Wait: { guard: "is the current request", target: "waiting" },
           },
-          after: { cacheTimeout: { target: "loading", actions: log("bypassed", () => ({})) } },
+          after: { cacheTimeout: { target: "loading", actions: logBypass } },
         },
         waiting: { after: { shortWait: "looking" } },
         loading: {
           entry: sendRequest("Query", "db"),
-          on: { Row: { ...done, actions: [set, ...finish] } },
+          on: { Row: { ...done, actions: [fillCache, finish] } },
           after: { databaseTimeout: { target: "loading", reenter: true } },
         },
         updating: {
-          entry: send(({ id, op, operation }) => ({
-            to: "db",
-            message: { type: "Update", op, value: operation!.value, by: id, lease: 0 },
-          })),
+          entry: sendUpdate,
           on: {
             Updated: [
               { guard: "invalidates after write", target: "deleting", actions: keepVersion },
@@ -159,10 +204,7 @@ export const webServer = builder.machine({
           after: { cacheTimeout: { target: "deleting", reenter: true } },
         },
         putting: {
-          entry: send(({ op, operation }) => ({
-            to: "cache",
-            message: { type: "Put", op, value: operation!.value },
-          })),
+          entry: sendPut,
           on: { Stored: done },
         },
       },
