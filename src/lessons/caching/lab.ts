@@ -11,7 +11,7 @@ export const lab: LabGuide = {
   mainSetting: { parameter: "policy" },
   traffic: workloadTraffic,
   requests: {
-    w1: ["write menu pizza", "read menu", "write menu soup", "read menu"],
+    w1: ["write menu spaghetti", "read menu", "write menu soup", "read menu"],
     "*": ["write menu tacos", "read menu", "write menu salad", "read menu"],
   },
   window: 3 * SECOND,

@@ -78,7 +78,7 @@ function variantOf({ servers, policy }: Choices) {
 }
 
 const STAMPEDE = ["set servers 100", "set ttl 1", "set writes 0", "rule single-flight off"];
-const RACE = ["at 100ms client w1 read menu", "at 140ms client w2 write menu pizza"];
+const RACE = ["at 100ms client w1 read menu", "at 140ms client w2 write menu spaghetti"];
 const WEB_TIMERS = ["thinkTime", "cacheTimeout", "databaseTimeout", "shortWait", "patience"];
 
 export const scenario = lesson({
