@@ -75,6 +75,8 @@ export interface OperationSpec {
   readonly f: string;
   readonly label: string;
   readonly arguments: readonly ("key" | "value")[];
+  /** If set, the value is the ID of a node of this kind, and the page offers a list of those nodes. */
+  readonly nodeKind?: string;
 }
 
 /**

@@ -5,6 +5,7 @@
  */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
+import type { Severity } from "./parts.ts";
 import type { Tone } from "./view.ts";
 
 export type Figure =
@@ -236,28 +237,36 @@ export interface HashTree {
   readonly leaves: readonly string[];
 }
 
-/** A hash ring. Nodes have positions on a circle, and each key belongs to the first node clockwise from it. */
+/**
+ * A hash ring, which the canvas draws. Nodes have positions on a circle, and each key belongs to the first node
+ * clockwise from it. Positions are fractions of the circle, clockwise from the top.
+ */
 export interface Ring {
   readonly type: "ring";
-  readonly title: string;
   readonly nodes: readonly RingNode[];
-  /**
-   * The nodes' positions on the ring, in clockwise order. Empty if the hashing scheme doesn't place nodes on the ring.
-   */
+  /** The nodes' positions, in clockwise order. If there are none, each node's keys are drawn in a pile. */
   readonly points: readonly RingPoint[];
   readonly keys: readonly RingKey[];
-  /** The headline statistic, such as the value `12` with the text “of 48 keys have moved.” */
-  readonly sum?: { readonly value: string; readonly text: string };
-  /** The key whose lookup path is drawn by default. Pointing at another key shows that key's path instead. */
-  readonly key?: string;
+  /** Two short lines for the middle, such as “12 of 16” and “keys moved.” */
+  readonly headline?: {
+    readonly title: string;
+    readonly text: string;
+    readonly severity?: Severity;
+  };
+  /** The ID of the key that was requested, and the positions that an arrow from it points to. */
+  readonly lookup?: { readonly key: string; readonly stops: readonly number[] };
 }
 
 export interface RingNode {
   readonly id: NodeId;
   /** An index into the color palette for terms and epochs. The node's keys and arcs are drawn in that color. */
   readonly epoch: number;
-  readonly keys: number;
-  readonly state?: "down" | "gone";
+  /** The node's position, if it has only one. Otherwise, the nodes are evenly spaced. */
+  readonly at?: number;
+  /** One or two characters to write in front of the node, such as its position. */
+  readonly label?: string;
+  /** Marks a node that isn't a member right now. */
+  readonly spare?: boolean;
 }
 
 /** The owner of a key or an arc. */
@@ -273,19 +282,17 @@ export interface RingOwnership {
 export interface RingPoint {
   /** The position, as a fraction of the circle clockwise from the top. */
   readonly at: number;
-  readonly node: NodeId;
   readonly arc: RingOwnership;
 }
 
 export interface RingKey extends RingOwnership {
   readonly id: string;
+  readonly label: string;
   readonly at: number;
   /** Whether the key used to belong to another node. */
   readonly moved?: boolean;
-  /**
-   * The nodes that should store the key. The first node clockwise from the key comes first, followed by the replicas.
-   */
-  readonly to: readonly NodeId[];
+  /** The ID of the message that is carrying the key to its new owner. */
+  readonly carrier?: number;
   /** A sentence or two explaining the key's placement. */
   readonly why: string;
 }

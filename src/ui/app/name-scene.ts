@@ -51,6 +51,7 @@ export function nameScene(scene: Scene, names: Names): Scene {
     dropped: named(scene.dropped),
     outlines: named(scene.outlines),
     arrows: named(scene.arrows),
+    hashRing: named(scene.hashRing),
     nameOf: names.nameOf,
     rename: names.rename,
     reword: names.reword,

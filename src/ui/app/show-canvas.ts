@@ -90,7 +90,10 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   // or message, or actions would apply to it.
   const highlighted = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
   const insets = shown.insets?.();
-  const ring = manifest.hashRing === undefined ? null : run.figures[manifest.hashRing];
+  // A beat can replace the scenario's ring with another figure of that type.
+  const ring = [...(staged?.figures ?? []), manifest.hashRing ?? ""]
+    .map((name) => run.figures[name])
+    .find((figure) => figure?.type === "ring");
   const actsDirectly =
     (!inLesson || staged?.direct === true) && shown.live === lab.live && !manifest.recording;
   const scene: Scene = {
@@ -101,7 +104,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     highlight: toHighlight(staged?.light ?? null),
     rings: staged?.rings ?? "all",
     ...canvasFigures(run, staged),
-    ...(ring?.type === "ring" && { hashRing: ring }),
+    ...(ring && { hashRing: ring }),
     time: run.time,
     packets: run.packets,
     dropped:

@@ -138,7 +138,7 @@ export function layOut(
     const choices = placesFor(nodes, narrow).map((places) =>
       stackTapes(itemsAt(places), anatomies, area, narrow && detail !== "small"),
     );
-    const ring = seats && aroundRing(nodes, choices[0]!, seats, area, detail);
+    const ring = seats && aroundRing(nodes, choices[0]!, seats, area, { detail, scale });
     if (ring === null) continue;
     const points = ring ? separate(ring.items, area, gap / 4) : closest(choices, area, gap, free);
     if (!points) continue;
@@ -260,36 +260,43 @@ function stackTapes(
   });
 }
 
+/** The space between the ring and the nodes around it, in px. */
+const SEAT_GAP = 12;
+/** The layout drops detail instead of drawing a ring smaller than this, in px. */
+const MIN_RING_RADIUS: Readonly<Record<Detail, number>> = {
+  full: 170,
+  tight: 140,
+  brief: 90,
+  small: 36,
+};
+
 /**
- * Seats nodes just outside the largest ring that leaves room for them. The first other node goes in the middle, and the
- * rest go in the corners. Returns null if the ring would be too small at this level of detail.
+ * Seats nodes just outside the largest ring that leaves room for them. Each other node goes in the corner nearest to
+ * its hint. Returns null if the ring would be too small at this level of detail.
  */
 function aroundRing(
   nodes: readonly NodeInfo[],
   items: readonly Item[],
   seats: ReadonlyMap<string, number>,
   area: Box,
-  detail: Detail,
+  { detail, scale }: Pick<Attempt, "detail" | "scale">,
 ): { circle: Circle; items: Item[] } | null {
   const seated = items.filter((_, i) => seats.has(nodes[i]!.id));
   const largest = (size: "width" | "height") =>
     Math.max(0, ...seated.map(({ extent }) => extent[size]));
-  const r = Math.min(area.width / 2 - largest("width"), area.height / 2 - largest("height")) - 10;
-  if (r < (detail === "small" ? 40 : detail === "full" ? 150 : 120)) return null;
+  const r =
+    Math.min(area.width / 2 - largest("width"), area.height / 2 - largest("height")) - SEAT_GAP;
+  if (r < MIN_RING_RADIUS[detail] * scale ** 2) return null;
   const circle = { x: area.x + area.width / 2, y: area.y + area.height / 2, r };
-  const middle = nodes.findIndex(
-    ({ id, kind }, i) => kind === "client" && !seats.has(id) && items[i]!.extent.width < r * 1.6,
-  );
-  let corner = 0;
   const placed = items.map(({ extent }, i): Item => {
     const centered = ({ x, y }: Point) => ({
       x: x - extent.x - extent.width / 2,
       y: y - extent.y - extent.height / 2,
     });
     const seat = seats.get(nodes[i]!.id);
-    if (i === middle) return { extent, hint: centered(circle), pinned: true };
     if (seat === undefined) {
-      const [x, y] = [corner % 2, Math.floor(corner++ / 2) % 2];
+      const { place } = nodes[i]!;
+      const [x, y] = [Math.round(place.x), Math.round(place.y)];
       return {
         extent,
         hint: centered({ x: area.x + x * area.width, y: area.y + y * area.height }),
@@ -297,7 +304,10 @@ function aroundRing(
     }
     const unit = pointOnCircle({ x: 0, y: 0, r: 1 }, seat);
     const reach = (Math.abs(unit.x) * extent.width + Math.abs(unit.y) * extent.height) / 2;
-    return { extent, hint: centered(pointOnCircle({ ...circle, r: r + 10 + reach }, seat)) };
+    return {
+      extent,
+      hint: centered(pointOnCircle({ ...circle, r: r + SEAT_GAP + reach }, seat)),
+    };
   });
   return { circle, items: placed };
 }

@@ -8,7 +8,6 @@ import { differs } from "./differs.ts";
 import { distanceToBox, type Point } from "./geometry.ts";
 import { DropAnimations, ghostFingerprint } from "./ghosts.ts";
 import { glyphSize, positionMessages, type Ghost, type Mark } from "./messages.ts";
-import { keySigns } from "./kit/hash-ring.ts";
 import { forgetTextWidths, type Sign } from "./kit/pen.ts";
 import { Renderer, type RenderFrame, type Zoom } from "./renderer.ts";
 import type { Plan } from "./plan.ts";
@@ -148,12 +147,7 @@ export class Painter {
 
   /** Returns the part with a tooltip at a point, or null if there is none. */
   signAt(at: Point): Sign | null {
-    const ring = this.scene?.hashRing;
-    const circle = this.plan?.layout.circle;
-    const signs = [
-      ...this.renderer.nodes.signs(),
-      ...(ring && circle ? keySigns(ring, circle) : []),
-    ];
+    const signs = [...this.renderer.nodes.signs(), ...this.renderer.ring.signs];
     return signs.find((sign) => distanceToBox(at, sign) <= 1) ?? null;
   }
 

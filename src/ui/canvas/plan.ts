@@ -52,7 +52,7 @@ export class Planner {
 
   of(scene: Scene, width: number, height: number): Plan {
     const { manifest, presenter, network, nameOf, exact } = scene;
-    const seats = scene.hashRing && ringSeats(scene.hashRing);
+    const seats = scene.hashRing && ringSeats(scene.hashRing, (id) => scene.nodes.has(id));
     const partition = JSON.stringify(network.partition);
     const focus = scene.selected?.type === "node" ? scene.selected.id : null;
     const insets = `${scene.insets?.top ?? 0} ${scene.insets?.bottom ?? 0} ${[...(seats ?? [])].join()}`;

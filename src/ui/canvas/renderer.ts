@@ -32,6 +32,7 @@ import { compactNodeLabel } from "./compact-nodes.ts";
 import { breakerBox, drawBreaker } from "./kit/breaker.ts";
 import { drawHashRing } from "./kit/hash-ring.ts";
 import { Pen } from "./kit/pen.ts";
+import { carriersOf, drawCarriedKeys } from "./kit/ring-keys.ts";
 import { drawStreams, placePills } from "./kit/pills.ts";
 import { MANY_LINKS, pointOn, type LinkPath } from "./link-paths.ts";
 import { NodeLayer } from "./node-layer.ts";
@@ -101,6 +102,8 @@ const READING_TIME = 280_000;
 
 export class Renderer {
   readonly nodes = new NodeLayer();
+  /** The text and tooltips of the hash ring, as it was last drawn. */
+  ring: Pick<Pen, "plates" | "signs"> = { plates: [], signs: [] };
   private readonly screen: DrawContext;
   private readonly backdrop = layer();
   private readonly ground = layer();
@@ -175,8 +178,10 @@ export class Renderer {
       .flatMap(({ mark }) =>
         [mark, crossOf(mark, size)].map((at) => boxAround(at, size * 2.6, size * 2.2)),
       );
+    const carriers = carriersOf(scene.hashRing);
     const wants = (mark: Mark): boolean =>
       few &&
+      !carriers.has(mark.id) &&
       !mark.inFlood &&
       !isStalled(mark) &&
       isDirectionHighlighted(scene.highlight, mark.from, mark.to) &&
@@ -196,6 +201,7 @@ export class Renderer {
     return [
       ...this.nodes.occupied(),
       ...this.labels,
+      ...this.ring.plates,
       ...breakersOf(scene, plan).map(({ box }) => box),
     ];
   }
@@ -255,7 +261,8 @@ export class Renderer {
     this.drawBackdrop(ctx, renderFrame);
   }
 
-  private drawBackdrop(ctx: DrawContext, { plan, palette, scene }: RenderFrame): void {
+  private drawBackdrop(ctx: DrawContext, renderFrame: RenderFrame): void {
+    const { plan, palette, scene } = renderFrame;
     drawDots(ctx, palette, this.width, this.height);
     const stalled = scene.network.stalls?.partition ?? false;
     if (plan.boundary)
@@ -269,7 +276,10 @@ export class Renderer {
       drawLinks(ctx, dimPalette(palette), plan.layout.r, rest, plan.states);
     }
     drawLinks(ctx, palette, plan.layout.r, highlighted, plan.states);
-    if (scene.hashRing) drawHashRing(new Pen(ctx, palette), scene.hashRing, plan.layout);
+    const pen = new Pen(ctx, palette);
+    if (scene.hashRing)
+      drawHashRing(pen, scene.hashRing, plan.layout, labelBoxes(ctx, renderFrame));
+    this.ring = pen;
     drawArrows(ctx, palette, plan.layout, scene);
     drawOutlines(ctx, palette, plan.layout, outlines);
     if (plan.boundary)
@@ -389,8 +399,10 @@ function drawDynamicLayer(
   drawNodeHighlight(ctx, renderFrame, scene.pointed, false);
   drawNodeHighlight(ctx, renderFrame, scene.selected, true);
   const envelopes = usesEnvelopes(marks, layout);
+  const carriers = carriersOf(layout.circle ? scene.hashRing : undefined);
+  const plain = carriers.size === 0 ? marks : marks.filter(({ id }) => !carriers.has(id));
   for (const lit of scene.highlight === null ? [true] : [false, true]) {
-    const own = marks.filter(
+    const own = plain.filter(
       ({ from, to }) => isDirectionHighlighted(scene.highlight, from, to) === lit,
     );
     const colors = lit ? palette : dimPalette(palette);
@@ -408,9 +420,23 @@ function drawDynamicLayer(
   drawGhosts(ctx, palette, ghosts, size, layout);
   if (renderFrame.cutTarget) drawCutPreview(ctx, palette, layout.r, renderFrame.cutTarget);
   if (renderFrame.dragPreview) drawDragPreview(ctx, palette, layout.r, renderFrame.dragPreview);
-  const tags = collectTags(renderFrame);
+  const rest = { ...renderFrame, marks: plain };
+  const keys = new Pen(ctx, palette);
+  if (scene.hashRing && layout.circle && carriers.size > 0) {
+    const taken = scene.playing ? null : [...occupied, ...movingBoxes(rest, size)];
+    const carrying = marks.filter(({ id }) => carriers.has(id));
+    drawCarriedKeys(keys, scene.hashRing, layout.circle, carrying, taken);
+  }
+  const tags = collectTags(rest);
   if (tags.length > 0)
-    drawTags(ctx, palette, tags, [...occupied, ...movingBoxes(renderFrame, size)], layout, size);
+    drawTags(
+      ctx,
+      palette,
+      tags,
+      [...occupied, ...keys.plates, ...movingBoxes(rest, size)],
+      layout,
+      size,
+    );
   if (renderFrame.stroke) drawStroke(ctx, palette, layout, renderFrame.stroke);
 }
 

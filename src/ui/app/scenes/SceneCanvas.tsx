@@ -25,6 +25,7 @@ export function SceneCanvas() {
   const second = useStore(getLessonPlayer(lab).state, (player) => player.second);
   // The canvas is hidden when a figure replaces it.
   const hidden = usePage((page) => (page.staged?.shows ?? null) !== null);
+  const round = usePage((page) => page.manifest?.hashRing !== undefined);
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = container.current;
@@ -59,7 +60,7 @@ export function SceneCanvas() {
   }, [lab]);
   return (
     <>
-      <div className={twoRuns.run}>
+      <div className={twoRuns.run} data-round={(round && second && !hidden) || undefined}>
         {second && !hidden && <RunTitle second={second} which="top" />}
         <div ref={container} className={styles.canvas} inert={hidden} />
       </div>

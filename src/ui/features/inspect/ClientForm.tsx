@@ -21,6 +21,7 @@ export function ClientForm({ clients, only = null, exercise }: ClientFormProps) 
   const list = useId();
   const all = usePage((page) => page.manifest?.operations) ?? [];
   const operations = only === null ? all : all.filter(({ f }) => only.includes(f));
+  const nodes = usePage((page) => page.manifest?.nodes) ?? [];
   const usualKeys = usePage((page) => page.manifest?.keys) ?? [];
   const keys = exercise
     ? [...new Set([...usualKeys, ...exercise.keys])].filter((key) => key !== "").toSorted()
@@ -116,7 +117,26 @@ export function ClientForm({ clients, only = null, exercise }: ClientFormProps) 
           </select>
         </label>
       )}
-      {takes("value") && (
+      {operation?.nodeKind !== undefined && (
+        <label>
+          <span>Node</span>
+          <select
+            required
+            value={nodes.some(({ id }) => id === request.value) ? request.value : ""}
+            onChange={(event) => set({ value: event.target.value })}
+          >
+            {blank("")}
+            {nodes
+              .filter(({ kind }) => kind === operation.nodeKind)
+              .map(({ id }) => (
+                <option key={id} value={id}>
+                  {id}
+                </option>
+              ))}
+          </select>
+        </label>
+      )}
+      {takes("value") && operation?.nodeKind === undefined && (
         <label>
           <span>Value</span>
           <input

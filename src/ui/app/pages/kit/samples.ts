@@ -409,18 +409,23 @@ const OWNERS = [
 ];
 const RING: Ring = {
   type: "ring",
-  title: "Hash ring",
-  nodes: OWNERS.map(({ node }, i) => ({ id: node, epoch: i + 1, keys: 8 })),
-  points: OWNERS.map(({ at, node }) => ({ at, node, arc: { node } })),
+  headline: { title: "8 of 32", text: "keys moved" },
+  nodes: OWNERS.map(({ at, node }, i) => ({
+    id: node,
+    epoch: i + 1,
+    at,
+    label: String(Math.round(100 * at)),
+  })),
+  points: OWNERS.map(({ at, node }) => ({ at, arc: { node } })),
   keys: Array.from({ length: 32 }, (_, i) => {
     const at = (i * 0.618) % 1;
     const { node } = OWNERS.find((owner) => owner.at >= at) ?? OWNERS[0]!;
     return {
       id: `k${i}`,
+      label: `k${i}`,
       at,
       node,
       moved: node === "D",
-      to: [node],
       why: `k${i} belongs to ${node}.`,
     };
   }),
@@ -474,14 +479,7 @@ const systems: Sample[] = [
     title: "Hash ring",
     text: "nodes on it and keys around it",
     span: [3, 3],
-    nodes: [
-      ...OWNERS.map(({ node }): SampleNode => ({
-        id: node,
-        body: "database",
-        view: { caption: "8 keys" },
-      })),
-      { id: "Alice", body: "user", frame: outcomes("oooo", "Read: Park") },
-    ],
+    nodes: OWNERS.map(({ node }) => ({ id: node, body: "database", view: { caption: "8 keys" } })),
     scene: { hashRing: RING },
   },
   {

@@ -8,7 +8,6 @@ import { Curve } from "./Curve.tsx";
 import { DataNote } from "../../overlays/DataNote.tsx";
 import styles from "./Figures.module.css";
 import { FitBox } from "./FitBox.tsx";
-import { HashRing } from "./HashRing.tsx";
 import { Hashes } from "./Hashes.tsx";
 import { Lines } from "./Lines.tsx";
 import { LogLines } from "./LogLines.tsx";
@@ -20,7 +19,7 @@ const NONE: readonly string[] = [];
 
 /**
  * Shows the scene's small figures for the current state of the run. `ShownFigure` shows the large figure, and the
- * canvas draws any outlines and arrows.
+ * canvas draws any outlines, arrows, and hash ring.
  */
 export function Figures() {
   const { others } = useSmallFigures();
@@ -90,9 +89,7 @@ export function Captioned({
 }) {
   return figure === null || isCanvasFigure(figure) ? null : (
     <figure className={className}>
-      <figcaption className={figure.type === "ring" ? "hidden" : undefined}>
-        {figure.title}
-      </figcaption>
+      <figcaption>{figure.title}</figcaption>
       {renderFigure(figure)}
       {"below" in figure && <p>{figure.below}</p>}
       {figure.type === "table" && <DataNote of={figure} />}
@@ -100,10 +97,10 @@ export function Captioned({
   );
 }
 
-type CanvasFigure = Extract<Figure, { readonly type: "outlines" | "arrows" }>;
+type CanvasFigure = Extract<Figure, { readonly type: "outlines" | "arrows" | "ring" }>;
 
 function isCanvasFigure(figure: Figure): figure is CanvasFigure {
-  return figure.type === "outlines" || figure.type === "arrows";
+  return figure.type === "outlines" || figure.type === "arrows" || figure.type === "ring";
 }
 
 function renderFigure(figure: Exclude<Figure, CanvasFigure>) {
@@ -122,7 +119,5 @@ function renderFigure(figure: Exclude<Figure, CanvasFigure>) {
       return <Spans figure={figure} />;
     case "log":
       return <LogLines figure={figure} />;
-    case "ring":
-      return <HashRing figure={figure} />;
   }
 }
