@@ -1,5 +1,6 @@
 /** The lesson’s checks and metrics when their assumptions fail. */
 import { expect, test } from "vitest";
+import type { Ring } from "#sdk";
 import { metricValueOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -36,4 +37,29 @@ test("a client that missed a view needs the node that its old view names", () =>
 
 test("clients must be served without the membership service", () => {
   expect(resultOf(play(scenario, "at 1s crash m1", 10), "clients-served").verdict).toBe("holds");
+});
+
+test("plots mark only what the run did as measured", () => {
+  const { world } = play(scenario, `${QUIET}; at 1s client c1 join s5`, 5);
+  const measured = scenario.metrics
+    .flatMap((metric, i) => metric.plots?.(world.metrics[i], world) ?? [])
+    .flatMap(({ id, series }) =>
+      series.filter(({ kind }) => kind === "measured").map((one) => `${id}/${one.id}`),
+    );
+  expect(measured).toEqual(["moved/run", "loads/now"]);
+});
+
+test.each([
+  ["ring", 3],
+  ["mod", 12],
+])("with %s, the canvas shows %i keys traveling in their transfers", (placement, count) => {
+  const small = `${QUIET}; set nodes 3; set keys 16; set virtual 1; set placement ${placement}`;
+  const { world } = play(scenario, `${small}; at 1s client c1 join s4`, 1.6);
+  const index = scenario.metrics.findIndex(({ id }) => id === scenario.hashRing);
+  const ring = scenario.metrics[index]!.figure!(world.metrics[index], world) as Ring;
+  const carriers = ring.keys.flatMap(({ carrier }) => carrier ?? []);
+  expect(carriers.map((id) => world.packets.get(id)!.message.type)).toEqual(
+    Array.from({ length: count }, () => "Transfer"),
+  );
+  expect(ring.headline).toMatchObject({ title: `${count} of 16`, text: "keys moving" });
 });

@@ -1,4 +1,4 @@
-/** Changes that cannot come to an end, and requests that are repeated. */
+/** Tests membership changes that can’t finish, and repeated requests. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -21,20 +21,23 @@ function returns(run: Run, client: string) {
   );
 }
 
-test("a dead node cannot leave, for only it has its keys; when it is back the ring can change", () => {
+test("a crashed node can’t leave, but the ring can change after it restarts", () => {
   const run = played(
     ["at 1s crash s2", "at 2s client c1 leave s2", "at 8s restart s2", "at 10s client c2 join s5"],
     20,
   );
   expect(returns(run, "c1")).toMatchObject([
-    { outcome: "fail", data: { reason: "s2 does not answer, and only it has its keys" } },
+    {
+      outcome: "fail",
+      data: { reason: "s2 isn’t responding, and it has the only copy of its keys" },
+    },
   ]);
   expect(returns(run, "c2")).toMatchObject([{ outcome: "ok" }]);
   expect(changeIn(run.world).now.members).toEqual(["s1", "s2", "s3", "s4", "s5"]);
   expect(unsettledIn(run.world)).toEqual([]);
 });
 
-test("while a node is dead a join is not done; it is when the node is back", () => {
+test("a join finishes only after a crashed node restarts", () => {
   const lines = ["at 1s crash s2", "at 2s client c1 join s5"];
   const blocked = played(lines, 20);
   expect(unsettledIn(blocked.world)).toContain("s2");
@@ -44,7 +47,7 @@ test("while a node is dead a join is not done; it is when the node is back", () 
   expect(returns(back, "c1")).toMatchObject([{ outcome: "ok" }]);
 });
 
-test("a join is done when all have settled, and not before", () => {
+test("a join is acknowledged only after every node has settled", () => {
   const run = played(["at 1s client c1 join s5"], 8);
   const events = [...run.events(1, run.trace.last)];
   const settled = events.find(({ type, data }) => type === "log" && data.name === "all-settled")!;
@@ -52,12 +55,12 @@ test("a join is done when all have settled, and not before", () => {
   expect(done.time).toBeGreaterThan(settled.time);
 });
 
-test("a client that asks again for what was done hears that, and not “it belongs already”", () => {
+test("a retried join succeeds instead of being rejected as a duplicate", () => {
   const run = played(["at 900ms cut m1>c1", "at 1s client c1 join s5", "at 4.5s heal"], 12);
   expect(returns(run, "c1")).toMatchObject([{ outcome: "ok" }]);
 });
 
-test("nobody answered is not “refused”", () => {
+test("a timeout isn’t reported as a refusal", () => {
   const run = played(
     [
       "at 1s crash s1",
@@ -71,7 +74,7 @@ test("nobody answered is not “refused”", () => {
   expect(returns(run, "c1")).toMatchObject([{ outcome: "unknown" }]);
 });
 
-test("“refused” with the reason is what it says that was told to wait at every attempt", () => {
+test("a client that was told to wait on every attempt reports the reason", () => {
   const run = played(
     [
       "at 1s crash s1",
@@ -84,15 +87,18 @@ test("“refused” with the reason is what it says that was told to wait at eve
   );
   expect(returns(run, "c2")).toMatchObject([
     // A copy of its request may still be on its way.
-    { outcome: "unknown", data: { reason: "the change before is not over", answered: true } },
-    { outcome: "fail", data: { reason: "the key is still on its way to its node" } },
+    {
+      outcome: "unknown",
+      data: { reason: "the previous change is still in progress", answered: true },
+    },
+    { outcome: "fail", data: { reason: "the key is still being transferred" } },
   ]);
 });
 
 test.each([
   ["mod", "monotone"],
   ["ring", "load-bound"],
-])("%s breaks no promise that it does not make: %s", (placement, invariant) => {
+])("%s isn’t blamed for a guarantee that it doesn’t make: %s", (placement, invariant) => {
   const run = played([`set placement ${placement}`, "set virtual 1", "at 1s client c1 join s5"], 8);
   const result = run.world.results[scenario.monitors.findIndex(({ id }) => id === invariant)]!;
   expect(result.verdict).toBe("unknown");

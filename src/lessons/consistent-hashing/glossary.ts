@@ -7,9 +7,9 @@ export const terms: readonly Term[] = [
     id: "consistent-hashing",
     term: "consistent hashing",
     about: TOPIC,
-    eli5: "A trick to work out where each thing is kept, so that few things have to move when a house is built or goes.",
+    eli5: "A way to share books among friends, so that only a few books move when a friend comes or goes.",
     expert:
-      "A family of functions from keys and a set of nodes to nodes that is balanced and monotone: when the set changes, only about as many keys change their node as must (Karger et al. 1997).",
+      "A way to assign keys to nodes that is balanced and monotone: when the set of nodes changes, close to the minimum number of keys move (Karger et al. 1997).",
     related: ["hash-ring", "jump-hash", "rendezvous-hashing", "mod-n"],
   },
   {
@@ -17,9 +17,9 @@ export const terms: readonly Term[] = [
     term: "hash ring",
     also: ["ring"],
     about: TOPIC,
-    eli5: "A pond with a spot at the shore for every house and every book; a book belongs to the first house clockwise.",
+    eli5: "A round table with a spot for every friend and every book. Each book belongs to the next friend around the table.",
     expert:
-      "Nodes and keys are hashed to one circle; a key belongs to the first node clockwise from it. A node that joins takes over arcs of its successors, one that leaves gives its arcs to them.",
+      "Nodes and keys are hashed onto one circle, and each key belongs to its successor, the first node clockwise. A node that joins takes over arcs from its successors, and a node that leaves gives its arcs to them.",
     related: ["virtual-node", "monotonicity", "preference-list"],
   },
   {
@@ -27,9 +27,9 @@ export const terms: readonly Term[] = [
     term: "virtual node",
     also: ["virtual nodes", "vnodes", "tokens"],
     about: TOPIC,
-    eli5: "One of many spots at the shore that all belong to the same house.",
+    eli5: "One of the many name cards that a friend puts around the table.",
     expert:
-      "One of the V points at which a node stands on the ring. With random points the standard deviation of the nodes’ shares over their mean is √((N−1)/(NV+1)), about 1/√V. Nodes of different strength get different numbers of points.",
+      "One of a node’s V positions on the ring. With random positions, the standard deviation of the nodes’ shares divided by their mean is √((N−1)/(NV+1)), or about 1/√V. A more powerful node can be given more positions.",
     related: ["hash-ring"],
   },
   {
@@ -37,18 +37,18 @@ export const terms: readonly Term[] = [
     term: "mod N",
     also: ["modulo hashing"],
     about: TOPIC,
-    eli5: "Dealing out like cards. With one player more, nearly every card goes to another hand.",
+    eli5: "Picking a friend with a counting rhyme. With one more friend, most rhymes end on someone else.",
     expert:
-      "Key to node number hash(key) mod N. Balanced and simple, and not monotone: from N to N + 1 nodes a key stays with probability 1/(N + 1).",
+      "Assigning each key to node number hash(key) mod N. It’s simple and balanced, but not monotone: going from N to N + 1 nodes, a key stays with probability 1/(N + 1).",
     related: ["consistent-hashing", "monotonicity"],
   },
   {
     id: "monotonicity",
     term: "monotonicity",
     about: TOPIC,
-    eli5: "When a house is built, books go there and nowhere else.",
+    eli5: "When a new friend comes, books move only to that friend.",
     expert:
-      "When nodes are added, a key stays or moves to one of the new nodes; no key moves between old ones (Karger et al. 1997).",
+      "When nodes are added, each key either stays or moves to a new node. No key moves between existing nodes (Karger et al. 1997).",
     related: ["consistent-hashing"],
   },
   {
@@ -56,9 +56,9 @@ export const terms: readonly Term[] = [
     term: "view",
     also: ["membership view"],
     about: TOPIC,
-    eli5: "Somebody’s list of the houses, with a number. A higher number is a newer list.",
+    eli5: "A numbered list of the friends who are helping. A bigger number means a newer list.",
     expert:
-      "The set of members as somebody knows it. Different participants may have different views for a while; an epoch that grows with each change tells which is newer, and lets a node refuse requests made by an old one.",
+      "The set of members as one participant knows it. Views can differ for a while, so each has an epoch that increases with every change. A node uses it to reject requests that are based on a stale view.",
     related: ["handoff", "epoch", "configuration"],
   },
   {
@@ -66,9 +66,9 @@ export const terms: readonly Term[] = [
     term: "jump hash",
     also: ["jump consistent hash"],
     about: TOPIC,
-    eli5: "Each book draws lots whenever a house is built: to stay, or to jump to the new one.",
+    eli5: "Whenever a new friend comes, each book rolls a die to see if it jumps to that friend.",
     expert:
-      "A function of a 64-bit key and a number of buckets, without a table, in O(ln N) (Lamping & Veach 2014). Perfectly monotone when buckets come and go at the end; it cannot take out one in the middle.",
+      "A function that maps a 64-bit key to one of N numbered buckets in O(ln N) time, without a table (Lamping & Veach 2014). It’s monotone as long as buckets are added and removed only at the end.",
     related: ["consistent-hashing", "rendezvous-hashing"],
   },
   {
@@ -76,9 +76,9 @@ export const terms: readonly Term[] = [
     term: "rendezvous hashing",
     also: ["highest random weight", "HRW"],
     about: TOPIC,
-    eli5: "Each book likes every house more or less, and lives where it likes it most.",
+    eli5: "Each book has a favorite friend, a second favorite, and so on. It stays with its favorite who’s here.",
     expert:
-      "A key belongs to the node with the highest hash of node and key (Thaler & Ravishankar 1998). Needs no ring; a lookup costs O(N); when a node leaves, its keys spread evenly over all others.",
+      "Each key belongs to the node with the highest hash of the node and key together (Thaler & Ravishankar 1998). A lookup takes O(N) time and needs no ring. When a node leaves, its keys spread evenly over the others.",
     related: ["consistent-hashing", "jump-hash"],
   },
   {
@@ -86,9 +86,9 @@ export const terms: readonly Term[] = [
     term: "bounded loads",
     also: ["consistent hashing with bounded loads"],
     about: TOPIC,
-    eli5: "A number on each door: when so many books are in, the next one walks on.",
+    eli5: "Each shelf holds only a few books. When one is full, the next book goes on to the next friend.",
     expert:
-      "No node gets more than ⌈c·K/N⌉ of K keys; a key whose node on the ring is full goes on clockwise. With c = 1 + ε a change moves O(1/ε²) times what it must, whatever N (Mirrokni, Thorup & Zadimoghaddam 2016).",
+      "No node gets more than ⌈c·K/N⌉ of the K keys, and a key whose node is full continues clockwise. With c = 1 + ε, a change moves O(1/ε²) times the minimum, regardless of N (Mirrokni, Thorup & Zadimoghaddam 2016).",
     related: ["hash-ring", "virtual-node"],
   },
   {
@@ -96,18 +96,18 @@ export const terms: readonly Term[] = [
     term: "handoff",
     also: ["handing over", "rebalancing"],
     about: TOPIC,
-    eli5: "A house lends a book only when it has come; until then it says “still on its way”.",
+    eli5: "Passing books from one friend to another. Until they arrive, the new friend says, “They’re on their way.”",
     expert:
-      "Moving keys from their old owner to the new one while both are asked for them. At any time one of them may serve a key, or neither; never both.",
+      "Moving keys from their old owner to their new owner while clients keep requesting them. At any time, at most one of the two can serve a key.",
     related: ["membership-view", "keep-until-received", "hinted-handoff"],
   },
   {
     id: "keep-until-received",
-    term: "delete after acknowledgement",
+    term: "delete after acknowledgment",
     about: TOPIC,
-    eli5: "Throw your copy away only when the other one says “I have it”.",
+    eli5: "Keep your copy until your friend says, “Got it!”",
     expert:
-      "A node that hands data over keeps it until the receiver has it durably. The data may be at two places for a while, but never at none: at-least-once, made harmless by versions.",
+      "A node that hands off data keeps it until the recipient has stored it durably. The data may be in two places for a while, but it’s never lost. Delivery is at least once, and versions make duplicates harmless.",
     related: ["handoff", "idempotent"],
   },
 ];

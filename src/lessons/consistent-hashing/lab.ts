@@ -2,9 +2,11 @@ import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Your friends keep your books, and a rule tells you who has each one. When a friend comes or goes, some books have to move.",
+    five: "The animal friends take care of Mia and Ben’s books, and a rule says who has each one. When a friend comes or goes, some books have to move.",
     student:
-      "Each key lives on one node, and clients hash the key to find it. [Consistent hashing](term:consistent-hashing) moves only a few keys when a node joins or leaves.",
+      "Each key lives on one server, and clients hash the key to find it. [Consistent hashing](term:consistent-hashing) moves only a few keys when a server joins or leaves.",
+    expert:
+      "Clients compute each key’s owner from a numbered [membership view](term:membership-view). Keys aren’t replicated, and the Registry allows one membership change at a time.",
   },
   mainSetting: { parameter: "placement" },
   traffic: workloadTraffic,
@@ -17,19 +19,32 @@ export const lab: LabGuide = {
   ],
   explanations: [
     {
+      settings: { handoff: "off" },
+      fault: "none",
+      text: {
+        five: "A friend who’s still waiting for a book just looks at the shelf and says, “There’s no such book.”",
+        student:
+          "A new owner answers without waiting for the [handoff](term:handoff), so it can report that a stored key doesn’t exist.",
+      },
+    },
+    {
       down: "membership",
       text: {
-        five: "The friend with the guest list is asleep, so nobody can come or go. You can still work out who has each book.",
+        five: "Teacher keeps the list of friends and is asleep, so no one can come or go. Mia and Ben can still figure out who has each book.",
         student:
-          "Clients compute each key’s owner themselves, so requests don’t go through m1. Without that membership service, no node can join or leave.",
+          "Clients compute each key’s owner themselves, so requests don’t go through the Registry. While it’s down, no server can join or leave.",
+        expert:
+          "The membership service is off the data path. In production, it would be a replicated service such as etcd or ZooKeeper.",
       },
     },
     {
       down: "node",
       text: {
-        five: "Each book is at just one friend’s house. If that friend is asleep, you have to wait for it.",
+        five: "Only one friend has each book. If that friend is asleep, you have to wait.",
         student:
-          "Keys aren’t replicated here, so a crashed node’s keys are unavailable until it restarts. A crash doesn’t remove the node from the [membership view](term:membership-view).",
+          "Keys aren’t replicated here, so a crashed server’s keys are unavailable until it restarts. A crash doesn’t remove the server from the [membership view](term:membership-view).",
+        expert:
+          "With one copy of each key, reassigning a crashed server’s arcs would only produce misses. A membership change also stalls until every member has reported.",
       },
     },
     {
@@ -37,7 +52,9 @@ export const lab: LabGuide = {
       text: {
         five: "You have to reach the one friend who has your book. Books can’t move along a cut line, either.",
         student:
-          "A client must reach the one node that owns the key. A cut can also stall a [handoff](term:handoff), and the next membership change waits for that to finish.",
+          "A client must reach the one server that owns the key. A cut can also stall a [handoff](term:handoff), and the next membership change waits for that to finish.",
+        expert:
+          "The old owner stops serving a key when it adopts the new view, and the new owner starts when the transfer arrives. A cut in between leaves the key unavailable.",
       },
     },
     {
@@ -45,22 +62,28 @@ export const lab: LabGuide = {
       text: {
         five: "You find each book with a counting rhyme. With one more friend, the rhymes end somewhere else, so most books move.",
         student:
-          "With [mod N](term:mod-n), a key’s owner is its hash modulo the number of nodes. Changing N changes the owner of most keys.",
+          "With [mod N](term:mod-n), a key’s owner is its hash modulo the number of servers. Changing N changes the owner of most keys.",
+        expert:
+          "[Mod N](term:mod-n) is balanced but not monotone. Going from N to N + 1 servers moves N/(N + 1) of the keys on average.",
       },
     },
     {
       settings: { placement: "ring" },
       text: {
-        five: "Your friends sit at a round table. A new friend takes only the books next to their seats, and the rest stay put.",
+        five: "The friends put name cards around a table. A new friend takes only the books just before their cards, and the rest stay put.",
         student:
-          "A key belongs to the first node clockwise on the [hash ring](term:hash-ring). A new node takes over only the arcs that end at its positions.",
+          "A key belongs to the first server clockwise on the [hash ring](term:hash-ring). A new server takes over only the arcs that end at its positions.",
+        expert:
+          "A join moves 1/(N + 1) of the keys on average, all to the new server. With V [virtual nodes](term:virtual-node) each, the servers’ shares vary by about 1/√V of the mean.",
       },
     },
     {
       text: {
         five: "This rule gives a new friend a fair pile of books and tries to leave the others where they are.",
         student:
-          "Like the ring, this placement aims to give a new node its fair share, about 1/(N + 1) of the keys, and leave the rest in place.",
+          "Like the ring, this placement aims to give a new server its fair share, about 1/(N + 1) of the keys, and leave the rest in place.",
+        expert:
+          "Rendezvous hashing is always monotone, and jump hash is monotone if only the last server changes. Bounded loads moves extra keys to enforce its limit.",
       },
     },
   ],
@@ -68,8 +91,8 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click s1 to put that friend to sleep. Can you still get every book?",
-        student: "Click s1 to crash it. What happens when a client needs one of its keys?",
+        five: "Click Owl to start a nap. Can you still get every book?",
+        student: "Click server A to crash it. What happens when a client needs one of its keys?",
       },
     },
     {
@@ -77,7 +100,7 @@ export const lab: LabGuide = {
       text: {
         five: "Use “Heal all,” then switch to Mod N. How many books move when a friend comes or goes?",
         student:
-          "Use “Heal all,” then switch to Mod N. How many keys move each time a node joins or leaves?",
+          "Use “Heal all,” then switch to Mod N. How many keys move each time a server joins or leaves?",
       },
     },
     {

@@ -19,7 +19,7 @@ testLesson(scenario, {
   lasts: FAULT_DURATION,
   quietFrom: FAULT_DURATION,
   settings: (seed) => ({ placement: PLACEMENTS[seed % PLACEMENTS.length]! }),
-  // Hands ask for nodes to come and go, and now and then for another placement.
+  // Add random joins and leaves, and one change of placement.
   interventions(seed) {
     const random = streamOf(seed, "comings") >>> 0;
     return Array.from({ length: 5 }, (_, i): TimedIntervention => {

@@ -4,8 +4,7 @@ export default {
   id: "consistent-hashing",
   title: "Consistent hashing",
   chapter: "Scaling out",
-  summary:
-    "Everybody computes where a key is kept. One node more, and how many keys have to move, and what if somebody asks meanwhile?",
+  summary: "Add a server, and hash mod N moves most of your keys. See how a ring moves only a few.",
   prerequisites: [],
   realWorld: [
     "memcached clients (ketama)",

@@ -1,4 +1,4 @@
-/** Nodes that come and go, and what goes wrong meanwhile, as lines of script. */
+/** Presets that add or remove a server, some with a fault during the handoff. */
 import { ifFound, definePresets, soon, type NodeId, type World } from "#sdk";
 import { keysUpTo, tableOf } from "../../protocols/consistent-hashing/placement.ts";
 import { changeIn, keysIn, nodesIn } from "../../protocols/consistent-hashing/selectors.ts";
@@ -8,26 +8,26 @@ function membersIn(world: World): readonly NodeId[] {
   return changeIn(world).now.members;
 }
 
-/** The first node that stands by; null when all belong. */
+/** Returns the first spare server, or null if there is none. */
 function spareIn(world: World): NodeId | null {
   const members = membersIn(world);
   return nodesIn(world).find(({ spec }) => !members.includes(spec.id))?.spec.id ?? null;
 }
 
-/** A change of members, and what it moves. */
+/** A membership change and the keys that it moves. */
 interface MembershipChange {
-  /** What a client is asked to ask for. */
+  /** The script line that requests the change. */
   readonly line: string;
-  /** The keys that move, from where and to where. */
+  /** Each key that moves, with its old and new owners. */
   readonly moves: readonly { readonly key: string; readonly from: NodeId; readonly to: NodeId }[];
-  /** How long it takes until the change begins, in ms: a node that is to leave is asked first. */
+  /** The extra delay before the change starts, in ms. A server has to confirm before it leaves. */
   readonly lead: number;
 }
 
-/** To a node and back. */
+/** The typical round-trip time to a server. */
 const ROUND_TRIP_MS = 300;
 
-/** The change to these members. */
+/** Plans the change to this list of members. */
 function planChange(world: World, line: string, members: readonly NodeId[]): MembershipChange {
   const { now } = changeIn(world);
   const count = keysIn(world);
@@ -39,13 +39,13 @@ function planChange(world: World, line: string, members: readonly NodeId[]): Mem
   return { line, moves, lead: members.length < now.members.length ? ROUND_TRIP_MS : 0 };
 }
 
-/** A node that stands by joins; null when none does. */
+/** Plans to add the first spare, or returns null if there is none. */
 function joining(world: World): MembershipChange | null {
   const id = spareIn(world);
   return id === null ? null : planChange(world, `client c1 join ${id}`, [...membersIn(world), id]);
 }
 
-/** The node that joined last leaves; null when it is the only one. */
+/** Plans to remove the newest member, or returns null if it's the only one. */
 function leaving(world: World): MembershipChange | null {
   const members = membersIn(world);
   return members.length === 1
@@ -53,19 +53,19 @@ function leaving(world: World): MembershipChange | null {
     : planChange(world, `client c1 leave ${members.at(-1)}`, members.slice(0, -1));
 }
 
-/** Somebody joins, or else leaves, so that at least a key moves; null when nothing does. */
+/** Finds a join, or else a leave, that moves at least one key. */
 function findChange(world: World): MembershipChange | null {
   const possible = [joining(world), leaving(world)];
   return possible.find((change) => change !== null && change.moves.length > 0) ?? null;
 }
 
-/** c2 looks a key up while it is carried: after everybody has the new view, before the key is there. */
+/** c2 reads a key after everyone has the new view, but before the key arrives. */
 const readsEarly = ifFound(findChange, ({ line, moves, lead }, world) => [
   line,
   soon(world, lead + 400, `client c2 read ${moves[0]!.key}`),
 ]);
 
-/** c2 does not hear of the new view, and looks a key up when its old node has given it away. */
+/** c2 misses the new view, and then reads a key that has moved. */
 const staleView = ifFound(findChange, ({ line, moves, lead }, world) => [
   "cut m1>c2",
   line,
@@ -73,13 +73,13 @@ const staleView = ifFound(findChange, ({ line, moves, lead }, world) => [
   soon(world, lead + 2_100, "heal m1>c2"),
 ]);
 
-/** Keys are lost on their way, for there is none for a while. */
+/** A transfer is lost because its link is cut for a while. */
 const transferLost = ifFound(findChange, ({ line, moves, lead }, world) => {
   const { from, to } = moves[0]!;
   return [`cut ${from}>${to}`, line, soon(world, lead + 3_000, `heal ${from}>${to}`)];
 });
 
-/** The node that is to get keys crashes while they are carried, and restarts. */
+/** The new owner crashes during a transfer and then restarts. */
 const receiverCrashes = ifFound(findChange, ({ line, moves, lead }, world) => {
   const { to } = moves[0]!;
   return [line, soon(world, lead + 450, `crash ${to}`), soon(world, lead + 2_500, `restart ${to}`)];

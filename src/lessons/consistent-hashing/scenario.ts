@@ -1,12 +1,12 @@
 /**
- * Consistent hashing: nodes that keep keys, clients that compute whom to ask, and a membership service that says who belongs. When nodes
- * come and go, keys are carried from node to node while others ask for them.
+ * Consistent hashing with storage servers, clients that compute each key's owner, and a membership service. Keys move
+ * between servers while clients keep requesting them.
  */
 import { assuming, disksSurvive, lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
 import * as invariants from "../../protocols/consistent-hashing/invariants.ts";
-import { copies, ring, keysByNode } from "../../protocols/consistent-hashing/figure.ts";
+import { copies, ring } from "../../protocols/consistent-hashing/figure.ts";
 import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/metrics.ts";
-import { hashingOperations } from "../../protocols/consistent-hashing/nodes.ts";
+import { hashingOperations } from "../../protocols/consistent-hashing/cluster.ts";
 import { progress } from "../../protocols/consistent-hashing/progress.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -17,14 +17,13 @@ import { parameters, rules } from "./text.ts";
 
 export const scenario = lesson({
   id: "consistent-hashing",
+  version: 2,
   ...createTopology(Number(MEMBERS[0]), Number(KEYS[0])),
   variant: ({ nodes, keys }) => createTopology(numberOf(nodes), numberOf(keys)),
   links,
   parameters,
   validateSettings: ({ parameters }) =>
-    parameters["nodes"] === "0"
-      ? "without nodes there is no place for a key; choose at least one node"
-      : null,
+    parameters["nodes"] === "0" ? "keys need at least one server" : null,
   rules,
   monitors: [
     assuming(invariants.noKeyLost, disksSurvive),
@@ -33,7 +32,8 @@ export const scenario = lesson({
     assuming(invariants.loadBound, disksSurvive),
     progress(CLIENT_TIMEOUT),
   ],
-  metrics: [keysMoved, loadSpread, ring, copies, keysByNode],
+  metrics: [keysMoved, loadSpread, ring, copies],
+  hashRing: "ring",
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,
   renderers: hashingRenderers,

@@ -4,45 +4,41 @@ import {
   HANDOFF,
   KEEP_UNTIL_RECEIVED,
   SAME_VIEW,
-} from "../../protocols/consistent-hashing/node-state.ts";
+} from "../../protocols/consistent-hashing/state.ts";
 import { KEYS, MEMBERS } from "./topology.ts";
-
-// What each rule is for, and what history knows it by.
 
 export const rules: readonly Rule[] = [
   {
     id: HANDOFF,
-    label: "handoff",
-    eli5: "A house that is to get a book says “still on its way” until the book is there. Without it, the house looks at its empty shelf and says “no such book”.",
+    label: "wait for the handoff",
+    eli5: "A friend who’s waiting for a book says, “It’s on its way.” Without this rule, the friend looks at the empty shelf and says, “There’s no such book.”",
     expert:
-      "A new owner answers for a key only after it has received it; until then it answers “moving”, and the client tries again. Off: it answers from what it has, so a stored key is missed, or a write lands on an empty place.",
+      "A new owner serves a key only after receiving it. Until then, it replies “Moving,” and the client retries. Without this rule, it answers from its own disk, so a read can miss a stored key, and a write can start a second copy.",
     source: "DeCandia et al. 2007 §4.9; Redis Cluster specification, live reconfiguration",
     realWorld:
-      "A Redis Cluster node that imports a slot serves it only to clients that say ASKING, whom the old node has sent. libketama (Last.fm, 2007) moves nothing: what a new memcached server lacks is a miss, for the database to answer.",
+      "A Redis Cluster node that’s importing a slot serves it only to clients that the old node redirected, which send ASKING. libketama (Last.fm, 2007) moves no data, so a new memcached server returns misses, and the database answers instead.",
   },
   {
     id: SAME_VIEW,
-    label: "same view",
-    eli5: "Each question tells the number of its list of houses. A house with a newer list does not answer, it hands over the new list. Without it, someone with an old list asks at the wrong house, and nobody notices.",
+    label: "reject stale views",
+    eli5: "If your list of friends is old, the friend you ask gives you the new list. Without this rule, you can ask the wrong friend, and no one notices.",
     expert:
-      "Each request carries the epoch of the client’s view; a node with a newer one answers “moved” with its view instead of serving. Off: a node that has given a key away answers for it.",
+      "Each request carries the epoch of the client’s view. A server with a newer view replies “Moved” and includes that view. Without this rule, a server answers for keys that it no longer owns.",
     source: "Karger et al. 1997, views; Redis Cluster specification, MOVED",
     realWorld:
-      "Redis Cluster answers MOVED, and clients update their map. A memcached server knows no view: its wiki warns that clients whose lists of servers differ, in entries or order, map keys differently.",
+      "Redis Cluster replies MOVED, and clients update their slot map. A memcached server has no view, so its wiki warns that clients map keys differently if their server lists differ in content or order.",
   },
   {
     id: KEEP_UNTIL_RECEIVED,
-    label: "keep until received",
-    eli5: "The old house sends a copy, and throws its own book away only when the new house has said “it is on my shelf”. Without it, a carrier who gets lost takes the only book along.",
+    label: "keep until acknowledged",
+    eli5: "A friend sends a copy of a book and keeps the old one until the other friend says, “Got it!” Without this rule, a book that gets lost on the way is gone forever.",
     expert:
-      "The old owner deletes its copies when the new one has acknowledged that they are on disk, and sends again until then. Off: it deletes when it sends; a lost message or a crash of the receiver loses the keys.",
+      "The old owner resends its keys until the new owner acknowledges that they’re on disk, and only then deletes them. Without this rule, it deletes them as it sends them, so a dropped message or a crashed recipient loses the keys.",
     source: "Saltzer, Reed & Clark 1984; Redis documentation, MIGRATE",
     realWorld:
-      "Redis MIGRATE deletes a key at its source only after the target has answered OK; after a timeout the key may be at both, but never at neither.",
+      "Redis MIGRATE deletes a key from the source only after the target replies OK. After a timeout, the key may be on both servers, but it’s never lost.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 function plain(values: readonly string[]) {
   return values.map((value) => ({ value, label: value }));
@@ -52,42 +48,46 @@ export const parameters: readonly Parameter[] = [
   {
     id: "placement",
     label: "Placement",
-    help: "How a key finds its node; turned in a run, it moves whatever belongs elsewhere then.",
+    help: "How keys are assigned to servers. Changing it during a run moves every key whose owner changes.",
     values: [
       {
         value: "ring",
         label: "Hash ring",
-        help: "The first node clockwise from the key on a circle.",
+        help: "A key belongs to the first server clockwise on a circle.",
       },
-      { value: "mod", label: "Mod N", help: "The hash of the key, divided by N: the rest." },
+      {
+        value: "mod",
+        label: "Mod N",
+        help: "Divide the key’s hash by the number of servers, and use the remainder.",
+      },
       {
         value: "jump",
         label: "Jump hash",
-        help: "Computed from the key and N alone; only the last node can leave cheaply.",
+        help: "Needs only the key and N, but only the last server can leave cheaply.",
       },
       {
         value: "rendezvous",
         label: "Rendezvous",
-        help: "The node whose hash together with the key is highest.",
+        help: "Hash the key with each server’s name, and pick the highest score.",
       },
       {
         value: "bounded",
         label: "Bounded loads",
-        help: "The ring, but full nodes are passed by.",
+        help: "Like the ring, but a key skips servers that are full.",
       },
     ],
   },
   {
     id: "virtual",
     label: "Virtual nodes",
-    help: "At how many points each node stands on the ring; it counts for the ring and for bounded loads.",
+    help: "The number of positions that each server has on the ring. It applies to the hash ring and to bounded loads.",
     values: plain(["20", "1", "2", "5", "10", "50", "100", "200"]),
     range: integerRange(1, 500),
   },
   {
     id: "bound",
     label: "Load bound (c)",
-    help: "With bounded loads no node has more than c times the mean, rounded up.",
+    help: "With bounded loads, no server gets more than c times the mean number of keys, rounded up.",
     values: [
       { value: "1.25", label: "1.25 × K/N" },
       { value: "1", label: "1 × K/N" },
@@ -99,8 +99,8 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "nodes",
-    label: "Nodes (N)",
-    help: "How many nodes belong at the start; two more stand by. Chosen before a run starts.",
+    label: "Servers (N)",
+    help: "The number of servers at the start of a run. There are also two spares.",
     values: plain(MEMBERS),
     range: integerRange(1, 16),
     atStart: true,
@@ -108,7 +108,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "keys",
     label: "Keys (K)",
-    help: "How many keys are stored. Chosen before a run starts.",
+    help: "The number of keys in the store.",
     values: [...plain(KEYS), { value: "1000", label: "1000", costly: true }],
     range: integerRange(1, 1_000),
     atStart: true,
@@ -116,7 +116,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "churn",
     label: "Churn",
-    help: "Whether nodes join and leave by themselves, every 3.5 to 7 seconds; without a workload they do not.",
+    help: "Whether a server joins or leaves automatically every 3.5 to 7 seconds while traffic is on.",
     values: [
       { value: "on", label: "Automatic" },
       { value: "off", label: "Manual" },
@@ -125,36 +125,36 @@ export const parameters: readonly Parameter[] = [
   workloadParameter,
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset’s button, by ID. */
 export const presetTexts = {
   join: {
-    label: "Add a node",
+    label: "Add a server",
     key: "J",
-    help: "The first node that stands by joins.",
+    help: "The first spare server joins.",
   },
   leave: {
-    label: "Remove the newest node",
+    label: "Remove the newest server",
     key: "L",
-    help: "The node that joined last leaves.",
+    help: "The server that joined last leaves.",
   },
   early: {
     label: "Read during a handoff",
     key: "A",
-    help: "A node joins, and c2 looks up a key that is still on its way there.",
+    help: "A server joins, and c2 reads a key that’s still in flight.",
   },
   stale: {
     label: "Stale view",
     key: "S",
-    help: "A node joins, c2 does not hear of it, and looks up a key that has moved.",
+    help: "A server joins, but c2 misses the announcement and reads a key that has moved.",
   },
   lost: {
     label: "Drop a handoff",
     key: "T",
-    help: "A node joins, and for three seconds nothing gets through to it from a node that gives it keys.",
+    help: "A server joins, and a link that brings it keys is cut for three seconds.",
   },
   crash: {
     label: "Crash the new owner",
     key: "K",
-    help: "A node joins, crashes while keys are on their way to it, and restarts.",
+    help: "A server joins, crashes while its keys are in flight, and restarts.",
   },
 };

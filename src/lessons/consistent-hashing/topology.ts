@@ -1,6 +1,5 @@
-/** The service of the lesson: how many nodes there are, how long messages take, and where everybody stands. */
+/** The lesson's cluster: its size, timing, names, and layout. */
 import {
-  fingerprint,
   circleLayout,
   MILLISECOND,
   uniformMs,
@@ -9,20 +8,20 @@ import {
   type NodeId,
   type Position,
 } from "#sdk";
-import { hashingNodes, MEMBERSHIP_ID } from "../../protocols/consistent-hashing/nodes.ts";
-import { firstValue } from "../../protocols/consistent-hashing/node-state.ts";
+import { hashingNodes, MEMBERSHIP_ID } from "../../protocols/consistent-hashing/cluster.ts";
+import { firstValue } from "../../protocols/consistent-hashing/values.ts";
 import { keysUpTo } from "../../protocols/consistent-hashing/placement.ts";
 
-/** How many nodes belong at the start. Of none there is no service. */
+/** The choices for the initial number of members. Zero is rejected with an explanation. */
 export const MEMBERS = ["4", "1", "2", "3", "6", "8", "0"];
 export const KEYS = ["32", "16", "64", "128", "256"];
 
 export const CLIENT_TIMEOUT = 6_000 * MILLISECOND;
 
-/** How many stand by. */
+/** The number of spare servers. */
 const SPARES = 2;
 
-/** Keys are heavy: they take longer from node to node than a question does. */
+/** Transferring keys takes longer than sending a request. */
 const TRANSFER_LATENCY = uniformMs(450, 600);
 const REQUEST_LATENCY = uniformMs(120, 180);
 
@@ -36,7 +35,7 @@ function nodesFor(members: number, keys: number) {
     members,
     spares: SPARES,
     keys,
-    // Longer than keys and their acknowledgement take.
+    // This is longer than a transfer and its acknowledgment take.
     resend: 1_400 * MILLISECOND,
     churn: [3_500 * MILLISECOND, 7_000 * MILLISECOND],
     client: {
@@ -49,31 +48,52 @@ function nodesFor(members: number, keys: number) {
   });
 }
 
-/**
- * The nodes clockwise in the order of their first points on the ring, as it is with one virtual node each; the membership service in their
- * midst.
- */
-function layoutFor(members: number): Readonly<Record<NodeId, Position>> {
-  const ids = Array.from({ length: members + SPARES }, (_, i) => `s${i + 1}`);
-  const around = ids.toSorted((a, b) => ringPosition(a) - ringPosition(b));
+/** The canvas seats the servers around the ring, so these hints matter mostly for the corners of the other nodes. */
+function layoutFor(servers: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
   return {
-    [MEMBERSHIP_ID]: { x: 0.52, y: 0.53 },
-    // Below the readings, and none at the very top.
-    ...circleLayout(around, { x: 0.52, y: 0.54, rx: 0.35, ry: 0.3, offset: 0.5 }),
-    c1: { x: 0.06, y: 0.2 },
-    c2: { x: 0.06, y: 0.74 },
+    ...circleLayout(servers, { x: 0.5, y: 0.5, rx: 0.3, ry: 0.4 }),
+    [MEMBERSHIP_ID]: { x: 0.94, y: 0.9 },
+    c1: { x: 0.06, y: 0.1 },
+    c2: { x: 0.06, y: 0.9 },
   };
 }
 
-function ringPosition(id: NodeId): number {
-  return fingerprint(`${id}#0`) >>> 0;
+const ANIMALS =
+  "Owl Fox Bear Duck Frog Cat Pig Dog Hen Cow Bee Ant Elk Bat Ram Yak Seal Wolf".split(" ");
+
+function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
+  return {
+    names: {
+      ...Object.fromEntries(servers.map((id, i) => [id, String.fromCodePoint(65 + i)])),
+      [MEMBERSHIP_ID]: "Registry",
+      c1: "Alice",
+      c2: "Bob",
+    },
+    childNames: {
+      ...Object.fromEntries(servers.map((id, i) => [id, ANIMALS[i]!])),
+      ...Object.fromEntries(keys.map((key) => [key, key.slice(1)])),
+      [MEMBERSHIP_ID]: "Teacher",
+      c1: "Mia",
+      c2: "Ben",
+      key: "book",
+      keys: "books",
+      server: "friend",
+      servers: "friends",
+      position: "spot",
+      remainder: "seat",
+      offline: "stuck",
+      partition: "wall",
+    },
+  };
 }
 
-/** What the lesson consists of, with so many members and keys. */
+/** Returns the parts of the scenario that depend on the numbers of members and keys. */
 export function createTopology(members: number, keys: number) {
+  const servers = Array.from({ length: members + SPARES }, (_, i) => `s${i + 1}`);
   return {
     nodes: nodesFor(members, keys),
-    layout: layoutFor(members),
+    layout: layoutFor(servers),
+    ...namesFor(servers, keysUpTo(keys)),
     keys: keysUpTo(keys),
     object: {
       initially: keysUpTo(keys).map((key) => ({

@@ -4,7 +4,7 @@ import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
-test("once a disk has been wiped nothing is promised, and the verdict says so", () => {
+test("after a disk is wiped, the result says that nothing is guaranteed", () => {
   const text = `scenario ${scenario.id}
     seed 3776
     at 0s crash s2
@@ -20,7 +20,7 @@ test("once a disk has been wiped nothing is promised, and the verdict says so", 
   expect(results[index]!.expert).toContain("disk was wiped");
 });
 
-test("of a key that is on no disk nobody says that it is stored", () => {
+test("a lost key isn’t described as stored", () => {
   const text = `scenario ${scenario.id}
     set workload off
     at 1s crash s1
@@ -32,6 +32,6 @@ test("of a key that is on no disk nobody says that it is stored", () => {
   run.seek(script.until!);
   const index = scenario.monitors.findIndex(({ id }) => id === "lookup-finds");
   const { expert } = run.world.results[index]!;
-  expect(expert).toContain("version 1 was stored once, and is on no disk now");
+  expect(expert).toContain("version 1 was stored earlier and is now lost");
   expect(expert).not.toContain("is stored");
 });

@@ -25,7 +25,8 @@ import {
 import type { Answer, Change, HashingMessage, Moved, NewView } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { keysUpTo, tableOf } from "./placement.ts";
-import { changeAtStart, isNewer, type ServiceConfig } from "./views.ts";
+import { FOODS } from "./values.ts";
+import { changeAtStart, isNewer, type ServiceConfig } from "./membership-view.ts";
 
 /** A client's configuration. Times are simulated µs on the client's clock. */
 export interface ClientConfig extends ServiceConfig, clientParts.ThinkTime {
@@ -77,11 +78,11 @@ export function targetNode({ config, change }: Client, { f, key }: Operation): N
 }
 
 /** Returns an operation on a random key. On average, three out of four are reads. */
-function randomOperation({ config, id, op }: Client, random: RandomValue): Operation {
+function randomOperation({ config }: Client, random: RandomValue): Operation {
   const key = pick(drawAgain(random, 1), keysUpTo(config.keys));
   return happens(drawAgain(random, 2), 0.75)
     ? { f: "read", key }
-    : { f: "write", key, value: `${id}.${op + 1}` };
+    : { f: "write", key, value: pick(drawAgain(random, 3), FOODS) };
 }
 
 /** Returns the request for the current operation. */
@@ -105,9 +106,9 @@ type Final = Exclude<Answer, NotYet>;
 
 /** Why the client has to retry after each kind of rejection. */
 const RETRY_REASONS: Readonly<Record<NotYet["type"], string>> = {
-  Moving: "the key is still on its way to its node",
-  Moved: "the members have changed",
-  Busy: "the change before is not over",
+  Moving: "the key is still being transferred",
+  Moved: "the membership has changed",
+  Busy: "the previous change is still in progress",
 };
 
 /** Returns the outcome after a timeout. A rejected read has failed. Anything else is unknown, because a copy may still be in flight. */
@@ -135,7 +136,7 @@ const { machine, action } = protocol<HashingMessage, typeof logEvents, Client>()
   initialContext,
   durable: ["op", "change"],
   guards: {
-    "has something to ask": ({ queue }) => queue.length > 0,
+    "has a queued request": ({ queue }) => queue.length > 0,
     working: ({ parameters }) => parameters["workload"] !== "off",
     "is newer": (client, { change }: NewView | Moved) => isNewer(change, client.change),
     "is newer and about this": (client, { op, change }: Moved) =>
@@ -205,7 +206,7 @@ const giveUp = action((node) => {
   node.return({
     op,
     outcome,
-    data: { reason: refusal ?? "nobody answered in time", answered: refusal !== null },
+    data: { reason: refusal ?? "the request timed out", answered: refusal !== null },
   });
   node.assign({ last: { operation: operation!, outcome, value: refusal } });
 });
@@ -224,7 +225,7 @@ export const hashClient = machine({
   initial: "idle",
   states: {
     idle: {
-      always: { guard: "has something to ask", target: "busy", actions: startQueued },
+      always: { guard: "has a queued request", target: "busy", actions: startQueued },
       on: { command: { target: "busy", actions: startCommand } },
       after: {
         thinkTime: [

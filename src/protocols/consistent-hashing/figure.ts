@@ -1,4 +1,4 @@
-/** The hash ring as it is now: who answers for which arc and which key, and what the last change of members moves. */
+/** The hash ring on the canvas: who owns each arc and key, and which keys the latest membership change moves. */
 import {
   clockwiseFrom,
   fingerprint,
@@ -7,123 +7,99 @@ import {
   plural,
   createRing,
   virtualNodes,
-  type Figure,
   type HashRing,
   type NodeId,
   type RingOwnership,
   type Ring,
   type RingKey,
   type RingPoint,
-  type Table,
-  type TraceEventType,
+  type TraceEvent,
   type VisualMetric,
   type World,
 } from "#sdk";
-import type { Change, View } from "./messages.ts";
-import type { NodeContext } from "./node-state.ts";
+import type { Change, HashingMessage, View } from "./messages.ts";
+import type { NodeContext } from "./state.ts";
 import { keysUpTo, PLACEMENT_NAMES, samePlacement, tableOf } from "./placement.ts";
 import { colorOf } from "./view.ts";
-import { changeIn, keysIn } from "./selectors.ts";
+import { changeIn, keysIn, nodesIn } from "./selectors.ts";
 
 interface FigureState {
   /** The last event that may have changed the picture. */
   readonly event: number;
-  /** The key that a client asked for last. */
+  /** The key that a client requested last. */
   readonly asked: string | null;
 }
 
-const CHANGES: ReadonlySet<TraceEventType> = new Set([
-  "persist",
-  "crash",
-  "restart",
-  "call",
-  "return",
-]);
+function changesPicture(event: TraceEvent): boolean {
+  if (event.type === "send") return event.data.message.type === "Transfer";
+  return ["persist", "crash", "restart", "call", "return"].includes(event.type);
+}
 
-/** @param draw what is drawn; `asked`: the key that a client waits for, or else the one that was asked for last */
-function figure(
-  id: string,
-  draw: (world: World, requestedKey: string | null) => Figure,
-): VisualMetric<FigureState> {
+/** Creates a ring figure whose lookup arrow points to this many nodes. */
+function figure(id: string, copies: number): VisualMetric<FigureState> {
   return {
     id,
     current: true,
     start: () => ({ event: 0, asked: null }),
     observe(state, { events }) {
-      const last = events.findLast(({ type }) => CHANGES.has(type));
+      const last = events.findLast(changesPicture);
       if (!last) return state;
       const call = events.find(({ type }) => type === "call");
-      const requestedKey = call?.type === "call" ? (call.data.operation.key ?? null) : state.asked;
-      return { event: last.id, asked: requestedKey };
+      const asked = call?.type === "call" ? (call.data.operation.key ?? null) : state.asked;
+      return { event: last.id, asked };
     },
     read: () => [],
-    figure: ({ asked }, world) => (changeIn(world) ? draw(world, awaited(world) ?? asked) : null),
+    figure: ({ asked }, world) =>
+      changeIn(world) ? ringOf(world, awaited(world) ?? asked, copies) : null,
   };
 }
 
-/** The key that a client waits for. */
+/** Returns the key that a client is waiting for. */
 function awaited({ nodes }: World): string | null {
   const keys = nodes.flatMap(({ calls }) => calls.flatMap(({ operation }) => operation.key ?? []));
   return keys.at(-1) ?? null;
 }
 
-export const ring = figure("ring", (world, requestedKey) => drawn(world, requestedKey, 1));
-/** The same ring, with the nodes on which a store with three copies would keep a key. The protocol itself keeps one. */
-export const copies = figure("copies", (world, requestedKey) => drawn(world, requestedKey, 3));
+export const ring = figure("ring", 1);
+/** The same ring, showing where a store with three replicas would keep a key. The protocol itself keeps one copy. */
+export const copies = figure("copies", 3);
 
-/** A row of keys for each node, coloured by where they were before the last change of members. */
-export const keysByNode = figure("shelves", (world): Table => {
-  const { now, before } = changeIn(world);
-  const first = tableOf(before ?? now, keysIn(world));
-  const { keys, nodes, sum } = drawn(world, null, 1);
-  return {
-    type: "table",
-    title: "Which node has which keys",
-    rows: nodes.map(({ id }) => ({
-      label: now.placement === "mod" ? `${id}, remainder ${now.members.indexOf(id)}` : id,
-      cells: keys
-        .filter(({ node }) => node === id)
-        .map((key) => ({
-          text: key.id,
-          epoch: colorOf(first[key.id]!),
-          ...(key.open ? { state: "open" as const } : {}),
-        })),
-    })),
-    below: sum ? `${sum.value} ${sum.text}` : `${keys.length} keys`,
-  };
-});
-
-function drawn(world: World, requestedKey: string | null, copies: number): Ring {
+function ringOf(world: World, asked: string | null, copies: number): Ring {
   const change = changeIn(world);
-  const members = [...new Set([...(change.before?.members ?? []), ...change.now.members])];
-  const keys = keysOf(world, change, copies);
-  const isDown = (id: NodeId): boolean => world.node(id).status === "crashed";
-  const sum = copies > 1 ? copiesOf(requestedKey, copies) : sumOf(keys, isDown);
+  const { now } = change;
+  const keys = keysOf(world, change);
+  const lookup = keys.some(({ id }) => id === asked) ? lookUp(world, asked!, copies) : null;
+  const size = {
+    title: plural(keys.length, "{n} key", "{n} keys"),
+    text: plural(now.members.length, "{n} server", "{n} servers"),
+  };
   return {
     type: "ring",
-    title: `${PLACEMENT_NAMES[change.now.placement]}: which node has which key`,
-    nodes: members.map((node) => ({
-      id: node,
-      epoch: colorOf(node),
-      keys: keys.filter((key) => key.node === node && (!key.open || isDown(node))).length,
-      ...(isDown(node)
-        ? { state: "down" as const }
-        : change.now.members.includes(node)
-          ? {}
-          : { state: "gone" as const }),
+    nodes: nodesIn(world).map(({ spec: { id } }) => ({
+      id,
+      epoch: colorOf(id),
+      ...seatOf(id, now),
+      ...(!now.members.includes(id) && { spare: true }),
     })),
     points: pointsOf(world, change),
     keys,
-    ...(sum ? { sum } : {}),
-    ...(requestedKey === null ? {} : { key: requestedKey }),
+    headline: (copies > 1 ? null : summarize(world, keys)) ?? lookup?.headline ?? size,
+    ...(lookup && { lookup: { key: asked!, stops: lookup.stops } }),
   };
 }
 
-// ── Who answers ───────────────────────────────────────────────────────────────────────────────────────────────
+/** Returns a node's only position on the ring, or its number if the placement numbers the nodes. */
+function seatOf(id: NodeId, view: View): { at?: number; label?: string } {
+  const points = ringIn({ ...view, members: [id] });
+  if (points?.length === 1)
+    return { at: ringPosition(points[0]!.at), label: String(toPercent(points[0]!.at)) };
+  const numbered = view.placement === "mod" || view.placement === "jump";
+  return numbered && view.members.includes(id) ? { label: String(view.members.indexOf(id)) } : {};
+}
 
 /**
- * Who answers for what belongs to one node by the view before and to another by the newest: the old one until it hears of that
- * view, the new one once it has received the keys, and nobody in between.
+ * Returns who serves a key or an arc that moves from `before` to `now`. The old owner serves it until it learns of the new
+ * view, the new owner serves it once it has received the keys, and no one serves it in between.
  */
 function currentOwner(world: World, epoch: number, before: NodeId, now: NodeId): RingOwnership {
   const viewOf = (id: NodeId) => world.node(id).disk as Partial<NodeContext>;
@@ -134,14 +110,12 @@ function currentOwner(world: World, epoch: number, before: NodeId, now: NodeId):
   return comes || world.node(node).status === "crashed" ? { node, open: true } : { node };
 }
 
-// ── Places ────────────────────────────────────────────────────────────────────────────────────────────────────
-
 const CIRCLE = 2 ** 32;
 const ringPosition = (hash: number): number => (hash >>> 0) / CIRCLE;
-/** Places are told in hundredths of the circle. */
-const toPercent = (at: number): number => Math.floor(100 * at);
+/** Returns a hash's position as learners see it, from 0 to 99. */
+const toPercent = (hash: number): number => Math.floor(100 * ringPosition(hash));
 
-/** The ring of a view; null where nodes have no places. */
+/** Returns a view's ring, or null if its placement doesn't use one. */
 function ringIn({ placement, members, virtual }: View): HashRing | null {
   return placement === "ring" || placement === "bounded"
     ? virtualNodes(members, virtual, fingerprint)
@@ -152,84 +126,94 @@ function pointsOf(world: World, { before, now }: Change): readonly RingPoint[] {
   const after = ringIn(now);
   if (!after) return [];
   const first = (before && samePlacement(before, now) ? ringIn(before) : null) ?? after;
-  return createRing([...first, ...after]).map(({ at, node }) => ({
+  return createRing([...first, ...after]).map(({ at }) => ({
     at: ringPosition(at),
-    node,
     arc: currentOwner(world, now.epoch, ownerAt(first, at), ownerAt(after, at)),
   }));
 }
 
-// ── Keys ──────────────────────────────────────────────────────────────────────────────────────────────────────
-
-function keysOf(world: World, { before, now }: Change, copies: number): readonly RingKey[] {
+function keysOf(world: World, { before, now }: Change): readonly RingKey[] {
   const count = keysIn(world);
   const after = tableOf(now, count);
   const first = before ? tableOf(before, count) : after;
-  const hashRing = ringIn(now);
+  const carriers = new Map<string, number>();
+  for (const [id, packet] of world.packets) {
+    const message = packet.message as HashingMessage;
+    if (message.type === "Transfer") for (const { key } of message.keys) carriers.set(key, id);
+  }
   return keysUpTo(count).map((id) => {
-    const hash = fingerprint(id);
     const [was, is] = [first[id]!, after[id]!];
     const owned = currentOwner(world, now.epoch, was, is);
-    const next =
-      copies > 1 && hashRing ? [...clockwiseFrom(hashRing, hash)].slice(0, copies) : [is];
+    const carrier = carriers.get(id);
     return {
       id,
-      at: ringPosition(hash),
+      label: id,
+      at: ringPosition(fingerprint(id)),
       ...owned,
-      ...(owned.node === was ? {} : { moved: true }),
-      to: next,
-      why: `${describePlacement(id, now, is, hashRing, next)} ${describeChange(owned, was, is)}`.trim(),
+      ...(owned.node !== was && { moved: true }),
+      ...(carrier !== undefined && { carrier }),
+      why: `${describePlacement(id, now, is)} ${describeChange(owned, was, is)}`.trim(),
     };
   });
 }
 
-/** By which rule a key belongs where it does. */
-function describePlacement(
-  key: string,
-  { placement, members }: View,
-  node: NodeId,
-  hashRing: HashRing | null,
-  copies: readonly NodeId[],
-): string {
+/** Returns the positions that store a key, and a headline that names their nodes. */
+function lookUp(world: World, key: string, copies: number) {
+  const { now } = changeIn(world);
   const hash = fingerprint(key) >>> 0;
-  if (hashRing) {
-    const at = `${key} is at ${toPercent(ringPosition(hash))}.`;
-    if (copies.length > 1)
-      return `${at} The first ${copies.length} nodes clockwise are ${copies.join(", ")}.`;
-    const own = hashRing.filter((point) => point.node === node);
-    const { at: next } = own.find((point) => point.at >= hash) ?? own[0]!;
-    const which =
-      placement === "bounded" ? "first node clockwise with room" : "first node clockwise";
-    return `${at} The ${which} is ${node}, at ${toPercent(ringPosition(next))}.`;
+  const hashRing = ringIn(now);
+  const owner = tableOf(now, keysIn(world))[key]!;
+  const title = `${key} → ${owner}`;
+  if (!hashRing) {
+    const text =
+      now.placement === "mod"
+        ? `remainder ${hash % now.members.length}`
+        : PLACEMENT_NAMES[now.placement];
+    return { stops: [], headline: { title, text } };
   }
-  if (placement !== "mod") return `By ${PLACEMENT_NAMES[placement]}, ${key} belongs to ${node}.`;
-  const { length } = members;
-  return `The hash of ${key} is ${numeral(hash)}. Divided by ${length}, it leaves ${hash % length}: that is ${node}.`;
-}
-
-/** What the last change means for it. */
-function describeChange({ node, open }: RingOwnership, was: NodeId, is: NodeId): string {
-  if (was !== is && node === was) return `${was} still has the key.`;
-  if (was !== is) return open ? `The key is on its way there from ${was}.` : `It was at ${was}.`;
-  return open ? `${node} is down, so nobody can read it.` : "";
-}
-
-// ── The number in the middle ──────────────────────────────────────────────────────────────────────────────────
-
-function sumOf(keys: readonly RingKey[], isDown: (id: NodeId) => boolean): Ring["sum"] {
-  const count = (which: (key: RingKey) => boolean): number => keys.filter(which).length;
-  const lost = count(({ open, node }) => open === true && isDown(node));
-  const moving = count(({ open, node }) => open === true && !isDown(node));
-  const moved = count((key) => key.moved === true);
-  const of = `of ${keys.length} keys`;
-  if (lost > 0) return { value: String(lost), text: `${of} cannot be read` };
-  if (moved === 0) return undefined;
+  const nodes = copies > 1 ? [...clockwiseFrom(hashRing, hash)].slice(0, copies) : [owner];
   return {
-    value: String(moved),
-    text: `${of} ${moving > 0 ? plural(moved, "is moving", "are moving") : plural(moved, "has moved", "have moved")}`,
+    stops: nodes.map((node) => {
+      const own = hashRing.filter((point) => point.node === node);
+      return ringPosition((own.find(({ at }) => at >= hash) ?? own[0]!).at);
+    }),
+    headline:
+      nodes.length > 1
+        ? { title: nodes.join(", "), text: `${nodes.length} copies of ${key}` }
+        : { title, text: `position ${toPercent(hash)}` },
   };
 }
 
-function copiesOf(key: string | null, copies: number): Ring["sum"] {
-  return key === null ? undefined : { value: String(copies), text: `copies of ${key}` };
+/** Explains why a key belongs to its node. */
+function describePlacement(key: string, { placement, members }: View, node: NodeId): string {
+  const hash = fingerprint(key) >>> 0;
+  const { length } = members;
+  if (placement === "mod")
+    return `${key} hashes to ${numeral(hash)}, and that mod ${length} is ${hash % length}, so it belongs to ${node}.`;
+  if (placement !== "ring" && placement !== "bounded")
+    return `Under ${PLACEMENT_NAMES[placement]}, ${key} belongs to ${node}.`;
+  const room = placement === "bounded" ? " with room" : "";
+  return `${key} is at ${toPercent(hash)}. The first server clockwise${room} is ${node}.`;
+}
+
+/** Explains what the latest change or a crash means for a key. */
+function describeChange({ node, open }: RingOwnership, was: NodeId, is: NodeId): string {
+  if (was !== is && node === was) return `${was} still has it.`;
+  if (was !== is) return open ? `It’s coming from ${was}.` : `It came from ${was}.`;
+  return open ? `${node} is down, so the key is unavailable.` : "";
+}
+
+/** Counts the keys on crashed nodes, or else those that the latest change moves. Returns null if there are none. */
+function summarize(world: World, keys: readonly RingKey[]): Ring["headline"] | null {
+  const open = keys.filter((key) => key.open);
+  const down = open.filter(({ node }) => world.node(node).status === "crashed").length;
+  const moved = keys.filter((key) => key.moved).length;
+  if (down > 0)
+    return { title: `${down} of ${keys.length}`, text: "keys offline", severity: "bad" };
+  if (moved === 0) return null;
+  return {
+    title: `${moved} of ${keys.length}`,
+    text: open.length > 0 ? "keys moving" : "keys moved",
+    severity: moved > keys.length / 2 ? "bad" : "good",
+  };
 }

@@ -1,4 +1,4 @@
-/** What a service of consistent hashing promises while nodes come and go. */
+/** The guarantees that hold while nodes join and leave. */
 import {
   boundedCapacity,
   defineChecks,
@@ -20,7 +20,7 @@ import {
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { MEMBERSHIP } from "./membership.ts";
 import type { Change, HashingMessage, Transfer } from "./messages.ts";
-import { NODE } from "./node-state.ts";
+import { NODE } from "./state.ts";
 import { keysUpTo, PLACEMENT_NAMES, samePlacement } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf, traveling, unsettledIn } from "./selectors.ts";
 
@@ -28,7 +28,7 @@ const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents, Hashin
 
 // ── No key is lost ────────────────────────────────────────────────────────────────────────────────────────────
 
-/** What may take the last copy of a key. */
+/** The events that can destroy a key's last copy. */
 const KEY_LOSS_EVENTS: ReadonlySet<TraceEvent["type"]> = new Set([
   "persist",
   "drop",
@@ -36,19 +36,19 @@ const KEY_LOSS_EVENTS: ReadonlySet<TraceEvent["type"]> = new Set([
   "crash",
 ]);
 
-/** The keys that are on no disk and not on their way. */
+/** Returns the keys that are neither on a disk nor in flight. */
 function missing(world: World): readonly string[] {
   const here = new Set<string>(traveling(world));
   for (const node of nodesIn(world)) for (const key of Object.keys(storeOf(node))) here.add(key);
   return keysUpTo(keysIn(world)).filter((key) => !here.has(key));
 }
 
-/** Every key is on a disk, or on its way to one. */
+/** Every key is on a disk or in flight. */
 export const noKeyLost = defineInvariant<null>({
   ...invariantInfo.noKeyLost,
   start: () => null,
   step(_, { node, events }, world) {
-    // Disks are loaded one after the other.
+    // The nodes load their disks one at a time, so wait for the last one.
     if (nodesIn(world).some(({ disk }) => disk["load"] === true)) return null;
     const cause = events.findLast(
       ({ type, node: where }) =>
@@ -74,17 +74,17 @@ interface Acknowledged {
 }
 
 interface Lookups {
-  /** The newest version of each key that some client has been told of; of the others it is the first. */
+  /** The newest version of each key that any client has seen. Other keys are at version 1. */
   readonly known: ReadonlyMap<string, Acknowledged>;
-  /** What was known of its key when an operation began, by the client. */
+  /** For each client, the newest version of its key that was known when its operation began. */
   readonly open: ReadonlyMap<NodeId, Acknowledged>;
 }
 
 const FIRST: Acknowledged = { version: 1, event: 0 };
 
 /**
- * A client that looks a key up that is stored gets a value, and no older one than anybody knew of when the lookup began; and a write lands on the
- * newest version. Not to be answered (“moving”) is no answer.
+ * A read of a stored key returns a version at least as new as any that a client had seen when the read began, and a write
+ * applies to the newest version. A `Moving` reply doesn't count as a result.
  */
 export const lookupsFind = defineInvariant<Lookups>({
   ...invariantInfo.lookupsFind,
@@ -107,7 +107,7 @@ function returned(
   const { id, node: who, time, data } = event;
   const { key, f } = data.operation;
   const number = Number(key?.slice(1));
-  // Nobody has stored anything under a key that is none.
+  // Ignore keys that aren't in the data set.
   if (data.outcome !== "ok" || key === undefined || !(number >= 1 && number <= keysIn(world)))
     return state;
   const version = Number(data.data?.["version"] ?? 0);
@@ -133,7 +133,7 @@ function returned(
 
 // ── Monotonicity ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The member that came or went with a change; null when the keys were placed in another way. */
+/** Returns the member that joined or left, or null if the change switched placements. */
 export function changedMember({
   before,
   now,
@@ -145,7 +145,7 @@ export function changedMember({
   };
 }
 
-/** Whether the placement promises this change to be monotone: jump hash only where the last member comes or goes. */
+/** Returns whether the placement guarantees that this change is monotone. Jump hash does so only for the last member. */
 export function guaranteesMonotonicity({ before, now }: Change): boolean {
   switch (now.placement) {
     case "mod":
@@ -168,19 +168,19 @@ function placementIn({ parameters }: Settings): string {
 
 interface Moves {
   readonly result: CheckResult;
-  /** The epoch of the change that the finding speaks of. */
+  /** The epoch of the change that the result describes. */
   readonly epoch: number;
-  /** What one placement does is not held against the next. */
+  /** The placement that the result describes. Switching placements resets the result. */
   readonly placement: string;
 }
 
-/** Told, and held against nobody. */
+/** Reports a result without counting it as a violation. */
 const notGuaranteed = (result: CheckResult, why: string): CheckResult =>
   outOfModel(result, `Nothing was guaranteed: ${why}`);
 
 /**
- * When a node joins, keys move to it only; when one leaves, only its own keys move. (Karger et al. 1997 define it for joins.)
- * `mod` and bounded loads do not promise it, and jump hash does only for the last node.
+ * When a node joins, keys move only to it, and when a node leaves, only its keys move. Karger et al. (1997) define this for
+ * joins. Mod N and bounded loads don't guarantee it, and jump hash guarantees it only for the last node.
  */
 export const monotone = defineMonitor<Moves>({
   ...invariantInfo.monotone,
@@ -203,10 +203,10 @@ function transferred(
   event: ObservedEvent<"send">,
 ): Moves {
   const { epoch, placement } = change.now;
-  // What the placement before has begun goes on after another one was chosen.
+  // Transfers from the previous placement can continue after the user switches.
   if (keys.length === 0 || placement !== state.placement || epoch < state.epoch) return state;
   const broken = state.result.verdict === "violated";
-  // What was not promised is told of one change only: with the next one another begins.
+  // A result that wasn't guaranteed lasts only until the next change.
   const result = broken || epoch === state.epoch ? state.result : HOLDS;
   const next = epoch === state.epoch ? state : { ...state, epoch, result };
   if (broken) return next;
@@ -217,8 +217,8 @@ function transferred(
   const text = misdirectedTransfer(event, epoch, keys.length, delta.came);
   const why =
     placement === "jump"
-      ? "with jump hash, other keys stay only if the last node leaves."
-      : `${PLACEMENT_NAMES[placement]} does not promise that other keys stay.`;
+      ? "with jump hash, other keys stay only if the last server leaves."
+      : `${PLACEMENT_NAMES[placement]} can move keys between existing servers.`;
   return { ...next, result: guaranteed ? text : notGuaranteed(text, why) };
 }
 
@@ -237,7 +237,7 @@ function misdirectedTransfer(
 
 // ── Load bound ────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** With bounded loads, once keys have moved no node has more than ⌈c·K/N⌉. */
+/** With bounded loads, no node has more than ⌈c·K/N⌉ keys once a change has settled. */
 export const loadBound = defineMonitor<Pick<Moves, "placement" | "result">>({
   ...invariantInfo.loadBound,
   guaranteed: ({ parameters }) => parameters["placement"] === "bounded",
@@ -248,7 +248,7 @@ export const loadBound = defineMonitor<Pick<Moves, "placement" | "result">>({
       return placement === state.placement ? state : { placement, result: HOLDS };
     },
     stateName(state, { node }, world) {
-      // The last node to settle ends a change; it is looked at once.
+      // Check once per change, when the last node settles.
       if (world.node(node).spec.kind !== MEMBERSHIP || unsettledIn(world).length > 0) return state;
       const result = overloaded(world);
       return result === state.result ? state : { ...state, result };

@@ -1,11 +1,10 @@
 /**
- * The membership service: one node that says who belongs, as etcd or ZooKeeper do for a cluster (itself replicated there). Members come and
- * go only by its word. Each change is a view with a higher epoch; the next one waits until everybody concerned has moved its keys, so that
- * never more than two views are about. It announces a view again and again to those who have not settled. A client that asked for the change is
- * answered when all have: until then nobody knows how long it takes, for a node that is down holds it up.
+ * The membership service decides which nodes are members, as etcd or ZooKeeper would. Each change creates a view with a
+ * higher epoch. The service announces it until every affected node has moved its keys, and only then answers the client
+ * and allows the next change, so at most two views are in use at a time.
  *
- * Another placement, or another number of virtual nodes, is a change of view, too. Now and then it lets a node come or go by itself, as an
- * autoscaler would.
+ * Changing the placement or the number of virtual nodes also creates a view. With churn on, the service adds and removes
+ * nodes by itself, like an autoscaler.
  */
 import {
   between,
@@ -19,16 +18,16 @@ import {
 } from "#sdk";
 import type { Agreed, Change, Join, Leave, Settled, HashingMessage, CanLeave } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { NODE } from "./node-state.ts";
+import { NODE } from "./state.ts";
 import { layoutIn, samePlacement } from "./placement.ts";
-import { changeAtStart, affectedNodes, type ServiceConfig } from "./views.ts";
+import { changeAtStart, affectedNodes, type ServiceConfig } from "./membership-view.ts";
 
 export const MEMBERSHIP = "membership";
 
 export interface MembershipConfig extends ServiceConfig {
-  /** Between two announcements to those who have not settled, in local µs. */
+  /** The interval between announcements to the nodes that haven't settled, in local µs. */
   readonly announce: Micros;
-  /** How long everything stays as it is before somebody comes or goes unasked, in local µs. */
+  /** The range of the time between automatic changes, in local µs. */
   readonly churnLow: Micros;
   readonly churnHigh: Micros;
 }
@@ -37,7 +36,7 @@ export interface MembershipContext {
   readonly id: NodeId;
   readonly config: MembershipConfig;
   readonly parameters: Settings["parameters"];
-  /** Everybody who could belong. */
+  /** All storage nodes, including the spares. */
   readonly nodes: readonly NodeId[];
   readonly clients: readonly NodeId[];
   /** On disk. */
@@ -46,7 +45,7 @@ export interface MembershipContext {
   readonly unsettled: readonly NodeId[];
   /** The last change that was made for each client, and its answer once all have settled. On disk. */
   readonly agreed: Readonly<Record<NodeId, Agreed>>;
-  /** The request that a node leave which has not been heard yet. */
+  /** A request to remove a node that hasn't confirmed yet. */
   readonly leaving: Received<Leave> | null;
 }
 
@@ -69,13 +68,13 @@ function initialContext(boot: Boot): Service {
   };
 }
 
-/** Why a node cannot join or leave; null when it can. */
+/** Returns why a node can't join or leave, or null if it can. */
 function validateChange({ nodes, change }: Service, { type, node }: Join | Leave): string | null {
   const { members } = change.now;
-  if (!nodes.includes(node)) return "there is no such node";
-  if (type === "Join") return members.includes(node) ? "it belongs already" : null;
-  if (!members.includes(node)) return "it does not belong";
-  return members.length === 1 ? "without nodes there is no place for a key" : null;
+  if (!nodes.includes(node)) return "there is no such server";
+  if (type === "Join") return members.includes(node) ? "it’s already a member" : null;
+  if (!members.includes(node)) return "it isn’t a member";
+  return members.length === 1 ? "the last server can’t leave" : null;
 }
 
 /** Starts the next view: saves it, announces it, and logs what kind of change it is. */
@@ -91,7 +90,7 @@ function beginChange(node: ServiceNode, members: readonly NodeId[]): void {
 
   const joined = members.find((id) => !before.members.includes(id));
   const left = before.members.find((id) => !members.includes(id));
-  node.log(joined ? "joins" : left ? "leaves" : "placed-anew", {
+  node.log(joined ? "joins" : left ? "leaves" : "placement-changed", {
     node: joined ?? left ?? "",
     members: members.length,
     placement: now.placement,
@@ -110,7 +109,7 @@ function grant(node: ServiceNode, { type, op, node: subject, from }: Request): v
   );
 }
 
-/** The last to have joined leaves if there are more than at the start; else the first that stands by joins. */
+/** Removes the newest member if the cluster has grown, and otherwise adds the first spare. */
 function churn(node: ServiceNode): void {
   const { nodes, change, config } = node.context;
   const { members } = change.now;
@@ -123,18 +122,18 @@ const { machine, action } = protocol<HashingMessage, typeof logEvents, Service>(
   initialContext,
   durable: ["change", "unsettled", "agreed"],
   guards: {
-    "made before": ({ agreed }, { from, op }: Request) => agreed[from]?.op === op,
-    "under way": ({ agreed, change }, { from, op }: Request) =>
+    "already granted": ({ agreed }, { from, op }: Request) => agreed[from]?.op === op,
+    "in progress": ({ agreed, change }, { from, op }: Request) =>
       agreed[from]?.op === op && agreed[from].epoch === change.now.epoch,
     "can leave": ({ leaving }, { from }: Received<CanLeave>) => from === leaving?.node,
-    "cannot be": (service, request: Request) => validateChange(service, request) !== null,
-    "of this view": ({ change, unsettled }, { from, epoch }: Received<Settled>) =>
+    "is invalid": (service, request: Request) => validateChange(service, request) !== null,
+    "is for this view": ({ change, unsettled }, { from, epoch }: Received<Settled>) =>
       epoch === change.now.epoch && unsettled.includes(from),
     "all have settled": ({ unsettled }) => unsettled.length === 0,
     "some have not settled": ({ unsettled }) => unsettled.length > 0,
-    "comes and goes": ({ parameters, nodes }) =>
+    "churn is on": ({ parameters, nodes }) =>
       parameters["churn"] !== "off" && parameters["workload"] !== "off" && nodes.length > 1,
-    "is to be placed otherwise": ({ parameters, change }) =>
+    "placement changed": ({ parameters, change }) =>
       !samePlacement(layoutIn(parameters), change.now),
   },
   delays: {
@@ -161,7 +160,7 @@ const grantLeave = action((node) => grant(node, node.context.leaving!));
 
 const refuseLeave = action((node) => {
   const { from, op, node: subject } = node.context.leaving!;
-  const reason = `${subject} does not answer, and only it has its keys`;
+  const reason = `${subject} isn’t responding, and it has the only copy of its keys`;
   node.send(from, { type: "Refused", op, reason });
   node.assign({ leaving: null });
 });
@@ -176,14 +175,14 @@ const countSettled = action((node, { from, epoch }: Received<Settled>) => {
     if (answer.epoch === epoch) node.send(client, answer);
 });
 
-/** The answer may have been lost. */
+/** Repeats the answer to a granted request, in case it was lost. */
 const again = {
-  guard: "made before",
+  guard: "already granted",
   actions: action((node, { from }: Request) => node.reply(node.context.agreed[from]!)),
 } as const;
 
 const refuse = {
-  guard: "cannot be",
+  guard: "is invalid",
   actions: action((node, request: Request) =>
     node.reply({ type: "Refused", op: request.op, reason: validateChange(node.context, request)! }),
   ),
@@ -200,7 +199,7 @@ export const membershipNode = machine({
     settled: {
       always: [
         { guard: "some have not settled", target: "changing" },
-        { guard: "is to be placed otherwise", target: "changing", actions: changePlacement },
+        { guard: "placement changed", target: "changing", actions: changePlacement },
       ],
       on: {
         Join: [again, refuse, { target: "changing", actions: action(grant) }],
@@ -208,7 +207,7 @@ export const membershipNode = machine({
       },
       after: {
         churnTime: [
-          { guard: "comes and goes", target: "changing", actions: action(churn) },
+          { guard: "churn is on", target: "changing", actions: action(churn) },
           { target: "settled", reenter: true },
         ],
       },
@@ -224,9 +223,9 @@ export const membershipNode = machine({
     changing: {
       always: { guard: "all have settled", target: "settled" },
       on: {
-        Join: [{ guard: "under way" }, again, busy],
-        Leave: [{ guard: "under way" }, again, busy],
-        Settled: { guard: "of this view", actions: countSettled },
+        Join: [{ guard: "in progress" }, again, busy],
+        Leave: [{ guard: "in progress" }, again, busy],
+        Settled: { guard: "is for this view", actions: countSettled },
       },
       after: {
         announceInterval: { target: "changing", reenter: true, actions: announceAgain },

@@ -1,53 +1,53 @@
-/** What clients, nodes and the membership service say to each other. */
+/** The messages between clients, storage nodes, and the membership service. */
 import type { NodeId } from "#sdk";
 import type { Layout } from "./placement.ts";
 
-/** The members, as far as somebody knows (Karger et al. 1997: a view). Each has a higher epoch than the one before. */
+/** The membership as one participant knows it (Karger et al. 1997). A newer view has a higher epoch. */
 export interface View extends Layout {
   readonly epoch: number;
 }
 
-/** A view and the one before it: a node that has to move keys must know both. Without one before, it is the first. */
+/** A view and its predecessor, which a node needs in order to move keys. The first view has none. */
 export interface Change {
   readonly before: View | null;
   readonly now: View;
 }
 
-/** A key and what is stored under it. */
+/** A key and its value. */
 export interface Stored {
   readonly key: string;
   readonly value: string;
-  /** 1 for what it began with; each write that takes effect makes it one more. */
+  /** Starts at 1, and increases with each write. */
   readonly version: number;
-  /** The last write of each client that has taken effect: an old one that comes late has none. */
+  /** The number of each client's last applied write, so that late duplicates can be ignored. */
   readonly seen: Readonly<Record<NodeId, number>>;
-  /** Where it began. */
+  /** The node that first stored the key. */
   readonly first: NodeId;
 }
 
-/** About a client's operation, by its number. */
+/** A message about the client operation with the number `op`. */
 interface OfOperation<Type extends string> {
   readonly type: Type;
   readonly op: number;
 }
 
-/** About the view of that number. */
+/** A message about the view with this epoch. */
 interface OfView<Type extends string> {
   readonly type: Type;
   readonly epoch: number;
 }
 
-/** Tells its receiver the newest view that the sender knows. */
+/** A message that carries the newest view that its sender knows. */
 interface ViewMessage<Type extends string> {
   readonly type: Type;
   readonly change: Change;
 }
 
-// ── Clients and nodes ─────────────────────────────────────────────────────────────────────────────────────────
+// Reads and writes
 
 export interface Get extends OfOperation<"Get"> {
   readonly key: string;
-  /** Of the view by which the client chose whom to ask. */
+  /** The epoch of the view that the client used to pick the node. */
   readonly epoch: number;
 }
 
@@ -68,14 +68,14 @@ export interface Done extends OfOperation<"Done"> {
 
 /** “I have no such key.” */
 export type Miss = OfOperation<"Miss">;
-/** “It is on its way to me; ask again.” */
+/** “I haven't received that key yet. Try again.” */
 export type Moving = OfOperation<"Moving">;
-/** “You go by an old view; here is mine.” */
+/** “Your view is stale. Here's mine.” */
 export type Moved = OfOperation<"Moved"> & ViewMessage<"Moved">;
 
-// ── Who belongs ───────────────────────────────────────────────────────────────────────────────────────────────
+// Membership
 
-/** A hand wants a node to belong. */
+/** A user's request to add a node. */
 export interface Join extends OfOperation<"Join"> {
   readonly node: NodeId;
 }
@@ -84,13 +84,13 @@ export interface Leave extends OfOperation<"Leave"> {
   readonly node: NodeId;
 }
 
-/** A node that is to leave is asked first: its keys are on its disk only. */
+/** Checks that a node is reachable before it leaves, because it has the only copy of its keys. */
 export type CanYouLeave = OfView<"CanYouLeave">;
 export type CanLeave = OfView<"CanLeave">;
 
-/** “Everybody goes by the view that you have asked for.” */
+/** “Every node has switched to the view that you requested.” */
 export type Agreed = OfOperation<"Agreed"> & OfView<"Agreed">;
-/** “The last change is not over; ask again.” */
+/** “The previous change is still in progress. Try again.” */
 export type Busy = OfOperation<"Busy">;
 
 export interface Refused extends OfOperation<"Refused"> {
@@ -98,16 +98,16 @@ export interface Refused extends OfOperation<"Refused"> {
 }
 
 export type NewView = ViewMessage<"NewView">;
-/** “All that I have to give is given, all that I am to get is here.” */
+/** “I have sent and received all of my keys.” */
 export type Settled = OfView<"Settled">;
 
-// ── Keys on their way ─────────────────────────────────────────────────────────────────────────────────────────
+// Transfers
 
 export interface Transfer extends ViewMessage<"Transfer"> {
   readonly keys: readonly Stored[];
 }
 
-/** “They are on my disk.” */
+/** “The keys are on my disk.” */
 export type Received = OfView<"Received">;
 /** “You owe me keys.” */
 export type Fetch = ViewMessage<"Fetch">;

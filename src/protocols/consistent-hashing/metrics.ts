@@ -1,4 +1,4 @@
-/** What comes and goes costs, and how evenly keys lie, beside what is published of both. */
+/** Measures how many keys a change moves and how evenly keys are spread, next to the published formulas. */
 import {
   axis,
   boundedCapacity,
@@ -22,7 +22,7 @@ import {
 import { changedMember, guaranteesMonotonicity } from "./invariants.ts";
 import type { Change, HashingMessage, NewView, Transfer } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { NODE } from "./node-state.ts";
+import { NODE } from "./state.ts";
 import {
   expectedMoves,
   movedBetween,
@@ -36,12 +36,12 @@ const { defineMetric } = defineChecks<typeof logEvents, HashingMessage>();
 
 const percent = (part: number, whole: number): number => (100 * part) / whole;
 
-/** To a tenth, as a curve shows it. */
+/** Rounds to one decimal place for a plot. */
 const rounded = (value: number): number => Math.round(10 * value) / 10;
 
-// ── Keys that move ────────────────────────────────────────────────────────────────────────────────────────────
+// Moved keys
 
-/** What one change has moved so far. */
+/** The keys that one change has moved so far. */
 interface Moved {
   readonly change: Change;
   readonly keys: ReadonlySet<string>;
@@ -53,14 +53,14 @@ interface Moves {
   readonly turns: Partial<Readonly<Record<Placement, Moved>>>;
 }
 
-/** How many members there are with the one that comes or goes; null where nobody does. */
+/** Returns the number of members, including the one that joins or leaves, or null if none does. */
 function largerOf(change: Change): number | null {
   const delta = changedMember(change);
   if (delta === null || (delta.came ?? delta.went) === null) return null;
   return Math.max(change.before!.members.length, change.now.members.length);
 }
 
-/** The share of keys that are expected to move with a change, in percent; null where there is no formula. */
+/** Returns the percentage of keys that a change is expected to move, or null if there is no formula. */
 function expectedOf(change: Change, placement: Placement): number | null {
   const larger = largerOf(change);
   const share = larger === null ? null : expectedMoves(placement, larger);
@@ -71,7 +71,7 @@ function expectedOf(change: Change, placement: Placement): number | null {
 function changeFault(change: Change, placement: Placement): string | null {
   if (placement !== "jump" || largerOf(change) === null) return null;
   const isLast = guaranteesMonotonicity({ ...change, now: { ...change.now, placement } });
-  return isLast ? null : "jump hash renumbers the nodes unless the last one leaves";
+  return isLast ? null : "jump hash renumbers the servers unless the last one leaves";
 }
 
 /** Describes a fault that may keep the last change from moving all the keys that it has to move. */
@@ -83,7 +83,7 @@ function transferFault(world: World): string | null {
   return wiped ?? (unsettledIn(world).length > 0 ? anyFault(world) : null);
 }
 
-/** The keys that the last change has moved, beside the share that the literature expects. */
+/** The percentage of keys that the last change moved, next to the expected percentage. */
 export const keysMoved = defineMetric<Moves>({
   id: "moved",
   start: () => ({ last: null, turns: {} }),
@@ -97,9 +97,9 @@ export const keysMoved = defineMetric<Moves>({
       metricValue("moved", "keys moved", moved, {
         unit: "%",
         tone: moved === null ? "plain" : moved > 50 ? "bad" : "good",
-        ...(fault !== null && { note: `Some keys may not have moved, because ${fault}.` }),
+        ...(fault !== null && { note: `Some keys might not have moved, because ${fault}.` }),
       }),
-      computedValue("expected", "published", expected, assumption, { unit: "%" }),
+      computedValue("expected", "expected to move", expected, assumption, { unit: "%" }),
     ];
   },
   plots({ last, turns }, world) {
@@ -125,24 +125,24 @@ export const keysMoved = defineMetric<Moves>({
     return [
       {
         id: "moved",
-        title: "Keys that move when a node joins or leaves",
+        title: "Keys that move when a server joins or leaves",
         ...(fault !== null && { note: formulaNote(fault) }),
         x: axis("placement", { from: -0.5, to: names.length - 0.5, names }),
         y: axis("keys moved", { unit: "%", from: 0, to: 100 }),
         series: [
-          measuredSeries("run", "in this run", "bars", inThisRun),
+          measuredSeries("run", "measured in this run", "bars", inThisRun),
           ...(change === null
             ? []
             : [
-                measuredSeries(
+                publishedSeries(
                   "computed",
-                  "the last change, computed for each placement",
-                  "points",
+                  "computed for the last change",
+                  "bars",
                   computed(change),
                 ),
                 publishedSeries(
                   "expected",
-                  "expected",
+                  "expected on average",
                   "points",
                   byPlacement((placement) =>
                     changeFault(change, placement) ? null : expectedOf(change, placement),
@@ -171,20 +171,20 @@ function follow(state: Moves, message: NewView | Transfer): Moves {
     : { last, turns: { ...state.turns, [placement]: last } };
 }
 
-// ── How evenly keys lie ───────────────────────────────────────────────────────────────────────────────────────
+// Load balance
 
 interface Loads {
   readonly counts: Readonly<Record<NodeId, number>>;
-  /** The newest view: what is expected of it changes with it. */
+  /** The newest change, which determines the expected load. */
   readonly change: Change | null;
 }
 
-/** Numbers of virtual nodes for which evenness is shown. */
+/** The numbers of virtual nodes to plot. */
 const VIRTUAL = [1, 2, 5, 10, 20, 35, 50, 75, 100, 150, 200];
 
 const countOf = (node: Parameters<typeof storeOf>[0]) => Object.keys(storeOf(node)).length;
 
-/** The fullest node against the mean, keys at each node beside K/N, and evenness by the number of virtual nodes. */
+/** The maximum load relative to the mean, the keys on each node, and how virtual nodes reduce the imbalance. */
 export const loadSpread = defineMetric<Loads>({
   id: "loads",
   current: true,
@@ -208,7 +208,7 @@ export const loadSpread = defineMetric<Loads>({
     const mean = Math.min(stored, keysIn(world)) / change.now.members.length;
     const most = Math.max(...change.now.members.map((id) => counts[id] ?? 0));
     return [
-      metricValue("fullest", "fullest × K/N", mean === 0 ? null : rounded(most / mean), {
+      metricValue("fullest", "max load ÷ mean", mean === 0 ? null : rounded(most / mean), {
         kind: "current",
         tone: most > 2 * mean ? "bad" : "plain",
       }),
@@ -228,8 +228,8 @@ function loadsNow({ now: { members, placement, bound } }: Change, world: World):
     ]);
   return {
     id: "loads",
-    title: "Keys at each node",
-    x: axis("node", {
+    title: "Keys per server",
+    x: axis("server", {
       from: -0.5,
       to: nodes.length - 0.5,
       names: nodes.map(({ spec }) => spec.id),
@@ -255,13 +255,13 @@ function unevenness(members: readonly NodeId[]): Plot {
     VIRTUAL.map((virtual) => [virtual, rounded(100 * share(virtual))]);
   return {
     id: "spread",
-    title: "How uneven the ring is, by virtual nodes",
-    x: axis("virtual nodes of each node", { from: 1, to: VIRTUAL.at(-1)! }),
-    y: axis("standard deviation of shares, of the mean", { unit: "%", from: 0 }),
+    title: "Ring imbalance by number of virtual nodes",
+    x: axis("virtual nodes per server", { from: 1, to: VIRTUAL.at(-1)! }),
+    y: axis("standard deviation ÷ mean", { unit: "%", from: 0 }),
     series: [
-      measuredSeries(
-        "measured",
-        "the ring of these nodes",
+      publishedSeries(
+        "computed",
+        "computed for these servers",
         "points",
         byVirtual((virtual) => measuredSpread(virtualNodes(members, virtual, fingerprint))),
       ),

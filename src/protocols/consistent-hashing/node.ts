@@ -1,26 +1,26 @@
 /**
- * A node that keeps keys. Which keys, the view says, and the placement that goes with it: everybody who has the same view computes the
- * same places (Karger et al. 1997), so nobody looks a key up in a directory.
+ * A storage node. Everyone with the same view computes the same owner for each key (Karger et al. 1997), so there is no
+ * directory.
  *
- * When the members change, keys move. The papers say which; how they move safely while people ask for them is this protocol: a node that
- * learns of a new view stops to answer for what is no longer its own, sends it to its new node, and keeps its copy until that one has it
- * on disk. The new node answers “moving” until it has received. One change after another: the membership service waits for everybody.
+ * The papers say which keys move when the membership changes. This protocol adds a safe way to move them: a node that learns
+ * of a new view stops serving the keys that it no longer owns, sends them to their new owner, and keeps its copies until
+ * they are acknowledged. The new owner replies `Moving` until they arrive.
  *
- * There is one copy of each key and no replica, so a node that is down takes its keys along until it restarts.
+ * Keys aren't replicated, so a crashed node's keys are unavailable until it restarts.
  */
 import { protocol } from "#sdk";
 import type { CanYouLeave, HashingMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import * as state from "./node-state.ts";
-import { isMember, isMoving, type NodeContext } from "./node-state.ts";
+import * as state from "./state.ts";
+import { isMember, isMoving, type NodeContext } from "./state.ts";
 
 const { machine, action } = protocol<HashingMessage, typeof logEvents, NodeContext>()({
   initialContext: state.initialContext,
   durable: ["load", "change", "keys", "awaiting", "sending"],
   guards: {
     "keys are moving": isMoving,
-    "belongs to it": (node) => !isMoving(node) && isMember(node),
-    "stands by": (node) => !isMoving(node) && !isMember(node),
+    "is a member": (node) => !isMoving(node) && isMember(node),
+    "is a spare": (node) => !isMoving(node) && !isMember(node),
   },
   delays: { resendInterval: ({ config }) => config.resend },
 });
@@ -29,7 +29,7 @@ const agreeToLeave = action((node, { epoch }: CanYouLeave) =>
   node.reply({ type: "CanLeave", epoch }),
 );
 
-/** A node that knows the view and is settled says so again: the first time it may not have been heard. */
+/** Reports that the node has settled. It does so after every reminder, in case a report was lost. */
 const sendSettled = action((node) => {
   const { config, change } = node.context;
   if (!isMoving(node.context))
@@ -38,11 +38,11 @@ const sendSettled = action((node) => {
 
 const [toMoving, toSettled, toSpare] = [
   { guard: "keys are moving", target: "moving" },
-  { guard: "belongs to it", target: "settled" },
-  { guard: "stands by", target: "spare" },
+  { guard: "is a member", target: "settled" },
+  { guard: "is a spare", target: "spare" },
 ] as const;
 
-/** A node. `config` of its spec is `NodeConfig`; its disk at the first start is `UNLOADED`. */
+/** The storage node's behavior. Its `config` must be a `NodeConfig`, and its disk starts as `UNLOADED`. */
 export const hashNode = machine({
   id: "node",
   entry: action(state.start),

@@ -1,4 +1,4 @@
-/** How many keys a change of members moves, beside what is expected: K/(N + 1) for all but mod N. */
+/** Compares the keys that a membership change moves with the expected number, which is K/(N + 1) except for mod N. */
 import { describe, expect, test } from "vitest";
 import {
   expectedMoves,
@@ -20,11 +20,11 @@ function members(count: number, from = 0): string[] {
   return Array.from({ length: count }, (_, i) => `s${from + i + 1}`);
 }
 
-describe.each([4, 9])("one joins %d", (count) => {
+describe.each([4, 9])("a node joins %d others", (count) => {
   test.each(PLACEMENTS.filter((placement) => placement !== "bounded"))(
     "%s moves as many keys as expected",
     (placement) => {
-      // The average over many sets of names: which keys a ring gives away is a matter of its points.
+      // Average over many sets of names, because the ring's positions depend on them.
       const sets = 30;
       const shares = Array.from({ length: sets }, (_, i) => {
         const before = members(count, 100 * i);
@@ -35,9 +35,9 @@ describe.each([4, 9])("one joins %d", (count) => {
       const scatter = Math.sqrt(shares.reduce((sum, share) => sum + (share - mean) ** 2, 0) / sets);
       const expected = expectedMoves(placement, count + 1)!;
       console.log(
-        `${placement}, ${count} → ${count + 1}: ${(100 * mean).toFixed(1)} % moved, ${(100 * expected).toFixed(1)} % expected`,
+        `${placement}, ${count} → ${count + 1}: ${(100 * mean).toFixed(1)}% moved, ${(100 * expected).toFixed(1)}% expected`,
       );
-      // Where names of nodes do not count, all sets agree, and only the keys are drawn.
+      // If a placement ignores names, all sets agree, and the only sampling error comes from the keys.
       const error = Math.max(
         scatter / Math.sqrt(sets),
         Math.sqrt((expected * (1 - expected)) / KEYS),
@@ -46,7 +46,7 @@ describe.each([4, 9])("one joins %d", (count) => {
     },
   );
 
-  test("bounded loads keep their bound and move a few times as many as the ring at most", () => {
+  test("bounded loads respects its bound and moves at most four times the ring’s share", () => {
     const before = members(count);
     const now = [...before, "s99"];
     const moved = movedBetween(layout("bounded", before), layout("bounded", now), KEYS).length;
@@ -54,7 +54,7 @@ describe.each([4, 9])("one joins %d", (count) => {
     const owners = Object.values(tableOf(layout("bounded", now), KEYS));
     for (const id of now)
       expect(owners.filter((owner) => owner === id).length).toBeLessThanOrEqual(most);
-    // O(1/ε²) times the ring’s share; with ε = ¼ that says little, so it is held against what is seen.
+    // The published bound of O(1/ε²) times the ring's share is loose for ε = ¼, so this limit is empirical.
     expect(moved / KEYS).toBeLessThan(4 / (count + 1));
   });
 });
@@ -70,7 +70,7 @@ test.each(["ring", "rendezvous", "jump"] as const)("%s is monotone", (placement)
   expect(new Set(moved.map((key) => to[key]))).toEqual(new Set(["s6"]));
 });
 
-test("of jump hash only the last can leave cheaply", () => {
+test("with jump hash, only the last node can leave cheaply", () => {
   const all = members(5);
   const last = movedBetween(layout("jump", all), layout("jump", all.slice(0, 4)), KEYS).length;
   const first = movedBetween(layout("jump", all), layout("jump", all.slice(1)), KEYS).length;
@@ -78,6 +78,6 @@ test("of jump hash only the last can leave cheaply", () => {
   expect(last / KEYS).toBeLessThan(0.25);
 });
 
-test("without members there is no place for a key", () => {
+test("keys can’t be placed without members", () => {
   expect(() => tableOf(layout("ring", []), 1)).toThrow("without nodes");
 });

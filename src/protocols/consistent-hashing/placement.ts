@@ -1,4 +1,4 @@
-/** Which node keeps a key: five ways to say so, each a pure function of the members, so that a client that knows them asks nobody. */
+/** Five ways to assign keys to nodes. Each is a pure function of the membership, so a client can compute it locally. */
 import {
   boundedOwners,
   boundedCapacity,
@@ -24,21 +24,21 @@ export const PLACEMENT_NAMES: Readonly<Record<Placement, string>> = {
   bounded: "bounded loads",
 };
 
-/** How keys are shared out among members. */
+/** The members, and how keys are assigned to them. */
 export interface Layout {
-  /** In the order in which they joined; `mod` and `jump` go by their numbers in it. */
+  /** The members in the order that they joined, which is how `mod` and `jump` number them. */
   readonly members: readonly NodeId[];
   readonly placement: Placement;
-  /** Points of each member on the ring. */
+  /** The number of positions that each member has on the ring. */
   readonly virtual: number;
-  /** c: with bounded loads a member has at most ⌈c·K/N⌉ of K keys. */
+  /** The factor c. With bounded loads, a member has at most ⌈c·K/N⌉ of the K keys. */
   readonly bound: number;
 }
 
-/** The node of each key. */
+/** Maps each key to its owner. */
 export type Table = Readonly<Record<string, NodeId>>;
 
-/** What the knobs say of the layout, beside its members. */
+/** Reads the placement settings. */
 export function layoutIn(parameters: Settings["parameters"]): Omit<Layout, "members"> {
   return {
     placement: (parameters["placement"] ?? "ring") as Placement,
@@ -47,17 +47,17 @@ export function layoutIn(parameters: Settings["parameters"]): Omit<Layout, "memb
   };
 }
 
-/** Whether both place every key alike, as far as the members do not differ. */
+/** Returns whether two layouts have the same placement settings. */
 export function samePlacement(a: Omit<Layout, "members">, b: Omit<Layout, "members">): boolean {
   return a.placement === b.placement && a.virtual === b.virtual && a.bound === b.bound;
 }
 
-/** The keys `k1`, `k2`, … */
+/** Returns the keys `k1`, `k2`, and so on. */
 export function keysUpTo(count: number): readonly string[] {
   return Array.from({ length: count }, (_, i) => `k${i + 1}`);
 }
 
-/** 64 bits for a hash that wants them, from two of 32. */
+/** Combines two 32-bit hashes into the 64 bits that jump hash needs. */
 function hash64(key: string): bigint {
   return (BigInt(fingerprint(key) >>> 0) << 32n) | BigInt(fingerprint(`${key}'`) >>> 0);
 }
@@ -86,14 +86,14 @@ function ownersUnder(layout: Layout, keys: readonly string[]): readonly NodeId[]
   }
 }
 
-/** Layouts recur at every node and step: each is worked out once. */
+/** Caches the tables, because every node needs the same one at every step. */
 const tableCache = new Map<string, Table>();
 const MAX_CACHED_TABLES = 500;
 
-/** The node of each of so many keys. @throws RangeError when there are no members */
+/** Returns the owner of each of `count` keys. @throws RangeError if there are no members */
 export function tableOf(layout: Layout, count: number): Table {
   const { members, placement, virtual, bound } = layout;
-  if (members.length === 0) throw new RangeError("without nodes there is no place for a key");
+  if (members.length === 0) throw new RangeError("keys can’t be placed without nodes");
   const name = `${members.join()} ${placement} ${virtual} ${bound} ${count}`;
   let table = tableCache.get(name);
   if (table === undefined) {
@@ -106,16 +106,16 @@ export function tableOf(layout: Layout, count: number): Table {
   return table;
 }
 
-/** The keys that have another node under one layout than under the other. */
+/** Returns the keys whose owner differs between two layouts. */
 export function movedBetween(before: Layout, now: Layout, count: number): readonly string[] {
   const [from, to] = [tableOf(before, count), tableOf(now, count)];
   return keysUpTo(count).filter((key) => from[key] !== to[key]);
 }
 
 /**
- * The share of keys that are expected to move when one of so many members joins or leaves, 0 to 1; null where the literature has no
- * formula. `larger`: how many members there are with the one that joins or leaves. Of mod N: a key keeps its node only if its hash leaves
- * the same rest by n and by n + 1.
+ * Returns the expected fraction of keys that move when one node joins or leaves, or null if there is no published formula.
+ * `larger` is the number of members, including that node. With mod N, a key stays only if its hash has the same remainder
+ * modulo N and N + 1.
  */
 export function expectedMoves(placement: Placement, larger: number): number | null {
   if (placement === "bounded") return null;

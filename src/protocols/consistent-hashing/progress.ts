@@ -11,10 +11,10 @@ import {
   type World,
 } from "#sdk";
 import { targetNode, type ClientContext } from "./client.ts";
-import { awaitedFrom, NODE, type NodeContext } from "./node-state.ts";
-import { MEMBERSHIP_ID } from "./nodes.ts";
+import { awaitedFrom, NODE, type NodeContext } from "./state.ts";
+import { MEMBERSHIP_ID } from "./cluster.ts";
 import { changeIn, nodesIn, unsettledIn } from "./selectors.ts";
-import { affectedNodes } from "./views.ts";
+import { affectedNodes } from "./membership-view.ts";
 
 const clients = nodeSelectors<ClientContext>("client");
 const nodes = nodeSelectors<NodeContext>(NODE);

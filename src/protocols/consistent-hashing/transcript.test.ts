@@ -1,7 +1,4 @@
-/**
- * Golden transcripts of nodes that join and leave, reviewed as text. `npx vitest run src/protocols/consistent-hashing --update` writes them
- * anew.
- */
+/** Golden transcripts of joins and leaves. Update them with `npx vitest run src/protocols/consistent-hashing --update`. */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { hashing, SMALL } from "./testing/hashing.ts";

@@ -1,4 +1,4 @@
-/** How nodes, the membership service, clients and what goes between them show. */
+/** How the storage nodes, the membership service, the clients, and their messages look. */
 import {
   clientStyle,
   describeOperation,
@@ -17,7 +17,7 @@ import type { ClientContext } from "./client.ts";
 import { help, logEvents } from "./text.ts";
 import { MEMBERSHIP, type MembershipContext } from "./membership.ts";
 import type { Change, HashingMessage, Stored } from "./messages.ts";
-import { awaitedFrom, NODE, type NodeContext } from "./node-state.ts";
+import { awaitedFrom, NODE, type NodeContext } from "./state.ts";
 import { PLACEMENT_NAMES, tableOf } from "./placement.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
@@ -32,7 +32,7 @@ const messages: MessageStyles<HashingMessage> = {
   Put: { ...request, label: ({ key }) => `Put ${key}` },
   Join: { ...request, label: ({ node }) => `Join ${node}` },
   Leave: { ...request, label: ({ node }) => `Leave ${node}` },
-  Hit: { ...success, label: "Hit", legend: "Hit, Done" },
+  Hit: { ...success, label: ({ value }) => value, legend: "Hit, Done" },
   Done: { ...success, label: "Done" },
   Agreed: { ...success, label: "Agreed" },
   Miss: { glyph: "cross", tone: "traitor", label: "Miss", legend: "Miss" },
@@ -44,13 +44,13 @@ const messages: MessageStyles<HashingMessage> = {
     glyph: "square",
     tone: "candidate",
     label: ({ keys }) => `Transfer ${keys.length}`,
-    legend: "Transfer of keys",
+    legend: "Transfer",
   },
   Fetch: { glyph: "bar", tone: "candidate", label: "Fetch" },
   Received: { ...report, label: "Received", legend: "Received, Settled" },
   Settled: { ...report, label: "Settled" },
   CanLeave: { ...report, label: "CanLeave" },
-  CanYouLeave: { glyph: "triangle", tone: "leader", label: "can you leave?" },
+  CanYouLeave: { glyph: "triangle", tone: "leader", label: "CanYouLeave" },
   NewView: {
     glyph: "triangle",
     tone: "leader",
@@ -63,7 +63,7 @@ const message = createMessageRenderer(messages);
 
 // ── Keys ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** `k12` is book 12. */
+/** Returns 12 for `k12` or `s12`. */
 function numberOf(key: string): number {
   return Number(key.slice(1));
 }
@@ -72,9 +72,12 @@ function inOrder(keys: Readonly<Record<string, Stored>>): readonly Stored[] {
   return Object.values(keys).toSorted((a, b) => numberOf(a.key) - numberOf(b.key));
 }
 
-/** The colour of a node: its keys bear it wherever they go. */
+/** The palette's colors, except the one that looks like the red of a failure. */
+const COLORS = [1, 2, 3, 4, 6, 8, 7];
+
+/** Returns the color of a node and of its keys. */
 export function colorOf(node: string): number {
-  return Number(node.slice(1));
+  return COLORS[(numberOf(node) - 1) % COLORS.length]!;
 }
 
 function cellOf(
@@ -88,8 +91,8 @@ function cellOf(
     settled,
     ...(misplaced ? { conflict: true } : {}),
     title: settled
-      ? `${key} = ${value}, version ${version}; it began at ${first}`
-      : `${key} = ${value}, version ${version}; it is sent and not known to be there`,
+      ? `${key} = ${value}, version ${version}, originally on ${first}`
+      : `${key} = ${value}, version ${version}, sent but not yet acknowledged`,
   };
 }
 
@@ -109,11 +112,6 @@ const viewFields = ({ now }: Change) =>
     placement: PLACEMENT_NAMES[now.placement],
   });
 
-const epochBadge = ({ now }: Change) => ({
-  text: String(now.epoch),
-  title: `view ${now.epoch}`,
-});
-
 /** A node that is down still has its view on disk. */
 const down = ({ change }: { readonly change?: Change }) => ({
   fields: change ? viewFields(change) : [],
@@ -122,19 +120,20 @@ const down = ({ change }: { readonly change?: Change }) => ({
 // ── Nodes ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
 const nodeStyles = {
-  settled: { role: "node", tone: "follower", shape: "circle", legend: "node, settled" },
+  settled: { role: "server", tone: "follower", shape: "circle", legend: "server" },
   moving: {
     role: "moving",
     tone: "candidate",
     shape: "circle",
     ring: "resendInterval",
-    legend: "node whose keys move",
+    legend: "server with keys in transit",
   },
-  spare: { role: "spare", tone: "plain", shape: "dashed", legend: "spare node" },
+  spare: { role: "spare", tone: "plain", shape: "dashed", legend: "spare server" },
 } satisfies Record<string, StateStyle>;
 
 const nodeRenderer = createRenderer<NodeContext, NodeContext>({
   body: "database",
+  room: {},
   stateStyles: nodeStyles,
   logEvents,
   help,
@@ -146,10 +145,8 @@ const nodeRenderer = createRenderer<NodeContext, NodeContext>({
     const away = new Set(Object.values(sending).flat());
     const parcels = Object.entries(sending).map(([to, names]) => `${names.join(" ")} → ${to}`);
     return {
-      badge: epochBadge(change),
-      ...(stateName === "spare"
-        ? {}
-        : { caption: captionOf(stored.length, away.size, awaiting.length) }),
+      caption:
+        stateName === "spare" ? "spare" : captionOf(stored.length, away.size, awaiting.length),
       cells: stored.map((entry) => {
         const here = !away.has(entry.key);
         return cellOf(entry, here, here && table[entry.key] !== id);
@@ -177,7 +174,7 @@ const nodeRenderer = createRenderer<NodeContext, NodeContext>({
 });
 
 function captionOf(count: number, leaving: number, awaited: number): string {
-  if (awaited > 0) return plural(count, "{n} key, waits for more", "{n} keys, waits for more");
+  if (awaited > 0) return plural(count, "{n} key + incoming", "{n} keys + incoming");
   if (leaving > 0)
     return plural(count, `{n} key, ${leaving} leaving`, `{n} keys, ${leaving} leaving`);
   return plural(count, "{n} key", "{n} keys");
@@ -201,19 +198,18 @@ const serviceStyles = {
 
 const membershipRenderer = createRenderer<MembershipContext, MembershipContext>({
   body: "server",
+  room: {},
   stateStyles: serviceStyles,
   logEvents,
   help,
   message,
   view({ change, unsettled }, stateName) {
-    const { members, placement } = change.now;
-    const placed = PLACEMENT_NAMES[placement];
+    const { members, epoch } = change.now;
     return {
-      badge: epochBadge(change),
       caption:
         stateName === "changing"
-          ? plural(unsettled.length, "waits for {n} node", "waits for {n} nodes")
-          : plural(members.length, `{n} node, ${placed}`, `{n} nodes, ${placed}`),
+          ? `view ${epoch}: ${unsettled.length} pending`
+          : plural(members.length, `view ${epoch}: {n} server`, `view ${epoch}: {n} servers`),
       fields: [
         ...viewFields(change),
         ...onDisk({ "not settled": unsettled.join(", ") || "nobody" }),
@@ -227,6 +223,11 @@ const membershipRenderer = createRenderer<MembershipContext, MembershipContext>(
 
 const clientRenderer = createRenderer<ClientContext, ClientContext>({
   body: "user",
+  room: {},
+  answer: ({ operation, outcome, value }) =>
+    operation.f === "read" && outcome === "ok" && value === null
+      ? { service: "failed", text: "No such key", note: describeOperation(operation) }
+      : {},
   stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
   logEvents,
   help,
@@ -236,7 +237,6 @@ const clientRenderer = createRenderer<ClientContext, ClientContext>({
     const caption = busy ? `${describeOperation(operation)} …` : outcomeOf(last);
     return {
       tone: clientStyle.tone,
-      badge: epochBadge(change),
       ...(caption === undefined ? {} : { caption }),
       fields: [
         ...onDisk({ operations: op }),

@@ -1,10 +1,10 @@
-/** A service of consistent hashing without a lesson, for tests: so many nodes and keys, a fixed delay. */
+/** A consistent hashing scenario for tests, with a fixed message delay and no lesson. */
 import { lesson, MILLISECOND, serviceLinks, workloadParameter } from "#sdk";
 import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { loadBound, lookupsFind, monotone, noKeyLost } from "../invariants.ts";
 import { keysMoved, loadSpread } from "../metrics.ts";
-import { HANDOFF, KEEP_UNTIL_RECEIVED, SAME_VIEW } from "../node-state.ts";
-import { hashingNodes, hashingOperations, type HashingService } from "../nodes.ts";
+import { HANDOFF, KEEP_UNTIL_RECEIVED, SAME_VIEW } from "../state.ts";
+import { hashingNodes, hashingOperations, type HashingService } from "../cluster.ts";
 import { keysUpTo, PLACEMENTS } from "../placement.ts";
 import { hashingRenderers } from "../view.ts";
 

@@ -1,17 +1,17 @@
-/** Views as everybody keeps them: the first one, a newer one, and who is concerned by a change. */
+/** Helpers for membership views, shared by all three kinds of nodes. */
 import type { Boot, NodeId } from "#sdk";
 import type { Change } from "./messages.ts";
 import { layoutIn } from "./placement.ts";
 
-/** What everybody is told of the service at its start. */
+/** The configuration that every node starts with. */
 export interface ServiceConfig {
-  /** The nodes that belong at the start. */
+  /** The initial members. */
   readonly members: readonly NodeId[];
-  /** How many keys there are: `k1` to `kK`. */
+  /** The number of keys, which are named `k1`, `k2`, and so on. */
   readonly keys: number;
 }
 
-/** The view that somebody starts with: what the disk holds, or else the members at the start, placed as the settings say. */
+/** Returns the view on a node's disk, or else the initial members with the placement from the settings. */
 export function changeAtStart({ disk, config, settings: { parameters } }: Boot): Change {
   const { members } = config as ServiceConfig;
   const first: Change = { before: null, now: { epoch: 1, members, ...layoutIn(parameters) } };
@@ -22,7 +22,7 @@ export function isNewer(change: Change, than: Change): boolean {
   return change.now.epoch > than.now.epoch;
 }
 
-/** The nodes that may have keys to give or to get. */
+/** Returns the nodes that may have keys to send or receive. */
 export function affectedNodes({ before, now }: Change): readonly NodeId[] {
   return [...new Set([...(before?.members ?? []), ...now.members])];
 }

@@ -1,6 +1,6 @@
 /**
- * What a node keeps, and what it does with views, keys and those who ask for them. Of each key exactly one node may answer
- * at any time. The old node answers until it knows the new view; from then on it sends, and the new node answers once it has received.
+ * A storage node's state, and how it handles views, transfers, and requests. At most one node serves a key at any time: the
+ * old owner until it learns of the new view, and the new owner once it has received the key.
  */
 import {
   ruleOn,
@@ -24,21 +24,22 @@ import type {
 } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { tableOf, type Table } from "./placement.ts";
-import { changeAtStart, isNewer, type ServiceConfig } from "./views.ts";
+import { firstValue } from "./values.ts";
+import { changeAtStart, isNewer, type ServiceConfig } from "./membership-view.ts";
 
-/** A new node answers only for what it has received. */
+/** A new owner serves a key only after receiving it. */
 export const HANDOFF = "handoff";
-/** A client that asks by another view than the node's own is not answered. */
+/** A node rejects a request whose view differs from its own. */
 export const SAME_VIEW = "same-view";
-/** An old node keeps its copies until the new one has them on disk. */
+/** The old owner keeps its copies until the new owner has them on disk. */
 export const KEEP_UNTIL_RECEIVED = "keep-until-received";
 
-/** The kind of node that keeps keys. */
+/** The kind of node that stores keys. */
 export const NODE = "node";
 
 export interface NodeConfig extends ServiceConfig {
   readonly membership: NodeId;
-  /** How long it waits before it asks and sends again, in local µs. */
+  /** How long the node waits before it retries a transfer, in local µs. */
   readonly resend: number;
 }
 
@@ -53,13 +54,13 @@ export interface NodeContext {
   readonly load: boolean;
   readonly change: Change;
   readonly keys: Keys;
-  /** From whom keys are to come. */
+  /** The nodes that still have to send keys to this one. */
   readonly awaiting: readonly NodeId[];
-  /** Which keys have been sent to whom and are not known to be there. */
+  /** The keys that were sent but not yet acknowledged, by recipient. */
   readonly sending: Readonly<Record<NodeId, readonly string[]>>;
 }
 
-/** What a disk holds from the factory on: a data set that is to be loaded at the first start. */
+/** A new disk, which makes the node load its share of the data set at its first boot. */
 export const UNLOADED: Disk = { load: true };
 
 type StorageNode = ProtocolNode<HashingMessage, typeof logEvents, NodeContext>;
@@ -85,7 +86,7 @@ export function start(node: StorageNode): void {
   node.persist();
 }
 
-/** The part of the data set that belongs to a node, each key with the value that it begins with. */
+/** Returns a node's share of the data set, with the initial values. */
 function loaded(table: Table, id: NodeId): Keys {
   const mine: Record<string, Stored> = {};
   for (const [key, owner] of Object.entries(table))
@@ -93,21 +94,16 @@ function loaded(table: Table, id: NodeId): Keys {
   return mine;
 }
 
-/** What is stored under a key at the start. */
-export function firstValue(key: string): string {
-  return `${key}.0`;
-}
-
 export function isMember({ change, id }: NodeContext): boolean {
   return change.now.members.includes(id);
 }
 
-/** Whether keys are still to come or to go. */
+/** Returns whether the node still has keys to send or receive. */
 export function isMoving({ awaiting, sending }: NodeContext): boolean {
   return awaiting.length > 0 || Object.keys(sending).length > 0;
 }
 
-/** From whom a key is still to come; null when it is not. */
+/** Returns the node that still has to send a key, or null if the key isn't awaited. */
 export function awaitedFrom({ change, config, id, awaiting }: NodeContext, key: string) {
   if (awaiting.length === 0 || change.before === null) return null;
   const from = tableOf(change.before, config.keys)[key];
@@ -120,12 +116,12 @@ function ownerOf({ now }: Change, { keys }: ServiceConfig, key: string): NodeId 
   return tableOf(now, keys)[key];
 }
 
-// ── Views ─────────────────────────────────────────────────────────────────────────────────────────────────────
+// Views
 
 /** The keys that a new view moves away from a node, by recipient. */
 type Leaving = Readonly<Record<NodeId, readonly string[]>>;
 
-/** A view comes: what belongs elsewhere now is sent there. Known views change nothing. */
+/** Adopts a view if it's newer, and sends away the keys that now belong elsewhere. */
 export function adopt(node: StorageNode, { change }: { readonly change: Change }): void {
   if (isNewer(change, node.context.change)) logMoves(node, switchView(node, change));
 }
@@ -174,14 +170,14 @@ function without(keys: Keys, which: readonly string[]): Keys {
   return Object.fromEntries(Object.entries(keys).filter(([key]) => !left.has(key)));
 }
 
-// ── Keys on their way ─────────────────────────────────────────────────────────────────────────────────────────
+// Transfers
 
-/** Keys come. They are on disk before it says so; a node that has a newer version of one keeps that. */
+/** Saves incoming keys and then acknowledges them. A newer local version wins. */
 export function take(node: StorageNode, { change, keys, from }: Delivered<Transfer>): void {
   const leaving = isNewer(change, node.context.change) ? switchView(node, change) : null;
   const { epoch } = change.now;
   if (epoch !== node.context.change.now.epoch || !node.context.awaiting.includes(from)) {
-    // Late copies of what came long ago: their sender may forget them.
+    // This transfer is a late duplicate, so its sender can delete the keys.
     node.reply({ type: "Received", epoch });
     if (leaving) logMoves(node, leaving);
     return;
@@ -197,7 +193,7 @@ export function take(node: StorageNode, { change, keys, from }: Delivered<Transf
   node.log("received", { keys: keys.length, from, left: awaiting.length });
 }
 
-/** The new node has them: the old one forgets them. */
+/** Deletes the keys that their new owner has acknowledged. */
 export function forget(node: StorageNode, { epoch, from }: Delivered<Received>): void {
   const { [from]: gone, ...sending } = node.context.sending;
   if (gone === undefined || epoch !== node.context.change.now.epoch) return;
@@ -206,28 +202,28 @@ export function forget(node: StorageNode, { epoch, from }: Delivered<Received>):
   node.log("forgets", { keys: gone.length, to: from });
 }
 
-/** Somebody waits for keys: they are sent again, or it hears that there are none left for it. */
+/** Answers a `Fetch` by resending the keys, or an empty transfer if none are left. */
 export function sendAgain(node: StorageNode, fetch: Delivered<Fetch>): void {
   const { change, keys, sending } = node.context;
   if (fetch.change.now.epoch !== change.now.epoch) adopt(node, fetch);
   else node.reply(transfer(change, keys, sending[fetch.from] ?? []));
 }
 
-/** It has waited for a while: it asks for what is to come, and sends again what is not known to be there. */
+/** After a timeout, requests the missing keys and resends the unacknowledged ones. */
 export function remind(node: StorageNode): void {
   const { change, keys, awaiting, sending } = node.context;
   node.send(awaiting, { type: "Fetch", change });
   for (const [to, which] of Object.entries(sending)) node.send(to, transfer(change, keys, which));
 }
 
-// ── Who asks ──────────────────────────────────────────────────────────────────────────────────────────────────
+// Requests
 
-/** Why it does not answer; null when it does. */
+/** Returns the reply that rejects a request, or null if the node can serve it. */
 function rejectionFor(context: NodeContext, { op, key, epoch }: Get | Put): Answer | null {
   const { rules, change, config, id } = context;
   if (rules[SAME_VIEW] !== false) {
     if (epoch < change.now.epoch) return { type: "Moved", op, change };
-    // It has not heard of that view yet, or it has lost its disk.
+    // The node hasn't learned of that view yet, or it has lost its disk.
     if (epoch > change.now.epoch || ownerOf(change, config, key) !== id)
       return { type: "Moving", op };
   }
@@ -236,7 +232,7 @@ function rejectionFor(context: NodeContext, { op, key, epoch }: Get | Put): Answ
     : null;
 }
 
-/** Tells the client why its request can't be served yet, if that is so. Returns whether the request was rejected. */
+/** Rejects a request that can't be served yet. Returns whether it did. */
 function rejectIfUnready(node: StorageNode, request: Get | Put): boolean {
   const rejection = rejectionFor(node.context, request);
   if (!rejection) return false;
@@ -245,7 +241,7 @@ function rejectIfUnready(node: StorageNode, request: Get | Put): boolean {
   return true;
 }
 
-/** A lookup. */
+/** Handles a read. */
 export function lookup(node: StorageNode, request: Get): void {
   if (rejectIfUnready(node, request)) return;
   const { op, key } = request;
@@ -255,14 +251,14 @@ export function lookup(node: StorageNode, request: Get): void {
   node.log("has-none", { key });
 }
 
-/** A write. One that has taken effect already is answered again. */
+/** Handles a write. A duplicate is acknowledged without being applied again. */
 export function store(node: StorageNode, request: Delivered<Put>): void {
   if (rejectIfUnready(node, request)) return;
   const { op, key, value, from } = request;
   const { id, keys } = node.context;
   const before = keys[key];
   const last = before?.seen[from] ?? 0;
-  // A late copy of an older one: its client has long gone on.
+  // The client has moved on from this write, so it needs no reply.
   if (last > op) return;
   const version = (before?.version ?? 0) + (last === op ? 0 : 1);
   if (last < op) {

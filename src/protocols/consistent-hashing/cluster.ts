@@ -1,27 +1,27 @@
-/** A service of consistent hashing as lessons and tests put it together. */
+/** Assembles the nodes of a consistent hashing cluster for lessons and tests. */
 import { dataOperations, nodeGroup, type Micros, type NodeSpec, type OperationSpec } from "#sdk";
 import { hashClient, type ClientConfig } from "./client.ts";
 import { MEMBERSHIP, membershipNode, type MembershipConfig } from "./membership.ts";
 import { hashNode } from "./node.ts";
-import { NODE, UNLOADED, type NodeConfig } from "./node-state.ts";
-import type { ServiceConfig } from "./views.ts";
+import { NODE, UNLOADED, type NodeConfig } from "./state.ts";
+import type { ServiceConfig } from "./membership-view.ts";
 
-/** Times in local µs. */
+/** A cluster's size and timing. Times are in local µs. */
 export interface HashingService {
-  /** How many nodes belong at the start, and how many stand by. */
+  /** The numbers of initial members and of spare nodes. */
   readonly members: number;
   readonly spares: number;
   readonly keys: number;
-  /** How long one waits before it sends or asks again: a node, a client, the membership service. */
+  /** How long a storage node or the membership service waits before resending. */
   readonly resend: Micros;
-  /** How long everything stays as it is before somebody comes or goes unasked. */
+  /** The range of the time between automatic joins and leaves. */
   readonly churn: readonly [low: Micros, high: Micros];
   readonly client: Pick<ClientConfig, "thinkLow" | "thinkHigh" | "attempt" | "retry" | "timeout">;
 }
 
 export const MEMBERSHIP_ID = "m1";
 
-/** The nodes `s1`, `s2`, …, the last of which stand by, the membership service `m1` and the clients `c1` and `c2`. */
+/** Creates the membership service `m1`, the storage nodes `s1`, `s2`, … (spares last), and the clients `c1` and `c2`. */
 export function hashingNodes({
   members,
   spares,
@@ -44,6 +44,6 @@ export function hashingNodes({
 
 export const hashingOperations: readonly OperationSpec[] = [
   ...dataOperations,
-  { f: "join", label: "a node joins", arguments: ["value"] },
-  { f: "leave", label: "a node leaves", arguments: ["value"] },
+  { f: "join", label: "add a server", arguments: ["value"], nodeKind: NODE },
+  { f: "leave", label: "remove a server", arguments: ["value"], nodeKind: NODE },
 ];
