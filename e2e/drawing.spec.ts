@@ -5,7 +5,16 @@ import { Lab } from "./pages/lab.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 
 /** The lessons whose views declare parts. Add a lesson here when you convert it. */
-const CONVERTED = ["caching", "cap", "client-server", "consistent-hashing", "microservices", "publish-subscribe", "raft-election", "raft-replication"];
+const CONVERTED = [
+  "caching",
+  "cap",
+  "client-server",
+  "consistent-hashing",
+  "microservices",
+  "publish-subscribe",
+  "raft-election",
+  "raft-replication",
+];
 const SCREENS = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 const SECTIONS = ["Bodies", "Insides", "States", "Messages", "Systems"];
 

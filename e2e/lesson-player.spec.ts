@@ -22,7 +22,7 @@ async function openStill(page: Page, query: string): Promise<Reader> {
 test("the lesson opens with its card, and earlier text stays readable", async ({ page }) => {
   const reader = await openStill(page, "");
   await reader.waitForBeat(cap.opening!.caption);
-  await expect(reader.text).toContainText("About 15 minutes");
+  await expect(reader.text).toContainText(/About \d+ minutes/);
   await expect(reader.text).toContainText("Know first:");
   const canvas = page.locator("#stage");
   const before = await canvas.screenshot();

@@ -5,7 +5,6 @@ import {
   hasLabel,
   LessonError,
   lineOf,
-  number,
   renderHtml,
   renderParagraph,
   textOf,
@@ -28,9 +27,7 @@ export function parseOpening(
   const { body, heading } = section;
   const missing = (what: string): LessonError =>
     new LessonError(lineOf(heading), `the ${track}’s opening card needs ${what}`);
-  let minutes = 0;
-  applyDirectives(section, { minutes: (rest, line) => void (minutes = number(rest, line)) });
-  if (minutes <= 0) throw missing("its length, such as `minutes 15`");
+  applyDirectives(section, {});
   const list = body.findIndex(({ type }) => type === "list");
   if (list < 0) throw missing("a cast, such as: - `c1 c2` **Clients:** …");
   if (list === 0) throw missing("a paragraph that states the problem");
@@ -39,7 +36,8 @@ export function parseOpening(
     throw missing(`a **${KNOW_FIRST}** paragraph right after the cast`);
   return {
     caption: question.map(textOf).join(" "),
-    minutes,
+    // `withMinutes` fills this in once the whole lesson has been parsed.
+    minutes: 0,
     problem: renderHtml(body.slice(0, list)),
     cast: body[list]!.children!.map((item) => {
       const inline = item.children?.[0]?.children ?? [];

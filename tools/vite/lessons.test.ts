@@ -32,7 +32,6 @@ test.each([
   ["The same race", "word ".repeat(20), "1 to 20 words"],
   ["**Expert:** UDP", "**Like I’m five:** UDP", "with a blockquote"],
   ["> `skip`", "> ### Your turn: Snip.\n>\n> **Solved:** Yes.", "needs 2 numbered hints"],
-  ["`minutes 3`", "", "its length"],
   ["**Know first:**", "", "**Know first:**"],
   ["`opens 900ms`", "`beside 1-overtaken`", "two runs need all of"],
   ["`opens 900ms`", "`result 5 failed`", "isn’t a result"],

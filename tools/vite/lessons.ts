@@ -51,6 +51,7 @@ import {
   type ReadRun,
   type Section,
 } from "./lesson-markdown.ts";
+import { withMinutes } from "./lesson-minutes.ts";
 import { OPENING, parseOpening } from "./lesson-opening.ts";
 import { parsePseudocode, PSEUDOCODE } from "./lesson-pseudocode.ts";
 import {
@@ -491,7 +492,7 @@ function readLesson(text: string, readRun: ReadRun): SceneLesson {
   const body = source.body.filter(({ type }) => type !== "blockquote");
   const student = studentTrack({ ...source, body }, readRun);
   const scenes = splitSections(source.body, 2).filter(({ title }) => !NOT_SCENES.includes(title));
-  return { ...student, child: childTrack(student, source, scenes) };
+  return { ...withMinutes(student), child: withMinutes(childTrack(student, source, scenes)) };
 }
 
 /** Parses the lesson for students and experts. `whole` is the section under the lesson's title. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Beat, ScenePart } from "../../src/sdk/teaching/scenes.ts";
-import { estimateMinutes } from "./minutes.ts";
+import { estimateMinutes } from "./lesson-minutes.ts";
 
 const beat = (more: Partial<Beat>): Beat => ({
   ...{ type: "beat", caption: "", run: null, moves: [], light: null, figures: null, texts: {} },
