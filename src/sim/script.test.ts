@@ -62,12 +62,20 @@ at 8s      client c1 write x 1`;
   expect(parseScript(text).steps).toHaveLength(9);
 });
 
+test("a malformed set line suggests no parameter that the scenario lacks", () => {
+  const bare = scriptSchemaOf({ ...chatterScenario(), parameters: [] });
+  expect(() => parseActions("set x", bare, 0)).toThrow("this scenario has no parameters");
+  expect(() => parseActions("set x", undefined, 0)).toThrow("write set mode AP");
+});
+
 describe("an error is one sentence with the line number and the nearest valid word", () => {
   const head = "scenario chatter\nseed 1\n";
   test.each<[string, string]>([
     ["at 2s crsh n1", "line 3: there is no action “crsh”; did you mean “crash”?"],
     ["at 2s crash n9", "line 3: there is no node “n9”; did you mean “n1”?"],
     ["at 2s crash", "line 3: invalid “crash”; write crash n1"],
+    ["at 2s set mood", "line 3: invalid “set”; write set mood good"],
+    ["set", "line 3: invalid “set”; write set mood good"],
     ["at 2s set mod good", "line 3: there is no setting “mod”; did you mean “mood”?"],
     ["at 2s set mood goo", "line 3: there is no value of mood “goo”; did you mean “good”?"],
     ["at 2s rule maners off", "line 3: there is no rule “maners”; did you mean “manners”?"],

@@ -280,6 +280,13 @@ export const USAGE: Readonly<Record<Intervention["type"], string>> = {
   client: "client c1 write x 1, or client c1 write x 1 via n2",
 };
 
+/** Says how to write an intervention. With a schema, the example for `set` is the first parameter and its default. */
+function usageHint(what: Intervention["type"], schema: ScriptSchema | undefined): string {
+  if (what !== "set" || !schema) return `write ${USAGE[what]}`;
+  const [first] = Object.entries(schema.start({}).parameters);
+  return first ? `write set ${first.join(" ")}` : "this scenario has no parameters";
+}
+
 function readIntervention(
   words: readonly string[],
   schema: ScriptSchema | undefined,
@@ -288,12 +295,13 @@ function readIntervention(
   if (verb === undefined || !Object.hasOwn(USAGE, verb))
     throw new LineError(unknownWord("action", verb ?? "", Object.keys(USAGE)));
   const what = verb as Intervention["type"];
+  const invalid = () => new LineError(`invalid “${what}”; ${usageHint(what, schema)}`);
   const exactly = (count: number): void => {
-    if (rest.length !== count) throw new LineError(`invalid “${what}”; write ${USAGE[what]}`);
+    if (rest.length !== count) throw invalid();
   };
   const word = (i: number): string => {
     const found = rest[i];
-    if (found === undefined) throw new LineError(`invalid “${what}”; write ${USAGE[what]}`);
+    if (found === undefined) throw invalid();
     return found;
   };
   switch (what) {
