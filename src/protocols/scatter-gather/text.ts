@@ -152,7 +152,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "fan-out",
     label: "Fan-out",
-    help: "How many shards a search needs, at most as many as there are leaves.",
+    help: "How many shards a search needs. It’s capped at the number of leaf servers.",
     values: [{ value: "all", label: "All" }, ...values("1", "10", "30", "50")],
     range: integerRange(1, 100),
   },
