@@ -1,5 +1,6 @@
 /** Tests that the checks and metrics claim no more than they know, under faults and with unlisted parameter values. */
 import { expect, test } from "vitest";
+import { logEvent, traceEvent, resultAfter } from "../testing/feed.ts";
 import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -29,4 +30,24 @@ test("progress needs one bidder before the award, and the contractor after it", 
   expect(resultOf(play(scenario, all("at 2s crash"), 3), "clients-served").reason).toContain(
     "can’t award it again",
   );
+});
+
+test("work on a job that the check has discarded isn't reported as holding", () => {
+  const run = play(scenario, "", 0);
+  const worked = (job: number) => logEvent("a1", "worked", { job });
+  const history = Array.from({ length: 70 }, (_, i) => worked(i + 1));
+  const verdictAt = (job: number) =>
+    resultAfter(run, "done-once", [...history, worked(job)]).verdict;
+  expect([6, 7, 71].map(verdictAt)).toEqual(["not-checked", "violated", "holds"]);
+});
+
+test("a second final state is found however many tasks other agents finish in between", () => {
+  const status = (agent: string, taskId: string, state: string) =>
+    traceEvent("send", agent, { message: { type: "TaskStatus", taskId, state } });
+  const events = [
+    status("a1", "t1", "completed"),
+    ...Array.from({ length: 70 }, (_, i) => status("a2", `t${i + 1}`, "completed")),
+    status("a1", "t1", "canceled"),
+  ];
+  expect(resultAfter(play(scenario, "", 0), "one-final-state", events).verdict).toBe("violated");
 });

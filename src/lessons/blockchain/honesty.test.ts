@@ -1,6 +1,7 @@
 /** Tests that the checks, metrics, and formulas claim no more than they know. */
 import { expect, test } from "vitest";
 import { readPlots } from "../../sdk/view/read-metrics.ts";
+import { logEvent, resultAfter } from "../testing/feed.ts";
 import { metricValueOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -33,4 +34,15 @@ test.each([
 test("the Poisson curve is withheld once a miner has been down", () => {
   const [gaps] = readPlots(scenario, play(scenario, "at 1s crash m1; at 2s restart m1", 3).world);
   expect(gaps!.note).toContain("m1 is down");
+});
+
+test("a reversal of a sale that the check has discarded isn't reported as holding", () => {
+  const run = play(scenario, "seed 4; set share 51%; set confirmations 1", 30);
+  expect(resultOf(run, "no-reversal").verdict).toBe("violated");
+  const sales = Array.from({ length: 9 }, (_, i) =>
+    logEvent("m1", "delivered", { coin: 100 + i, confirmations: 1 }),
+  );
+  // The sales are fed at another node, so that the check first sees the shop's chain in the last step.
+  const events = [...sales, logEvent("shop", "reversed", {})];
+  expect(resultAfter(run, "no-reversal", events).reason).toContain("discarded its sale");
 });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
+import { logEvent, resultAfter, traceEvent } from "../testing/feed.ts";
 import { play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -25,4 +26,19 @@ test("shortening the retry timeout doesn't make a waiting client late", () => {
   const run = play(scenario, `${lost}; at 2s heal; at 2s set resend 100ms`, 1);
   expect(violatedInvariant(run, 13 * SECOND)).toBe(null);
   expect(resultOf(run, "clients-served").verdict).toBe("holds");
+});
+
+test("a copy of a transfer that the check has discarded isn't reported as holding", () => {
+  const run = play(scenario, "", 0);
+  const client = scenario.nodes.find(({ kind }) => kind === "client")!.id;
+  const moved = (op: number) => logEvent("bank", "moved", { client, op, part: "credit" });
+  const history = Array.from({ length: 30 }, (_, i) => [
+    traceEvent("call", client, { op: i + 1, operation: { f: "transfer", key: "b", value: 1 } }),
+    moved(i + 1),
+  ]).flat();
+  const verdictAfter = (...ops: number[]) =>
+    resultAfter(run, "at-most-once", [...history, ...ops.map(moved)]).verdict;
+  expect(verdictAfter()).toBe("holds");
+  expect(verdictAfter(6)).toBe("not-checked");
+  expect(verdictAfter(6, 7)).toBe("violated");
 });

@@ -1,5 +1,6 @@
 import { faultsOf, quorumOf } from "../../protocols/pbft/state.ts";
 import { expect, test } from "vitest";
+import { logEvent, resultAfter } from "../testing/feed.ts";
 import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -46,4 +47,17 @@ test.each([
 ])("six replicas need a quorum of four: $split", ({ split, served }) => {
   const script = `set replicas 6; set workload off; at 0s partition ${split}; at 1s client c1 write x A`;
   expect(play(scenario, script, 4).world.node("c1").calls.length === 0).toBe(served);
+});
+
+test.each([
+  ["agreement", "executed"],
+  ["one-certificate", "prepared"],
+])("%s says when a replica is too far behind to be compared", (id, name) => {
+  const run = play(scenario, "", 0);
+  const taken = (node: string, seq: number, digest: string) =>
+    logEvent(node, name, { view: 0, seq, digest });
+  const history = Array.from({ length: 70 }, (_, i) => taken("r0", i + 1, "c1 a"));
+  const verdictAt = (seq: number) =>
+    resultAfter(run, id, [...history, taken("r1", seq, "c1 b")]).verdict;
+  expect([6, 7, 71].map(verdictAt)).toEqual(["not-checked", "violated", "holds"]);
 });

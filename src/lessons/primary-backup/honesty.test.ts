@@ -47,3 +47,14 @@ test("the recovery time leaves out an earlier outage that needed no failover", (
   const run = play(scenario, "at 2s pause n1; at 2.2s resume n1; at 15s crash n1", 25);
   expect(metricValueOf(run, "rto").value).toBeLessThan(7_000);
 });
+
+test("every lost write is counted, however far behind the new primary is", () => {
+  const write = `client c1 write ${scenario.keys[0]}`;
+  const script = [
+    "set replication asynchronous; set workload off; latency all 10ms",
+    "at 2s cut n1-n2; at 2s cut n1-n3",
+    ...Array.from({ length: 300 }, (_, i) => `at ${3_000 + 100 * i}ms ${write} ${i}`),
+    "at 35s crash n1",
+  ].join("; ");
+  expect(metricValueOf(play(scenario, script, 45), "lost-writes").value).toBe(300);
+});

@@ -1,5 +1,6 @@
 /** Tests that the checks and metrics claim no more than they know. */
 import { expect, test } from "vitest";
+import { logEvent, resultAfter } from "../testing/feed.ts";
 import { figureOf, metricValueOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -39,4 +40,24 @@ test("any service of the trip can be sold out", () => {
   const run = play(scenario, "set steps 9; set failures 0; set sold-out museum", 15);
   expect(metricValueOf(run, "failed").value).toBe(100);
   expect(() => play(scenario, "set sold-out tour", 0)).toThrow("one of flight, hotel, car");
+});
+
+const booked = (trip: string) => logEvent("flight", "booked", { trip });
+const manyTrips = Array.from({ length: 50 }, (_, i) => booked(`B${i + 1}`));
+
+test("a double booking is found however many trips the other orchestrator books in between", () => {
+  const run = play(scenario, "", 0);
+  const verdictAfter = (trip: string) =>
+    resultAfter(run, "at-most-once", [booked("A1"), ...manyTrips, booked(trip)]).verdict;
+  expect(["A1", "A2", "B1"].map(verdictAfter)).toEqual(["violated", "holds", "not-checked"]);
+});
+
+test("an open booking stays in the isolation check however many others are never canceled", () => {
+  const events = [
+    booked("A1"),
+    ...manyTrips,
+    logEvent("flight", "refused", { trip: "B51", holder: "B50" }),
+    logEvent("flight", "cancelled", { trip: "A1" }),
+  ];
+  expect(resultAfter(play(scenario, "", 0), "isolation", events).verdict).toBe("violated");
 });

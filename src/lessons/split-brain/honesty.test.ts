@@ -1,5 +1,6 @@
 /** Tests that the checks, metrics, and formulas claim no more than they know. */
 import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
 import { play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -28,4 +29,18 @@ test("a wiped disk loses acknowledged writes at once", () => {
     8,
   );
   expect(resultOf(run, "no-lost-write").verdict).toBe("unknown");
+});
+
+test("a deposed primary that overwrites a very old write is caught", () => {
+  const write = `write ${scenario.keys[0]}`;
+  const script = [
+    "rule fencing off; set workload off; latency all 10ms",
+    "at 3s pause n1; at 3s cut n1-n2; at 3s cut n1-n3; at 3s cut c1-n1",
+    ...Array.from({ length: 300 }, (_, i) => `at ${10_000 + 200 * i}ms client c1 ${write} ${i}`),
+    `at 75s client c2 ${write} late via n1; at 75.1s resume n1`,
+  ].join("; ");
+  const run = play(scenario, script, 75);
+  expect(resultOf(run, "no-lost-write").verdict).toBe("holds");
+  run.seek(76 * SECOND);
+  expect(resultOf(run, "no-lost-write").verdict).toBe("violated");
 });

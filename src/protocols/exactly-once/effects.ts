@@ -1,5 +1,12 @@
 /** What became of each transfer, as an onlooker knows it who sees the bank and its clients at once: nobody among them does. */
-import { defineChecks, type EventId, type NodeId, type Outcome, type World } from "#sdk";
+import {
+  defineChecks,
+  type EventId,
+  type NodeId,
+  type Outcome,
+  type StepView,
+  type World,
+} from "#sdk";
 import type { Guarantee } from "./messages.ts";
 import type { bankLogEvents, payerLogEvents } from "./text.ts";
 import { bankOf } from "./selectors.ts";
@@ -28,7 +35,7 @@ export interface TransferEffects {
 /** The latest transfers of each client, the oldest first. */
 export type Effects = ReadonlyMap<NodeId, readonly TransferEffects[]>;
 
-/** Copies of transfers of longer ago are not on their way any more. */
+/** How many transfers of each client are remembered. */
 const REMEMBERED = 24;
 
 /** How often it has taken effect, in whole or in part. */
@@ -66,6 +73,17 @@ export const afterStep = defineChecks<
       })),
   },
 });
+
+/** Describes money that this step moved for a transfer that is no longer in `effects`, or returns null. */
+export function missedMove(effects: Effects, { events }: StepView): string | null {
+  for (const event of events) {
+    if (event.type !== "log" || event.data.name !== "moved") continue;
+    const { client, op } = event.data.data as Pick<TransferEffects, "client" | "op">;
+    if (!effects.get(client)?.some((transfer) => transfer.op === op))
+      return `${event.node} executed a transfer from ${client} so late that the check had discarded it`;
+  }
+  return null;
+}
 
 function withTransfer(effects: Effects, transfer: TransferEffects): Effects {
   const before = effects.get(transfer.client) ?? [];

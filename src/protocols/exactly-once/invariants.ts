@@ -8,14 +8,23 @@ import {
   defineChecks,
   disksSurvive,
   HOLDS,
+  notChecked,
   violated,
   type CheckResult,
   type EventId,
   type InvariantInfo,
   type Monitor,
+  type StepView,
   type World,
 } from "#sdk";
-import { afterStep, isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
+import {
+  afterStep,
+  isOver,
+  missedMove,
+  timesDone,
+  type Effects,
+  type TransferEffects,
+} from "./effects.ts";
 import { invariantInfo, verdicts, type bankLogEvents } from "./text.ts";
 import type { Guarantee } from "./messages.ts";
 import { totalOf } from "./state.ts";
@@ -65,10 +74,16 @@ interface Counted {
   readonly broken: boolean;
 }
 
-/** A promise about what becomes of each transfer. `wrong`: what is wrong with one; null when nothing is. */
+/**
+ * Defines a guarantee about what becomes of each transfer.
+ *
+ * @param wrong - Returns what is wrong with a transfer, or null.
+ * @param missed - Describes what a step did that can't be checked because its transfer was discarded, or returns null.
+ */
 function ofTransfers(
   info: InvariantInfo & Required<Pick<InvariantInfo, "guaranteed">>,
   wrong: (transfer: TransferEffects, world: World) => CheckResult | null,
+  missed?: (effects: Effects, step: StepView) => string | null,
 ): Monitor {
   const { guaranteed } = info;
   const guaranteeIn = ({ settings }: World) => settings.parameters["mode"] as Guarantee;
@@ -100,7 +115,8 @@ function ofTransfers(
           if (broken) return { ...next, result: { ...result, guaranteed: true }, broken };
           if (transfer.guarantee === guarantee) return { ...next, result };
         }
-      return next;
+      const reason = missed?.(effects, step);
+      return reason ? { ...next, result: notChecked(reason) } : next;
     },
     check: (state) => state.result,
   });
@@ -130,6 +146,7 @@ export const atMostOnce = ofTransfers(
       events: eventsOf(transfer),
     };
   },
+  missedMove,
 );
 
 /** A transfer that its client believes done is done, and none is given up that will never be. */

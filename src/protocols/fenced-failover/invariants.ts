@@ -79,16 +79,11 @@ interface Acknowledged {
   readonly event: EventId;
 }
 
-/** So many writes are remembered. */
-const REMEMBERED = 256;
-
-/** Whether each acknowledged write is on the disk. `cause`: what may have taken one. */
-function kept(writes: readonly Acknowledged[], cause: EventId, world: World) {
-  const blocks = blocksOf(world);
-  const lost = writes.find(
-    ({ client, op }) => !blocks.some((entry) => entry?.client === client && entry.op === op),
-  );
-  if (!lost) return writes.slice(-REMEMBERED);
+/** Returns a violation if one of these writes isn't on the disk, or null. `cause` is the event that may have removed it. */
+function lossAmong(writes: readonly Acknowledged[], cause: EventId, world: World) {
+  const stored = new Set(blocksOf(world).map((entry) => entry && `${entry.client} ${entry.op}`));
+  const lost = writes.find(({ client, op }) => !stored.has(`${client} ${op}`));
+  if (!lost) return null;
   const { client, key, value, event } = lost;
   return violated({
     ...verdicts.overwritten(client, key, value),
@@ -97,6 +92,7 @@ function kept(writes: readonly Acknowledged[], cause: EventId, world: World) {
   });
 }
 
+/** Remembers every acknowledged write, as the disk does, because a deposed primary can overwrite a block of any age. */
 const noAcknowledgedWriteLost = defineInvariant<readonly Acknowledged[]>({
   ...invariantInfo.noAcknowledgedWriteLost,
   assumes: [disksSurvive],
@@ -106,10 +102,11 @@ const noAcknowledgedWriteLost = defineInvariant<readonly Acknowledged[]>({
       const { op, outcome, operation } = data;
       if (outcome !== "ok" || operation.f !== "write") return writes;
       const { key = "", value } = operation;
-      return kept([...writes, { client: node, op, key, value, event: id }], cause, world);
+      const write = { client: node, op, key, value, event: id };
+      return lossAmong([write], cause, world) ?? [...writes, write];
     },
-    restart: (writes, { id }, world) => kept(writes, id, world),
-    log: { overwrote: (writes, _, { cause }, world) => kept(writes, cause, world) },
+    restart: (writes, { id }, world) => lossAmong(writes, id, world) ?? writes,
+    log: { overwrote: (writes, _, { cause }, world) => lossAmong(writes, cause, world) ?? writes },
   },
 });
 

@@ -21,7 +21,7 @@ import {
   type TraceEvent,
   type World,
 } from "#sdk";
-import { branches, heightOf, spendingOf, type Chain } from "./chain.ts";
+import { branches, downFrom, heightOf, spendingOf, type Chain } from "./chain.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { depthIn, intervalIn, isDeepEnough } from "./lesson.ts";
 import type { ShopContext } from "./shop.ts";
@@ -177,11 +177,13 @@ interface Accepted {
 interface Sold {
   /** What the shop has delivered, the latest last. */
   readonly accepted: readonly Accepted[];
+  /** The highest coin among the sales that were discarded to bound memory, or 0. */
+  readonly discarded: number;
   readonly synchrony: Synchrony;
   readonly result: CheckResult;
 }
 
-/** Of older sales nothing is asked any more. */
+/** How many of the latest sales are remembered. */
 const REMEMBERED = 8;
 
 /** A sale whose coin has gone to somebody else, in the chain that the shop follows. */
@@ -193,16 +195,36 @@ function reversalIn({ accepted }: Sold, { id, chain }: ShopContext): Accepted | 
   });
 }
 
+/** Describes a payment in the shop's chain that may reverse a discarded sale, or returns null. */
+function missedIn({ discarded }: Sold, { id, chain }: ShopContext): string | null {
+  for (const { transactions } of downFrom(chain))
+    for (const { coin, to } of transactions)
+      if (coin <= discarded && to !== id)
+        return `coin ${coin} went to ${to} so late that the check had discarded its sale`;
+  return null;
+}
+
 /** What the shop has accepted as paid is not spent otherwise in the chain that it follows. */
 export const paymentsStay = defineMonitor<Sold>({
   ...invariantInfo.paymentsStay,
   guaranteed: isDeepEnough,
-  start: (world) => ({ accepted: [], synchrony: startWatching(world), result: HOLDS }),
+  start: (world) => ({
+    accepted: [],
+    discarded: 0,
+    synchrony: startWatching(world),
+    result: HOLDS,
+  }),
   on: {
     log: {
       delivered(sold, { coin, confirmations }, { id }, { settings }) {
         const sale = { coin, confirmations, deep: isDeepEnough(settings), event: id };
-        return { ...sold, accepted: [...sold.accepted, sale].slice(-REMEMBERED) };
+        const all = [...sold.accepted, sale];
+        if (all.length <= REMEMBERED) return { ...sold, accepted: all };
+        return {
+          ...sold,
+          accepted: all.slice(1),
+          discarded: Math.max(sold.discarded, all[0]!.coin),
+        };
       },
     },
   },
@@ -212,7 +234,10 @@ export const paymentsStay = defineMonitor<Sold>({
     const shop = shops.getContext(step.node);
     if (!shop || shop.chain.tip === shops.contextBefore(step)?.chain.tip) return next;
     const lost = reversalIn(next, shop);
-    if (!lost) return next;
+    if (!lost) {
+      const missed = next.result === HOLDS ? missedIn(next, shop) : null;
+      return missed === null ? next : { ...next, result: notChecked(missed) };
+    }
     const result: CheckResult = {
       verdict: "violated",
       ...verdicts.reversed(lost),

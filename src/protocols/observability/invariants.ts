@@ -10,28 +10,41 @@ import {
   type ViolationEvidence,
 } from "#sdk";
 import type { logEvents, Opened } from "./text.ts";
+import { FRONT } from "./shop.ts";
 import { formatId } from "./telemetry.ts";
 
 type Seen = Opened & { readonly node: NodeId; readonly id: EventId };
-type Firsts = ReadonlyMap<number, Seen>;
 
-/** So many of the last orders are judged. */
-const ORDERS = 16;
+interface Orders {
+  /** The first span of each recent order. */
+  readonly firsts: ReadonlyMap<number, Seen>;
+  readonly missed: string | null;
+}
+
+/** How many of the latest orders are remembered. */
+const ORDERS = 64;
 
 /** A promise that compares each span with the first one of its order. */
 function comparing(
   info: InvariantInfo,
   differs: (first: Seen, span: Seen) => Pick<ViolationEvidence, "eli5" | "expert"> | false,
 ) {
-  const opened = (firsts: Firsts, data: Opened, { node, id }: ObservedEvent<"log">) => {
+  const opened = (state: Orders, data: Opened, { node, id }: ObservedEvent<"log">) => {
+    const { firsts } = state;
     const [first, span] = [firsts.get(data.order), { node, id, ...data }];
-    if (!first) return withBoundedEntry(firsts, data.order, span, ORDERS);
+    // Every order starts at the front service, so an unknown order anywhere else was discarded.
+    if (!first && node !== FRONT) {
+      const missed = `${node} opened a span so late that the check had discarded its order`;
+      return { ...state, missed };
+    }
+    if (!first) return { ...state, firsts: withBoundedEntry(firsts, data.order, span, ORDERS) };
     const why = differs(first, span);
-    return why ? violated({ ...why, nodes: [first.node, node], events: [first.id, id] }) : firsts;
+    return why ? violated({ ...why, nodes: [first.node, node], events: [first.id, id] }) : state;
   };
-  return defineChecks<typeof logEvents>().defineInvariant<Firsts>({
+  return defineChecks<typeof logEvents>().defineInvariant<Orders>({
     ...info,
-    start: () => new Map(),
+    start: () => ({ firsts: new Map(), missed: null }),
+    missed: ({ missed }) => missed,
     on: { log: { "began-trace": opened, "joined-trace": opened } },
   });
 }

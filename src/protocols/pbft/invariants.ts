@@ -60,7 +60,15 @@ function logFaulty<M extends Faulty>(state: M, { data }: ObservedEvent<"interven
     : { ...state, faulty: [...state.faulty, node] };
 }
 
-interface Witness {
+/** A sequence number in a view. Executions are compared across views, so they all use view 0. */
+interface Place {
+  readonly view: number;
+  readonly seq: number;
+}
+
+const isAfter = (a: Place, b: Place): boolean => (a.view - b.view || a.seq - b.seq) > 0;
+
+interface Witness extends Place {
   readonly node: NodeId;
   readonly digest: string;
   readonly event: EventId;
@@ -69,21 +77,42 @@ interface Witness {
 /** The first correct replica to take a request for each place. */
 interface Firsts extends Faulty {
   readonly first: ReadonlyMap<string, Witness>;
+  /** The highest place that was discarded to bound memory. */
+  readonly discarded: Place;
+  readonly missed: string | null;
 }
 
-/** A replica that is further behind than this catches up by state transfer. */
+const FIRSTS = {
+  start: (): Firsts => ({
+    faulty: [],
+    first: new Map(),
+    discarded: { view: 0, seq: 0 },
+    missed: null,
+  }),
+  missed: ({ missed }: Firsts) => missed,
+};
+
+/** How many places are remembered. A replica that is further behind usually catches up by state transfer. */
 const REMEMBERED = 4 * WINDOW;
 
 /** All correct replicas must take the same request for a place. */
 function compare(
   state: Firsts,
-  key: string,
   own: Witness,
   accuse: (earlier: Witness, own: Witness) => Pick<ViolationEvidence, "eli5" | "expert">,
 ): Firsts | Violation {
   if (state.faulty.includes(own.node)) return state;
+  const key = `${own.view} ${own.seq}`;
   const earlier = state.first.get(key);
-  if (!earlier) return { ...state, first: withBoundedEntry(state.first, key, own, REMEMBERED) };
+  if (!earlier) {
+    if (!isAfter(own, state.discarded)) {
+      const missed = `${own.node} reached sequence number ${own.seq} so late that the check had discarded it`;
+      return { ...state, missed };
+    }
+    const oldest = state.first.size === REMEMBERED ? state.first.values().next().value : undefined;
+    const discarded = oldest && isAfter(oldest, state.discarded) ? oldest : state.discarded;
+    return { ...state, discarded, first: withBoundedEntry(state.first, key, own, REMEMBERED) };
+  }
   if (earlier.digest === own.digest) return state;
   return violated({
     ...accuse(earlier, own),
@@ -96,12 +125,12 @@ export function agreement(group: Group): Monitor {
   return defineInvariant<Firsts>({
     ...invariantInfo.agreement,
     assumes: assumptionsFor(group),
-    start: () => ({ faulty: [], first: new Map() }),
+    ...FIRSTS,
     on: {
       intervention: logFaulty,
       log: {
         executed: (state, { seq, digest }, { node, id }) =>
-          compare(state, String(seq), { node, digest, event: id }, (a, b) =>
+          compare(state, { view: 0, seq, node, digest, event: id }, (a, b) =>
             verdicts.split(seq, a, b),
           ),
       },
@@ -114,12 +143,12 @@ export function oneCertificate(group: Group): Monitor {
   return defineInvariant<Firsts>({
     ...invariantInfo.oneCertificate,
     assumes: assumptionsFor(group),
-    start: () => ({ faulty: [], first: new Map() }),
+    ...FIRSTS,
     on: {
       intervention: logFaulty,
       log: {
         prepared: (state, { view, seq, digest }, { node, id }) =>
-          compare(state, `${view} ${seq}`, { node, digest, event: id }, (a, b) =>
+          compare(state, { view, seq, node, digest, event: id }, (a, b) =>
             verdicts.twoCertificates(seq, view, a, b),
           ),
       },

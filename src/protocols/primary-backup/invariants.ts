@@ -42,12 +42,13 @@ export interface Acknowledgements {
   readonly present: Present | null;
   /** The answers that servers have sent under settings that promise to keep the write, as `client op`. */
   readonly guaranteed: ReadonlySet<string>;
+  /** Every acknowledged write that isn't lost. Like the log, this list is never trimmed. */
   readonly writes: readonly Acknowledged[];
   /** What this step has found to be lost. It is no longer among the others. */
   readonly lost: readonly Acknowledged[];
 }
 
-/** So many writes are remembered: what is lost was written shortly before. */
+/** How many replies `guaranteed` remembers. Each one matters only until it reaches its client. */
 const REMEMBERED = 256;
 
 export const NOTHING_YET: Acknowledgements = {
@@ -95,7 +96,7 @@ export function afterStep(
       ...{ ...by, key, value, event: event.id, at: event.time },
       kept: next.guaranteed.has(nameOf(by)),
     };
-    next = checked({ ...next, writes: [...next.writes, write].slice(-REMEMBERED) }, world);
+    next = checked({ ...next, writes: [...next.writes, write] }, world);
   }
   return next;
 }
@@ -108,7 +109,7 @@ function checked(state: Acknowledgements, world: World): Acknowledgements {
   const lost = writes.filter((write) => !held.has(nameOf(write)));
   return lost.length === 0
     ? state
-    : { ...state, lost, writes: writes.filter((write) => !lost.includes(write)) };
+    : { ...state, lost, writes: writes.filter((write) => held.has(nameOf(write))) };
 }
 
 // ── No acknowledged write is lost ─────────────────────────────────────────────────────────────────────────────

@@ -74,24 +74,46 @@ const allOrCompensated = defineInvariant<Bookings>({
   },
 });
 
-/** More bookings than two orchestrators make while a message is on its way. */
-const REMEMBERED = 40;
+/** Returns the orchestrator's letter in a trip's name, such as the A in `A3`. */
+const letterOf = (trip: string): string => trip.slice(0, 1);
+const numberIn = ({ trip }: TripData): number => Number(trip.slice(1));
 
-const atMostOnce = defineInvariant<Bookings>({
+/**
+ * How many trips are remembered for each service and orchestrator. A service ignores all but an orchestrator's latest
+ * trip, so the others matter only after its disk is wiped.
+ */
+const REMEMBERED = 8;
+
+interface Booked {
+  /** The bookings by service and orchestrator, sorted by trip number. */
+  readonly recent: ReadonlyMap<string, Bookings>;
+  readonly missed: string | null;
+}
+
+const atMostOnce = defineInvariant<Booked>({
   ...invariantInfo.atMostOnce,
   assumes: [disksSurvive],
-  start: () => [],
+  start: () => ({ recent: new Map(), missed: null }),
+  missed: ({ missed }) => missed,
   on: {
     log: {
-      booked(all, data, event) {
+      booked(state, data, event) {
         const { node, id } = event;
-        const before = all.find((booking) => booking.trip === data.trip && booking.node === node);
-        if (!before) return plus(all.slice(-REMEMBERED), data, event);
-        return violated({
-          ...verdicts.twice(data.trip, node),
-          nodes: [node],
-          events: [before.event, id],
-        });
+        const key = `${node} ${letterOf(data.trip)}`;
+        const own = state.recent.get(key) ?? [];
+        const before = own.find(({ trip }) => trip === data.trip);
+        if (before)
+          return violated({
+            ...verdicts.twice(data.trip, node),
+            nodes: [node],
+            events: [before.event, id],
+          });
+        if (own.length === REMEMBERED && numberIn(data) < numberIn(own[0]!)) {
+          const missed = `${node} booked ${data.trip} so late that the check had discarded that trip`;
+          return { ...state, missed };
+        }
+        const sorted = plus(own, data, event).toSorted((a, b) => numberIn(a) - numberIn(b));
+        return { ...state, recent: new Map(state.recent).set(key, sorted.slice(-REMEMBERED)) };
       },
     },
   },
@@ -108,7 +130,16 @@ const isolation = defineInvariant<readonly Held[]>({
   start: () => [],
   on: {
     log: {
-      booked: (held, data, event) => plus(held.slice(-REMEMBERED), data, event),
+      booked(held, data, event) {
+        // A service ignores the cancellation of an orchestrator's earlier trip, so those bookings no longer matter.
+        const isSuperseded = ({ node, trip }: Held) =>
+          node === event.node && letterOf(trip) === letterOf(data.trip) && trip !== data.trip;
+        return plus(
+          held.filter((one) => !isSuperseded(one)),
+          data,
+          event,
+        );
+      },
       refused(held, { trip, holder }, { node, id }) {
         if (holder === null) return held;
         // With several seats, every open booking is a reason for the refusal, not only the latest.
