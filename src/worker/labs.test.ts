@@ -19,12 +19,6 @@ const lessonFiles = import.meta.glob<SceneLesson>("/src/lessons/*/lesson.md", {
 /** A lab must show some activity within this time, in simulated µs. */
 const RESPONSE_TIME = 3 * SECOND;
 
-/**
- * Maps a lab's ID to a fault that stops all of its traffic. The explanation pane should then say that no messages are
- * being exchanged.
- */
-const SILENCING_FAULTS: Readonly<Record<string, string>> = { "two-generals": "crash g1" };
-
 const labIds = testSize(["cap", "raft-election", "caching"], scenarioIds);
 const scenarios = await Promise.all(labIds.map(async (id) => (await loadScenario(id))!));
 const labsWith = (feature: "requests" | "traffic") =>
@@ -129,7 +123,7 @@ describe.each(labIds)("the %s lab", (id) => {
       expect([headline, ...facts].join(" "), fault).toMatch(/ is (down|cut)|can’t hear/);
       const hasEffect = (): boolean => !["waiting", "idle"].includes(session.situation().outcome);
       const isSilent = (await session.timeUntil(hasEffect, RESPONSE_TIME)) === Infinity;
-      expect(isSilent, fault).toBe(SILENCING_FAULTS[id] === fault);
+      expect(isSilent, fault).toBe(false);
       expect(session.situation().facts, fault).not.toEqual([]);
     }
   });
