@@ -143,7 +143,7 @@ test.describe("the CAP lesson", () => {
       all.map(
         (term) =>
           [
-            term.textContent,
+            term.firstChild?.textContent,
             (term.parentElement?.querySelector("dd") ?? term.nextElementSibling)?.textContent,
           ] as const,
       ),

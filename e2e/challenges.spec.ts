@@ -27,7 +27,7 @@ test("a challenge uses the search's run as the best score, shows it on request, 
   await rule.click();
   await expect(card).toContainText("The best known solution takes");
   await card.getByRole("button", { name: "Hint" }).click();
-  await expect(card).toContainText("written down before you say it");
+  await expect(card).toContainText("Write your vote down before you say it");
   await card.getByRole("button", { name: "Show solution" }).click();
   await expect(page.getByRole("alert").filter({ hasText: "Election Safety" })).toBeVisible({
     timeout: 60_000,

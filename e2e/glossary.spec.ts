@@ -53,7 +53,7 @@ test("Space and the arrow keys don't move the lesson while a definition is open"
   await expect(term).toBeFocused();
   expect(new URL(page.url()).hash).toBe(BEAT);
   await page.keyboard.press("ArrowRight");
-  await expect(term).toBeHidden();
+  await expect.poll(() => new URL(page.url()).hash).not.toBe(BEAT);
 });
 
 test("in a presentation, Escape closes the definition before the explanation", async ({ page }) => {

@@ -23,6 +23,7 @@ test.describe("the home page", () => {
     await home.lesson("raft-election").click();
     await expect(page).toHaveURL(/#\/raft-election$/);
     await lab.ready("raft-election");
+    await page.getByRole("button", { name: /^Start/ }).click();
     await expect.poll(async () => (await lab.state()).playing).toBe(true);
     await page.goBack();
     await expect(home.lesson("cap")).toBeVisible();

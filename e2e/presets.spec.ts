@@ -33,11 +33,12 @@ test.describe("start-time settings", () => {
     const { hash } = await lab.state();
     await lab.openPanel("Settings");
     const settings = page.getByRole("region", { name: "Settings" });
-    const servers = settings.getByRole("group", { name: "Servers" });
+    const servers = settings.getByRole("textbox", { name: "Servers" });
     await expect(settings).toContainText("Changing it starts a new run with the same seed.");
     await expect(settings.getByRole("img", { name: "Starts a new run" })).toHaveCount(3);
     expect(await axeViolations(page, { within: PANELS })).toEqual([]);
-    await servers.getByRole("radio", { name: "3", exact: true }).check({ force: true });
+    await servers.fill("3");
+    await servers.press("Enter");
     await expect(lab.toast).toContainText("Started a new run (Servers: 3). Undo takes you back.");
     await expect.poll(ids).toBe("n1 n2 n3 c1 c2");
     await expect(lab.node("n5")).toHaveCount(0);
@@ -109,8 +110,8 @@ test.describe("start-time settings", () => {
     await expect(intervene(page, "at 5s set servers 5")).rejects.toThrow(
       /servers is chosen before the run starts; write “set servers 5” before the first “at”/,
     );
-    await expect(intervene(page, "set servers 4")).rejects.toThrow(
-      /there is no value of servers “4”/,
+    await expect(intervene(page, "set servers 10")).rejects.toThrow(
+      /from 3 to 9; the nearest valid value is 9/,
     );
     await expect(intervene(page, "crash n5")).rejects.toThrow(/there is no node “n5”/);
     expect(await ids()).toBe("n1 n2 n3 c1 c2");

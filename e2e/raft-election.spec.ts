@@ -150,6 +150,6 @@ test.describe("the Raft election lesson", () => {
     await page.getByRole("radio", { name: "Expert" }).check();
     await expect(page.getByRole("article")).toContainText("Ongaro");
     await page.getByRole("link", { name: "Lesson", exact: true }).click();
-    await expect(page.getByText("Scene 1 of")).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Before you start" })).toBeVisible();
   });
 });

@@ -24,8 +24,8 @@ test("with a rule turned off, the search finds a counterexample that shows why t
   const own = await lab.state();
   await lab.openPanel("Settings");
   const rules = page.getByRole("region", { name: "Protocol rules" });
-  await expect(rules).toContainText("Zeebe, 2020");
-  await expect(rules).toContainText("A server grants at most one vote in a term");
+  await expect(rules).toContainText("In 2020, a Zeebe follower");
+  await expect(rules).toContainText("A server grants at most one vote per term");
   await rules.getByRole("button", { name: "See what breaks: one vote per term" }).click();
   await expect(bad.searchButton).toBeVisible();
   await lab.openPanel("Settings");
@@ -157,7 +157,7 @@ test("a search from the current time keeps the earlier interventions in its coun
   await bad.panel.getByRole("radio", { name: "From current time" }).check({ force: true });
   await bad.searchButton.click();
   await expect(bad.found).toBeVisible(LONG_TIMEOUT);
-  await expect(bad.found.getByRole("listitem").filter({ hasText: "crash E" })).toHaveCount(1);
+  await expect(bad.found.getByRole("listitem").filter({ hasText: "E crashes" })).toHaveCount(1);
   const times = await bad.found.getByRole("listitem").locator("time").allTextContents();
   expect(Number.parseFloat(times.at(-1)!)).toBeGreaterThan(4);
 });

@@ -155,7 +155,7 @@ test.describe("the space-time diagram", () => {
     const chosen = (await view.event.getAttribute("aria-label"))!;
     await page.mouse.click(at.x + at.width / 2, at.y + at.height / 2);
     await expect(view.eventDescription).toContainText("happened before");
-    const node = chosen.slice(0, 2);
+    const node = chosen.split(",")[0]!;
     await expect(view.eventDescription).toContainText(node);
   });
 

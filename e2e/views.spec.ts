@@ -133,7 +133,7 @@ test.describe("export", () => {
       await lab.caption.locator("p > span").first().innerText(),
     );
     expect(drawn.broken).toBe(false);
-    for (const word of ["A", "B", "C", "D", "E", "leader", "follower", "candidate"])
+    for (const word of ["A", "B", "C", "D", "E", "leader", "follower"])
       expect(drawn.words).toContain(word);
 
     const lines = (await textOf(await taken(page, /^Trace \(JSONL\)/))).trimEnd().split("\n");

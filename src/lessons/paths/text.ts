@@ -214,7 +214,7 @@ export const paths: readonly LearningPath[] = [
     summary: "Five hours of common interview questions, with a simulation to back up each answer.",
     steps: [
       {
-        when: "45 minutes",
+        when: "30 minutes",
         title: "“Explain CAP. And what about latency?”",
         text: "Explain why “two out of three” is misleading, and what CP costs even without a partition.",
         lessons: ["cap"],
@@ -256,7 +256,7 @@ export const paths: readonly LearningPath[] = [
         lessons: ["isolation"],
       },
       {
-        when: "15 minutes",
+        when: "30 minutes",
         title: "“What can go wrong with a cache?”",
         text: "Stale values that stick around, and a hundred queries for the same key.",
         lessons: ["caching"],

@@ -20,7 +20,7 @@ export function Drawer() {
   const kind = tab === "events" ? "log" : "diagram";
   const [sizes, setSizes] = useState(() => ({
     log: Math.round(Math.min(216, window.innerHeight * 0.21)),
-    diagram: Math.round(Math.min(330, window.innerHeight * 0.34)),
+    diagram: Math.round(Math.min(350, window.innerHeight * 0.365)),
   }));
   const size = sizes[kind];
   return (

@@ -44,9 +44,10 @@ export function drawHashRing(pen: Pen, ring: Ring, layout: Layout, labels: reado
     ![nodes, labels, pen.plates].some((boxes) => boxes.some((other) => boxesOverlap(box, other)));
   if (ring.points.length > 0) drawArcs(pen, ring, circle);
   drawLookup(pen, ring, circle);
-  drawSeats(pen, ring, layout, seats, isFree);
+  const drawSeatLabels = drawSeats(pen, ring, layout, seats, isFree);
   drawHeadline(pen, ring, circle, isFree);
   (ring.points.length > 0 ? drawKeysAround : drawPiles)(pen, ring, circle, isFree, seats);
+  drawSeatLabels();
 }
 
 function traceArc({ ctx }: Pen, { x, y, r }: Circle, from: number, to: number): void {
@@ -88,14 +89,17 @@ function drawLookup(pen: Pen, { lookup, keys }: Ring, circle: Circle): void {
   }
 }
 
-/** Draws a disc with the label of each node that has one, and a stem to the node. */
+/**
+ * Draws a stem from each labeled position to its node, and reserves room for the label. Returns a function that draws
+ * the labels, so that they can go on top of the keys' leader lines.
+ */
 function drawSeats(
   pen: Pen,
   ring: Ring,
   { circle, positions }: Layout,
   seats: ReadonlyMap<string, number>,
   isFree: (box: Box) => boolean,
-): void {
+): () => void {
   const { palette } = pen;
   const discs = ring.nodes.flatMap((node) => {
     const seat = seats.get(node.id);
@@ -108,15 +112,21 @@ function drawSeats(
     pen.path(`M${x} ${y} L${body.x} ${body.y}`, { stroke: color.fill, width: 3, dash });
     pen.disc(x, y, 5, { fill: color.fill });
   }
-  for (const { x, y, color, label, spare } of discs) {
-    if (!isFree(boxAround({ x, y }, 18, 8))) continue;
-    const paint = spare
-      ? { fill: palette.paper, stroke: color.fill, dash: DASHED }
-      : { fill: color.fill, stroke: palette.paper };
-    pen.disc(x, y, 12, paint);
-    pen.text(label!, x, y, { color: spare ? palette.ink : color.ink });
-    pen.plates.push(boxAround({ x, y }, 24, 24));
+  const labeled: typeof discs = [];
+  for (const disc of discs) {
+    if (!isFree(boxAround(disc, 18, 8))) continue;
+    labeled.push(disc);
+    pen.plates.push(boxAround(disc, 24, 24));
   }
+  return () => {
+    for (const { x, y, color, label, spare } of labeled) {
+      const paint = spare
+        ? { fill: palette.paper, stroke: color.fill, dash: DASHED }
+        : { fill: color.fill, stroke: palette.paper };
+      pen.disc(x, y, 12, paint);
+      pen.text(label!, x, y, { color: spare ? palette.ink : color.ink });
+    }
+  };
 }
 
 function drawHeadline(

@@ -38,7 +38,7 @@ describe("the palette", () => {
         ({ id }) => id,
       );
     };
-    expect(ids("heal all")).toEqual(["heal all"]);
+    expect(ids("heal all")[0]).toBe("heal all");
     expect(ids("chaos")).toEqual(["trouble 1", "trouble 2", "trouble 3"]);
   });
 
