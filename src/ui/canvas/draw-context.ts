@@ -29,34 +29,6 @@ export function circle(ctx: DrawContext, x: number, y: number, r: number): void 
   ctx.arc(x, y, r, 0, 2 * Math.PI);
 }
 
-/**
- * Fills a box with diagonal lines, which mark a crashed node or data that isn't final. The caller must clip to the
- * shape.
- */
-export function hatch(ctx: DrawContext, box: Box, gap: number, color: string, width: number): void {
-  ctx.beginPath();
-  for (let at = box.x - box.height; at < box.x + box.width; at += gap) {
-    ctx.moveTo(at, box.y + box.height);
-    ctx.lineTo(at + box.height, box.y);
-  }
-  ctx.strokeStyle = color;
-  ctx.lineWidth = width;
-  ctx.stroke();
-}
-
-/** Truncates text with an ellipsis so that it fits in `width` pixels. */
-export function truncateText(ctx: DrawContext, text: string, width: number): string {
-  if (ctx.measureText(text).width <= width) return text;
-  let low = 0;
-  let high = text.length;
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if (ctx.measureText(`${text.slice(0, middle)}…`).width <= width) low = middle;
-    else high = middle - 1;
-  }
-  return low === 0 ? "" : `${text.slice(0, low)}…`;
-}
-
 /** Draws text in a small rounded box, as used for message names and the partition label. */
 export function drawLabel(
   ctx: DrawContext,
