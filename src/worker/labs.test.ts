@@ -147,6 +147,9 @@ describe.each(labIds)("the %s lab", (id) => {
     }
     await session.play(session.guide.window);
     expect(session.metrics[0]!.tone).not.toBe("good");
+    const [rate, ...others] = session.metrics;
+    const reassuring = others.filter(({ value, history }) => value === 0 && history.length > 0);
+    expect(rate!.value === 0 ? reassuring : []).toEqual([]);
     expect(session.situation().outcome).not.toBe("working");
   });
 });

@@ -27,25 +27,23 @@ const POINTS_PER_WINDOW = 4;
  * a lab without requests).
  */
 export function headlineMetrics(run: RunSnapshot, guide: LabGuide): readonly MetricCard[] {
-  const shared = guide.requests ? successRate(run, guide) : deliveryRate(run, guide);
-  return [shared, ...guide.metrics.map((metric) => lessonMetric(run, guide, metric))];
+  const measured = overTime(run, guide, (period) => rateIn(run, guide, period));
+  const requests = guide.validRejections ? "valid requests succeeded" : "requests succeeded";
+  const label = guide.requests ? requests : "messages delivered";
+  return [
+    { label, unit: "%", tone: rateTone(measured.value), ...measured },
+    ...guide.metrics.map((metric) => lessonMetric(run, guide, metric)),
+  ];
 }
 
-function successRate(run: RunSnapshot, guide: LabGuide): MetricCard {
-  const measured = overTime(run, guide, (period) => {
+/** Returns the percentage of requests that succeeded in a period or, in a lab without requests, of messages delivered. */
+function rateIn(run: RunSnapshot, guide: LabGuide, period: Period): number | null {
+  if (guide.requests) {
     const { succeeded, failed, stuck } = requestsIn(run, period, guide);
     return percentage(succeeded.length, failed.length + stuck.length);
-  });
-  const label = guide.validRejections ? "valid requests succeeded" : "requests succeeded";
-  return { label, unit: "%", tone: rateTone(measured.value), ...measured };
-}
-
-function deliveryRate(run: RunSnapshot, guide: LabGuide): MetricCard {
-  const measured = overTime(run, guide, (period) => {
-    const { delivered, lost, stalled } = messagesIn(run, period);
-    return percentage(delivered, lost + stalled);
-  });
-  return { label: "messages delivered", unit: "%", tone: rateTone(measured.value), ...measured };
+  }
+  const { delivered, lost, stalled } = messagesIn(run, period);
+  return percentage(delivered, lost + stalled);
 }
 
 function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric): MetricCard {
@@ -61,13 +59,14 @@ function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric)
       return { label: "median latency", unit: "ms", tone: "plain", ...measured };
     }
     case "count": {
-      const measured = overTime(
-        run,
-        guide,
-        (period) =>
-          rowsIn(run, "all", period).filter(({ name = "" }) => metric.events.includes(name)).length,
-      );
-      const tone = metric.bad && measured.value !== 0 ? "warning" : "plain";
+      const measured = overTime(run, guide, (period) => {
+        const { length } = rowsIn(run, "all", period).filter(({ name = "" }) =>
+          metric.events.includes(name),
+        );
+        // A system that is down has no stale reads or conflicts, but that isn't a measurement.
+        return length === 0 && rateIn(run, guide, period) === 0 ? null : length;
+      });
+      const tone = metric.bad && (measured.value ?? 0) > 0 ? "warning" : "plain";
       return { label: metric.label, unit: "", tone, ...measured };
     }
     case "gauge": {
