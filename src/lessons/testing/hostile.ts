@@ -25,25 +25,30 @@ export function testHostileFaults(scenario: LessonScenario): void {
     expect(problems.flat().slice(0, 8)).toEqual([]);
   });
 
-  if (IS_SLOW_TIER)
-    test("no guarantee is violated when any one node fails in any way and is later repaired", () => {
-      const repairedAt = 5 * SECOND + 2 * scenario.recovery;
-      const problems = victimsOf(scenario).flatMap((node) =>
-        Object.entries(faultsOf(scenario, node)).flatMap(([name, { inject, repair }]) => {
-          const script = [
-            `scenario ${scenario.id}`,
-            ...inject.map((line) => `at 5s ${line}`),
-            ...repair.map((line) => `at ${formatDuration(repairedAt)} ${line}`),
-            `until ${formatDuration(repairedAt + 2 * scenario.recovery)}`,
-          ].join("\n");
-          const problem = findProblem(scenario, script, MAX_STEPS);
-          return problem === null ? [] : [`${node}, ${name}: ${problem}`];
-        }),
-      );
-      expect(problems).toEqual([]);
-    });
+  if (IS_SLOW_TIER) testEachFault(scenario);
+  else if (scenario.nodes.some(({ kind }) => kind === "client")) testProgressCheck(scenario);
+}
 
-  if (IS_SLOW_TIER || !scenario.nodes.some(({ kind }) => kind === "client")) return;
+function testEachFault(scenario: LessonScenario): void {
+  test("no guarantee is violated when any one node fails in any way and is later repaired", () => {
+    const repairedAt = 5 * SECOND + 2 * scenario.recovery;
+    const problems = victimsOf(scenario).flatMap((node) =>
+      Object.entries(faultsOf(scenario, node)).flatMap(([name, { inject, repair }]) => {
+        const script = [
+          `scenario ${scenario.id}`,
+          ...inject.map((line) => `at 5s ${line}`),
+          ...repair.map((line) => `at ${formatDuration(repairedAt)} ${line}`),
+          `until ${formatDuration(repairedAt + 2 * scenario.recovery)}`,
+        ].join("\n");
+        const problem = findProblem(scenario, script, MAX_STEPS);
+        return problem === null ? [] : [`${node}, ${name}: ${problem}`];
+      }),
+    );
+    expect(problems).toEqual([]);
+  });
+}
+
+function testProgressCheck(scenario: LessonScenario): void {
   test("progress is checked without faults, and isn't claimed while the servers are down", () => {
     const at = scenario.monitors.findIndex(({ id }) => id === CLIENTS_SERVED);
     expect(at, "Add clientsServed() to the scenario's monitors").toBeGreaterThanOrEqual(0);
