@@ -21,7 +21,7 @@ test("a healthy minute doesn’t hide an outage, and an outage doesn’t outlast
     1.5 * SECOND,
   );
   await lab.play(5 * SECOND);
-  expect(lab.metrics.map(({ value }) => value)).toEqual([0, 0, null]);
+  expect(lab.metrics.map(({ value }) => value)).toEqual([0, null, null]);
   expect(lab.situation().headline).toBe("c1 and c2 aren’t being served");
   await lab.act("heal; restart n3");
   await lab.play(7 * SECOND);
