@@ -2,19 +2,11 @@
 import { expect, test, type Page } from "@playwright/test";
 import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
+import { LESSONS } from "./pages/lessons.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 
-/** The lessons whose views declare parts. Add a lesson here when you convert it. */
-const CONVERTED = [
-  "caching",
-  "cap",
-  "client-server",
-  "consistent-hashing",
-  "microservices",
-  "publish-subscribe",
-  "raft-election",
-  "raft-replication",
-];
+/** The lessons whose `lesson.md` opens with a card. The others are still in the older format. */
+const CONVERTED = LESSONS.filter((lesson) => scenesOf(lesson).opening);
 const SCREENS = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 const SECTIONS = ["Bodies", "Insides", "States", "Messages", "Systems"];
 

@@ -150,6 +150,19 @@ export async function measureDrawing(page: Page): Promise<Drawing> {
           overlaps.push(`“${text}” is ${culprit.width === null ? "covered" : "crossed by a line"}`);
       }
     }
+    // A key figure is HTML or SVG, and it's scaled down if it doesn't fit.
+    for (const content of document.querySelectorAll<HTMLElement>(
+      "[data-board] [data-key-figure] > *",
+    )) {
+      const scale = content.getBoundingClientRect().width / content.offsetWidth;
+      const walker = document.createTreeWalker(content, NodeFilter.SHOW_TEXT);
+      while (walker.nextNode()) {
+        const parent = walker.currentNode.parentElement!;
+        const zoom = parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : scale;
+        if (!parent.closest(".hidden, title") && walker.currentNode.textContent?.trim())
+          sizes.push(Number.parseFloat(getComputedStyle(parent).fontSize) * zoom);
+      }
+    }
     const texts = canvases.flatMap((canvas) => layers.get(canvas)!.written.map(({ text }) => text));
     return { texts, smallestFont: Math.round(Math.min(99, ...sizes) * 10) / 10, overlaps };
   });

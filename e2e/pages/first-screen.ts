@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test";
 export interface FirstScreen {
   /** The names of the visible controls. */
   readonly controls: readonly string[];
-  /** The fraction of the window that the canvas covers. */
+  /** The fraction of the window that the canvas covers, including the key figure on it. */
   readonly canvasShare: number;
   /** The IDs of the nodes that are covered by an overlay: the lab's main setting, a metric, the hint, or the legend. */
   readonly coveredNodes: readonly string[];
@@ -43,7 +43,7 @@ export function measureFirstScreen(page: Page): Promise<FirstScreen> {
         (o) => o.left < right && o.right > left && o.top < bottom && o.bottom > top,
       );
     };
-    const canvas = document.querySelector("#stage canvas")!.getBoundingClientRect();
+    const canvas = document.querySelector("#stage [data-lab]")!.getBoundingClientRect();
     return {
       controls: [...new Set(controls)].map((one) => one.ariaLabel ?? one.textContent),
       canvasShare: (canvas.width * canvas.height) / (innerWidth * innerHeight),

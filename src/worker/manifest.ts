@@ -45,6 +45,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
     chances: Object.entries(scenario.renderers).flatMap(([kind, { randomTimers = {} }]) =>
       Object.entries(randomTimers).map(([timer, action]) => ({ kind, timer, action })),
     ),
+    ...(scenario.board && { board: scenario.board }),
     ...(scenario.hashRing !== undefined && { hashRing: scenario.hashRing }),
     legend: scenario.legend,
     presets: scenario.presets.map((preset) => ({

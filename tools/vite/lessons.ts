@@ -31,6 +31,7 @@ import type {
   TaskEvent,
   Exercise,
 } from "../../src/sdk/teaching/scenes.ts";
+import type { Board } from "../../src/sdk/view/scenario-view.ts";
 import { parseDuration, formatDuration, type Micros } from "../../src/sim/time.ts";
 import { childTrack } from "./lesson-child.ts";
 import {
@@ -133,6 +134,21 @@ function parseHighlight(text: string, line: number): Highlight {
   };
 }
 
+/** Parses the `board` and `flag` directives, which work the same way in a scene and in a beat. */
+function stageDirectives() {
+  const values: { board?: Board | null; flags?: readonly string[] } = {};
+  const handlers = {
+    board(rest: string, line: number): void {
+      const [, figure, below] = /^(\S+)( below)?$/.exec(rest) ?? [];
+      if (figure === undefined)
+        throw new LessonError(line, "write it like: board tree, board tree below, or board none");
+      values.board = figure === "none" ? null : { figure, side: below ? "below" : "right" };
+    },
+    flag: (rest: string): void => void (values.flags = rest === "none" ? [] : rest.split(" ")),
+  };
+  return { handlers, values };
+}
+
 function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
   let run: SceneRun | null = null;
   const moves: Move[] = [];
@@ -141,7 +157,9 @@ function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
   let shows: { readonly shows?: string | null } = {};
   const sliders: Slider[] = [];
   const second = secondRunDirectives(runs);
+  const marks = stageDirectives();
   applyDirectives(section, {
+    ...marks.handlers,
     ...second.handlers,
     slider: (rest, line) => void sliders.push(parseSlider(rest, line)),
     run: (name, line) => void (run = { script: runNamed(name, line, runs), opens }),
@@ -179,6 +197,7 @@ function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
     light,
     figures,
     ...shows,
+    ...marks.values,
     ...(sliders.length > 0 && { sliders }),
   };
   if (beat.sliders) checkToy(beat, line);
@@ -390,7 +409,9 @@ function parseScene(section: Section, readRun: ReadRun): LessonScene {
   };
   let phone: Pick<LessonScene, "phoneStage"> = {};
   const second = secondRunDirectives(readRun);
+  const marks = stageDirectives();
   applyDirectives(section, {
+    ...marks.handlers,
     ...second.handlers,
     "stage-phone": (rest, at) => void (phone = { phoneStage: parsePositions(rest, at) }),
     run: (name, at) => void (script = runNamed(name, at, readRun)),
@@ -422,6 +443,7 @@ function parseScene(section: Section, readRun: ReadRun): LessonScene {
     script,
     ...scene,
     ...phone,
+    ...marks.values,
     ...(beside && { beside }),
     parts,
     turn,

@@ -100,6 +100,7 @@ export function testScenes(scenario: LessonScenario): void {
           ...(metric.figure ? [metric.id] : []),
           ...(metric.plots?.(run.world.metrics[i], run.world) ?? []).map(({ id }) => id),
         ]);
+        const drawn = run.scenario.metrics.flatMap(({ id, figure }) => (figure ? [id] : []));
         for (const part of parts) {
           if (part.type === "question") continue;
           expect(part.caption.length, part.caption).toBeLessThanOrEqual(MAX_CAPTION_LENGTH);
@@ -107,6 +108,11 @@ export function testScenes(scenario: LessonScenario): void {
           const { nodes: highlighted = [], ways = [] } = part.light ?? {};
           expect(cast).toEqual(
             expect.arrayContaining([...highlighted, ...ways.flatMap((way) => way.split(">"))]),
+          );
+          const { board = scene.board, flags = scene.flags ?? [] } = part;
+          if (board) expect([...FIGURES, ...drawn]).toContain(board.figure);
+          expect(run.scenario.monitors.map(({ id }) => id)).toEqual(
+            expect.arrayContaining([...flags]),
           );
           const shown = (part.shows === undefined ? shows : part.shows) ?? [];
           expect([...FIGURES, ...metrics]).toEqual(

@@ -5,6 +5,7 @@
  */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
+import type { Board } from "../view/scenario-view.ts";
 
 /**
  * The figures available in every lesson. `contents` shows node state, `roles` shows roles over time, and `operations`
@@ -138,6 +139,10 @@ export interface LessonScene extends SceneRun {
   readonly figures: readonly string[];
   /** The figure to show instead of the canvas, or null to show the canvas. */
   readonly shows: string | null;
+  /** The figure that shares the stage with the nodes, if there is one. */
+  readonly board?: Board | null;
+  /** The IDs of the invariants whose violations are flagged on the stage. */
+  readonly flags?: readonly string[];
   /** The scene's narrated steps (beats) and questions, in order. */
   readonly parts: readonly ScenePart[];
   readonly turn: Exercise | null;
@@ -173,6 +178,10 @@ export interface Beat {
    * `shows`.
    */
   readonly shows?: string | null;
+  /** Replaces the scene's `board` during this step. Null shows only the nodes. */
+  readonly board?: Board | null;
+  /** Replaces the scene's `flags` during this step. */
+  readonly flags?: readonly string[];
   readonly texts: Readonly<Partial<Record<Level, Html>>>;
 }
 

@@ -8,6 +8,14 @@ export interface Position {
   readonly y: number;
 }
 
+/** A key figure, such as a schedule or a block tree, that shares the stage with the nodes. */
+export interface Board {
+  /** The ID of a metric that draws a figure, or the name of a built-in figure. */
+  readonly figure: string;
+  /** Where the figure goes. A phone always puts it below the nodes, and two runs always put it on their right. */
+  readonly side: "right" | "below";
+}
+
 /** The part of a scenario that says how it is drawn. */
 export interface ScenarioView {
   /**
@@ -29,6 +37,8 @@ export interface ScenarioView {
   readonly childNames?: Readonly<Record<string, string>>;
   /** The ID of a metric whose figure is a hash ring. The canvas draws that ring and arranges its nodes around it. */
   readonly hashRing?: string;
+  /** The key figure in the lab. Outlines and arrows are drawn on the nodes themselves. */
+  readonly board?: Board;
   readonly legend: readonly LegendEntry[];
   /** The initial playback speed, in simulated seconds per real second. */
   readonly pace: number;

@@ -12,6 +12,7 @@ import { Toaster } from "../features/overlays/Toaster.tsx";
 import { RecordingTag } from "../features/recording/RecordingTag.tsx";
 import { CutToolBar } from "../features/controls/CutToolBar.tsx";
 import { MANY_LINKS } from "../canvas/link-paths.ts";
+import boardStyles from "../features/scenes/figures/Board.module.css";
 import styles from "./App.module.css";
 import { LazyCanvasMenu } from "./LazyCanvasMenu.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
@@ -22,8 +23,18 @@ const CanvasView = lazy(() =>
   import("./CanvasView.tsx").then((file) => ({ default: file.CanvasView })),
 );
 
+const LabBoard = lazy(() =>
+  import("../features/lab/LabBoard.tsx").then((file) => ({ default: file.LabBoard })),
+);
+
 /** The height that the controls in {@link LabOverlay} cover at the top and bottom of the canvas, in CSS pixels. */
 const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 82, bottom: 44 } };
+
+/** The insets when the key figure is below the canvas, where it takes over the bottom margin. */
+const ABOVE_BOARD = {
+  roomy: { ...INSETS.roomy, bottom: 0 },
+  compact: { ...INSETS.compact, bottom: 0 },
+};
 
 /** The canvas and its overlays. */
 export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
@@ -37,6 +48,15 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const embedded = usePage((page) => page.embed !== null);
   const isLab = !presenter && !compared && !embedded && !recording;
   const insets = isLab ? INSETS[roomy ? "roomy" : "compact"] : undefined;
+  const phone = useMedia(PHONE);
+  const side = usePage(({ manifest, shown }) => {
+    const board = isLab ? manifest?.board : undefined;
+    const type = board && shown.figures[board.figure]?.type;
+    // The canvas itself draws outlines and arrows.
+    if (!board || type === "outlines" || type === "arrows") return undefined;
+    return phone ? "below" : board.side;
+  });
+  const aboveBoard = ABOVE_BOARD[roomy ? "roomy" : "compact"];
   return (
     <>
       {!presenter && <BreakBanner />}
@@ -45,14 +65,26 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
         aria-busy={loading}
         tabIndex={-1}
         className={styles.canvasBox}
-        style={{ "--inset-bottom": `${insets?.bottom ?? 0}px` } as React.CSSProperties}
+        style={
+          {
+            "--inset-top": `${insets?.top ?? 0}px`,
+            "--inset-bottom": `${insets?.bottom ?? 0}px`,
+          } as React.CSSProperties
+        }
       >
         {!isLab && !(presenter && compared) && <Metrics />}
         {recording && <RecordingTag recording={recording} />}
         {isLab && <LabOverlay legend={roomy} />}
-        <LazyBoundary fallback={<div className={styles.canvas} />}>
-          <CanvasView insets={insets} />
-        </LazyBoundary>
+        <div className={boardStyles.split} data-side={side} data-lab>
+          <LazyBoundary fallback={<div className={styles.canvas} />}>
+            <CanvasView insets={side === "below" ? aboveBoard : insets} />
+          </LazyBoundary>
+          {side && (
+            <LazyBoundary>
+              <LabBoard />
+            </LazyBoundary>
+          )}
+        </div>
         <CutToolBar />
         {!isLab && legend && <Legend />}
         <Cover />

@@ -1,5 +1,5 @@
 import type { StoreApi } from "zustand/vanilla";
-import { highlightedNodes } from "../features/overlays/highlighted.ts";
+import { flaggedNodes, highlightedNodes } from "../features/overlays/highlighted.ts";
 import { mountCanvas } from "../canvas/mount.ts";
 import type { Highlight } from "../canvas/highlight.ts";
 import type { Insets, Scene, CanvasView, CanvasHandlers } from "../canvas/scene.ts";
@@ -103,7 +103,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     ...(staged ? sceneFilter.of(staged, manifest, run) : {}),
     highlight: toHighlight(staged?.light ?? null),
     rings: staged?.rings ?? "all",
-    ...canvasFigures(run, staged),
+    ...canvasFigures(run, staged?.figures ?? labFigures(manifest)),
     ...(ring && { hashRing: ring }),
     time: run.time,
     packets: run.packets,
@@ -112,7 +112,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     caption: run.caption,
     selected: page.selected,
     pointed: shown.live === lab.live ? toCanvasTarget(run, highlighted) : highlighted,
-    highlighted: staged ? NONE : highlightedNodes(run),
+    highlighted: staged ? flaggedNodes(run, staged.flags) : highlightedNodes(run),
     tool: page.tool === "point" && actsDirectly ? "direct" : page.tool,
     embedded: page.embed !== null,
     divide: page.divide,
@@ -145,16 +145,24 @@ const NOTHING: CanvasFigures = { outlines: NONE, arrows: NONE };
  */
 const drawn = new WeakMap<Run["figures"], Map<readonly string[], CanvasFigures>>();
 
-function canvasFigures({ figures }: Run, staged: SceneView | null): CanvasFigures {
-  if (!staged) return NOTHING;
+const boards = new WeakMap<Manifest, readonly string[]>();
+
+/** Returns the lab's key figure as a list, which is the same object on every call. */
+function labFigures(manifest: Manifest): readonly string[] {
+  if (!boards.has(manifest)) boards.set(manifest, manifest.board ? [manifest.board.figure] : NONE);
+  return boards.get(manifest)!;
+}
+
+function canvasFigures({ figures }: Run, names: readonly string[]): CanvasFigures {
+  if (names.length === 0) return NOTHING;
   const known = drawn.get(figures) ?? new Map<readonly string[], CanvasFigures>();
   drawn.set(figures, known);
-  const named = staged.figures.map((name) => figures[name]);
-  const made = known.get(staged.figures) ?? {
+  const named = names.map((name) => figures[name]);
+  const made = known.get(names) ?? {
     outlines: named.flatMap((figure) => (figure?.type === "outlines" ? figure.outlines : [])),
     arrows: named.flatMap((figure) => (figure?.type === "arrows" ? figure.arrows : [])),
   };
-  known.set(staged.figures, made);
+  known.set(names, made);
   return made;
 }
 

@@ -462,7 +462,7 @@ export class LessonPlayer {
     const rejection = await lab.loader.open({ script: task.script, quiet: true });
     if (rejection) return lab.page.setState({ notice: formatRejection(rejection) });
     await lab.attempts.follow({ type: "task", task });
-    const { shows } = lesson!.scenes[scene]!;
+    const { shows, board, flags } = lesson!.scenes[scene]!;
     // Some scenes show a figure in place of the canvas. If the exercise requires clicking the canvas, move that figure
     // to the side.
     const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
@@ -472,6 +472,8 @@ export class LessonPlayer {
         since: null,
         light: null,
         shows: beside ? null : shows,
+        board,
+        flags,
         figures: task.figures ?? (beside && shows !== null ? [shows] : []),
       },
       speed: task.pace ?? EXERCISE_PACE,
@@ -597,7 +599,12 @@ export class LessonPlayer {
     const run = await this.#openRun(single, 0);
     if (run === null || generation !== this.#generation) return;
     this.lab.playbackControls.pause();
-    this.#show({ ...scene, parts: [], figures: [], shows: null }, 0, run, run.segment.opens);
+    this.#show(
+      { ...scene, parts: [], figures: [], shows: null, flags: [] },
+      0,
+      run,
+      run.segment.opens,
+    );
     await this.lab.playbackControls.seek(run.segment.opens);
   }
 
@@ -640,7 +647,7 @@ export class LessonPlayer {
    * step before it.
    */
   #show(
-    { stage, phoneStage, parts, figures, shows, rings }: LessonScene,
+    { stage, phoneStage, parts, figures, shows, board, flags, rings }: LessonScene,
     part: number,
     run: OpenRun,
     since: number,
@@ -658,6 +665,8 @@ export class LessonPlayer {
         light: beat?.light ?? null,
         figures: beat?.figures ?? figures,
         shows: beat?.shows === undefined ? shows : beat.shows,
+        board: beat?.board === undefined ? board : beat.board,
+        flags: beat?.flags ?? flags,
       },
     });
   }

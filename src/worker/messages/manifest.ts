@@ -2,7 +2,7 @@ import type { NodeId } from "../../sim/behavior.ts";
 import type { TopicInfo } from "../../sim/byzantine.ts";
 import type { RecordingFacts } from "../../sdk/recorded.ts";
 import type { Body, Room } from "../../sdk/view/parts.ts";
-import type { Position } from "../../sdk/view/scenario-view.ts";
+import type { Board, Position } from "../../sdk/view/scenario-view.ts";
 import type { OperationSpec } from "../../sim/scenario.ts";
 import type { Parameter, Rule } from "../../sim/settings.ts";
 import type { DisplayNames } from "../../sim/typed-names.ts";
@@ -49,6 +49,8 @@ export interface Manifest extends DisplayNames {
   }[];
   /** The ID of the metric whose hash ring the canvas draws. */
   readonly hashRing?: string;
+  /** The key figure that the lab shows with the nodes. */
+  readonly board?: Board;
   readonly legend: readonly LegendEntry[];
   readonly presets: readonly PresetInfo[];
   /** The lab's guide, which defines its opening screen and explanations. Omitted for recordings of real systems. */

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { useLab, usePage } from "../../components/lab-context.ts";
-import { ShownFigure } from "../../features/scenes/figures/Figures.tsx";
 import { NodePeek } from "../../features/scenes/NodePeek.tsx";
+import { RunStage } from "../../features/scenes/RunStage.tsx";
 import { RunTitle } from "../../features/scenes/RunTitle.tsx";
 import twoRuns from "../../features/scenes/TwoRuns.module.css";
 import { ComparisonCanvas } from "../ComparisonCanvas.tsx";
@@ -61,16 +61,19 @@ export function SceneCanvas() {
   return (
     <>
       <div className={twoRuns.run} data-round={(round && second && !hidden) || undefined}>
-        {second && !hidden && <RunTitle second={second} which="top" />}
-        <div ref={container} className={styles.canvas} inert={hidden} />
+        {second && <RunTitle second={second} which="top" />}
+        <RunStage store={null} paired={second !== null}>
+          <div ref={container} className={styles.canvas} inert={hidden} />
+        </RunStage>
       </div>
-      {second && !hidden && (
+      {second && (
         <div className={twoRuns.run}>
           <RunTitle second={second} which="bottom" />
-          <ComparisonCanvas comparisonRun={second.run} />
+          <RunStage store={second.run.shown} paired>
+            {!hidden && <ComparisonCanvas comparisonRun={second.run} />}
+          </RunStage>
         </div>
       )}
-      <ShownFigure />
       {!turn && <NodePeek acts />}
       <LazyCanvasMenu />
     </>

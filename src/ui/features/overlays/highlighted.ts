@@ -22,4 +22,16 @@ export function highlightedNodes(run: Run): readonly string[] {
   return violatedInvariant(run)?.result.nodes ?? NO_NODES;
 }
 
+/** Returns the verdicts that a lesson flags: those among `flags` (invariant IDs) that are violated at the playhead. */
+export function flaggedVerdicts(run: Run, flags: readonly string[] = []): readonly VerdictFrame[] {
+  return run.verdicts.filter(
+    ({ id, result }) => result.verdict === "violated" && flags.includes(id),
+  );
+}
+
+/** Returns the nodes involved in the first violation that a lesson flags. */
+export function flaggedNodes(run: Run, flags: readonly string[] | undefined): readonly string[] {
+  return flaggedVerdicts(run, flags)[0]?.result.nodes ?? NO_NODES;
+}
+
 const NO_NODES: readonly string[] = [];

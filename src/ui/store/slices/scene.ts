@@ -17,6 +17,10 @@ export interface SceneView {
   readonly figures: readonly string[];
   /** The name of the figure that replaces the canvas, if there is one. */
   readonly shows: string | null;
+  /** The figure that shares the stage with the nodes, if there is one. */
+  readonly board?: LessonScene["board"];
+  /** The IDs of the invariants whose violations are flagged on the stage. */
+  readonly flags?: LessonScene["flags"];
   /** Whether a click crashes a node and a drawn line partitions the network, as in the lab. */
   readonly direct?: boolean;
 }

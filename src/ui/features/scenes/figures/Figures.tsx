@@ -1,6 +1,7 @@
 import { use } from "react";
 import type { Figure } from "../../../../worker/messages/frame.ts";
 import { usePage } from "../../../components/lab-context.ts";
+import type { Run } from "../../../store/run.ts";
 import { getFigure } from "./built-in-figures.ts";
 import { Branches } from "./Branches.tsx";
 import { Cells } from "./Cells.tsx";
@@ -51,12 +52,12 @@ function useSmallFigures(): {
   return { key, others: small.filter((name) => name !== key) };
 }
 
-/** Shows the large figure that replaces the canvas, if the scene has one. */
-export function ShownFigure() {
+/** Shows the large figure that replaces the canvas, if the scene has one. With two runs, each shows its own. */
+export function ShownFigure({ run }: { readonly run: Run }) {
   const name = usePage((page) => page.staged?.shows ?? null);
   return name === null ? null : (
     <FitBox className={styles.large}>
-      <NamedFigures names={[name]} className={styles.shown} />
+      <NamedFigures names={[name]} className={styles.shown} of={run} />
     </FitBox>
   );
 }
@@ -64,13 +65,16 @@ export function ShownFigure() {
 function NamedFigures({
   names,
   className,
+  of,
 }: {
   readonly names: readonly string[];
+  /** The run to draw. Defaults to the main one. */
+  readonly of?: Run;
   readonly className: string | undefined;
 }) {
   const staged = usePage((page) => page.staged);
   const manifest = usePage((page) => page.manifest);
-  const run = usePage((page) => page.shown);
+  const run = usePage((page) => of ?? page.shown);
   if (!staged || !manifest) return null;
   return names.map((name) => {
     const figure = getFigure(name, run, manifest, staged);

@@ -1,13 +1,13 @@
 /** The built-in figures. They are derived from data that every run has, so they need no support from the protocol. */
-import type { SceneView } from "../../../store/slices/scene.ts";
+
 import type { Run } from "../../../store/run.ts";
 import type { Figure, Table, Timelines } from "../../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../../worker/messages/manifest.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
-import { sceneNodes, rowsSoFar } from "./selectors.ts";
+import { sceneNodes, rowsSoFar, type FigureView } from "./selectors.ts";
 import { clocks, events, spacetime } from "./spacetime.ts";
 
-type FigureBuilder = (run: Run, manifest: Manifest, staged: SceneView) => Figure;
+type FigureBuilder = (run: Run, manifest: Manifest, staged: FigureView) => Figure;
 
 /** The built-in figures, keyed by the names that scenes use for them. */
 const BUILDERS: Readonly<Record<string, FigureBuilder>> = {
@@ -27,14 +27,14 @@ export function getFigure(
   name: string,
   run: Run,
   manifest: Manifest,
-  staged: SceneView,
+  staged: FigureView,
 ): Figure | null | undefined {
   const make = Object.hasOwn(BUILDERS, name) ? BUILDERS[name] : undefined;
   return make ? make(run, manifest, staged) : run.figures[name];
 }
 
 /** Builds a table of each node's data. Each column is a log index or a key in the store. */
-function contents(run: Run, manifest: Manifest, staged: SceneView): Table {
+function contents(run: Run, manifest: Manifest, staged: FigureView): Table {
   const members = sceneNodes(manifest, staged).flatMap(({ id, kind }) => {
     const node = run.nodes.get(id);
     return node ? [{ ...node, kind }] : [];
@@ -73,7 +73,7 @@ function contents(run: Run, manifest: Manifest, staged: SceneView): Table {
 }
 
 /** Builds a timeline of each node's roles. */
-function roles(run: Run, manifest: Manifest, staged: SceneView): Timelines {
+function roles(run: Run, manifest: Manifest, staged: FigureView): Timelines {
   const nodes = sceneNodes(manifest, staged).filter(({ kind }) => kind !== "client");
   const { from, to } = staged.span;
   return {
@@ -101,7 +101,7 @@ function roles(run: Run, manifest: Manifest, staged: SceneView): Timelines {
 }
 
 /** Builds a timeline of each client's operations, from request to response. */
-function operations(run: Run, manifest: Manifest, staged: SceneView): Timelines {
+function operations(run: Run, manifest: Manifest, staged: FigureView): Timelines {
   const clients = sceneNodes(manifest, staged).filter(({ kind }) => kind === "client");
   const { from, to } = staged.span;
   const rows = rowsSoFar(run);

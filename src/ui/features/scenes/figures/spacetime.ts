@@ -1,10 +1,10 @@
 /** Builds a space-time figure from any run's trace: who sent what to whom, and the label at each event. */
 import type { Highlight } from "../../../../lessons/catalog/lesson-scenes.ts";
-import type { SceneView } from "../../../store/slices/scene.ts";
+
 import type { Run } from "../../../store/run.ts";
 import type { Spacetime, TraceRow } from "../../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../../worker/messages/manifest.ts";
-import { sceneNodes, rowsSoFar } from "./selectors.ts";
+import { sceneNodes, rowsSoFar, type FigureView } from "./selectors.ts";
 
 type Event = { -readonly [K in keyof Spacetime["events"][number]]: Spacetime["events"][number][K] };
 type Message = Spacetime["messages"][number];
@@ -13,7 +13,7 @@ type Message = Spacetime["messages"][number];
 export function spacetime(
   run: Run,
   manifest: { readonly nodes: readonly Pick<Manifest["nodes"][number], "id">[] },
-  staged: Pick<SceneView, "places" | "light" | "span">,
+  staged: FigureView,
 ): Spacetime {
   const { light, span } = staged;
   const members = sceneNodes(manifest, staged).map(({ id }) => id);
@@ -51,7 +51,7 @@ export function spacetime(
 }
 
 /** Builds a space-time figure whose events are labeled with letters, so that the text can refer to them. */
-export function events(run: Run, manifest: Manifest, staged: SceneView): Spacetime {
+export function events(run: Run, manifest: Manifest, staged: FigureView): Spacetime {
   const figure = spacetime(run, manifest, staged);
   return {
     ...figure,
@@ -63,7 +63,7 @@ export function events(run: Run, manifest: Manifest, staged: SceneView): Spaceti
  * Builds a space-time figure labeled with each process's local clock. Events before the clock was last set get no
  * label.
  */
-export function clocks(run: Run, manifest: Manifest, staged: SceneView): Spacetime {
+export function clocks(run: Run, manifest: Manifest, staged: FigureView): Spacetime {
   const figure = spacetime(run, manifest, staged);
   return {
     ...figure,
