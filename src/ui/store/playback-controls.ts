@@ -108,6 +108,11 @@ export function createPlaybackControls(
       return () => wasPlaying && play();
     },
 
+    /** Whether the device is too slow to show every frame. */
+    get lagging(): boolean {
+      return simulation.frameRate.low;
+    },
+
     toggle(): void {
       if (simulation.playing) pause();
       else playback.send({ type: "TOGGLE" });

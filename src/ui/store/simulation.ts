@@ -3,6 +3,7 @@ import { findLesson } from "../../lessons/catalog/lessons.ts";
 import type { Frame, AttemptStatus } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Reply, Request } from "../../worker/messages/index.ts";
+import { FrameRate } from "./frame-rate.ts";
 import { Playback } from "./playback.ts";
 import { openPort, type Port, type WorkerLike } from "./port.ts";
 import { getRejection, type Rejection } from "./rejection.ts";
@@ -36,6 +37,8 @@ type State = ChallengeSlice &
 
 /** How often the panels are updated during playback, in wall ms. */
 const PANEL_INTERVAL = 200;
+/** The same interval on a device that can't keep up, where the canvas needs the time more than the panels do. */
+const SLOW_PANEL_INTERVAL = 500;
 
 /** A worker that crashes again within this many wall ms isn't replaced, because the run itself may be the cause. */
 const CRASH_LOOP_WINDOW = 30_000;
@@ -51,6 +54,7 @@ export class Simulation {
   readonly followers = new Set<(status: AttemptStatus) => void>();
   #port: Port;
   #shownAt = 0;
+  readonly frameRate = new FrameRate();
   /**
    * The opening lines of the current run's script, kept to restore the run after a worker crash. Null if no run is open
    * or the worker has crashed.
@@ -138,7 +142,9 @@ export class Simulation {
       this.#checkBreakReason(reply.frame);
       if (reply.frame.followed)
         for (const follower of this.followers) follower(reply.frame.followed);
-      if (!this.playing || this.now() - this.#shownAt >= PANEL_INTERVAL)
+      if (this.playing) this.frameRate.count(this.now());
+      const interval = this.frameRate.low ? SLOW_PANEL_INTERVAL : PANEL_INTERVAL;
+      if (!this.playing || this.now() - this.#shownAt >= interval)
         this.taps.after(this.#updatePanels);
     }
   }
