@@ -6,27 +6,27 @@ export const terms: readonly Term[] = [
     id: "asynchronous-model",
     term: "asynchronous model",
     about: "The network, time and faults",
-    eli5: "Nobody knows how long a message takes, so silence may mean “asleep”, “far away” or “still on its way”.",
+    eli5: "Nobody knows how long a message will take. If you hear nothing, your friend could be asleep, or the message could still be on its way.",
     expert:
-      "Messages may take arbitrarily long and clocks tell nothing; a slow server cannot be told from a crashed one. FLP and the CAP proof are about it.",
+      "A system model with no bound on message delay or processing time, so a slow node looks just like a crashed one. FLP and the CAP proof both assume it.",
     related: ["flp", "latency", "local-clock"],
   },
   {
     id: "byzantine-fault",
     term: "Byzantine fault",
     about: "The network, time and faults",
-    eli5: "A friend who lies, and who may tell everyone another lie.",
+    eli5: "A friend who cheats, and who might tell everyone a different lie.",
     expert:
-      "Arbitrary behaviour, lying included. Most protocols here (Raft, Paxos, quorums) assume crash faults only; the Byzantine generals do not.",
+      "A fault in which a node can do anything, including lie. Raft, Paxos, and quorums assume that nodes only crash. PBFT and the Byzantine generals algorithms tolerate lies too.",
     related: ["crash-and-restart"],
   },
   {
     id: "clock-drift",
     term: "clock drift",
     about: "The network, time and faults",
-    eli5: "One egg timer runs faster than another.",
+    eli5: "One kitchen timer runs a little faster than another.",
     expert:
-      "Clocks advance at different rates. Its bound is the greatest ratio of two rates; leases depend on it, ReadIndex and elections’ safety do not.",
+      "The difference between the rates at which clocks run. Leases are safe only if drift is bounded. ReadIndex and Raft’s elections are safe with any drift.",
     related: ["local-clock", "lease", "monotonic-clock"],
   },
   {
@@ -34,9 +34,9 @@ export const terms: readonly Term[] = [
     term: "crash and restart",
     also: ["crash"],
     about: "The network, time and faults",
-    eli5: "A nap. What was written down is still there afterwards, what was only in the head is gone.",
+    eli5: "It’s like a nap. You forget what was in your head, but you still have what you wrote down.",
     expert:
-      "The crash–recovery model: memory is lost, what was persisted survives. A wiped restart loses that too.",
+      "The crash-recovery model, in which a node loses its memory but keeps what it wrote to disk. A restart with a wiped disk loses that too.",
     related: ["persistent-state"],
   },
   {
@@ -44,18 +44,18 @@ export const terms: readonly Term[] = [
     term: "loss, duplication, reordering",
     also: ["loss", "duplication", "reordering"],
     about: "The network, time and faults",
-    eli5: "A message may come twice, not at all, or after one that was sent later.",
+    eli5: "A message can get lost, show up twice, or arrive after one that was sent later.",
     expert:
-      "A link’s faults beyond delay. A protocol must be correct under all of them; a fair-loss link delivers if one sends often enough.",
+      "The ways in which a link can fail, apart from delay. A fair-loss link can do all three, but it eventually delivers a message if you keep resending it.",
     related: ["exactly-once", "partition", "latency"],
   },
   {
     id: "flp",
     term: "FLP",
     about: "The network, time and faults",
-    eli5: "With no clocks at all and one friend who may fall asleep, no fixed set of rules always comes to an agreement.",
+    eli5: "If there are no clocks and one friend might fall asleep, no set of rules can promise that everyone will agree.",
     expert:
-      "Fischer, Lynch and Paterson (1985): no deterministic protocol solves consensus in an asynchronous system in which one process may crash. Raft keeps safety always, and relies on timing and chance for progress.",
+      "The result that no deterministic protocol always solves consensus in an asynchronous system if one process can crash (Fischer, Lynch, and Paterson 1985). Raft is always safe, but it relies on timing and randomness to make progress.",
     related: ["consensus", "election-timeout", "safety-and-liveness"],
   },
   {
@@ -72,9 +72,9 @@ export const terms: readonly Term[] = [
     term: "latency",
     also: ["one-way delay"],
     about: "The network, time and faults",
-    eli5: "How long a message is on its way.",
+    eli5: "How long a message takes to get there.",
     expert:
-      "Written d. A round trip is 2d; costs are counted in messages and in delays that follow one another.",
+      "The time that a message takes to cross a link, often written d. A round trip takes 2d. The latency of a request is the time until its response arrives.",
     related: ["pacelc"],
   },
   {
@@ -82,61 +82,63 @@ export const terms: readonly Term[] = [
     term: "local clock",
     also: ["clock"],
     about: "The network, time and faults",
-    eli5: "Each friend’s own egg timer or watch; nobody sees the others’.",
-    expert: "A server’s clock with its own offset and rate. A protocol reads no other.",
+    eli5: "Everyone has their own watch, and nobody can see anyone else’s.",
+    expert:
+      "A node’s own clock, which has its own offset and rate. A node can’t read any other clock.",
     related: ["monotonic-clock"],
   },
   {
     id: "monotonic-clock",
     term: "monotonic clock",
     about: "The network, time and faults",
-    eli5: "A timer that nobody can turn back.",
-    expert: "A clock that is never set, only drifts. Timeouts and leases must be measured on one.",
+    eli5: "A stopwatch that nobody can turn back.",
+    expert:
+      "A clock that never jumps or runs backward, although it can drift. Use one to measure timeouts and leases.",
     related: ["lease"],
   },
   {
     id: "one-way-fault",
     term: "one-way fault",
     about: "The network, time and faults",
-    eli5: "You hear me, I do not hear you.",
+    eli5: "You can hear me, but I can’t hear you.",
     expert:
-      "A link that fails in one direction. It defeats failure detection that looks only at what one hears.",
+      "A link failure in only one direction. A node that still receives messages might not notice that its own are being lost.",
     related: ["checkquorum", "partial-partition"],
   },
   {
     id: "partial-partition",
     term: "partial partition",
     about: "The network, time and faults",
-    eli5: "Some pairs of friends cannot hear each other, though a third hears both.",
+    eli5: "Two friends can’t hear each other, but a third friend can hear them both.",
     expert:
-      "Connectivity that is not transitive. It can keep plain Raft from ever settling on a leader (Howard and Abraham 2020).",
+      "A failure in which two nodes can’t reach each other, although both can reach a third. It can keep basic Raft from ever settling on a leader (Howard and Abraham 2020).",
     related: ["partition", "prevote"],
   },
   {
     id: "partition",
     term: "partition",
     about: "The network, time and faults",
-    eli5: "A shut door: who is on one side hears nobody on the other.",
+    eli5: "A wall between friends. Nobody can hear anyone on the other side.",
     expert:
-      "No message passes between groups of servers: datagrams are lost, and what is sent over TCP waits. While it lasts, a service gives up consistency or availability for some operations.",
+      "A network failure that splits the nodes into groups that can’t reach each other. Datagrams are lost, and TCP traffic waits. During a partition, a service has to give up consistency or availability for some operations.",
     related: ["cap-theorem", "split-brain", "stall"],
   },
   {
     id: "stall",
     term: "stall",
     about: "The network, time and faults",
-    eli5: "The way is blocked, and messages wait. Some time after it is free again, they all arrive.",
+    eli5: "The road is blocked, so the messages wait in line. A while after it opens again, they all arrive.",
     expert:
-      "A cut under TCP. What is sent is retransmitted at doubling intervals (RFC 6298; in Linux from 200 ms to 120 s). It arrives in order with the first retransmission after the repair, or is lost with its connection.",
+      "What a cut link looks like over TCP. The sender retransmits at doubling intervals (RFC 6298; 200 ms to 120 s in Linux). Once the link is repaired, the next retransmission delivers everything in order, unless the connection has already timed out.",
     related: ["partition"],
   },
   {
     id: "persistent-state",
     term: "persistent state",
     about: "The network, time and faults",
-    eli5: "What stands in the notebook, not only in the head.",
+    eli5: "What you wrote in your notebook, so you’ll still know it after a nap.",
     expert:
-      "What is on disk before a reply leaves: currentTerm, votedFor, the log and the snapshot (Raft, Figure 2; §7).",
+      "State that a node writes to disk before it replies. In Raft, that’s currentTerm, votedFor, the log, and the snapshot (Figure 2 and §7).",
     related: ["vote", "log"],
   },
   {
@@ -144,9 +146,9 @@ export const terms: readonly Term[] = [
     term: "safety and liveness",
     also: ["safety", "liveness"],
     about: "The network, time and faults",
-    eli5: "Safety: nothing bad ever happens. Liveness: in the end something good does.",
+    eli5: "Safety means that nothing bad ever happens. Liveness means that something good happens sooner or later.",
     expert:
-      "A safety property is broken by a finite run, a liveness property only by an infinite one (Alpern and Schneider 1985). Raft’s safety needs no clock, its liveness does.",
+      "A safety property can be violated by a finite run, and a liveness property only by an infinite one (Alpern and Schneider 1985). Raft’s safety doesn’t depend on timing, but its liveness does.",
     related: ["invariant"],
   },
   {
@@ -154,18 +156,18 @@ export const terms: readonly Term[] = [
     term: "exactly once",
     also: ["at least once", "at most once"],
     about: "Consistency",
-    eli5: "Asking again may get a thing done twice; not asking again may leave it undone. Numbers on the orders make it exactly once.",
+    eli5: "If you ask again, the job might get done twice. If you don’t, it might never get done. Putting a number on each request fixes both problems.",
     expert:
-      "What a client’s retries come to. At-least-once execution with duplicate detection gives exactly-once effects.",
+      "The guarantee that a request takes effect once, however often it’s sent. Retries give at-least-once delivery, and detecting duplicates turns that into exactly-once effects.",
     related: ["client-session", "idempotent", "outcome-unknown"],
   },
   {
     id: "availability",
     term: "availability",
     about: "Consistency",
-    eli5: "Everybody who asks a friend that is awake gets an answer.",
+    eli5: "If you ask a friend who’s awake, you always get an answer.",
     expert:
-      "In the CAP theorem: every request received by a server that has not failed is eventually answered. Not the share of uptime.",
+      "In the CAP theorem, the guarantee that every request to a running server eventually gets a response. Elsewhere, the word usually means the fraction of time that a service is up.",
     related: ["cap-theorem"],
   },
   {
@@ -173,45 +175,45 @@ export const terms: readonly Term[] = [
     term: "CAP theorem",
     also: ["CAP"],
     about: "Consistency",
-    eli5: "While the door is shut, one must be wrong or be silent.",
+    eli5: "When a wall splits up the friends, they have to choose between an answer that might be wrong and no answer.",
     expert:
-      "In an asynchronous network no algorithm is linearizable, available and tolerant of partitions (Gilbert and Lynch 2002). The choice between C and A is made during a partition, for each operation.",
+      "The result that no system can be both linearizable and available if the network can be partitioned (Gilbert and Lynch 2002). A system can choose differently for each operation.",
     related: ["pacelc", "linearizability"],
   },
   {
     id: "concurrent",
     term: "concurrent",
     about: "Consistency",
-    eli5: "Two things that happened without either’s knowing of the other.",
+    eli5: "Two things that happened without either one knowing about the other.",
     expert:
-      "Of events: neither happened before the other. Of operations: their intervals overlap. Of versions: neither’s version vector covers the other’s.",
+      "Two events are concurrent if neither happened before the other. Two operations are concurrent if they overlap in time, and two versions are if neither version vector includes the other.",
     related: ["version-vector", "siblings"],
   },
   {
     id: "eventual-consistency",
     term: "eventual consistency",
     about: "Consistency",
-    eli5: "When the doors are open and nobody writes for a while, all boards become the same.",
+    eli5: "If everyone stops changing things and can talk again, all the copies end up the same.",
     expert:
-      "If updates stop and messages get through, all replicas converge. It says nothing about what reads return meanwhile.",
+      "The guarantee that all replicas converge if updates stop and messages get through. It says nothing about what reads return until then.",
     related: ["hinted-handoff", "last-write-wins"],
   },
   {
     id: "hinted-handoff",
     term: "hinted handoff",
     about: "Consistency",
-    eli5: "A note kept for a friend who could not be reached, and handed over later.",
+    eli5: "You hold on to a note for a friend who’s away, and deliver it later.",
     expert:
-      "A replica stores what it could not deliver and delivers it after the heal (Dynamo §4.6). Without it divergence can last until the next write or repair.",
+      "A technique in which a node stores a write for an unreachable replica and delivers it once that replica is back (Dynamo §4.6). Without it, replicas can differ until the next write or repair.",
     related: ["partition"],
   },
   {
     id: "last-write-wins",
     term: "last write wins",
     about: "Consistency",
-    eli5: "Of two notes only the later one stays, and the other vanishes although its writer was told “done”.",
+    eli5: "If there are two notes, only the later one is kept. The other one is thrown away, and nobody tells its writer.",
     expert:
-      "Conflicts are settled by the greatest timestamp. It converges by losing acknowledged writes.",
+      "A way to resolve conflicts by keeping the write with the highest timestamp. Replicas converge, but acknowledged writes can be lost.",
     related: ["siblings"],
   },
   {
@@ -219,94 +221,97 @@ export const terms: readonly Term[] = [
     term: "linearizability",
     also: ["linearizable", "atomic"],
     about: "Consistency",
-    eli5: "Who looks never gets something older than what anybody was told is done, or has seen, before.",
+    eli5: "It’s as if there were only one note. Once it has changed, nobody sees the old words again.",
     expert:
-      "Every operation seems to happen at one instant between its call and its return, in an order that the object’s specification allows (Herlihy and Wing 1990). Also called atomic or strong consistency.",
+      "The guarantee that every operation appears to take effect at one instant between its invocation and its response (Herlihy and Wing 1990). It’s also called atomic or strong consistency.",
     related: ["register", "sequential-consistency", "history", "stale-read"],
   },
   {
     id: "new-old-inversion",
     term: "new–old inversion",
     about: "Consistency",
-    eli5: "One looks and sees the new note, the next looks later and sees the old one.",
+    eli5: "One friend looks and sees the new note. Another friend looks later and sees the old one.",
     expert:
-      "A read returns a concurrent write’s value and a later read the previous value: allowed by a regular register, not by an atomic one.",
+      "An anomaly in which one read returns the value of a concurrent write, and a later read returns the previous value. A regular register allows it, but an atomic register doesn’t.",
     related: ["write-back", "register"],
   },
   {
     id: "outcome-unknown",
     term: "outcome unknown",
     about: "Consistency",
-    eli5: "No answer came. It may have been done, it may still be done, or never.",
+    eli5: "You never heard back. Maybe the job got done, maybe it will be later, or maybe it never will.",
     expert:
-      "A write whose reply is lost may take effect at any later time. A judge must allow for both.",
+      "The result of a request that got no response. The write might take effect at any later time, or never, and a consistency checker has to allow for both.",
     related: ["history"],
   },
   {
     id: "pacelc",
     term: "PACELC",
     about: "Consistency",
-    eli5: "With doors shut one chooses between right and answered; with doors open, still between right and quick.",
-    expert: "If Partition, Availability or Consistency; Else, Latency or Consistency (Abadi 2012).",
+    eli5: "When there’s a wall, you choose between being right and answering. When there isn’t, you still choose between being right and being quick.",
+    expert:
+      "An extension of CAP: during a Partition, choose Availability or Consistency; Else, choose Latency or Consistency (Abadi 2012).",
   },
   {
     id: "register",
     term: "register",
     about: "Consistency",
-    eli5: "One note on the board under one name.",
+    eli5: "One note that you can read or replace.",
     expert:
-      "An object with read and write. Safe, regular and atomic registers differ in what a read may return during a write (Lamport 1986).",
+      "An object that holds one value and supports reads and writes. Safe, regular, and atomic registers differ in what a read can return during a write (Lamport 1986).",
     related: ["write-back"],
   },
   {
     id: "sequential-consistency",
     term: "sequential consistency",
     about: "Consistency",
-    eli5: "There is one order in which everything could have happened and that fits what each saw in turn, but it need not be the order by the clock.",
+    eli5: "Everyone could agree on one story of what happened first, even if a clock would tell a different story.",
     expert:
-      "A total order of all operations that keeps each process’s own order, real time not considered (Lamport 1979).",
+      "The guarantee that all operations fit one total order that respects each client’s own order. Unlike linearizability, it ignores real time (Lamport 1979).",
     related: ["history"],
   },
   {
     id: "siblings",
     term: "siblings",
     about: "Consistency",
-    eli5: "Two notes pinned side by side, because nobody can say which is newer.",
+    eli5: "Two notes pinned side by side, because nobody can tell which is newer.",
     expert:
-      "Concurrent versions kept side by side until a client that has read them writes one that replaces them.",
+      "Concurrent versions of a value, which the database keeps until a client reads them and writes a replacement.",
     related: ["version-vector"],
   },
   {
     id: "stale-read",
     term: "stale read",
     about: "Consistency",
-    eli5: "An answer that was true once.",
-    expert: "A read that returns a value older than the last write completed before it began.",
+    eli5: "An answer that used to be true, but isn’t anymore.",
+    expert:
+      "A read that returns a value older than the last write that completed before the read began.",
     related: ["follower-read", "deposed-leader"],
   },
   {
     id: "version-vector",
     term: "version vector",
     about: "Consistency",
-    eli5: "For each friend a count of its notes that went into this one; so one sees whether one note knew of the other.",
+    eli5: "A list of how many changes each friend has made. It tells you whether one note’s writer knew about another note.",
     expert:
-      "A vector of counters per replica. v ≤ w in every component means that w includes v; otherwise the versions are concurrent.",
+      "A version label with one counter per replica. If v ≤ w in every position, then w includes v. If neither includes the other, the versions are concurrent.",
   },
   {
     id: "write-back",
     term: "write-back",
     about: "Consistency",
-    eli5: "Who has read a note makes sure that more than half have it before telling.",
+    eli5: "Before you say what a note says, you make sure that more than half of your friends have it.",
     expert:
-      "A read’s second phase in the ABD register: store what was read at a majority, so that no later read returns older.",
+      "The second phase of a read in the ABD register. The reader stores the value on a majority, so that no later read can return an older one.",
     related: ["majority"],
   },
   {
     id: "candidate",
     term: "candidate",
     about: "Majorities and leaders",
-    eli5: "A friend who wants to be captain and collects yeses.",
-    expert: "A server that has entered a new term, voted for itself and sent RequestVote.",
+    eli5: "A friend who wants to be captain and is asking for votes.",
+    expert:
+      "A Raft server that has started a new term, voted for itself, and sent RequestVote to the others.",
     related: ["election", "vote", "term"],
   },
   {
@@ -314,52 +319,53 @@ export const terms: readonly Term[] = [
     term: "CheckQuorum",
     also: ["check-quorum"],
     about: "Majorities and leaders",
-    eli5: "A captain who hears from too few friends takes the crown off.",
+    eli5: "A captain who hears from too few friends takes off the crown.",
     expert:
-      "A leader that has heard no majority for an election timeout steps down (Ongaro 2014, §6.2). Needed for liveness under one-way faults.",
+      "A rule that makes a leader step down if it hasn’t heard from a majority for one election timeout (Ongaro 2014, §6.2). Raft needs it to make progress under one-way faults.",
     related: ["leader", "lease"],
   },
   {
     id: "consensus",
     term: "consensus",
     about: "Majorities and leaders",
-    eli5: "All come to the same decision, and stay with it.",
+    eli5: "Everyone makes the same choice and sticks with it.",
     expert:
-      "Agreement on one value, proposed by somebody, by all who do not fail. A replicated log is consensus for each index.",
+      "The problem of getting all working nodes to agree on one value that one of them proposed. A replicated log solves it once for each index.",
     related: ["replicated-state-machine", "majority"],
   },
   {
     id: "deposed-leader",
     term: "deposed leader",
     about: "Majorities and leaders",
-    eli5: "Somebody who still wears a crown while others have chosen a new captain.",
+    eli5: "Someone who’s still wearing the crown after the others have picked a new captain.",
     expert:
-      "A leader of an earlier term that has not yet heard of a later one. It can append but not commit.",
+      "A leader from an earlier term that hasn’t heard about the new term yet. It can append entries, but it can’t commit them.",
     related: ["term", "readindex"],
   },
   {
     id: "election",
     term: "election",
     about: "Majorities and leaders",
-    eli5: "Choosing a captain; each has a number.",
-    expert: "From RequestVote to a majority of votes, or to the next term.",
+    eli5: "Voting for a new captain.",
+    expert:
+      "The process of choosing a leader. In Raft, it starts when a candidate requests votes, and ends when one has a majority or a new term begins.",
     related: ["term", "majority", "election-safety"],
   },
   {
     id: "election-timeout",
     term: "election timeout",
     about: "Majorities and leaders",
-    eli5: "The egg timer. When it rings, its owner has not heard a captain for too long.",
+    eli5: "A kitchen timer. If it rings before you hear from the captain, it’s time to pick a new one.",
     expert:
-      "How long a follower waits without a leader’s message, drawn at random for each wait, so that split votes are rare (§5.2).",
+      "How long a follower waits to hear from a leader before it starts an election. Each wait is chosen at random, which makes split votes rare (Raft §5.2).",
     related: ["split-vote", "follower"],
   },
   {
     id: "follower",
     term: "follower",
     about: "Majorities and leaders",
-    eli5: "Everybody who is not captain and does not want to be.",
-    expert: "A server that answers leaders and candidates and begins nothing itself.",
+    eli5: "A friend who does what the captain says.",
+    expert: "A server that responds to leaders and candidates, but sends no requests of its own.",
     related: ["leader"],
   },
   {
@@ -385,9 +391,9 @@ export const terms: readonly Term[] = [
     term: "majority",
     also: ["quorum"],
     about: "Majorities and leaders",
-    eli5: "More than half. Any two such groups share somebody.",
+    eli5: "More than half. Two groups that big always have someone in common.",
     expert:
-      "A quorum system is a family of sets that pairwise intersect; majorities, ⌊n/2⌋ + 1 of n, are the usual one.",
+      "At least ⌊n/2⌋ + 1 of n nodes. Any two majorities overlap, which makes them the most common kind of quorum.",
     related: ["disjoint-majorities"],
   },
   {
@@ -395,44 +401,45 @@ export const terms: readonly Term[] = [
     term: "PreVote",
     also: ["pre-vote"],
     about: "Majorities and leaders",
-    eli5: "Whispering “would you vote for me?” before making a fuss.",
+    eli5: "Whispering “Would you vote for me?” before you call an election.",
     expert:
-      "A poll that raises no term: a server stands for election only if a majority would vote for it and has heard no leader lately (Ongaro 2014, §9.6).",
+      "A trial election that doesn’t increase the term. A server starts a real one only if a majority would vote for it and hasn’t heard from a leader recently (Ongaro 2014, §9.6).",
     related: ["disruptive-server", "term", "checkquorum"],
   },
   {
     id: "primary",
     term: "primary",
     about: "Majorities and leaders",
-    eli5: "The friend with the head board.",
+    eli5: "The friend who keeps the main copy.",
     expert:
-      "In primary–backup replication the one replica that orders the writes. Without a majority’s consent a partition may leave two.",
+      "The one replica that accepts writes and puts them in order. Unless failover needs a majority, a partition can leave two primaries.",
     related: ["split-brain"],
   },
   {
     id: "split-brain",
     term: "split brain",
     about: "Majorities and leaders",
-    eli5: "Two captains, or two head boards, each believing it is the only one.",
+    eli5: "Two captains who each think they’re the only one.",
     expert:
-      "Two primaries accept writes at the same time. Terms with majorities, or fencing, prevent harm.",
+      "A failure in which two primaries accept writes at the same time. Majority elections with terms, or fencing, keep it from doing harm.",
     related: ["majority"],
   },
   {
     id: "split-vote",
     term: "split vote",
     about: "Majorities and leaders",
-    eli5: "A tie: nobody has more than half.",
-    expert: "A term in which no candidate wins; it ends with the next election timeout.",
+    eli5: "A tie, where nobody gets more than half of the votes.",
+    expert:
+      "An election in which no candidate gets a majority. The next election timeout starts a new one.",
     related: ["candidate"],
   },
   {
     id: "term",
     term: "term",
     about: "Majorities and leaders",
-    eli5: "The captain’s number; the coloured badge.",
+    eli5: "The number on a captain’s badge. Each new election has a bigger number.",
     expert:
-      "A period with at most one leader, numbered upwards: Raft’s logical clock. A server that sees a higher term adopts it and follows.",
+      "A numbered period with at most one leader. Terms are Raft’s logical clock: a server that sees a higher term adopts it and becomes a follower.",
     related: ["election"],
   },
   {
@@ -440,45 +447,44 @@ export const terms: readonly Term[] = [
     term: "vote",
     also: ["votedFor"],
     about: "Majorities and leaders",
-    eli5: "A yes, written down before it is said; only one for each number.",
+    eli5: "Saying yes to a captain. You get one vote in each election, and you write it down first.",
     expert:
-      "A server grants at most one in a term, first come first served, to a candidate whose log is at least as up to date as its own, after persisting votedFor.",
+      "A server grants at most one vote per term, to the first candidate whose log is at least as up to date as its own. It writes votedFor to disk before it replies.",
     related: ["up-to-date", "majority"],
   },
   {
     id: "appendentries",
     term: "AppendEntries",
     about: "The log",
-    eli5: "The captain reads pages out; with none to read it is the “I’m here!”.",
+    eli5: "The captain’s message with new pages to copy. With no pages in it, it just means “I’m still here!”",
     expert:
-      "The message that replicates entries, with the index and term of the entry before them, and the commit index (Figure 2).",
+      "The Raft message that replicates log entries. It also carries the index and term of the preceding entry, and the leader’s commit index (Figure 2).",
     related: ["consistency-check", "batch", "nextindex-and-matchindex"],
   },
   {
     id: "apply",
     term: "apply",
     about: "The log",
-    eli5: "To do what a page says.",
+    eli5: "To do what a page in the notebook says.",
     expert:
-      "To run a committed entry’s command on the state machine, each server in the order of the log.",
+      "To run a committed entry’s command on the state machine. Every server applies entries in log order.",
     related: ["commit", "replicated-state-machine"],
   },
   {
     id: "batch",
     term: "batch",
     about: "The log",
-    eli5: "Several pages read out in one go.",
-    expert:
-      "Several entries in one AppendEntries. It spares round trips where a follower is behind.",
+    eli5: "Several pages sent together.",
+    expert: "Several entries in one message. Batching saves round trips when a follower is behind.",
     related: ["pipelining"],
   },
   {
     id: "client-session",
     term: "client session",
     about: "The log",
-    eli5: "Next to the notebook stands, for each customer, the number of the last order that was done and the answer.",
+    eli5: "A list of each customer’s last order and its answer, so that no order gets made twice.",
     expert:
-      "Replicated state for each client: the last serial number and its response, by which repeated requests are recognised (§8; Ongaro 2014, §6.3).",
+      "Replicated state that holds each client’s latest serial number and its response. Servers use it to detect retries (Raft §8; Ongaro 2014, §6.3).",
     related: ["idempotent"],
   },
   {
@@ -486,44 +492,44 @@ export const terms: readonly Term[] = [
     term: "commit",
     also: ["committed entry"],
     about: "The log",
-    eli5: "A page is agreed when more than half have it, and then filled in on the stage.",
+    eli5: "To make something final. In the captain’s notebook, a page is final when more than half of the friends have it.",
     expert:
-      "An entry is committed once the leader of its term has it on a majority; with it all entries before. It is then in every later leader’s log.",
+      "To make a change permanent. In Raft, an entry is committed when the leader that created it has stored it on a majority. That commits all earlier entries too, and every later leader will have them.",
     related: ["commit-index", "majority", "leader-completeness"],
   },
   {
     id: "commit-index",
     term: "commit index",
     about: "The log",
-    eli5: "Up to which page everything is agreed, as far as one knows.",
+    eli5: "The last page that you know is final.",
     expert:
-      "The highest index known to be committed. It is volatile: a new leader finds it by committing an entry of its own term.",
+      "The highest log index that a server knows to be committed. It isn’t saved to disk, so a new leader finds it by committing an entry from its own term.",
     related: ["readindex"],
   },
   {
     id: "conflict-hint",
     term: "conflict hint",
     about: "The log",
-    eli5: "“No, and do not try the pages of that colour either.”",
+    eli5: "“That page doesn’t match, and neither do the others of that color.”",
     expert:
-      "What a refusing follower says of its log (index and term), so that the leader skips a whole term at once instead of one entry (§5.3).",
+      "The index and term that a follower includes when it rejects entries. They let the leader skip back a whole term instead of one entry at a time (Raft §5.3).",
     related: ["consistency-check", "nextindex-and-matchindex"],
   },
   {
     id: "consistency-check",
     term: "consistency check",
     about: "The log",
-    eli5: "Before copying a page: is the page before it the same?",
+    eli5: "Before you copy a page, you check that the page before it matches.",
     expert:
-      "AppendEntries is refused unless the log holds an entry of prevLogTerm at prevLogIndex. It makes Log Matching hold by induction.",
+      "The rule that a follower rejects AppendEntries unless its entry at prevLogIndex has the term prevLogTerm. By induction, this guarantees Log Matching.",
     related: ["log-matching"],
   },
   {
     id: "election-safety",
     term: "Election Safety",
     about: "The log",
-    eli5: "In each election at most one captain is chosen.",
-    expert: "At most one leader is elected in a given term (Figure 3).",
+    eli5: "An election never has two winners.",
+    expert: "Raft’s guarantee that at most one leader is elected in each term (Figure 3).",
     related: ["term"],
   },
   {
@@ -531,9 +537,9 @@ export const terms: readonly Term[] = [
     term: "no-op entry",
     also: ["empty entry", "no-op"],
     about: "The log",
-    eli5: "A new captain’s first page, with nothing on it.",
+    eli5: "A new captain’s first page, which is blank.",
     expert:
-      "An entry without a command that opens a leader’s term, so that what earlier terms left is committed without waiting for a client (§8).",
+      "An entry without a command that a new leader appends. Committing it also commits entries from earlier terms, without waiting for a client’s request (Raft §8).",
     related: ["commit-index", "readindex"],
   },
   {
@@ -541,9 +547,9 @@ export const terms: readonly Term[] = [
     term: "entry",
     also: ["index"],
     about: "The log",
-    eli5: "A page, and its number.",
+    eli5: "One numbered page in the notebook.",
     expert:
-      "A command with the term in which a leader received it, at a position that is counted from 1.",
+      "One item in a log. In Raft, it holds a command and the term in which the leader received it. Indexes start at 1.",
     related: ["log", "term"],
   },
   {
@@ -551,51 +557,54 @@ export const terms: readonly Term[] = [
     term: "Figure 7 and Figure 8",
     also: ["figure 7", "figure 8"],
     about: "The log",
-    eli5: "Two famous messes: seven notebooks that all differ, and an old page that seems agreed and is not.",
+    eli5: "Two famous mix-ups: seven notebooks that are all different, and an old page that looks final but isn’t.",
     expert:
-      "Of the Raft paper. 7: six ways in which followers’ logs may differ from a new leader’s. 8: why a leader may not commit entries of earlier terms by counting copies.",
+      "Two examples in the Raft paper. Figure 7 shows six ways in which a follower’s log can differ from a new leader’s. Figure 8 shows why a leader can’t commit entries from earlier terms by counting replicas.",
     related: ["consistency-check", "commit"],
   },
   {
     id: "idempotent",
     term: "idempotent",
     about: "The log",
-    eli5: "Doing it twice is like doing it once.",
-    expert: "f(f(x)) = f(x). A write is so only while nobody else writes in between.",
+    eli5: "Doing it twice is the same as doing it once, like pushing an elevator button.",
+    expert:
+      "An operation is idempotent if repeating it has no further effect: f(f(x)) = f(x). A retried write is harmless only if nobody else has written in between.",
     related: ["exactly-once"],
   },
   {
     id: "installsnapshot",
     term: "InstallSnapshot",
     about: "The log",
-    eli5: "The captain sends the sheet to a friend who misses pages that were torn out.",
+    eli5: "If a friend needs pages that were thrown away, the captain sends the summary instead.",
     expert:
-      "The message that replaces a follower’s log prefix by the leader’s snapshot (Figure 13).",
+      "The Raft message that replaces the start of a follower’s log with the leader’s snapshot (Figure 13).",
     related: ["snapshot"],
   },
   {
     id: "leader-append-only",
     term: "Leader Append-Only",
     about: "The log",
-    eli5: "A captain only adds pages to its notebook.",
-    expert: "A leader never overwrites or deletes entries in its own log (Figure 3).",
+    eli5: "A captain adds pages to the notebook, but never tears any out.",
+    expert:
+      "Raft’s guarantee that a leader never overwrites or deletes entries in its own log (Figure 3).",
     related: ["leader", "log"],
   },
   {
     id: "leader-completeness",
     term: "Leader Completeness",
     about: "The log",
-    eli5: "Every new captain’s notebook has all the pages that were agreed.",
+    eli5: "Every new captain already has all the final pages.",
     expert:
-      "An entry committed in a term is in the logs of the leaders of all later terms (Figure 3).",
+      "Raft’s guarantee that a committed entry is in the log of every later leader (Figure 3).",
     related: ["up-to-date"],
   },
   {
     id: "log",
     term: "log",
     about: "The log",
-    eli5: "The notebook.",
-    expert: "The sequence of commands that all servers apply in the same order.",
+    eli5: "A notebook that lists everything that happened, in order.",
+    expert:
+      "A sequence of records that grows only at the end. In a replicated log, every server applies the same commands in the same order.",
     related: ["replicated-state-machine"],
   },
   {
@@ -603,18 +612,18 @@ export const terms: readonly Term[] = [
     term: "snapshot",
     also: ["log compaction"],
     about: "The log",
-    eli5: "One sheet that says how things stand, in place of all the pages up to there.",
+    eli5: "One summary sheet that replaces all the old pages.",
     expert:
-      "The state machine’s state at an index, with that entry’s term, the configuration and the sessions; the log’s prefix is discarded (§7).",
+      "A copy of the state machine’s state at some index, which lets a server discard its log up to there. In Raft, it includes that entry’s term, the configuration, and the client sessions (§7).",
     related: ["log", "catching-up"],
   },
   {
     id: "log-matching",
     term: "Log Matching",
     about: "The log",
-    eli5: "If two notebooks have the same page from the same captain, all pages before it are the same too.",
+    eli5: "If two notebooks have the same page from the same captain, all the pages before it match too.",
     expert:
-      "If two logs contain an entry with the same index and term, they are identical in all entries up to that index (Figure 3).",
+      "Raft’s guarantee that two logs that have an entry with the same index and term are identical up to that index (Figure 3).",
     related: ["entry"],
   },
   {
@@ -622,18 +631,18 @@ export const terms: readonly Term[] = [
     term: "nextIndex and matchIndex",
     also: ["nextIndex", "matchIndex"],
     about: "The log",
-    eli5: "Which page the captain will read to a friend next, and up to which page it knows that the friend’s notebook is the same.",
+    eli5: "The captain’s two bookmarks for each friend: the next page to send, and the last page that’s known to match.",
     expert:
-      "A leader’s volatile record of each follower: where to try next, and how far agreement is known (Figure 2).",
+      "What a Raft leader tracks in memory for each follower: the next entry to send, and the highest entry known to be replicated there (Figure 2).",
     related: ["leader"],
   },
   {
     id: "pipelining",
     term: "pipelining",
     about: "The log",
-    eli5: "Reading the next page out before the last “I have it” has come.",
+    eli5: "Sending the next page without waiting to hear that the last one arrived.",
     expert:
-      "Sending further AppendEntries without waiting for replies. Etcd does; this project’s Raft does not.",
+      "Sending requests before the earlier ones are acknowledged. The Raft in etcd does this, but the one in these lessons doesn’t.",
     related: ["latency"],
   },
   {
@@ -641,17 +650,18 @@ export const terms: readonly Term[] = [
     term: "replicated state machine",
     also: ["state machine"],
     about: "The log",
-    eli5: "Everybody does the same things in the same order, so everybody ends up with the same.",
+    eli5: "Everyone follows the same steps in the same order, so everyone gets the same result.",
     expert:
-      "Deterministic machines that start alike and apply one log stay alike (Schneider 1990).",
+      "A way to replicate a service. Deterministic replicas that start in the same state and apply the same commands in the same order stay identical (Schneider 1990).",
     related: ["state-machine-safety"],
   },
   {
     id: "state-machine-safety",
     term: "State Machine Safety",
     about: "The log",
-    eli5: "What one friend has done by page 5, nobody else does differently by page 5.",
-    expert: "No two servers apply different entries at the same index (Figure 3).",
+    eli5: "Once one friend has done what page 5 says, nobody will ever do a different page 5.",
+    expert:
+      "Raft’s guarantee that no two servers apply different entries at the same index (Figure 3).",
     related: ["apply"],
   },
   {
@@ -659,53 +669,54 @@ export const terms: readonly Term[] = [
     term: "up to date",
     also: ["up-to-date vote"],
     about: "The log",
-    eli5: "A notebook is ahead when its last page is from a later captain, or from the same and it has more pages.",
-    expert: "Compare last terms, then last indices (§5.4.1).",
+    eli5: "The notebook whose last page is from the newer captain is ahead. If it’s a tie, the one with more pages is.",
+    expert:
+      "How Raft compares two logs in an election. The one whose last entry has the higher term is more up to date. If the terms are equal, the longer one is (§5.4.1).",
     related: ["log"],
   },
   {
     id: "catching-up",
     term: "catching up",
     about: "Members",
-    eli5: "A newcomer copies the notebook before it has a say.",
+    eli5: "A new friend copies the whole notebook before getting a vote.",
     expert:
-      "A new server receives the log without a vote until it is close to the leader’s end, so that adding it does not hold up commits (Ongaro 2014, §4.2.1).",
+      "The phase in which a new server receives the log but can’t vote yet. It keeps that server from delaying commits once it joins (Ongaro 2014, §4.2.1).",
     related: ["learner"],
   },
   {
     id: "configuration",
     term: "configuration",
     about: "Members",
-    eli5: "The page that says who the crew is.",
+    eli5: "The page that lists who’s on the team.",
     expert:
-      "The set of voters, an entry of the log; a server uses the latest in its log, committed or not (§6).",
+      "The set of voting servers, which Raft stores as a log entry. Each server uses the latest one in its log, even if it isn’t committed (§6).",
     related: ["voter", "joint-consensus"],
   },
   {
     id: "disjoint-majorities",
     term: "disjoint majorities",
     about: "Members",
-    eli5: "Two groups, each more than half by its own count, that share nobody.",
+    eli5: "Two groups that each think they’re more than half, but that have nobody in common.",
     expert:
-      "What every rule about changes of members prevents: two sets that may decide independently.",
+      "Majorities of two different configurations that don’t overlap, so each can make decisions without the other. The rules for membership changes exist to prevent this.",
     related: ["joint-consensus", "single-server-change", "split-brain"],
   },
   {
     id: "disruptive-server",
     term: "disruptive server",
     about: "Members",
-    eli5: "Somebody who has left and, not knowing it, keeps calling elections.",
+    eli5: "Someone who doesn’t know they’re off the team, and who keeps calling elections.",
     expert:
-      "A removed server that receives no heartbeats and stands with ever higher terms (Ongaro 2014, §4.2.3). PreVote that also asks for the silence of the leader stops it.",
+      "A removed server that no longer gets heartbeats, so it keeps starting elections with higher terms (Ongaro 2014, §4.2.3). PreVote stops it if servers refuse to vote while they have a leader.",
     related: ["configuration"],
   },
   {
     id: "joint-consensus",
     term: "joint consensus",
     about: "Members",
-    eli5: "For a while the old crew and the new one must both agree.",
+    eli5: "For a while, the old team and the new team both have to agree.",
     expert:
-      "An intermediate configuration that needs a majority of the old and one of the new voters for elections and commits (§6).",
+      "A transitional configuration in which elections and commits need a majority of the old voters and a majority of the new ones (Raft §6).",
     related: ["single-server-change"],
   },
   {
@@ -713,70 +724,71 @@ export const terms: readonly Term[] = [
     term: "learner",
     also: ["spare"],
     about: "Members",
-    eli5: "A friend who stands by. A learner copies the notebook all the same.",
+    eli5: "A friend who follows along, but doesn’t get a vote.",
     expert:
-      "A server without a vote. A learner receives entries; a spare of the lesson receives none until it is to be added.",
+      "A server that learns the group’s decisions but doesn’t vote. In the Raft lessons, a spare server receives nothing until it’s about to be added.",
     related: ["voter"],
   },
   {
     id: "single-server-change",
     term: "single-server change",
     about: "Members",
-    eli5: "One friend comes or goes at a time.",
+    eli5: "Friends join or leave the team one at a time.",
     expert:
-      "Adding or removing one voter, so that majorities before and after intersect; safe only with the two rules that the lesson switches (Ongaro 2014, §4.1; raft-dev 2015).",
+      "A membership change that adds or removes one voter, so that any old majority overlaps any new one. It’s safe only if the leader has committed the previous change and an entry from its own term (Ongaro 2014, §4.1; raft-dev 2015).",
     related: ["voter"],
   },
   {
     id: "voter",
     term: "voter",
     about: "Members",
-    eli5: "One of the crew.",
-    expert: "A server that counts in elections and commits.",
+    eli5: "Someone on the team who gets a vote.",
+    expert: "A server that counts toward the majority in elections and commits.",
     related: ["majority"],
   },
   {
     id: "follower-read",
     term: "follower read",
     about: "Reads",
-    eli5: "The one that is asked looks into its own notebook and answers.",
+    eli5: "You ask any friend, and they answer from their own notebook.",
     expert:
-      "A read from a server’s own applied state: some prefix of the log, perhaps an old one. Linearizable only with a readIndex from the leader.",
+      "A read that a follower answers from its own state, which might be stale. It’s linearizable only if the follower first gets a read index from the leader.",
     related: ["readindex", "log"],
   },
   {
     id: "lease",
     term: "lease",
     about: "Reads",
-    eli5: "A promise with an egg timer: until it rings, nobody else is chosen.",
+    eli5: "Your turn with something, until your time is up.",
     expert:
-      "A right, such as a lock, that expires unless it’s renewed (Gray and Cheriton 1989). A leader whose round a majority acknowledged may answer reads alone until the least election timeout, divided by the bound on clock drift, is over.",
+      "A right, such as a lock, that expires unless it’s renewed (Gray and Cheriton 1989). After a majority acknowledges its heartbeats, a Raft leader can answer reads alone for the minimum election timeout, reduced to allow for clock drift.",
     related: ["readindex", "election-timeout"],
   },
   {
     id: "readindex",
     term: "ReadIndex",
     about: "Reads",
-    eli5: "“Am I still captain?” first, then the answer.",
+    eli5: "The captain asks, “Am I still the captain?” before answering.",
     expert:
-      "The leader notes its commit index, has a majority acknowledge a round of heartbeats begun afterwards, waits until it has applied that far, and answers (Ongaro 2014, §6.4).",
+      "A way to serve linearizable reads without writing to the log. The leader notes its commit index, confirms its leadership with a new round of heartbeats, applies entries up to that index, and then responds (Ongaro 2014, §6.4).",
     related: ["round"],
   },
   {
     id: "round",
     term: "round",
     about: "Reads",
-    eli5: "One call to all, and their answers.",
+    eli5: "Calling out to everyone once, and hearing their answers.",
     expert:
-      "A numbered broadcast of heartbeats; only answers to this round or a later one prove that the leader led when it began.",
+      "One exchange of messages with all the other nodes. Raft numbers its rounds of heartbeats, because only replies to a round or a later one prove that the leader was still in charge when that round began.",
     related: ["heartbeat"],
   },
   {
     id: "history",
     term: "history",
     about: "The lab",
-    eli5: "Who asked what when, and what the answer was.",
-    expert: "The sequence of invocations and responses that a consistency checker tries to order.",
+    eli5: "A list of who asked for what, when they asked, and what the answer was.",
+    expert:
+      "The sequence of invocations and responses in a run. A consistency checker tries to find a valid order for it.",
     related: ["outcome-unknown"],
   },
   {
@@ -784,8 +796,9 @@ export const terms: readonly Term[] = [
     term: "invariant",
     also: ["monitor"],
     about: "The lab",
-    eli5: "A promise that somebody watches all the time.",
-    expert: "A predicate over the run, folded step by step; a violation names nodes and events.",
+    eli5: "Something that must always be true. We keep watch to see that it is.",
+    expert:
+      "A property that must hold at every step of a run. Netsplit checks it after each step, and a violation names the nodes and events involved.",
     related: ["rule"],
   },
   {

@@ -234,7 +234,7 @@ export const paths: readonly LearningPath[] = [
       {
         when: "45 minutes",
         title: "“When is an entry committed?”",
-        text: "How logs are repaired, and why an old entry on a majority may not be committed yet.",
+        text: "How logs are repaired, and why an old entry on a majority might not be committed yet.",
         lessons: ["raft-replication"],
       },
       {
