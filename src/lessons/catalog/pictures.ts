@@ -1,4 +1,9 @@
 /** The thumbnail on each lesson's card: a small SVG in the theme's colors. Only the home page loads this module. */
+import shapes from "./picture-shapes.svg?raw";
+
+/** The definitions of the shapes that thumbnails use. A page that shows thumbnails must include this markup once. */
+export const PICTURE_SHAPES: string = shapes;
+
 const found = import.meta.glob<string>("/src/lessons/*/picture.svg", {
   query: "?raw",
   import: "default",

@@ -2,7 +2,7 @@ import { useEffect, useState } from "react";
 import { chaptersOf } from "../../../lessons/catalog/chapters.ts";
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { glossary, type Glossary } from "../../../lessons/glossary/index.ts";
-import { pictureOf } from "../../../lessons/catalog/pictures.ts";
+import { PICTURE_SHAPES, pictureOf } from "../../../lessons/catalog/pictures.ts";
 import { termsByLesson } from "../../../lessons/catalog/term-uses.ts";
 import { linkTo, linkToSheet } from "../../store/routes.ts";
 import type { Done } from "../../store/progress.ts";
@@ -17,9 +17,8 @@ interface LessonListProps {
   readonly done: readonly Done[];
 }
 
-function Picture({ lesson }: { readonly lesson: string }) {
-  const picture = pictureOf(lesson);
-  // The markup is trusted, because the build inlines it from the lesson's own file.
+function Picture({ markup: picture }: { readonly markup: string | null }) {
+  // The markup is trusted, because the build inlines it from the project's own files.
   // oxlint-disable-next-line react/no-danger
   return picture && <span dangerouslySetInnerHTML={{ __html: picture }} />;
 }
@@ -46,6 +45,7 @@ export function LessonList({ lessons, done }: LessonListProps) {
   const matches = new Map(shown.map(({ lesson, matchedTerms }) => [lesson, matchedTerms]));
   return (
     <>
+      <Picture markup={PICTURE_SHAPES} />
       <label className={styles.search}>
         <span className="hidden">Search lessons</span>
         <input
@@ -101,7 +101,7 @@ function LessonRow({ lesson, done, terms }: LessonRowProps) {
   return (
     <li className={styles.lesson}>
       <a href={linkTo(lesson.id, null)} tabIndex={-1} aria-hidden="true">
-        <Picture lesson={lesson.id} />
+        <Picture markup={pictureOf(lesson.id)} />
       </a>
       <div>
         <div className={styles.lessonHead}>
