@@ -1,6 +1,7 @@
 import { expect, test } from "@playwright/test";
 import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
+import { Reader } from "./pages/reader.ts";
 
 test("nodes show the level's names, and commands accept them @fast", async ({ page }) => {
   const lab = new Lab(page);
@@ -30,4 +31,24 @@ test("nodes show the level's names, and commands accept them @fast", async ({ pa
   await expect(lab.node("c1")).toHaveAccessibleName(/^Node Mia/);
   await expect.poll(drawn).toEqual(expect.arrayContaining(["Mia", "Owl", "wall"]));
   expect(lab.consoleErrors).toEqual([]);
+});
+
+test("a child gets no student's figure, and controls use the story's words", async ({ page }) => {
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/cap?scene=1.2");
+  await expect(page.getByText("Request timeline")).toBeVisible();
+  await reader.setLevel("Like I’m five");
+  await expect(page.getByText("Request timeline")).toBeHidden();
+  await expect.poll(async () => (await measureDrawing(page)).texts).toContain("Read: Park");
+
+  await page.goto("./#/client-server?scene=6.3");
+  await reader.button("Try it").click();
+  const tools = page.getByRole("group", { name: "Tools" });
+  await expect(tools).toContainText("How long kids wait");
+  await expect(tools).not.toContainText(/retry|timeout|load/i);
+
+  await page.goto("./#/cap/lab");
+  await expect(page.locator("[data-main-setting]")).toContainText("careful");
+  await expect(page.locator("[data-main-setting]")).not.toContainText(/CP|consistent/);
 });

@@ -275,6 +275,8 @@ export const scenario = lesson({
     n9: "Mole",
     CP: "careful",
     AP: "quick",
+    CA: "hopeful",
+    Mode: "The animals are",
     partition: "wall",
   },
   parameters,

@@ -32,7 +32,7 @@ export interface ScenarioView {
   readonly names?: Readonly<Record<NodeId, string>>;
   /**
    * The names at the “Like I’m five” level, which fall back to `names`. A key that isn't a node ID renames that word
-   * on the canvas, as in `{ n1: "Owl", partition: "wall" }`.
+   * or phrase on the canvas, in figures, and on controls, as in `{ n1: "Owl", partition: "wall" }`.
    */
   readonly childNames?: Readonly<Record<string, string>>;
   /** The ID of a metric whose figure is a hash ring. The canvas draws that ring and arranges its nodes around it. */

@@ -98,6 +98,7 @@ export class NodeLayer {
       ringed: scene.rings === "all" || scene.rings.includes(id),
       quiet: scene.quiet === true,
       nameOf: (other) => nameOf(scene, other),
+      reword: scene.reword,
       range: this.range,
       slide: transition?.ends
         ? { ends: transition.ends, progress: progressOf(transition, time) }

@@ -1,5 +1,6 @@
 /** Chooses the nodes' display names for a reading level. */
 import { createRename, type Rename } from "../../sim/text/rename.ts";
+import { createReword } from "./child-words.ts";
 import type { Level } from "./level.ts";
 import type { Manifest } from "./manifest.ts";
 
@@ -9,7 +10,7 @@ export interface Names {
   /** Returns a node's name, or its ID if it has none. */
   readonly nameOf: (id: string) => string;
   readonly rename: Rename;
-  /** Replaces the other words that a child's level renames on the canvas, such as `partition`. */
+  /** Puts a label on the canvas or on a control into a child's words. At the other levels, it changes nothing. */
   readonly reword: Rename;
 }
 
@@ -21,28 +22,25 @@ export function namesAt(manifest: Manifest | null, level: Level): Names | null {
   let known = cache.get(manifest);
   if (!known) {
     const { names, childNames } = manifest;
-    const other = names ? createNames(manifest, names) : null;
+    const other = names ? createNames(manifest) : null;
     known = {
       other,
-      child: childNames ? createNames(manifest, { ...names, ...childNames }) : other,
+      child: childNames ? createNames(manifest, childNames) : other,
     };
     cache.set(manifest, known);
   }
   return level === "five" ? known.child : known.other;
 }
 
-function createNames(
-  { nodes, names = {} }: Manifest,
-  given: Readonly<Record<string, string>>,
-): Names {
+function createNames({ nodes, names = {} }: Manifest, childNames?: Manifest["childNames"]): Names {
   const ids = new Set(nodes.map(({ id }) => id));
-  const entries = Object.entries(given);
+  const entries = Object.entries({ ...names, ...childNames });
   const byId = new Map(entries.filter(([key]) => ids.has(key)));
   const words = new Map(entries.filter(([key]) => !ids.has(key) && !Object.hasOwn(names, key)));
   return {
     byId,
     nameOf: (id) => byId.get(id) ?? id,
     rename: createRename(byId),
-    reword: (text) => text.replaceAll(/[\w-]+/g, (word) => words.get(word) ?? word),
+    reword: childNames ? createReword(words) : (text) => text,
   };
 }

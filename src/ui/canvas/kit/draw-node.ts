@@ -37,6 +37,8 @@ export interface NodeOptions {
   /** Whether to leave out the status line. */
   readonly quiet: boolean;
   readonly nameOf: (id: string) => string;
+  /** Puts one of the room's labels into the reading level's words. */
+  readonly reword?: ((text: string) => string) | undefined;
   readonly range: TapeRange;
   readonly slide?: Slide | undefined;
   /** A color that replaces the tint of the node's role, such as its color on a hash ring. */
@@ -66,7 +68,7 @@ export function drawNode(
   pen.at(position, position.scale, () => {
     if (anatomy.slots.region)
       drawRegion(pen, anatomy.slots.region, frame.view.region ?? "", finish.color);
-    drawOwnCrowd(pen, anatomy, frame);
+    drawOwnCrowd(pen, anatomy, frame, options);
     drawBackMarks(pen, anatomy, frame, options.inViolation);
     drawOutsides(pen, anatomy, frame, options);
     drawBody(pen, position, frame, finish);
@@ -154,6 +156,7 @@ function drawOwnCrowd(
   pen: Pen,
   { slots: { crowd }, room, detail, body }: Anatomy,
   frame: NodeFrame,
+  { reword }: NodeOptions,
 ): void {
   if (!crowd) return;
   const full = detail === "full";
@@ -163,7 +166,7 @@ function drawOwnCrowd(
     : `M${at.x} ${crowd.y + 60} L${at.x} ${body.y}`;
   pen.path(wire, { stroke: pen.palette.link });
   pen.at(at, figureScale(detail), () => drawCrowd(pen, moodOf({ ...frame, status: "up" }, true)));
-  pen.text(room.crowd!, at.x, at.y + (full ? 48 : 30), {
+  pen.text(reword?.(room.crowd!) ?? room.crowd!, at.x, at.y + (full ? 48 : 30), {
     size: nameSize(detail),
     max: full ? crowd.width : 78,
     plate: true,

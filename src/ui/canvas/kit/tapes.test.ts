@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { NodeFrame, Tape } from "../../../worker/messages/frame.ts";
-import { conflictsAt, rangeKey, tapeRangeOf } from "./tapes.ts";
+import { conflictsAt, rangeKey, readerText, tapeRangeOf } from "./tapes.ts";
 
 function tapeOf(terms: readonly number[], authority?: number): Tape {
   const entries = terms.map((ink) => ({ text: "x", ink }));
@@ -26,4 +26,11 @@ test("a new leader repaints the tapes even if no log grows", () => {
   expect(rangeKey(rangeOf(other, tapeOf([1, 2], 2)))).not.toBe(
     rangeKey(rangeOf(other, tapeOf([1, 2]))),
   );
+});
+
+test("a reader's flag uses plain words for a child", () => {
+  const log = { first: 3, entries: [] };
+  const reader = { name: "Fox", offset: 0, failed: true };
+  expect(readerText(log, reader)).toBe("Fox down · lag 3");
+  expect(readerText(log, reader, true)).toBe("Fox asleep · 3 to go");
 });

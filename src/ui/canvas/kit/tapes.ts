@@ -141,26 +141,38 @@ export function drawTapes(
         tape,
         { x: left, y: y + size.height + 2, width: count * size.width, height: 0 },
         (index) => boxAt(index).x + size.width / 2 - 1.5,
+        plain,
       );
   });
 }
 
-/** Returns a reader's name with its lag, such as `Billing · lag 8`. A reader on the last entry has no lag to report. */
+/**
+ * Returns a reader's name with its lag, such as `Billing · lag 8`, or in `plain` words for a child. A reader on the last
+ * entry has no lag to report.
+ */
 export function readerText(
   tape: Tape,
   { name, offset, failed }: NonNullable<Tape["readers"]>[number],
+  plain = false,
 ): string {
   const lag = endOf(tape) - offset;
-  return `${name}${failed ? " down" : ""}${lag > 1 ? ` · lag ${lag}` : ""}`;
+  const [down, behind] = plain ? ["asleep", `${lag} to go`] : ["down", `lag ${lag}`];
+  return `${name}${failed ? ` ${down}` : ""}${lag > 1 ? ` · ${behind}` : ""}`;
 }
 
 /** Draws a flag under each reader's offset. Flags that would overlap move apart, and their pointers stay in place. */
-function drawReaders(pen: Pen, tape: Tape, line: Box, xOf: (index: number) => number): void {
+function drawReaders(
+  pen: Pen,
+  tape: Tape,
+  line: Box,
+  xOf: (index: number) => number,
+  plain: boolean,
+): void {
   const { palette } = pen;
   const readers = (tape.readers ?? []).toSorted((a, b) => a.offset - b.offset);
   const right = line.x + line.width;
   const widths = readers.map((reader) =>
-    Math.min(line.width / readers.length - 3, pen.measure(readerText(tape, reader)) + 14),
+    Math.min(line.width / readers.length - 3, pen.measure(readerText(tape, reader, plain)) + 14),
   );
   let free = line.x;
   readers.forEach((reader, i) => {
@@ -173,7 +185,7 @@ function drawReaders(pen: Pen, tape: Tape, line: Box, xOf: (index: number) => nu
     const base = Math.max(x + 10, Math.min(x + width - 10, tip));
     pen.path(`M${tip} ${line.y} L${base - 6} ${line.y + 8} L${base + 6} ${line.y + 8} Z`, { fill });
     pen.rect({ x, y: line.y + 7, width, height: 19 }, 6, { fill });
-    pen.text(readerText(tape, reader), x + width / 2, line.y + 16.5, {
+    pen.text(readerText(tape, reader, plain), x + width / 2, line.y + 16.5, {
       color: palette.surface,
       max: width - 4,
     });

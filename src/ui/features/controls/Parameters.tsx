@@ -20,24 +20,33 @@ interface ParametersProps {
   readonly parameters: readonly Parameter[];
   /** Whether to show the help text inline instead of in a tooltip. */
   readonly roomy: boolean;
+  /** Whether to offer the help text at all. Defaults to true. */
+  readonly explained?: boolean;
 }
 
 /**
  * Renders a control for each parameter: a switch for on/off, a slider for a number, a segmented control for a few
  * values, or a dropdown for many.
  */
-export function Parameters({ parameters, roomy }: ParametersProps) {
+export function Parameters({ parameters, roomy, explained = true }: ParametersProps) {
   return parameters.map((parameter) => (
-    <ParameterControl key={parameter.id} parameter={parameter} roomy={roomy} />
+    <ParameterControl
+      key={parameter.id}
+      parameter={parameter}
+      roomy={roomy}
+      explained={explained}
+    />
   ));
 }
 
 function ParameterControl({
   parameter,
   roomy,
+  explained,
 }: {
   readonly parameter: Parameter;
   readonly roomy: boolean;
+  readonly explained: boolean;
 }) {
   const lab = useLab();
   const now =
@@ -81,6 +90,7 @@ function ParameterControl({
   ) : (
     choose
   );
+  if (!explained) return control;
   const restartNote = parameter.atStart && "Changing it starts a new run with the same seed.";
   if (roomy) {
     return (

@@ -15,10 +15,30 @@ interface ClientFormProps {
   readonly exercise?: Readonly<Record<"keys" | "values" | "servers", readonly string[]>>;
 }
 
+const LABELS = {
+  client: "Client",
+  operation: "Operation",
+  key: "Key",
+  node: "Node",
+  value: "Value",
+  via: "Send to",
+  anywhere: "Any server",
+};
+const CHILD_LABELS: typeof LABELS = {
+  client: "Who",
+  operation: "What to do",
+  key: "Which one",
+  node: "Which helper",
+  value: "What to say",
+  via: "Who to ask",
+  anywhere: "Anyone",
+};
+
 /** A form that sends a request from a client. Selecting a client on the canvas also selects it here. */
 export function ClientForm({ clients, only = null, exercise }: ClientFormProps) {
   const lab = useLab();
   const list = useId();
+  const labels = usePage((page) => (page.level === "five" ? CHILD_LABELS : LABELS));
   const all = usePage((page) => page.manifest?.operations) ?? [];
   const operations = only === null ? all : all.filter(({ f }) => only.includes(f));
   const nodes = usePage((page) => page.manifest?.nodes) ?? [];
@@ -74,7 +94,7 @@ export function ClientForm({ clients, only = null, exercise }: ClientFormProps) 
     >
       {clients.length > 1 && (
         <label>
-          <span>Client</span>
+          <span>{labels.client}</span>
           <select
             required
             value={request.client}
@@ -88,7 +108,7 @@ export function ClientForm({ clients, only = null, exercise }: ClientFormProps) 
         </label>
       )}
       <label>
-        <span>Operation</span>
+        <span>{labels.operation}</span>
         <select
           required
           value={operation?.f ?? ""}
@@ -104,7 +124,7 @@ export function ClientForm({ clients, only = null, exercise }: ClientFormProps) 
       </label>
       {takes("key") && (
         <label>
-          <span>Key</span>
+          <span>{labels.key}</span>
           <select
             required
             value={request.key}
@@ -119,7 +139,7 @@ export function ClientForm({ clients, only = null, exercise }: ClientFormProps) 
       )}
       {operation?.nodeKind !== undefined && (
         <label>
-          <span>Node</span>
+          <span>{labels.node}</span>
           <select
             required
             value={nodes.some(({ id }) => id === request.value) ? request.value : ""}
@@ -138,7 +158,7 @@ export function ClientForm({ clients, only = null, exercise }: ClientFormProps) 
       )}
       {takes("value") && operation?.nodeKind === undefined && (
         <label>
-          <span>Value</span>
+          <span>{labels.value}</span>
           <input
             required
             size={6}
@@ -159,12 +179,12 @@ export function ClientForm({ clients, only = null, exercise }: ClientFormProps) 
       )}
       {exercise && exercise.servers.length > 0 && (
         <label>
-          <span>Send to</span>
+          <span>{labels.via}</span>
           <select
             value={request.via ?? ""}
             onChange={(event) => set({ via: event.target.value || null })}
           >
-            <option value="">Any server</option>
+            <option value="">{labels.anywhere}</option>
             {exercise.servers.map((server) => (
               <option key={server}>{server}</option>
             ))}

@@ -1,6 +1,7 @@
 import { inDisplayOrder } from "../../store/setting-order.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
+import { namesAt } from "../../../worker/messages/names.ts";
 import { Segmented } from "../../components/Segmented.tsx";
 import { Select } from "../../components/Select.tsx";
 import { choicesWith } from "../../../worker/messages/parameters.ts";
@@ -34,9 +35,10 @@ export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
     if ("parameter" in main) return settings.parameters[main.parameter] ?? "";
     return settings.rules[main.rule] === false ? "off" : "on";
   });
+  const reword = usePage((page) => namesAt(page.manifest, page.level)?.reword);
   const setting = manifest && settingOf(manifest, value);
   if (!setting) return null;
-  const { label, help, choices, captions, command } = setting;
+  const { label, help, choices, captions, command } = reword ? reworded(setting, reword) : setting;
   const change = (next: string): void => void lab.interventions.tryIntervene(`${command} ${next}`);
   // On a narrow screen, omit the setting's name if its choices have captions that explain them.
   const showName = !narrow || Object.keys(captions).length === 0;
@@ -72,6 +74,19 @@ export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
       )}
     </div>
   );
+}
+
+/** Returns the setting in the reading level's words. A choice that gets a new name loses its technical caption. */
+function reworded(setting: Setting, reword: (text: string) => string): Setting {
+  const kept = setting.choices.filter(({ label }) => reword(label) === label);
+  return {
+    ...setting,
+    label: reword(setting.label),
+    choices: setting.choices.map((choice) => ({ ...choice, label: reword(choice.label) })),
+    captions: Object.fromEntries(
+      Object.entries(setting.captions).filter(([of]) => kept.some(({ value }) => value === of)),
+    ),
+  };
 }
 
 function settingOf({ lab, parameters, rules }: Manifest, value: string): Setting | null {

@@ -1,5 +1,6 @@
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import { usePage } from "../../components/lab-context.ts";
+import { ChildWords } from "../../components/ChildWords.tsx";
 import { Mark } from "../../components/Mark.tsx";
 import styles from "./Overlays.module.css";
 
@@ -9,7 +10,11 @@ const MANY_NODES = 24;
 
 /** Explains the colors that the canvas doesn't label. */
 export function Legend() {
-  return <LegendList manifest={usePage((page) => page.manifest)} />;
+  return (
+    <ChildWords>
+      <LegendList manifest={usePage((page) => page.manifest)} />
+    </ChildWords>
+  );
 }
 
 /** Bodies and messages carry their own labels, so only the colors of values, and of roles among many nodes, remain. */

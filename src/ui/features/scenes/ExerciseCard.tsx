@@ -1,11 +1,12 @@
 import { Check } from "lucide-react";
-import { lazy, useEffect, useRef } from "react";
+import { Fragment, lazy, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
 import { clientRequests } from "../../store/scripts.ts";
 import { ClientForm } from "../inspect/ClientForm.tsx";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
+import { ChildWords } from "../../components/ChildWords.tsx";
 import { Switch } from "../../components/Switch.tsx";
 import { Parameters } from "../controls/Parameters.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
@@ -149,40 +150,49 @@ function Tools({ exercise: { tools, solution, task } }: { readonly exercise: Exe
   });
   return (
     <div ref={box} tabIndex={-1} role="group" aria-label="Tools" className={styles.tools}>
-      <Parameters
-        parameters={manifest.parameters.filter(({ id }) => named("set").includes(id))}
-        roomy={false}
-      />
+      <ChildWords>
+        <Parameters
+          parameters={manifest.parameters.filter(({ id }) => named("set").includes(id))}
+          roomy={false}
+          explained={!child}
+        />
+      </ChildWords>
       {manifest.rules
         .filter(({ id }) => named("rule").includes(id))
-        .map(({ id, label }) => (
-          <Switch
-            key={id}
-            guards
-            on={rules[id] !== false}
-            onChange={(on) =>
-              void lab.interventions.tryIntervene(`rule ${id} ${on ? "on" : "off"}`)
-            }
-          >
-            {label}
-          </Switch>
+        .map(({ id, label, eli5 }) => (
+          <Fragment key={id}>
+            <ChildWords>
+              <Switch
+                guards
+                on={rules[id] !== false}
+                onChange={(on) =>
+                  void lab.interventions.tryIntervene(`rule ${id} ${on ? "on" : "off"}`)
+                }
+              >
+                {label}
+              </Switch>
+            </ChildWords>
+            {child && <p>{eli5}</p>}
+          </Fragment>
         ))}
-      {sendsRequests && (
-        <ClientForm
-          clients={clients.map(({ id }) => id)}
-          only={operations.length > 0 ? operations : null}
-          exercise={{
-            keys: requests.map(({ key }) => key),
-            values: requests.map(({ value }) => value).filter((value) => !task.includes(value)),
-            servers: requests.some(({ via }) => via !== null) ? servers.map(({ id }) => id) : [],
-          }}
-        />
-      )}
-      {tools.some((tool) => tool.split(" ")[0] === "lie") && (
-        <LazyBoundary>
-          <LieForm only={named("lie").flatMap((words) => words.split(" "))} />
-        </LazyBoundary>
-      )}
+      <ChildWords>
+        {sendsRequests && (
+          <ClientForm
+            clients={clients.map(({ id }) => id)}
+            only={operations.length > 0 ? operations : null}
+            exercise={{
+              keys: requests.map(({ key }) => key),
+              values: requests.map(({ value }) => value).filter((value) => !task.includes(value)),
+              servers: requests.some(({ via }) => via !== null) ? servers.map(({ id }) => id) : [],
+            }}
+          />
+        )}
+        {tools.some((tool) => tool.split(" ")[0] === "lie") && (
+          <LazyBoundary>
+            <LieForm only={named("lie").flatMap((words) => words.split(" "))} />
+          </LazyBoundary>
+        )}
+      </ChildWords>
       {tools.includes("heal") && (
         <Button onClick={() => void lab.interventions.tryIntervene("heal")}>
           {child ? "Fix every line" : "Heal all links"}
@@ -195,7 +205,9 @@ function Tools({ exercise: { tools, solution, task } }: { readonly exercise: Exe
       )}
       {hints.length > 0 && <p>{hints.join(" ").replaceAll("Click", clickWord())}</p>}
       <LazyBoundary>
-        <Dials tools={tools} />
+        <ChildWords>
+          <Dials tools={tools} />
+        </ChildWords>
       </LazyBoundary>
     </div>
   );

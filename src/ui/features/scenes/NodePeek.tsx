@@ -3,6 +3,7 @@ import { lazy } from "react";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import styles from "./Scenes.module.css";
+import { useIsChildTrack } from "./use-lesson-player.ts";
 
 const NodeInspector = lazy(() =>
   import("../inspect/NodeInspector.tsx").then((file) => ({ default: file.NodeInspector })),
@@ -21,7 +22,9 @@ export function NodePeek({ acts }: NodePeekProps) {
   const lab = useLab();
   const node = usePage(({ selected }) => (selected?.type === "node" ? selected.id : null));
   const place = usePage(({ staged }) => staged?.places?.find(({ id }) => id === node));
-  if (node === null) return null;
+  // The inspector's fields have no wording for a child.
+  const child = useIsChildTrack();
+  if (node === null || child) return null;
   return (
     <section
       className={styles.peek}

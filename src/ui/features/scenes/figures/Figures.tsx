@@ -1,7 +1,10 @@
 import { use } from "react";
+import { useStore } from "zustand";
 import type { Figure } from "../../../../worker/messages/frame.ts";
+import { ChildWords } from "../../../components/ChildWords.tsx";
 import { usePage } from "../../../components/lab-context.ts";
 import type { Run } from "../../../store/run.ts";
+import { useIsChildTrack, useLessonPlayer } from "../use-lesson-player.ts";
 import { getFigure } from "./built-in-figures.ts";
 import { Branches } from "./Branches.tsx";
 import { Cells } from "./Cells.tsx";
@@ -37,7 +40,10 @@ export function KeyFigure() {
   );
 }
 
-/** Splits the scene's small figures into the key figure, which only a phone sets apart, and the others. */
+/**
+ * Splits the scene's small figures into the key figure, which only a phone sets apart, and the others. They go with the
+ * student's text, so a child gets only the large figure that an exercise has moved aside.
+ */
 function useSmallFigures(): {
   readonly key: string | undefined;
   readonly others: readonly string[];
@@ -45,7 +51,12 @@ function useSmallFigures(): {
   const names = usePage((page) => page.staged?.figures ?? NONE);
   const shown = usePage((page) => page.staged?.shows);
   const stacked = use(Stacked);
-  const small = names.filter((name) => name !== shown);
+  const child = useIsChildTrack();
+  const large = useStore(
+    useLessonPlayer().state,
+    ({ lesson, scene }) => lesson?.scenes[scene]?.shows,
+  );
+  const small = names.filter((name) => name !== shown && (!child || name === large));
   const key = usePage(({ shown: { figures } }) =>
     stacked ? small.find((name) => !figures[name] || !isCanvasFigure(figures[name])) : undefined,
   );
@@ -93,9 +104,11 @@ export function Captioned({
 }) {
   return figure === null || isCanvasFigure(figure) ? null : (
     <figure className={className}>
-      <figcaption>{figure.title}</figcaption>
-      {renderFigure(figure)}
-      {"below" in figure && <p>{figure.below}</p>}
+      <ChildWords>
+        <figcaption>{figure.title}</figcaption>
+        {renderFigure(figure)}
+        {"below" in figure && <p>{figure.below}</p>}
+      </ChildWords>
       {figure.type === "table" && <DataNote of={figure} />}
     </figure>
   );

@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import type { Manifest } from "./manifest.ts";
+import { namesAt } from "./names.ts";
+
+const manifest = {
+  nodes: [{ id: "n1" }],
+  names: { n1: "A" },
+  childNames: { n1: "Owl", CP: "careful", x: "plan", "web server": "kid", stale: "moldy" },
+} as unknown as Manifest;
+
+test.each([
+  ["down", "asleep"],
+  ["steps down", "steps down"],
+  ["CP mode", "careful mode"],
+  ["one web server", "one kid"],
+  ["web servers", "web servers"],
+  ["Refused", "Not now"],
+  ["stale", "moldy"],
+  ["Saved x = Park", "Saved: Park"],
+  ["write x Park …", "Saving Park…"],
+  ["read menu …", "read menu …"],
+])("a child sees “%s” as “%s,” and a student sees it unchanged", (text, plain) => {
+  expect(namesAt(manifest, "five")!.reword(text)).toBe(plain);
+  expect(namesAt(manifest, "student")!.reword(text)).toBe(text);
+});
