@@ -55,6 +55,7 @@ interface SentNode {
   readonly clock: unknown;
   readonly annotation: string | null;
   readonly outcomes: NodeFrame["outcomes"];
+  readonly overdue: number;
   readonly slow: number;
   readonly traitor: string | null;
   readonly lies: NodeState["lies"];
@@ -141,12 +142,16 @@ export class Frames {
 
   private changedNodes(world: World): NodeFrame[] {
     const frames: NodeFrame[] = [];
+    const deadline = world.time - (this.run.scenario.lab?.stuckAfter ?? Infinity);
     world.nodes.forEach((node, i) => {
       const sent = this.nodes[i];
       const outcomes = this.outcomes.of(node.spec.id);
+      let overdue = 0;
+      for (const { began } of node.calls) if (began < deadline) overdue++;
       const same =
         sent !== undefined &&
         sent.outcomes === outcomes &&
+        sent.overdue === overdue &&
         sent.state === node.state &&
         sent.status === node.status &&
         sent.disk === node.disk &&
@@ -171,8 +176,13 @@ export class Frames {
         lies,
         timers,
         outcomes,
+        overdue,
       };
-      frames.push({ ...this.nodeFrame(node), ...(outcomes && { outcomes }) });
+      frames.push({
+        ...this.nodeFrame(node),
+        ...(outcomes && { outcomes }),
+        ...(overdue > 0 && { overdue }),
+      });
     });
     return frames;
   }

@@ -161,7 +161,7 @@ const VISIBLE = 24;
 
 /** Returns text that is equal for two frames of a node if they look the same, apart from their dials. */
 function lookOf(
-  { view, status, slow, traitor, annotation, lies, outcomes, waitingSince }: NodeFrame,
+  { view, status, slow, traitor, annotation, lies, outcomes, waitingSince, overdue }: NodeFrame,
   dot: boolean,
 ): string {
   if (dot) return `${status} ${traitor} ${view.tone} ${view.shape}`;
@@ -175,5 +175,6 @@ function lookOf(
     lies,
     outcomes,
     waitingSince !== undefined,
+    overdue,
   ]);
 }

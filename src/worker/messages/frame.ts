@@ -105,6 +105,8 @@ export interface NodeFrame {
   readonly outcomes?: Outcomes;
   /** When each of this node's unanswered requests began, in simulated µs. Omitted if there are none. */
   readonly waitingSince?: readonly Micros[];
+  /** How many of those requests have waited longer than the lab guide's `stuckAfter`. Omitted if none has. */
+  readonly overdue?: number;
   /** The node's processing time per event, in simulated µs. It's 0 unless the node has been slowed down. */
   readonly slow: Micros;
   /** The ID of the node's Byzantine behavior, or null if it's honest. */

@@ -43,6 +43,7 @@ export function describeParts(frame: NodeFrame, nameOf: (id: string) => string):
     ...ranges.map(({ label, heat }) => `${label} at ${Math.round(heat * 100)}% load`),
     certificate && describeCertificate(certificate),
     tickets?.length && `tickets ${tickets.map(({ text }) => text).join("; ")}`,
+    frame.overdue && "has waited too long for a response",
     lie !== null && `says ${lie}`,
     outcomes &&
       `recent requests: ${count("served")} served; ${count("degraded")} degraded; ${count("failed")} failed`,

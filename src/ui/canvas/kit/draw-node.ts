@@ -101,7 +101,7 @@ function finishOf(
   frame: NodeFrame,
   own: string | undefined,
 ): Finish {
-  const { edge, broken, good, warning, ink, ink3 } = palette;
+  const { edge, broken, ink, ink3 } = palette;
   const tone = toneOf(frame);
   const gray = palette.tone.crashed;
   if (tone === "crashed")
@@ -116,8 +116,16 @@ function finishOf(
     color: own ?? usual ?? (tone === "plain" ? gray : palette.tone[tone]),
     outline: { stroke: edge, dash: frame.view.shape === "dashed" ? [7, 4] : undefined },
     nameColor: ink,
-    light: frame.status === "paused" || frame.slow > 0 ? warning : good,
+    light: palette[lightOf(frame)],
   };
+}
+
+/** Returns the color of a running server's light. It's green only if nothing is wrong. */
+export function lightOf({ status, slow, overdue, view }: NodeFrame): "good" | "warning" | "broken" {
+  if (view.severity === "bad") return "broken";
+  return status === "paused" || slow > 0 || overdue || view.severity === "warning"
+    ? "warning"
+    : "good";
 }
 
 function drawBody(pen: Pen, position: NodePosition, frame: NodeFrame, finish: Finish): void {
@@ -174,7 +182,7 @@ function drawOwnCrowd(
   const grid = full
     ? { ...crowd, y: 60, height: 56 }
     : { x: crowd.x, y: crowd.y, width: 66, height: 55 };
-  drawOutcomes(pen, grid, frame.outcomes?.recent ?? []);
+  drawOutcomes(pen, grid, frame);
   pen.plates.push(crowd);
 }
 
@@ -236,7 +244,7 @@ function drawInsides(
     width: slots.outcomes.width - taken,
   };
   if (kind === "user" && hasCells && !slots.cells) drawCells(pen, free, view.cells, down);
-  else drawOutcomes(pen, free, frame.outcomes?.recent ?? []);
+  else drawOutcomes(pen, free, frame);
 }
 
 /** Returns what a Byzantine node claims, or null if it isn't known to lie. */

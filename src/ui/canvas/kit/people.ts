@@ -5,13 +5,15 @@ import { centerOf, type Box } from "../geometry.ts";
 import { LINE_HEIGHT } from "./anatomy.ts";
 import type { Pen } from "./pen.ts";
 
-export type Mood = "happy" | "neutral" | "sad";
+export type Mood = "happy" | "neutral" | "worried" | "sad";
 
 const MOUTHS: Readonly<Record<Mood, string>> = {
   happy: "M-7 -14 Q0 -7 7 -14",
   neutral: "M-5 -11 L5 -11",
+  worried: "M-8 -10 Q-5 -14 -3 -11 Q0 -8 3 -11 Q5 -14 8 -10",
   sad: "M-7 -9 Q0 -16 7 -9",
 };
+const SWEAT = "M27 -41 Q35 -29 27 -28 Q19 -29 27 -41 Z";
 const LONG_HAIR = "M-21 -24 Q-29 0 -27 12 L27 12 Q29 0 21 -24 Z";
 const SHIRT = "M-29 32 L-29 26 Q-29 7 -8 5 Q0 13 8 5 Q29 7 29 26 L29 32 Z";
 const BANGS = "M-21 -22 C-21 -50 21 -50 21 -22 Q6 -24 -3 -35 Q-9 -25 -21 -22 Z";
@@ -19,9 +21,18 @@ const SHORT_HAIR = "M-21 -25 C-20 -51 20 -51 21 -25 Q15 -34 0 -34 Q-15 -34 -21 -
 /** The index in `Palette.terms` of each person's shirt color. */
 const SHIRTS = [7, 5, 0, 1];
 
-/** Returns the mood after the latest outcomes. A crowd's mood follows more of them than one user's does. */
-export function moodOf({ outcomes, status }: NodeFrame, crowd: boolean): Mood {
-  if (!outcomes || status === "crashed") return "neutral";
+/**
+ * Returns the mood after the latest outcomes. A crowd's mood follows more of them than one user's does. Someone who has
+ * waited too long is worried, and so is a crowd in which a tenth have.
+ */
+export function moodOf({ outcomes, status, overdue = 0 }: NodeFrame, crowd: boolean): Mood {
+  if (status === "crashed") return "neutral";
+  const mood = outcomes ? moodAfter(outcomes, crowd) : "neutral";
+  const tolerated = crowd ? (outcomes?.recent.length ?? 0) / 10 : 0;
+  return mood !== "sad" && overdue > tolerated ? "worried" : mood;
+}
+
+function moodAfter(outcomes: NonNullable<NodeFrame["outcomes"]>, crowd: boolean): Mood {
   if (!crowd) return outcomes.latest.service === "served" ? "happy" : "sad";
   const { recent } = outcomes;
   const share = (service: Service) =>
@@ -41,6 +52,7 @@ function drawBust(pen: Pen, look: number, mood: Mood, shirt?: string): void {
   pen.path(long ? BANGS : SHORT_HAIR, { fill: hair[i], stroke: edge });
   for (const x of [-7, 7]) pen.disc(x, -21, 2.2, { fill: face });
   pen.path(MOUTHS[mood], { stroke: face });
+  if (mood === "worried") pen.path(SWEAT, { fill: terms[0]!.fill });
 }
 
 /** Draws a user around the origin. `look` selects the person, and `shirt` overrides the color of the shirt. */
@@ -62,11 +74,26 @@ export function drawCrowd(pen: Pen, mood: Mood): void {
   pen.at({ x: 0, y: 5 }, 0.84, () => drawBust(pen, 2, mood));
 }
 
-/** Fills a box with the latest outcomes, oldest first: a dot if served, a ring if degraded, and a cross if failed. */
-export function drawOutcomes(pen: Pen, box: Box, recent: readonly Service[]): void {
+/** The most hourglasses that a node shows, so that they don't crowd out its outcomes. */
+const MAX_HOURGLASSES = 3;
+
+/** Returns the marks for a node's requests: its latest outcomes, and then the requests that have waited too long. */
+export function outcomeMarks({ outcomes, overdue = 0 }: NodeFrame): (Service | "overdue")[] {
+  const waiting = Array.from(
+    { length: Math.min(overdue, MAX_HOURGLASSES) },
+    () => "overdue" as const,
+  );
+  return [...(outcomes?.recent ?? []), ...waiting];
+}
+
+/**
+ * Fills a box with a node's latest requests, oldest first: a dot if served, a ring if degraded, a cross if failed, and
+ * an hourglass if overdue.
+ */
+export function drawOutcomes(pen: Pen, box: Box, frame: NodeFrame): void {
   const step = box.width >= 140 || box.height < 24 ? 14 : 11;
   const columns = Math.floor(box.width / step);
-  const shown = recent.slice(-columns * Math.floor(box.height / step));
+  const shown = outcomeMarks(frame).slice(-columns * Math.floor(box.height / step));
   if (shown.length === 0) return;
   const width = Math.min(columns, shown.length) * step;
   const left = box.x + (box.width - width) / 2;
@@ -79,6 +106,13 @@ export function drawOutcomes(pen: Pen, box: Box, recent: readonly Service[]): vo
       if (one !== service) return;
       const x = left + ((i % columns) + 0.5) * step;
       const y = box.y + 1 + (Math.floor(i / columns) + 0.5) * step;
+      if (one === "overdue") {
+        ctx.moveTo(x - r, y - r - 1);
+        ctx.lineTo(x + r, y - r - 1);
+        ctx.lineTo(x - r, y + r + 1);
+        ctx.lineTo(x + r, y + r + 1);
+        return ctx.closePath();
+      }
       if (one !== "failed") return circle(ctx, x, y, one === "served" ? r + 0.8 : r);
       for (const side of [-r, r]) {
         ctx.moveTo(x - side, y - r);
@@ -86,11 +120,12 @@ export function drawOutcomes(pen: Pen, box: Box, recent: readonly Service[]): vo
       }
     });
     const stroke = service === "failed" ? palette.broken : palette.warning;
-    pen.paint(service === "served" ? { fill: palette.good } : { stroke, width: 2.2 });
+    if (service === "overdue") pen.paint({ fill: stroke, stroke, width: 1 });
+    else pen.paint(service === "served" ? { fill: palette.good } : { stroke, width: 2.2 });
   }
   pen.sign(
     box,
-    "The latest requests. A dot was served, a ring was stale or degraded, and a cross failed.",
+    "The latest requests. A dot was served, a ring was stale or degraded, a cross failed, and an hourglass is taking too long.",
   );
 }
 
@@ -110,6 +145,11 @@ export function speechOf(frame: NodeFrame, ownWords: boolean): Speech | null {
   const { view, outcomes, waitingSince, annotation } = frame;
   const caption = view.caption || null;
   if (frame.status === "crashed") return null;
+  if (frame.overdue)
+    return {
+      text: caption ?? "Still waiting…",
+      severity: view.severity === "bad" ? "bad" : "warning",
+    };
   if (!outcomes || (waitingSince && caption !== null)) {
     const severity = view.severity ?? "plain";
     return caption === null ? null : { text: caption, note: annotation ?? undefined, severity };

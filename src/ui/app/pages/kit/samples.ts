@@ -363,6 +363,11 @@ const messages: Sample[] = [
     nodes: [{ id: "Alice", body: "user", view: { caption: "read x …" } }],
   },
   {
+    title: "Overdue",
+    text: "has waited too long",
+    nodes: [{ id: "Alice", body: "user", frame: { ...outcomes("oooo"), overdue: 1 } }],
+  },
+  {
     title: "Outcomes",
     text: "served, degraded, or failed",
     nodes: [

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import type { NodeFrame } from "../../../worker/messages/frame.ts";
+import { lightOf } from "./draw-node.ts";
+import { moodOf, outcomeMarks, speechOf } from "./people.ts";
+
+function servedNode(times: number, more: object = {}): NodeFrame {
+  const recent = Array.from({ length: times }, () => "served");
+  const outcomes = { latest: { service: "served", text: "Done" }, recent };
+  return { status: "up", slow: 0, view: {}, outcomes, ...more } as unknown as NodeFrame;
+}
+
+test("a user who has waited too long looks it, whatever the last answer was", () => {
+  const waiting = servedNode(1, { waitingSince: [0], overdue: 1 });
+  expect(moodOf(servedNode(1, { waitingSince: [0] }), false)).toBe("happy");
+  expect(moodOf(waiting, false)).toBe("worried");
+  expect(speechOf(waiting, false)).toEqual({ text: "Still waiting…", severity: "warning" });
+  expect(outcomeMarks(waiting)).toEqual(["served", "overdue"]);
+});
+
+test("a crowd worries once more than a tenth of it has waited too long", () => {
+  expect([4, 5].map((overdue) => moodOf(servedNode(40, { overdue }), true))).toEqual([
+    "happy",
+    "worried",
+  ]);
+});
+
+test("a server's light isn't green while it's stalled or its request hangs", () => {
+  const states = [
+    {},
+    { overdue: 1 },
+    { view: { severity: "warning" } },
+    { view: { severity: "bad" } },
+  ];
+  expect(states.map((state) => lightOf(servedNode(1, state)))).toEqual([
+    "good",
+    "warning",
+    "warning",
+    "broken",
+  ]);
+});
