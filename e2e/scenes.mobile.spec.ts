@@ -56,3 +56,13 @@ test("a tap on “Next” doesn't carry over to another page", async ({ page }) 
   await expect.poll(() => page.evaluate(() => window.netsplit.state()?.scenario)).toBe("quorum");
   await expect(page).toHaveURL(/#\/quorum\/lab/);
 });
+
+test("a crowded scene lists the words that the canvas has no room for", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const items = page.getByRole("list", { name: "Status" }).getByRole("listitem");
+  await page.goto("./#/consistent-hashing?scene=1.2");
+  await expect(items.first()).toHaveText(/^Alice Read k16 = pizza/);
+  await page.goto("./#/client-server?scene=1.3");
+  await expect(page.getByText("Alice has her ticket.").first()).toBeVisible();
+  await expect(items).toHaveCount(0);
+});

@@ -174,6 +174,11 @@ export function layOut(
   };
 }
 
+/** Returns how much of each node a layout draws. */
+export function detailOf({ dots, positions }: Layout): Detail | "dots" {
+  return dots ? "dots" : (positions.values().next().value?.anatomy?.detail ?? "full");
+}
+
 /** Returns the geometry of a body whose center is `at`. */
 function placeBody(anatomy: Anatomy, at: Point, scale: number) {
   const box = placeBox(anatomy.body, at, scale);

@@ -12,6 +12,7 @@ import { MIN_FONT_SIZE } from "./kit/pen.ts";
 import { Painter } from "./painter.ts";
 import type { Zoom } from "./renderer.ts";
 import { headingOn, nearestOn, pointOn } from "./link-paths.ts";
+import { detailOf } from "./layout.ts";
 import { pathOfTarget, Planner, type Plan } from "./plan.ts";
 import type { Scene, CanvasView, CanvasHandlers, Taps, Target } from "./scene.ts";
 import styles from "./canvas.module.css";
@@ -292,7 +293,10 @@ class MountedCanvas implements CanvasView, InteractionHost {
 
   private updatePlan(scene: Scene): void {
     const { width, height } = this.box();
+    const before = this.plan?.layout;
     this.plan = this.planner.of(scene, width, height);
+    // The page shows the words that this level of detail leaves out.
+    if (this.plan.layout !== before) this.root.dataset["detail"] = detailOf(this.plan.layout);
     this.painter.setPlan(this.plan, this.width, this.height);
   }
 

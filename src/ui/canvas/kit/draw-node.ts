@@ -235,6 +235,11 @@ function drawInsides(
   if (slots.threads && view.threads) drawThreads(pen, slots.threads, view.threads);
   if (slots.tapes && view.tapes)
     drawTapes(pen, anatomy, view.tapes, { range, slide, down, plain: quiet });
+  // A small user has no bubble, but its margin has room for the latest outcome.
+  if (kind === "user" && anatomy.detail === "small") {
+    const { x, y, width, height } = anatomy.body;
+    drawOutcomes(pen, { x: x + width + 3, y: y + height - 16, width: 14, height: 15 }, frame);
+  }
   if (!slots.outcomes?.height) return;
   // A user that holds something, such as a version, shows it in place of the outcomes.
   const taken = kind === "user" && anatomy.detail !== "full" && (view.badge || view.ring) ? 46 : 0;

@@ -3,6 +3,7 @@ import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import type { Question, SceneLesson, ScenePart } from "../../../lessons/catalog/lesson-scenes.ts";
 import { linkToReference } from "../../store/routes.ts";
+import { CanvasNotes } from "./CanvasNotes.tsx";
 import { EndOfLesson } from "./EndOfLesson.tsx";
 import { Figures } from "./figures/Figures.tsx";
 import { NodePeek } from "./NodePeek.tsx";
@@ -101,6 +102,7 @@ function CurrentPart({ lesson, here, brief }: CurrentPartProps) {
   const { number, total } = countScenes(lesson, scene);
   return (
     <>
+      {(exercise || here.type === "beat") && <CanvasNotes />}
       {exercise ? null : here.type === "question" ? (
         <QuestionCard question={here} />
       ) : (
