@@ -13,8 +13,10 @@ export interface Highlight {
   readonly only: boolean;
 }
 
-/** How far a dimmed color is blended into the background, from 0 to 1. */
+/** How far the color of a dimmed link or message is blended into the background, from 0 to 1. */
 const DIM_AMOUNT = 0.68;
+/** The same for a node, which keeps most of its color, because gray means crashed. */
+const NODE_DIM_AMOUNT = 0.4;
 
 export function isNodeHighlighted(highlight: Highlight | null, node: string): boolean {
   return highlight === null || highlight.nodes.has(node);
@@ -37,21 +39,29 @@ export function isPairHighlighted(highlight: Highlight | null, a: string, b: str
   return isDirectionHighlighted(highlight, a, b) || isDirectionHighlighted(highlight, b, a);
 }
 
-const cache = new WeakMap<Palette, Palette>();
+/** Returns the palette for links and messages that aren't highlighted. */
+export const dimPalette = dimmer(DIM_AMOUNT);
+/** Returns the palette for nodes that aren't highlighted. */
+export const dimNodePalette = dimmer(NODE_DIM_AMOUNT);
 
-/** Returns a dimmed copy of the palette, with every color blended into the background. */
-export function dimPalette(palette: Palette): Palette {
-  const known = cache.get(palette);
-  if (known) return known;
-  const { paper } = palette;
-  const fade = <T>(value: T): T =>
-    typeof value === "string"
-      ? (interpolateRgb(value, paper)(DIM_AMOUNT) as T)
-      : Array.isArray(value)
-        ? (value.map(fade) as T)
-        : (Object.fromEntries(Object.entries(value as object).map(([k, v]) => [k, fade(v)])) as T);
-  const { text, mono, paper: _, ...colors } = palette;
-  const faded: Palette = { ...fade(colors), paper, text, mono };
-  cache.set(palette, faded);
-  return faded;
+/** Creates a cached function that blends every color of a palette into the background. */
+function dimmer(amount: number): (palette: Palette) => Palette {
+  const cache = new WeakMap<Palette, Palette>();
+  return (palette) => {
+    const known = cache.get(palette);
+    if (known) return known;
+    const { paper } = palette;
+    const fade = <T>(value: T): T =>
+      typeof value === "string"
+        ? (interpolateRgb(value, paper)(amount) as T)
+        : Array.isArray(value)
+          ? (value.map(fade) as T)
+          : (Object.fromEntries(
+              Object.entries(value as object).map(([k, v]) => [k, fade(v)]),
+            ) as T);
+    const { text, mono, paper: _, ...colors } = palette;
+    const faded: Palette = { ...fade(colors), paper, text, mono };
+    cache.set(palette, faded);
+    return faded;
+  };
 }

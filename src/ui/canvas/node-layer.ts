@@ -4,7 +4,7 @@ import type { Palette } from "./colors.ts";
 import { drawCompactNode } from "./compact-nodes.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Box } from "./geometry.ts";
-import { dimPalette, isNodeHighlighted } from "./highlight.ts";
+import { dimNodePalette, isNodeHighlighted } from "./highlight.ts";
 import { drawDial, isTurning } from "./kit/dials.ts";
 import { drawNode, type DrawnNode } from "./kit/draw-node.ts";
 import { ringColor } from "./kit/hash-ring.ts";
@@ -148,7 +148,7 @@ export class NodeLayer {
 }
 
 function paletteOf({ highlight }: Scene, palette: Palette, id: string): Palette {
-  return isNodeHighlighted(highlight, id) ? palette : dimPalette(palette);
+  return isNodeHighlighted(highlight, id) ? palette : dimNodePalette(palette);
 }
 
 /** Returns how far a transition has come at a simulated time, from 0 to 1. It starts fast and ends slowly. */
