@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { boxesOverlap, grow, placeBox, union } from "./geometry.ts";
+import { boxesOverlap, distanceToBox, grow, placeBox, union } from "./geometry.ts";
 import { linkName } from "./handles.ts";
 import { layOut, repaintBox } from "./layout.ts";
-import { pathsOf, distanceToPath, scriptName, pairsOf, statesOf } from "./link-paths.ts";
+import { pathsOf, pointOn, distanceToPath, scriptName, pairsOf, statesOf } from "./link-paths.ts";
 
 const ids = ["n1", "n2", "n3", "n4", "n5", "c1", "c2"];
 const around: Manifest["nodes"] = ids.map((id, i) => ({
@@ -209,5 +209,24 @@ describe("footprints", () => {
     };
     expect(bodiesWith(0.9)).toEqual(["db"]);
     expect(bodiesWith(0.2)).toEqual([]);
+  });
+});
+
+describe("a user's link", () => {
+  it.each([
+    ["bubble", { x: 0.75, y: 0.1 }],
+    ["outcomes", { x: 0.5, y: 0.9 }],
+  ] as const)("stays out of the %s", (part, place) => {
+    const nodes = [
+      { id: "c1", kind: "client", place: { x: 0.5, y: 0.45 } },
+      { id: "n1", kind: "server", place },
+    ];
+    const layout = layOut(nodes, 900, 520, false, { exact: true });
+    const manifest = { nodes, links: [{ from: "c1", to: "n1" }] } as unknown as Manifest;
+    const [path] = pathsOf(pairsOf(manifest), layout).listed;
+    const user = layout.positions.get("c1")!;
+    const box = grow(placeBox(user.anatomy!.slots[part]!, user, user.scale), -2);
+    for (let t = 0; t <= 1; t += 0.02)
+      expect(distanceToBox(pointOn(path!, t), box)).toBeGreaterThan(0);
   });
 });

@@ -7,6 +7,8 @@ import {
   distanceToSegment,
   exitPoint,
   grow,
+  placeBox,
+  type Box,
   type Point,
 } from "./geometry.ts";
 import type { Layout, NodePosition } from "./layout.ts";
@@ -195,7 +197,14 @@ function portOf(node: NodePosition, target: Point): Point {
   if (entersQueue(node, target)) return { x: node.box.x, y: node.y };
   // A person's name is part of the solid box, but a link that leaves sideways or upward starts at the picture.
   const side = exitPoint(node.box, node, target);
-  return side.y < node.box.y + node.box.height * 0.8 ? side : exitPoint(solid, node, target);
+  const port = side.y < node.box.y + node.box.height * 0.8 ? side : exitPoint(solid, node, target);
+  // A link that would run through the outcomes under the node starts below them.
+  const outcomes = anatomy.slots.outcomes && placeBox(anatomy.slots.outcomes, node, node.scale);
+  if (!outcomes || outcomes.y < node.box.y + node.box.height) return port;
+  const share = (outcomes.y + outcomes.height - node.y) / (target.y - node.y);
+  if (share <= 0 || share > 0.5) return port;
+  const below = { x: node.x + (target.x - node.x) * share, y: outcomes.y + outcomes.height };
+  return Math.abs(below.x - node.x) < outcomes.width / 2 ? below : port;
 }
 
 /** The gap between the end of a link and a node that is drawn as a dot, in pixels. */
@@ -246,29 +255,55 @@ function toward(from: Point, to: Point, by: number): Point {
   };
 }
 
-/** Returns how far a link must curve, in pixels, to avoid passing through a third node. */
+/** The curves to try, in order, as multiples of a node's size. */
+const BENDS = [0, 0.4, -0.4, 0.8, -0.8, 1.25, -1.35, 1.8, -2, 2.6, -2.8];
+/** How many of those a link tries in order to miss a bubble. A wider curve is worse than passing behind it. */
+const GENTLE_BENDS = 7;
+
+/**
+ * Returns how far a link must curve, in pixels, to avoid passing through a third node. If a gentle curve is enough, it
+ * also avoids every speech bubble and row of outcomes.
+ */
 function bend(a: NodePosition, b: NodePosition, positions: readonly NodePosition[]): number {
+  const bodies = positions.flatMap((other) =>
+    other === a || other === b ? [] : [grow(other.solid, 5)],
+  );
+  const speech = positions.flatMap((node) =>
+    [node.anatomy?.slots.bubble, node.anatomy?.slots.outcomes].flatMap((slot) =>
+      slot?.height ? [placeBox(slot, node, node.scale)] : [],
+    ),
+  );
+  // A link into a queue has its own curve.
+  const gentle = entersQueue(a, b) || entersQueue(b, a) ? [] : BENDS.slice(0, GENTLE_BENDS);
+  return bendAround(a, b, [...bodies, ...speech], gentle) ?? bendAround(a, b, bodies, BENDS) ?? 0;
+}
+
+/** Returns the first of the curves that misses all the boxes, in pixels, or null if none does. */
+function bendAround(
+  a: NodePosition,
+  b: NodePosition,
+  boxes: readonly Box[],
+  bends: readonly number[],
+): number | null {
   const size = Math.max(a.r, b.r) * 1.2;
   const length = Math.max(1, distance(a, b));
   // Try curving up first, because a node's data is drawn below it. Longer links curve farther so that they don't
   // overlap shorter ones.
   const up = b.x >= a.x ? -1 : 1;
-  for (const by of [0, 0.4, -0.4, 0.8, -0.8, 1.25, -1.35, 1.8, -2, 2.6, -2.8]) {
+  for (const by of bends) {
     const bulge = up * by * (size + length * 0.035);
     const control = {
       x: (a.x + b.x) / 2 - ((b.y - a.y) / length) * bulge * 2,
       y: (a.y + b.y) / 2 + ((b.x - a.x) / length) * bulge * 2,
     };
-    const free = positions.every((position) => {
-      if (position.id === a.id || position.id === b.id) return true;
-      const body = grow(position.solid, 5);
+    const free = boxes.every((box) => {
       for (let i = 1; i < 24; i++)
-        if (distanceToBox(curve(a, control, b, i / 24), body) === 0) return false;
+        if (distanceToBox(curve(a, control, b, i / 24), box) === 0) return false;
       return true;
     });
     if (free) return bulge;
   }
-  return 0;
+  return null;
 }
 
 function curve(a: Point, control: Point, b: Point, t: number): Point {
