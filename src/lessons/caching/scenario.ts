@@ -73,7 +73,13 @@ function variantOf({ servers, policy }: Choices) {
     links,
     renderers: renderersFor(web.length > 3),
     names: { ...named((i) => `Web ${i + 1}`), cache: "Cache", db: "Database" },
-    childNames: { ...named((i) => KIDS[i] ?? `Kid ${i + 1}`), cache: "Board", db: "Cook" },
+    childNames: {
+      ...named((i) => KIDS[i] ?? `Kid ${i + 1}`),
+      cache: "Board",
+      db: "Cook",
+      "web server": "hungry kid",
+      "waiting for the database": "running to the kitchen",
+    },
   };
 }
 

@@ -28,8 +28,8 @@ const web: StateStyle = {
   legend: "web server",
 };
 const loading: StateStyle = { ...web, tone: "candidate", legend: "waiting for the database" };
-const cache: StateStyle = { role: "empty", tone: "follower", shape: "square", legend: "cache" };
-const db: StateStyle = { role: "database", tone: "follower", shape: "hexagon", legend: "database" };
+const cache: StateStyle = { role: "empty", tone: "follower", shape: "square" };
+const db: StateStyle = { role: "database", tone: "follower", shape: "hexagon" };
 
 const valueOf = ({ value }: Pick<Copy, "value">) => formatValue(value);
 /** Gives a message the color of the value that it carries. */
@@ -60,7 +60,7 @@ const styles: MessageStyles<CachingMessage> = {
   Updated: { glyph: "circle", tone: "client", label: "written" },
 };
 
-export const legend = createLegend([{ web, loading, cache, db }], styles);
+export const legend = createLegend([{ web, loading }], styles);
 
 /** Returns a stored value as a row for the canvas and as a cell for the state table. */
 function contents(copy?: Copy | null, expires?: string) {

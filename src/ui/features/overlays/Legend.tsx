@@ -17,6 +17,15 @@ export function Legend() {
   );
 }
 
+/** Explains the dots in a lesson's scene that has too many nodes to name. */
+export function SceneLegend() {
+  const crowded = usePage(
+    ({ staged, manifest }) =>
+      staged?.shows === null && (staged.places ?? manifest?.nodes ?? []).length > MANY_NODES,
+  );
+  return crowded ? <Legend /> : null;
+}
+
 /** Bodies and messages carry their own labels, so only the colors of values, and of roles among many nodes, remain. */
 export function legendOf(manifest: Manifest | null | undefined): Manifest["legend"] {
   const crowded = (manifest?.nodes.length ?? 0) > MANY_NODES;

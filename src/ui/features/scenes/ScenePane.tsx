@@ -3,6 +3,7 @@ import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import type { Question, SceneLesson, ScenePart } from "../../../lessons/catalog/lesson-scenes.ts";
 import { linkToReference } from "../../store/routes.ts";
+import { SceneLegend } from "../overlays/Legend.tsx";
 import { CanvasNotes } from "./CanvasNotes.tsx";
 import { EndOfLesson } from "./EndOfLesson.tsx";
 import { Figures } from "./figures/Figures.tsx";
@@ -103,6 +104,7 @@ function CurrentPart({ lesson, here, brief }: CurrentPartProps) {
   return (
     <>
       {(exercise || here.type === "beat") && <CanvasNotes />}
+      <SceneLegend />
       {exercise ? null : here.type === "question" ? (
         <QuestionCard question={here} />
       ) : (
