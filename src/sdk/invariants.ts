@@ -90,7 +90,10 @@ export function checkedUnless<M>(
  * The evidence for a violation: a simple explanation (`eli5`), a technical one (`expert`), and the nodes and trace
  * events involved. An event ID of 0 stands for no event and is ignored.
  */
-export type ViolationEvidence = Required<Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">>;
+export type ViolationEvidence = Required<
+  Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">
+> &
+  Pick<CheckResult, "entries">;
 
 /** Creates a report of a violation. An invariant's handler returns this report in place of its next state. */
 export function violated(proof: ViolationEvidence): Violation {

@@ -32,6 +32,8 @@ export interface CheckResult {
   /** The nodes and trace events that serve as evidence. */
   readonly nodes?: readonly NodeId[];
   readonly events?: readonly EventId[];
+  /** The log entries that serve as evidence, each by the name of its log and its index. */
+  readonly entries?: readonly { readonly log: string; readonly index: number }[];
 }
 
 export const HOLDS: CheckResult = { verdict: "holds" };

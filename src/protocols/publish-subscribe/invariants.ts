@@ -24,6 +24,9 @@ const violation = (
     ...violations[how](event.node, at, offsetIn(known, at)),
     nodes: [event.node],
     events: [event.id],
+    ...(how === "skipped" && {
+      entries: [{ log: `P${at.partition}`, index: offsetIn(known, at) }],
+    }),
   });
 
 const noneSkipped = defineInvariant<Offsets>({

@@ -1,5 +1,9 @@
 import type { StoreApi } from "zustand/vanilla";
-import { flaggedNodes, highlightedNodes } from "../features/overlays/highlighted.ts";
+import {
+  flaggedNodes,
+  flaggedVerdicts,
+  highlightedNodes,
+} from "../features/overlays/highlighted.ts";
 import { mountCanvas } from "../canvas/mount.ts";
 import type { Highlight } from "../canvas/highlight.ts";
 import type { Insets, Scene, CanvasView, CanvasHandlers } from "../canvas/scene.ts";
@@ -9,6 +13,7 @@ import type { SceneView } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { droppedSince } from "./dropped-messages.ts";
+import { withFlaggedEntries } from "./flagged-entries.ts";
 import { SceneFilter } from "./scene-filter.ts";
 import { nameScene } from "./name-scene.ts";
 import { namesAt } from "../../worker/messages/names.ts";
@@ -96,11 +101,15 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     .find((figure) => figure?.type === "ring");
   const actsDirectly =
     (!inLesson || staged?.direct === true) && shown.live === lab.live && !manifest.recording;
+  const visible = staged
+    ? sceneFilter.of(staged, manifest, run)
+    : { manifest, nodes: run.nodes, network: run.network };
   const scene: Scene = {
-    manifest,
-    nodes: run.nodes,
-    network: run.network,
-    ...(staged ? sceneFilter.of(staged, manifest, run) : {}),
+    ...visible,
+    nodes: withFlaggedEntries(
+      visible.nodes,
+      flaggedVerdicts(run, staged?.flags)[0]?.result.entries,
+    ),
     highlight: toHighlight(staged?.light ?? null),
     rings: staged?.rings ?? "all",
     ...canvasFigures(run, staged?.figures ?? labFigures(manifest)),

@@ -52,7 +52,11 @@ export function drawMarks(
   } else if (status === "paused") drawSign(pen, corner, "M-3 -4 L-3 4 M3 -4 L3 4", 2.6);
   else if (frame.slow > 0) drawSign(pen, corner, "M-4 -5 L4 -5 L-4 5 L4 5 Z M-1 4 L1 4", 1.7);
   if (!inViolation) return;
-  const at = { x: body.x - 5, y: body.y + body.height - 10 };
+  // A queue and its length take the left side.
+  const at = {
+    x: anatomy.slots.queue ? body.x + body.width + 5 : body.x - 5,
+    y: body.y + body.height - 10,
+  };
   pen.disc(at.x, at.y, 9, { fill: palette.broken });
   pen.text("!", at.x, at.y, { weight: 800, color: palette.surface });
 }

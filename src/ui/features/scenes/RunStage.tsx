@@ -38,13 +38,14 @@ export function RunStage({ store, paired, children }: RunStageProps) {
 function Flags({ run, ids }: { readonly run: Run; readonly ids: readonly string[] | undefined }) {
   const invariants = usePage((page) => page.manifest?.invariants);
   const child = usePage((page) => page.level === "five");
+  // A long title has its name before a colon.
   const titles = flaggedVerdicts(run, ids).flatMap(
-    ({ id }) => invariants?.find((invariant) => invariant.id === id)?.title ?? [],
+    ({ id }) => invariants?.find((invariant) => invariant.id === id)?.title.split(":")[0] ?? [],
   );
   return titles.length === 0 ? null : (
     <p className={styles.flag}>
       <OctagonAlert aria-hidden="true" />
-      {child ? "Uh-oh!" : `Violated: ${titles.join("; ")}`}
+      <span>{child ? "Uh-oh!" : `Violated: ${titles.join("; ")}`}</span>
     </p>
   );
 }
