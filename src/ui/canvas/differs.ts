@@ -18,6 +18,7 @@ export function differs(a: Scene, b: Scene): boolean {
     a.tool !== b.tool ||
     a.overTcp !== b.overTcp ||
     a.playing !== b.playing ||
+    a.scrubbing !== b.scrubbing ||
     a.speed !== b.speed ||
     a.dark !== b.dark ||
     a.reducedMotion !== b.reducedMotion ||

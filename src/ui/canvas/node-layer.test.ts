@@ -48,3 +48,29 @@ describe("a change to a node", () => {
     expect(repaints).toEqual([1, 1, 0]);
   });
 });
+
+describe("dragging the playhead", () => {
+  const dragging = { playing: false, scrubbing: true };
+  /** Drags from 1 s to each of the times, across a change, and returns the fade's progress at each. */
+  function drag(times: readonly number[], last: object = dragging) {
+    const layer = new NodeLayer();
+    layer.update(frameAt(1_000_000, { caption: "idle" }, dragging), true);
+    return times.map((time, i) => {
+      layer.update(
+        frameAt(time, { caption: "busy" }, i === times.length - 1 ? last : dragging),
+        false,
+      );
+      return layer.fades(time)[0]?.progress;
+    });
+  }
+
+  it("shows a transition in either direction, and holds it while the playhead does", () => {
+    expect(drag([1_050_000, 1_050_000, 1_100_000])).toEqual([0.75, 0.75, undefined]);
+    expect(drag([950_000, 950_000, 900_000])).toEqual([0.75, 0.75, undefined]);
+  });
+
+  it("shows the settled state after a long jump and on release", () => {
+    expect(drag([3_000_000])).toEqual([undefined]);
+    expect(drag([1_050_000, 1_050_000], { playing: false })).toEqual([0.75, undefined]);
+  });
+});

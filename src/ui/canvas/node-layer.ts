@@ -19,7 +19,7 @@ const TRANSITION = 200_000;
 const RING_STEPS = 12;
 
 interface Transition {
-  /** When the change was first drawn, and how long it takes, in simulated µs. */
+  /** When the transition starts, and how long it takes, in simulated µs. The duration is negative if time runs backward. */
   readonly began: number;
   readonly duration: number;
   /** Where the node's tapes ended before. If set, new entries slide in. Otherwise, the new look fades in. */
@@ -31,25 +31,33 @@ export class NodeLayer {
   private readonly drawn = new Map<string, DrawnNode>();
   private readonly transitions = new Map<string, Transition>();
   private range: TapeRange = { first: 0, end: 0 };
+  /** The simulated time of the previous frame, in µs. */
+  private time = 0;
   private highlighted: readonly string[] = [];
 
   /**
    * Takes note of the next frame. Returns the nodes to repaint, and those of them whose old look is needed for a fade.
-   * A paused or scrubbed run has no transitions, so that it always shows the state at the playhead.
+   * A run at rest has no transitions, so that it always shows the state at the playhead.
    */
   update(
     { scene, plan, time }: RenderFrame,
     everything: boolean,
   ): { changed: Set<string>; fading: string[] } {
     const { dots } = plan.layout;
-    const animated = scene.playing && !scene.reducedMotion && !dots && !everything;
+    const moving = scene.playing || scene.scrubbing === true;
+    const animated = moving && !scene.reducedMotion && !dots && !everything;
+    // A dragged playhead can jump. Counting from where it was makes a long jump land on the settled state.
+    const began = scene.playing ? time : this.time;
+    const duration = TRANSITION * scene.speed * (time < began ? -1 : 1);
+    const starts = scene.playing || (time !== began && (time - began) / duration < 1);
+    this.time = time;
     const changed = new Set<string>();
     const fading: string[] = [];
     if (everything) for (const known of [this.seen, this.drawn]) known.clear();
     for (const [id, transition] of this.transitions) {
       if (transition.ends) changed.add(id);
-      if (!animated || time < transition.began || progressOf(transition, time) >= 1)
-        this.transitions.delete(id);
+      const share = (time - transition.began) / transition.duration;
+      if (!animated || share < 0 || share >= 1) this.transitions.delete(id);
     }
     const range = dots ? this.range : tapeRangeOf(scene.nodes.values());
     const shifted = rangeKey(range) !== rangeKey(this.range);
@@ -63,12 +71,12 @@ export class NodeLayer {
       if (before?.look === look) continue;
       changed.add(id);
       // A node that changes again during a transition finishes that one, so that a busy node never lags behind.
-      if (!animated || !before || this.transitions.has(id)) continue;
+      if (!animated || !starts || !before || this.transitions.has(id)) continue;
       const ends = before.frame.view.tapes?.map(endOf);
       const slides = ends && frame.view.tapes?.some((tape, i) => endOf(tape) > (ends[i] ?? 0));
       this.transitions.set(id, {
-        began: time,
-        duration: TRANSITION * scene.speed,
+        began,
+        duration,
         ends: slides ? ends : null,
       });
       if (!slides) fading.push(id);

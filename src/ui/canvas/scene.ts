@@ -66,6 +66,8 @@ export interface Scene {
    */
   readonly speed: number;
   readonly playing: boolean;
+  /** Whether the user is dragging the playhead, which shows transitions as playback does. */
+  readonly scrubbing?: boolean;
   readonly dark: boolean;
   readonly reducedMotion: boolean;
   /** Whether to draw everything 50% larger, for a lecture hall. */

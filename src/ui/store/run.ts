@@ -99,7 +99,7 @@ export function applyFrame(run: Run, frame: Frame, wall: number): Run {
     hash: frame.hash,
     nodes: nodesAfter(run, frame),
     ...packetsAfter(run, frame, wall),
-    network: frame.network ?? run.network,
+    network: networkAfter(run, frame),
     settings: frame.settings ?? run.settings,
     metricValues: frame.metricValues ?? run.metricValues,
     figures: frame.figures ?? run.figures,
@@ -112,6 +112,14 @@ export function applyFrame(run: Run, frame: Frame, wall: number): Run {
     breakReason: frame.breakReason,
     counters: frame.counters,
   };
+}
+
+/** A seek can resend a network that hasn't changed. Keeping the old object spares the canvas a full repaint. */
+function networkAfter({ network }: Run, frame: Frame): NetworkFrame {
+  if (!frame.network) return network;
+  return frame.whole && JSON.stringify(frame.network) === JSON.stringify(network)
+    ? network
+    : frame.network;
 }
 
 function nodesAfter(run: Run, frame: Frame): Run["nodes"] {

@@ -146,18 +146,22 @@ function useSlider(span: number) {
     return Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)) * span;
   };
   const wasPlaying = useRef(false);
+  useEffect(() => () => lab.page.setState({ scrubbing: false }), [lab]);
   return {
     onPointerDown(event: PointerEvent<HTMLElement>) {
       if (event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
       wasPlaying.current = lab.playbackControls.playing;
       lab.playbackControls.pause();
+      lab.page.setState({ scrubbing: true });
       void lab.playbackControls.seek(pointerTime(event));
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
       if (event.currentTarget.hasPointerCapture(event.pointerId))
         void lab.playbackControls.seek(pointerTime(event));
     },
+    // This also fires when the browser cancels the drag.
+    onLostPointerCapture: () => lab.page.setState({ scrubbing: false }),
     onPointerUp() {
       if (wasPlaying.current) lab.playbackControls.play();
       wasPlaying.current = false;
