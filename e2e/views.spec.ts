@@ -271,3 +271,13 @@ test("“Why?” on a check names the rule, even when no alert is showing", asyn
   await lab.openPanel("Settings");
   await expect(page.getByRole("switch", { name: "promise", exact: true })).toBeChecked();
 });
+
+test("the drawer's tabs fit in one row on a laptop", async ({ page }) => {
+  const lab = new Lab(page);
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await lab.open("caching");
+  await lab.moreTools();
+  const tabs = page.getByRole("tablist", { name: "Other views of the run" }).getByRole("tab");
+  await expect(tabs.last()).toHaveText("Pseudocode");
+  expect((await tabs.last().boundingBox())!.y).toBe((await tabs.first().boundingBox())!.y);
+});
