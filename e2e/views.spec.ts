@@ -135,6 +135,8 @@ test.describe("export", () => {
     expect(drawn.broken).toBe(false);
     for (const word of ["A", "B", "C", "D", "E", "leader", "follower"])
       expect(drawn.words).toContain(word);
+    // The PNG is rasterized from this SVG, so it has the same names.
+    expect(drawn.words.join(" ")).not.toMatch(/\b[nc]\d\b(?!\.\d)/);
 
     const lines = (await textOf(await taken(page, /^Trace \(JSONL\)/))).trimEnd().split("\n");
     const [header, ...events] = lines.map((line) => JSON.parse(line) as Record<string, unknown>);

@@ -25,6 +25,7 @@ export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob
   const { manifest, level } = lab.page.getState();
   const legend = legendOf(manifest);
   const caption = currentCaption(lab);
+  const names = namesAt(manifest, level);
   // Let the browser wrap the text in a hidden element, then copy each word and legend symbol to the SVG at its
   // measured position.
   const sheet = document.body.appendChild(document.createElement("div"));
@@ -35,7 +36,7 @@ export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob
     root.render(
       <>
         <p>
-          {(namesAt(manifest, level)?.rename(caption) ?? caption).split(" ").map((word, i) => (
+          {(names?.rename(caption) ?? caption).split(" ").map((word, i) => (
             <span key={i}>{word}</span>
           ))}
         </p>
@@ -43,7 +44,7 @@ export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob
           {legend.map((entry) => (
             <li key={entry.label}>
               <Mark {...entry} />
-              <span>{entry.label}</span>
+              <span>{names?.reword(names.rename(entry.label)) ?? entry.label}</span>
             </li>
           ))}
         </ul>

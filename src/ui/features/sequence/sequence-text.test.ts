@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { createRename } from "../../../sim/text/rename.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import { sequenceText } from "./sequence-text.ts";
 
@@ -53,4 +54,14 @@ test("a value cannot become a directive", () => {
   expect(sequenceText(["n1", "n2"], rows, { from: 0, to: 9 })).toContain(
     "x = #37;#37;{wrap}#37;#37;",
   );
+});
+
+test("participants and labels have display names", () => {
+  const text = sequenceText(
+    ["n1"],
+    ROWS,
+    { from: 40, to: 40 },
+    createRename(new Map([["n1", "Web 1"]])),
+  );
+  expect(text).toContain("participant n1 as Web 1\n  Note over n1: Web 1 leads");
 });
