@@ -8,7 +8,7 @@ const QUIET = "set workload off; set churn off";
 
 test("jump hash isn’t monotone when a middle node leaves, and its formula doesn’t apply", () => {
   const run = play(scenario, `${QUIET}; set placement jump; at 1s client c1 leave s2`, 5);
-  expect(resultOf(run, "monotone")).toMatchObject({ verdict: "unknown", guaranteed: false });
+  expect(resultOf(run, "monotone")).toMatchObject({ verdict: "violated", guaranteed: false });
   expect(metricValueOf(run, "expected").value).toBe(null);
 });
 

@@ -101,6 +101,6 @@ test.each([
 ])("%s isn’t blamed for a guarantee that it doesn’t make: %s", (placement, invariant) => {
   const run = played([`set placement ${placement}`, "set virtual 1", "at 1s client c1 join s5"], 8);
   const result = run.world.results[scenario.monitors.findIndex(({ id }) => id === invariant)]!;
-  expect(result.verdict).toBe("unknown");
-  expect(result.eli5).toContain("Nothing was guaranteed");
+  expect(result).toMatchObject({ verdict: "violated", guaranteed: false });
+  expect(result.eli5).toContain("This isn’t guaranteed");
 });

@@ -4,7 +4,7 @@ import {
   defineChecks,
   formatSeconds,
   HOLDS,
-  outOfModel,
+  notGuaranteed,
   violated,
   notChecked,
   type CheckResult,
@@ -174,10 +174,6 @@ interface Moves {
   readonly placement: string;
 }
 
-/** Reports a result without counting it as a violation. */
-const notGuaranteed = (result: CheckResult, why: string): CheckResult =>
-  outOfModel(result, `Nothing was guaranteed: ${why}`);
-
 /**
  * When a node joins, keys move only to it, and when a node leaves, only its keys move. Karger et al. (1997) define this for
  * joins. Mod N and bounded loads don't guarantee it, and jump hash guarantees it only for the last node.
@@ -205,7 +201,7 @@ function transferred(
   const { epoch, placement } = change.now;
   // Transfers from the previous placement can continue after the user switches.
   if (keys.length === 0 || placement !== state.placement || epoch < state.epoch) return state;
-  const broken = state.result.verdict === "violated";
+  const broken = state.result.verdict === "violated" && state.result.guaranteed !== false;
   // A result that wasn't guaranteed lasts only until the next change.
   const result = broken || epoch === state.epoch ? state.result : HOLDS;
   const next = epoch === state.epoch ? state : { ...state, epoch, result };
@@ -214,12 +210,12 @@ function transferred(
   const guaranteed = guaranteesMonotonicity(change);
   if (delta === null) return next;
   if (event.peer === delta.came || event.node === delta.went) return next;
-  const text = misdirectedTransfer(event, epoch, keys.length, delta.came);
+  const evidence = misdirectedTransfer(event, epoch, keys.length, delta.came);
   const why =
     placement === "jump"
-      ? "with jump hash, other keys stay only if the last server leaves."
-      : `${PLACEMENT_NAMES[placement]} can move keys between existing servers.`;
-  return { ...next, result: guaranteed ? text : notGuaranteed(text, why) };
+      ? "with jump hash, other keys stay only if the last server leaves"
+      : `${PLACEMENT_NAMES[placement]} can move keys between existing servers`;
+  return { ...next, result: guaranteed ? violated(evidence).result : notGuaranteed(evidence, why) };
 }
 
 function misdirectedTransfer(
@@ -227,12 +223,12 @@ function misdirectedTransfer(
   epoch: number,
   keys: number,
   came: NodeId | null,
-): CheckResult {
-  return violated({
+): ViolationEvidence {
+  return {
     ...verdicts.needlessMove(keys, from, to, came, epoch),
     nodes: [from, to],
     events: [cause, id],
-  }).result;
+  };
 }
 
 // ── Load bound ────────────────────────────────────────────────────────────────────────────────────────────────
@@ -283,9 +279,8 @@ function overload(world: World): ViolationEvidence | null {
 function overloaded(world: World): CheckResult {
   const evidence = overload(world);
   if (!evidence) return HOLDS;
-  const { result } = violated(evidence);
   const { placement } = changeIn(world).now;
   return placement === "bounded"
-    ? result
-    : notGuaranteed(result, `${PLACEMENT_NAMES[placement]} has no bound.`);
+    ? violated(evidence).result
+    : notGuaranteed(evidence, `${PLACEMENT_NAMES[placement]} has no bound`);
 }
