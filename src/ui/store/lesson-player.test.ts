@@ -50,6 +50,12 @@ const lesson: SceneLesson = {
       beat("And on.", 4 * S),
     ]),
     { ...scene("One run", [beat("Again with it.", 2 * S)]), turn },
+    scene("A toy", [
+      {
+        ...beat("Try it.", 2 * S, { script: OWN, opens: S }),
+        sliders: [{ parameter: "delay", runs: "both" }],
+      },
+    ]),
   ],
   remember: "",
   exam: [],
@@ -67,6 +73,8 @@ class FakeWorker implements WorkerLike {
   onerror: WorkerLike["onerror"] = null;
   onmessageerror: WorkerLike["onmessageerror"] = null;
   readonly lab: Lab;
+  /** The parameters of each run that was opened with changes. */
+  readonly changed: unknown[] = [];
   #script = "";
   #time = 0;
 
@@ -83,6 +91,7 @@ class FakeWorker implements WorkerLike {
     const request = message as Numbered<Request>;
     if (request.type === "seek") this.#time = request.to;
     if (request.type === "open") {
+      if (request.changes?.parameters) this.changed.push(request.changes.parameters);
       this.#script = request.script;
       this.#time = 0;
     }
@@ -176,4 +185,12 @@ test("an exercise plays slowly while there is something to do, and then speeds u
     speeds.push(lab.page.getState().speed);
   }
   expect(speeds).toEqual([0.25, 0.25, 1]);
+});
+
+test("a dragged slider simulates its first value immediately, and then only its latest", async () => {
+  await enter("3.1");
+  const player = getLessonPlayer(worker.lab);
+  await Promise.all(["1s", "2s", "3s"].map((value) => player.setSlider("delay", value)));
+  expect(worker.changed).toEqual([{ delay: "1s" }, { delay: "3s" }]);
+  player.leave();
 });

@@ -54,6 +54,8 @@ const HALT_DURATION = 900;
 const WATCH_LEAD = 1_500;
 /** How long a toy shows its result before it starts over, in wall ms. */
 const TOY_REST = 3_000;
+/** The least time between two simulations of a toy while its slider is dragged, in wall ms. */
+const SLIDER_INTERVAL = 120;
 const SLOWER = 0.5;
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -352,14 +354,21 @@ export class LessonPlayer {
 
   /**
    * Sets one of the toy's sliders. The runs are simulated again from the start with the new value, so this also works
-   * for a parameter that can't change during a run. Playback continues from the same time.
+   * for a parameter that can't change during a run. Playback continues from the same time. Of the values that arrive
+   * during a simulation, as they do while a slider is dragged, only the latest is simulated next.
    */
   async setSlider(parameter: string, value: string): Promise<void> {
     const { toy } = this.state.getState();
     const { part, lab } = this;
     if (!toy || part?.type !== "beat" || !part.run) return;
+    this.state.setState({ toy: { ...toy, values: { ...toy.values, [parameter]: value } } });
+    // A simulation is under way, and the loop below picks up the new value after it.
+    if (this.#toyTime !== null) return;
     const generation = ++this.#generation;
-    const values = { ...toy.values, [parameter]: value };
+    const time = (this.#toyTime = lab.live.getState().time);
+    const { script, beside } = part.run;
+    this.#open = null;
+    let values: Readonly<Record<string, string>> = toy.values;
     const changesFor = (other: Slider["runs"]) => ({
       parameters: Object.fromEntries(
         Object.entries(values).filter(([id]) =>
@@ -367,19 +376,20 @@ export class LessonPlayer {
         ),
       ),
     });
-    const { script, beside } = part.run;
-    const time = (this.#toyTime ??= lab.live.getState().time);
-    this.state.setState({ toy: { ...toy, values } });
-    this.#open = null;
-    const [rejection, failure] = await Promise.all([
-      lab.loader.open({ script, quiet: true, changes: changesFor("bottom") }),
-      beside && this.state.getState().second?.run.open(beside.script, changesFor("top"), time),
-    ]);
-    if (generation !== this.#generation) return;
-    const notice = rejection ? formatRejection(rejection) : failure;
-    if (notice) lab.page.setState({ notice });
-    await lab.playbackControls.seek(time);
-    if (generation !== this.#generation) return;
+    while (values !== this.state.getState().toy!.values) {
+      values = this.state.getState().toy!.values;
+      const [rejection, failure] = await Promise.all([
+        lab.loader.open({ script, quiet: true, changes: changesFor("bottom") }),
+        beside && this.state.getState().second?.run.open(beside.script, changesFor("top"), time),
+      ]);
+      if (generation !== this.#generation) return;
+      const notice = rejection ? formatRejection(rejection) : failure;
+      if (notice) lab.page.setState({ notice });
+      await lab.playbackControls.seek(time);
+      // Leave each result on the screen for a moment while the slider is still moving.
+      await wait(SLIDER_INTERVAL);
+      if (generation !== this.#generation) return;
+    }
     this.#toyTime = null;
     void this.#loopToy();
   }

@@ -1,4 +1,3 @@
-import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { Slider } from "../../../lessons/catalog/lesson-scenes.ts";
 import { sliderScale } from "../../../worker/messages/parameter-range.ts";
@@ -28,25 +27,10 @@ function ToySlider({ slider }: { readonly slider: Slider }) {
   );
   const top = useRun((run) => run.settings.parameters[id]);
   const bottom = second?.run.live.getState().settings.parameters[id];
-  const [draft, setDraft] = useState<string | null>(null);
-  const input = useRef<HTMLInputElement>(null);
-  const whole = parameter?.range;
-  const range = useMemo(() => whole && { ...whole, ...limits }, [whole, limits]);
-  useEffect(() => {
-    const element = input.current;
-    if (!element || !range) return;
-    // Simulate only on release, because each new value replays the run. The native `change` event fires then.
-    const commit = (): void => {
-      void player.setSlider(id, sliderScale(range).write(Number(element.value)));
-      setDraft(null);
-    };
-    element.addEventListener("change", commit);
-    return () => element.removeEventListener("change", commit);
-  }, [player, id, range]);
+  const range = parameter?.range && { ...parameter.range, ...limits };
   if (!parameter || !range) return null;
   const { first, last, write, positionOf } = sliderScale(range);
-  const value =
-    draft ?? toy?.values[id] ?? (runs === "bottom" ? bottom : top) ?? parameter.values[0]!.value;
+  const value = toy?.values[id] ?? (runs === "bottom" ? bottom : top) ?? parameter.values[0]!.value;
   const shown = [value.replace(/(?<=\d)(?=[a-z])/, " "), range.unit ?? ""].join(" ").trim();
   return (
     <label>
@@ -54,7 +38,6 @@ function ToySlider({ slider }: { readonly slider: Slider }) {
         {label ?? parameter.label}: <strong>{shown}</strong>
       </span>
       <input
-        ref={input}
         type="range"
         aria-label={label ?? parameter.label}
         aria-valuetext={shown}
@@ -62,7 +45,7 @@ function ToySlider({ slider }: { readonly slider: Slider }) {
         max={last}
         value={positionOf(value)}
         disabled={toy === null}
-        onChange={(event) => setDraft(write(Number(event.target.value)))}
+        onChange={(event) => void player.setSlider(id, write(Number(event.target.value)))}
       />
     </label>
   );
