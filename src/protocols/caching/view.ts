@@ -111,7 +111,7 @@ function cacheStatus({ copy, loader, revoked, ...settings }: Cache): Status {
   if (loader.lease > revoked) return { caption: `${lease} valid` };
   return "refused" in loader
     ? { caption: `refused ${formatValue(loader.refused)}`, severity: "good" }
-    : { caption: `${lease} revoked`, severity: "warning" };
+    : { caption: `revoked ${formatLease(loader.lease)}`, severity: "warning" };
 }
 
 /** With more queries than this at the same time, the database is drawn as overloaded. */
