@@ -12,6 +12,7 @@ import type { Route } from "../../store/routes.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { useLecture } from "../presenter/use-lecture.tsx";
 import { useMedia } from "../use-media.ts";
+import { CanvasNotes } from "./CanvasNotes.tsx";
 import { listenToSceneKeys } from "./keys.ts";
 import { SceneCanvas } from "./SceneCanvas.tsx";
 
@@ -82,7 +83,7 @@ export function SceneLayout({ route }: SceneLayoutProps) {
         </main>
         <Stacked value={stacked}>
           <KeyFigure />
-          <ScenePane brief={presenter && !lecture.explained} />
+          <ScenePane brief={presenter && !lecture.explained} notes={<CanvasNotes />} />
         </Stacked>
       </div>
       {lecture.layers}

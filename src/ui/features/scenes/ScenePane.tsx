@@ -1,10 +1,9 @@
 import { Check, X } from "lucide-react";
-import { useEffect, useRef } from "react";
+import { useEffect, useRef, type ReactNode } from "react";
 import { useStore } from "zustand";
 import type { Question, SceneLesson, ScenePart } from "../../../lessons/catalog/lesson-scenes.ts";
 import { linkToReference } from "../../store/routes.ts";
 import { SceneLegend } from "../overlays/Legend.tsx";
-import { CanvasNotes } from "./CanvasNotes.tsx";
 import { EndOfLesson } from "./EndOfLesson.tsx";
 import { Figures } from "./figures/Figures.tsx";
 import { NodePeek } from "./NodePeek.tsx";
@@ -22,13 +21,15 @@ import { usePage } from "../../components/lab-context.ts";
 interface ScenePaneProps {
   /** Whether this is presenter mode, which shows only questions, figures, tables, and formulas. */
   readonly brief: boolean;
+  /** Notes about the canvas, which go above the text of a beat or an exercise. */
+  readonly notes: ReactNode;
 }
 
 /**
  * The pane beside the canvas. It shows the explanation at the learner's level, a question, or an exercise. The lesson's
  * earlier text is above that, in the same scrolling column.
  */
-export function ScenePane({ brief }: ScenePaneProps) {
+export function ScenePane({ brief, notes }: ScenePaneProps) {
   const player = useLessonPlayer();
   const { lesson, scene, part, exercise } = useStore(player.state);
   const level = usePage((page) => page.level);
@@ -83,7 +84,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
             {beat.sliders && <Toy sliders={beat.sliders} />}
           </>
         ) : (
-          <CurrentPart lesson={lesson} here={here} brief={brief} />
+          <CurrentPart lesson={lesson} here={here} brief={brief} notes={notes} />
         )}
       </div>
     </aside>
@@ -95,7 +96,7 @@ interface CurrentPartProps extends ScenePaneProps {
   readonly here: ScenePart;
 }
 
-function CurrentPart({ lesson, here, brief }: CurrentPartProps) {
+function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
   const player = useLessonPlayer();
   const { id, scene, exercise, settled } = useStore(player.state);
   const level = usePage((page) => page.level);
@@ -103,7 +104,7 @@ function CurrentPart({ lesson, here, brief }: CurrentPartProps) {
   const { number, total } = countScenes(lesson, scene);
   return (
     <>
-      {(exercise || here.type === "beat") && <CanvasNotes />}
+      {(exercise || here.type === "beat") && notes}
       <SceneLegend />
       {exercise ? null : here.type === "question" ? (
         <QuestionCard question={here} />

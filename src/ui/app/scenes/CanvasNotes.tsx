@@ -3,10 +3,10 @@ import { useStore } from "zustand";
 import { ChildWords } from "../../components/ChildWords.tsx";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import styles from "./CanvasNotes.module.css";
-import { sceneNodes } from "./figures/selectors.ts";
-import { Stacked } from "./figures/stacked.ts";
+import { sceneNodes } from "../../features/scenes/figures/selectors.ts";
+import { Stacked } from "../../features/scenes/figures/stacked.ts";
 import { omittedWords } from "./omitted-words.ts";
-import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
+import { useIsChildTrack, useLessonPlayer } from "../../features/scenes/use-lesson-player.ts";
 
 /** On a phone, shows the highlighted nodes' words that the canvas had to leave out. Two runs have result chips instead. */
 export function CanvasNotes() {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sceneOf } from "../../app/pages/kit/sample-scene.ts";
+import { sceneOf } from "../pages/kit/sample-scene.ts";
 import { omittedWords } from "./omitted-words.ts";
 
 const stalled = { caption: "stalled", severity: "bad" } as const;
