@@ -1,6 +1,7 @@
-import { useLayoutEffect, useRef, useState } from "react";
+import { use, useLayoutEffect, useRef, useState } from "react";
 import type { Spacetime as Diagram } from "../../../../worker/messages/frame.ts";
 import { useRun } from "../../../components/lab-context.ts";
+import { NamesContext } from "../../../components/names-context.ts";
 import { seconds } from "../../times.ts";
 import { layOutSpacetime } from "./spacetime-layout.ts";
 import styles from "./Spacetime.module.css";
@@ -9,20 +10,27 @@ import styles from "./Spacetime.module.css";
 export function Spacetime({ figure }: { readonly figure: Diagram }) {
   const now = useRun((run) => run.time);
   const box = useRef<HTMLDivElement>(null);
-  const [{ width, em }, setSize] = useState({ width: 0, em: 16 });
+  const nameOf = use(NamesContext);
+  const [{ width, em, maxHeight }, setSize] = useState({ width: 0, em: 16, maxHeight: Infinity });
   useLayoutEffect(() => {
     const element = box.current!;
+    // A board has a fixed height, which the diagram shares with its title.
+    const board = element.closest("[data-board] [data-key-figure]");
     const watch = new ResizeObserver(() =>
       setSize({
         width: element.clientWidth,
         em: Number.parseFloat(getComputedStyle(element).fontSize),
+        maxHeight: board
+          ? board.clientHeight - (board.firstElementChild!.clientHeight - element.clientHeight) - 2
+          : Infinity,
       }),
     );
     watch.observe(element);
+    if (board) watch.observe(board);
     return () => watch.disconnect();
   }, []);
   const { processes, events, messages } = figure;
-  const { height, ...layout } = layOutSpacetime(figure, now, width, em);
+  const { height, ...layout } = layOutSpacetime(figure, now, width, em, { maxHeight, nameOf });
   return (
     <div ref={box} className={styles.spacetime}>
       <svg width={width} height={height} aria-hidden>
@@ -32,6 +40,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
             <text x={0} y={y} dy="0.35em">
               {processes[i]!.id}
             </text>
+            <line className={styles.future} x1={left} x2={width} y1={y} y2={y} />
             <line x1={left} x2={right} y1={y} y2={y} />
             {downs.map(([from, to]) => (
               <line key={from} className={styles.down} x1={from} x2={to} y1={y} y2={y} />
@@ -46,7 +55,13 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
           const part = Math.min(progress, 1 - (0.4 * em) / Math.hypot(dx, dy));
           const head = { x: start.x + part * dx, y: start.y + part * dy };
           return (
-            <g key={i} className={styles.message} data-lit={lit} data-control={control}>
+            <g
+              key={i}
+              className={styles.message}
+              data-lit={lit}
+              data-control={control}
+              data-lost={lost}
+            >
               {control ? (
                 <line x1={start.x} y1={start.y} x2={head.x} y2={head.y} />
               ) : (
@@ -74,11 +89,11 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
             </g>
           );
         })}
-        {layout.events.map(({ x, y, above }, i) => (
+        {layout.events.map(({ x, y, above, labeled }, i) => (
           <g key={i} className={styles.event} data-lit={events[i]!.lit}>
             <circle cx={x} cy={y} r={0.32 * em} />
             <text x={x} y={y} dy={above ? "-0.7em" : "1.4em"}>
-              {events[i]!.mark}
+              {labeled && events[i]!.mark}
             </text>
           </g>
         ))}

@@ -18,7 +18,8 @@ export interface SpacetimeLayout {
     readonly right: number;
     readonly downs: readonly (readonly [from: number, to: number])[];
   }[];
-  readonly events: readonly (Point & { readonly above: boolean })[];
+  /** Each event's dot, which side of the line its label is on, and whether the label has room. */
+  readonly events: readonly (Point & { readonly above: boolean; readonly labeled: boolean })[];
   /** Each message's full path, even if the message hasn't arrived yet. */
   readonly messages: readonly { readonly start: Point; readonly end: Point }[];
   /**
@@ -29,6 +30,17 @@ export interface SpacetimeLayout {
 
 /** A character's width, in ems. */
 const CHARACTER = 0.56;
+/** The row heights, in ems, that have room for labels on both sides of a line, for labels above it, and for a name. */
+const ROW = { twoSides: 3.1, oneSide: 1.8, least: 1.15 };
+/** How far an event may move from its true time to make room for its label, in ems. */
+const MAX_SHIFT = 7;
+
+interface LayoutOptions {
+  /** The height available, in pixels. The rows move closer together to fit in it. */
+  readonly maxHeight?: number;
+  /** Returns a process's display name. */
+  readonly nameOf?: (id: string) => string;
+}
 
 /** Lays out the figure at time `now`, in simulated µs. All distances are relative to `em`, the font size in pixels. */
 export function layOutSpacetime(
@@ -36,43 +48,58 @@ export function layOutSpacetime(
   now: number,
   width: number,
   em: number,
+  { maxHeight = Infinity, nameOf = (id) => id }: LayoutOptions = {},
 ): SpacetimeLayout {
   const { processes, events, messages, from, to } = figure;
   const wide = (text = ""): number => text.length * CHARACTER * em;
-  const row = (processes.length > 4 ? 3.6 : 5.6) * em;
-  const left = Math.max(...processes.map(({ id }) => wide(id))) + em;
+  const usualRow = (processes.length > 4 ? 3.6 : 5.6) * em;
+  const row = Math.max(ROW.least * em, Math.min(usualRow, maxHeight / processes.length));
+  const twoSides = row >= ROW.twoSides * em;
+  const hasLabels = row >= ROW.oneSide * em;
+  const left = Math.max(...processes.map(({ id }) => wide(nameOf(id)))) + em;
   const right = width - 1.6 * em - Math.max(0, ...events.map(({ mark }) => wide(mark) / 2));
   // An exercise can run past the end of the scene.
   const end = Math.max(to, now);
   const x = (time: number): number => left + ((time - from) / (end - from)) * (right - left);
   const level = (id: string): number => processes.findIndex((process) => process.id === id);
-  const y = (id: string): number => (level(id) + 0.5) * row;
+  const y = (id: string): number => (level(id) + (hasLabels && !twoSides ? 0.8 : 0.5)) * row;
 
-  const placed: { x: number; y: number; above: boolean }[] = [];
-  /** Returns how far apart events `i` and `j` must be on a process's line so that their labels don't overlap. */
-  const apart = (i: number, j: number): number =>
-    placed[i]!.above === placed[j]!.above
-      ? (wide(events[i]!.mark) + wide(events[j]!.mark)) / 2 + em / 2
-      : em;
-  const neighbors: (readonly [number, number])[] = [];
-  events.forEach(({ node, at }, i) => {
-    const peers = messages.flatMap((message) =>
-      message.sending === i ? [message.to] : message.receipt === i ? [message.from] : [],
-    );
+  const placed: { x: number; y: number; above: boolean; labeled: boolean }[] = [];
+  const half = (i: number): number => (placed[i]!.labeled ? wide(events[i]!.mark) / 2 : 0);
+  /** Returns how far event `j` must be to the right of the earlier event `i`. */
+  const apart = (i: number, j: number): number => {
+    if (events[i]!.node !== events[j]!.node) return 0.6 * em;
+    const collide = placed[i]!.above === placed[j]!.above && half(i) > 0 && half(j) > 0;
+    return Math.max(0.8 * em, collide ? half(i) + half(j) + em / 2 : 0);
+  };
+  /** For each event, the events that must stay to its left: its send, and its neighbors on the line. */
+  const earlier = events.map(({ node, at }, i) => {
+    const own = messages.filter(({ sending, receipt }) => sending === i || receipt === i);
+    const peers = own.map((message) => (message.sending === i ? message.to : message.from));
     // Put the event's label above or below the line, whichever side has no message arrow.
-    const above = peers.some((id) => level(id) > level(node)) || peers.length === 0;
-    placed.push({ x: x(at), y: y(node), above });
-    const last = events.findLastIndex((event, j) => j < i && event.node === node);
-    if (last < 0) return;
-    neighbors.push([last, i]);
-    placed[i]!.x = Math.max(x(at), placed[last]!.x + apart(last, i));
+    const above = !twoSides || peers.some((id) => level(id) > level(node)) || peers.length === 0;
+    const event = { x: x(at), y: y(node), above, labeled: hasLabels };
+    const before = [
+      placed.findLastIndex((other) => other.y === event.y),
+      placed.findLastIndex((other, j) => other.y === event.y && other.above === above && half(j)),
+      ...own.filter(({ receipt }) => receipt === i).map(({ sending }) => sending),
+    ].filter((j) => j >= 0);
+    placed.push(event);
+    const firstFree = (): number =>
+      Math.max(x(at), left - em / 2 + half(i), ...before.map((j) => placed[j]!.x + apart(j, i)));
+    // A crowded line gives up labels, because moving events too far would misstate when they happened.
+    const limit = x(at) + MAX_SHIFT * em;
+    if (firstFree() > limit) event.labeled = false;
+    event.x = Math.min(firstFree(), limit);
+    return before;
   });
   // Keep every event inside the right edge of the figure, and push earlier events left to make room.
-  placed.forEach((event, i) => {
-    event.x = Math.min(event.x, width - wide(events[i]!.mark) / 2);
-  });
-  for (const [i, j] of neighbors.toReversed())
-    placed[i]!.x = Math.min(placed[i]!.x, placed[j]!.x - apart(i, j));
+  for (let i = placed.length - 1; i >= 0; i--) {
+    const event = placed[i]!;
+    if (event.x < left - em / 2 + half(i) - 1) event.labeled = false;
+    event.x = Math.max(left, Math.min(event.x, width - Math.max(half(i), em / 2)));
+    for (const j of earlier[i]!) placed[j]!.x = Math.min(placed[j]!.x, event.x - apart(j, i));
+  }
 
   const crossings = processes.map(
     ({ id }) => placed[events.findLastIndex(({ node, cut }) => node === id && cut)],

@@ -46,6 +46,24 @@ test("simultaneous events are drawn side by side", () => {
   expect(events[2]!.x).toBeGreaterThan(events[1]!.x);
 });
 
+test("the diagram fits the available height and leaves room for display names", () => {
+  const options = { maxHeight: 150, nameOf: () => "Quinn" };
+  const { height, lines } = layOutSpacetime(figure, run.time, 370, 14, options);
+  expect(height).toBe(150);
+  expect(lines[0]!.left).toBeGreaterThan(40);
+});
+
+test("a crowded line drops labels instead of overlapping them or leaving the figure", () => {
+  const rows = Array.from({ length: 12 }, (_, i): Partial<TraceRow> => {
+    return { type: "log", time: 20 * i, node: "p", mark: `(${i},0,0)` };
+  });
+  const { events } = layOutSpacetime(spacetime(runOf(rows), manifest, staged), 250, 370, 14);
+  const xs = events.filter(({ labeled }) => labeled).map(({ x }) => x);
+  expect(xs.length).toBeGreaterThan(2);
+  for (const [i, x] of xs.slice(1).entries()) expect(x - xs[i]!).toBeGreaterThan(55);
+  expect(events.every(({ x }) => x > 0 && x < 370)).toBe(true);
+});
+
 test("markers leave from the recording event, and the cut joins the processes that have recorded", () => {
   const rows: readonly Partial<TraceRow>[] = [
     { type: "log", time: 100, node: "p", mark: "records 5", cut: true },
