@@ -92,6 +92,9 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
   const contents = contentsOf(kind, room, detail);
   const nameWidth = estimateWidth(name, nameSize(detail));
   const figure = FIGURE_SIZES[kind];
+  // A peer is a person who runs the protocol. It has wide rows and status lines in place of a speech bubble.
+  const peer = kind === "user" && !client && info.room?.status !== undefined;
+  const peerWidth = full ? 140 : 104;
   const body = figure
     ? boxAround({ x: 0, y: 0 }, figure[0] * figureScale(detail), figure[1] * figureScale(detail))
     : containerOf(kind, detail, nameWidth, contents, room.tapes !== undefined);
@@ -103,7 +106,7 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
   };
   if (figure) stack("name", nameWidth + 6, full ? 20 : 14);
   for (const { slot, width, height } of contents)
-    stack(slot, figure ? width - 8 : body.width - (full ? 18 : 10), height);
+    stack(slot, peer ? peerWidth : figure ? width - 8 : body.width - (full ? 18 : 10), height);
   if (!figure) y = body.height / 2 + (kind === "cache" ? 10 : 6);
 
   if (kind === "edge" && detail !== "small")
@@ -113,7 +116,7 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
       { x: -66, y: body.y - 30, width: 132, height: 1 },
     ]);
   if (slots.region) y = slots.region.y + slots.region.height + 4;
-  if (kind === "user" && detail !== "small") {
+  if (kind === "user" && !peer && detail !== "small") {
     slots.bubble = full
       ? { x: -76, y: body.y - (client ? 56 : 68), width: 152, height: 46 }
       : { x: body.width / 2 + 10, y: body.y, width: 118, height: 38 };
@@ -127,8 +130,9 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
   if (room.ranges) stack("ranges", full ? 184 : 164, full ? 74 : 54);
   if (room.certificate) stack("certificate", 124, 68);
   if (room.tickets) stack("tickets", full ? 168 : 124, 36);
-  const lines = kind === "user" || detail === "brief" ? 0 : (room.status ?? 1);
-  if (lines > 0) stack("status", Math.max(body.width, full ? 164 : 116), lines * LINE_HEIGHT + 2);
+  const lines = (kind === "user" && !peer) || detail === "brief" ? 0 : (room.status ?? 1);
+  const statusWidth = peer && !full ? peerWidth : Math.max(body.width, full ? 164 : 116);
+  if (lines > 0) stack("status", statusWidth, lines * LINE_HEIGHT + 2);
   placeBeside(slots, kind, room, body, detail);
 
   // The margin holds the crown, the badge, and the other marks.

@@ -231,6 +231,7 @@ function drawInsides(
       count: room.rows!,
       down,
       placeholders: kind === "cache",
+      outside: kind === "user",
     });
   if (slots.threads && view.threads) drawThreads(pen, slots.threads, view.threads);
   if (slots.tapes && view.tapes)
@@ -265,7 +266,7 @@ function drawWords(
   frame: NodeFrame,
   { quiet }: NodeOptions,
 ): void {
-  const { slots, detail } = position.anatomy!;
+  const { slots, detail, kind, room } = position.anatomy!;
   const { view, annotation } = frame;
   const lie = lieOf(frame);
   if (slots.bubble) {
@@ -280,6 +281,9 @@ function drawWords(
   const max = slots.status.width - 4;
   let lines = Math.floor(slots.status.height / LINE_HEIGHT);
   let y = slots.status.y + 10;
+  // A user has no container, so its status line moves up to meet its last row.
+  if (kind === "user" && slots.rows && slots.status.y === slots.rows.y + slots.rows.height)
+    y -= slots.rows.height * Math.max(0, 1 - (view.rows?.length ?? 0) / room.rows!);
   const alert = lie === null ? annotation : `says ${lie}`;
   if (alert !== null) {
     const width = Math.min(max, pen.measure(alert) + 14);

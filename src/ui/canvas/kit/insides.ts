@@ -15,7 +15,12 @@ export function drawRows(
   pen: Pen,
   slot: Box,
   rows: readonly Row[],
-  { count, down, placeholders }: { count: number; down: boolean; placeholders: boolean },
+  {
+    count,
+    down,
+    placeholders,
+    outside,
+  }: { count: number; down: boolean; placeholders: boolean; outside: boolean },
 ): void {
   const step = slot.height / count;
   const height = step - (step > 24 ? 4 : 2);
@@ -23,12 +28,13 @@ export function drawRows(
   const lines = placeholders ? count : Math.max(1, Math.min(count, rows.length));
   for (let i = 0; i < lines; i++) {
     const row = shown[i];
-    const y = slot.y + ((count - lines) / 2 + i) * step + 1;
+    const y = slot.y + ((outside ? 0 : (count - lines) / 2) + i) * step + 1;
     const box = { x: slot.x, y, width: slot.width - (row?.expires === undefined ? 0 : 24), height };
     if (row) {
       const text = rowText(row);
       const size = height > 22 && pen.measure(text, { size: 15 }) < box.width - 8 ? 15 : 13;
       pen.chip(box, text, down ? undefined : row.value, { pending: row.pending === true, size });
+      if (outside) pen.plates.push(box);
       if (row.conflict) drawConflict(pen, box);
       pen.sign(box, row.title ?? text);
       if (row.expires === undefined) continue;
@@ -45,7 +51,8 @@ export function drawRows(
         weight: 500,
         color: pen.palette.ink2,
       });
-    } else pen.rect(box, 7, { stroke: pen.palette.hairline, width: 1.5, dash: DASHED });
+    } else if (!outside)
+      pen.rect(box, 7, { stroke: pen.palette.hairline, width: 1.5, dash: DASHED });
   }
 }
 
