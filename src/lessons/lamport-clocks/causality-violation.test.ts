@@ -1,4 +1,4 @@
-/** Without merging, an update may be applied before one that its maker had seen. */
+/** Without merging, an update may be applied before one that its origin had seen. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,7 +7,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
-test("without merging, the list stands upside down", () => {
+test("without merging, an effect is applied before its cause", () => {
   const text = `scenario ${scenario.id}
     rule merge-on-receive off
     at 1s partition r | p q

@@ -1,4 +1,4 @@
-/** What a total order costs in messages. */
+/** Checks the cost of a total order. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -8,7 +8,7 @@ import { metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 import fixture from "./costs.fixture.json";
 
-/** One update of each process, one after the other, without trouble. */
+/** Returns a run without faults in which each process makes one update. */
 function calm(): Run {
   const lines = ["p", "q", "r"].map((id, i) => `at ${1 + 3 * i}s fire ${id} nextUpdate`);
   const text = [`scenario ${scenario.id}`, "set workload off", ...lines].join("\n");
@@ -17,7 +17,7 @@ function calm(): Run {
   return run;
 }
 
-test("an update takes n(n − 1) messages: one multicast and n − 1 acknowledgements to all", () => {
+test("an update takes n(n − 1) messages: one multicast and n − 1 acknowledgments to all", () => {
   const run = calm();
   expect(run.world.counters.sent).toBe(3 * 6);
   const metricValues = scenario.metrics.flatMap((metric, i) =>
@@ -27,7 +27,7 @@ test("an update takes n(n − 1) messages: one multicast and n − 1 acknowledge
   expect(metricValues.find(({ id }) => id === "everywhere")?.value).toBe(3);
 });
 
-test("for three processes that is as many as Lamport’s mutual exclusion takes by Ricart and Agrawala’s count", () => {
+test("with three processes, an update costs as many messages as Lamport’s mutual exclusion", () => {
   for (const [n, messages] of Object.entries(fixture.messages))
     expect(messages).toBe(3 * (Number(n) - 1));
   expect(calm().world.counters.sent / 3).toBe(fixture.messages["3"]);

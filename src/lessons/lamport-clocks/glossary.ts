@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     term: "happened-before",
     also: ["causal order", "happens-before"],
     about: TOPIC,
-    eli5: "One thing came before another in a way that it could have brought it about.",
+    eli5: "One thing came first, and news of it could have reached the other.",
     expert:
-      "Lamport’s →: the smallest transitive relation that orders the events of each process as they happen and each sending before its receipt. What it leaves unordered is concurrent.",
+      "Lamport’s relation →, the smallest transitive relation that orders each process’s events and puts each send before its receive. It’s a partial order, and events that it doesn’t order are concurrent.",
     related: ["concurrent", "lamport-clock"],
   },
   {
@@ -18,17 +18,18 @@ export const terms: readonly Term[] = [
     term: "Lamport clock",
     also: ["logical clock", "Lamport timestamp"],
     about: TOPIC,
-    eli5: "A number that counts on with all one does, and jumps past the number on each letter.",
+    eli5: "A number that goes up whenever you do something, and jumps past the number on any card you get.",
     expert:
-      "A counter for each process, ticked at each event, sent along with each message, and set past the stamp at each receipt (Lamport 1978, IR1 and IR2).",
+      "A counter that a process increments at each event, attaches to each message, and moves past each timestamp that it receives (Lamport 1978, IR1 and IR2).",
     related: ["clock-condition", "happened-before"],
   },
   {
     id: "clock-condition",
-    term: "Clock Condition",
+    term: "clock condition",
     about: TOPIC,
-    eli5: "What came because of something else has the higher number.",
-    expert: "If a → b then C(a) < C(b). Its converse holds of vector clocks, not of Lamport’s.",
+    eli5: "An answer always gets a bigger number than its question.",
+    expert:
+      "If a → b, then C(a) < C(b). The converse holds for vector clocks, but not for Lamport clocks.",
     related: ["lamport-clock"],
   },
   {
@@ -36,7 +37,7 @@ export const terms: readonly Term[] = [
     term: "total order broadcast",
     also: ["atomic broadcast", "totally-ordered multicast"],
     about: TOPIC,
-    eli5: "Everybody gets all messages in the same order.",
+    eli5: "Everyone reads the same cards in the same order.",
     expert:
       "A broadcast whose messages all correct processes deliver in one order. With crashes it is equivalent to consensus (Chandra and Toueg 1996).",
     related: ["replicated-state-machine", "consensus", "lamport-clock"],

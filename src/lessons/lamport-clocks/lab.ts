@@ -2,7 +2,7 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Friends mail postcards and want their lists in the same order. Their watches don’t match, so they put numbers on the cards instead.",
+    five: "Paula, Quinn, and Rosa mail postcards that say how to change their candy jars. They number the cards so that everyone follows them in the same order.",
     student:
       "Processes stamp their updates with [Lamport clocks](term:lamport-clock). Sorting by timestamp, then by process name, gives all of them the same order without using wall clocks.",
   },
@@ -18,15 +18,23 @@ export const lab: LabGuide = {
     {
       settings: { "wait-for-all": "off" },
       text: {
-        five: "The friends add each card to their list right away. A card with a smaller number might still be in the mail.",
+        five: "The friends follow each card right away. A card with a smaller number might still be in the mail, so their jars can end up different.",
         student:
           "Each process applies updates without waiting to hear from the others. Faults don’t block it, but an earlier update can arrive late, so the orders can differ.",
       },
     },
     {
+      settings: { "durable-clock": "off" },
+      text: {
+        five: "These friends forget their numbers when they nap. They start over from zero, so new cards look old.",
+        student:
+          "Clocks aren’t saved to disk, so a restarted process counts from 0. Its new events can get lower timestamps than its old ones.",
+      },
+    },
+    {
       fault: "crash",
       text: {
-        five: "Before a card goes on the list, you have to hear from everyone. A sleeping friend keeps everybody waiting.",
+        five: "Before you follow a card, you have to hear from everyone. A sleeping friend keeps everybody waiting.",
         student:
           "A process applies an update only after it hears a later timestamp from every other process. One crashed process blocks all new updates until it’s back.",
       },
@@ -52,6 +60,8 @@ export const lab: LabGuide = {
         five: "When you get a card, you keep counting from its number or yours, whichever is bigger. That way, answers always come after questions.",
         student:
           "A receiver moves its clock past the message’s timestamp. If one event [happened before](term:happened-before) another, it has the lower timestamp.",
+        expert:
+          "Each receive sets C to max(C, timestamp) + 1, which gives the [clock condition](term:clock-condition). An update is applied once every peer has sent something later, at a cost of n(n − 1) messages.",
       },
     },
   ],
@@ -59,14 +69,14 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click r to put that friend to sleep. Do the other lists keep growing?",
+        five: "Click Rosa to put her to sleep. Can the others still change their jars?",
         student: "Click r to crash it. Can p and q still apply updates?",
       },
     },
     {
       done: "restart",
       text: {
-        five: "Wake your friend up. Do all the lists end up in the same order?",
+        five: "Wake Rosa up. Does everyone catch up?",
         student:
           "Restart the process and watch the queues drain. Do they all apply the same order?",
       },

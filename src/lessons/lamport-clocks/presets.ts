@@ -1,14 +1,14 @@
-/** The lesson's troubles, as lines of script that fit the present moment. */
+/** The lab's presets, as script lines that depend on the current state. */
 import { afterMs, definePresets, type NodeId, type World } from "#sdk";
 import { contextOrDisk, processesOf } from "../../protocols/lamport-clocks/selectors.ts";
 import { presetTexts } from "./text.ts";
 
-/** Has a process make an update now. */
+/** Returns the script line that makes a process create an update. */
 export function triggerUpdate(id: NodeId): string {
   return `fire ${id} nextUpdate`;
 }
 
-/** Those that run, the one with the highest clock first. */
+/** Returns the running processes, with the highest clock first. */
 export function byClock(world: World): readonly NodeId[] {
   return processesOf(world)
     .filter(({ status }) => status === "up")

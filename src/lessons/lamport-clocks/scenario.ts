@@ -1,4 +1,4 @@
-/** Lamport clocks: processes that keep one list in the same order by nothing but numbers on their messages. */
+/** Lamport clocks: processes that use logical timestamps to apply updates in the same order. */
 import {
   assuming,
   disksSurvive,
@@ -6,16 +6,16 @@ import {
   lesson,
   MILLISECOND,
   SECOND,
-  uniformMs,
   DEFAULT_FAULTS,
   circleLayout,
   numberOf,
+  type Choices,
   type NodeId,
   type Position,
 } from "#sdk";
 import * as invariants from "../../protocols/lamport-clocks/invariants.ts";
 import { processNode } from "../../protocols/lamport-clocks/machine.ts";
-import { orderingCosts } from "../../protocols/lamport-clocks/metrics.ts";
+import { orderingCosts, updateLists } from "../../protocols/lamport-clocks/metrics.ts";
 import { NOBODY, type ProcessConfig } from "../../protocols/lamport-clocks/state.ts";
 import { processLegend, processRenderer } from "../../protocols/lamport-clocks/view.ts";
 import { PROCESS } from "../../protocols/lamport-clocks/selectors.ts";
@@ -28,42 +28,67 @@ const config: ProcessConfig = {
   pauses: {
     on: [2_500 * MILLISECOND, 5 * SECOND],
     busy: [700 * MILLISECOND, 1_400 * MILLISECOND],
-    // An hour: nothing happens but what a hand makes happen.
+    // An hour is long enough that only the user triggers updates.
     off: [3_600 * SECOND, 3_600 * SECOND],
   },
   resend: 1_500 * MILLISECOND,
 };
 
-/** The first three are the processes of the paper's Figure 1. */
-const NAMES = ["p", "q", "r", "s", "t", "u", "v", "w", "x"];
+/** The first three IDs are those of the processes in Figure 1 of Lamport's paper. */
+const IDS = ["p", "q", "r", "s", "t", "u", "v", "w", "y"];
 
 const TRIANGLE: Readonly<Record<NodeId, Position>> = {
-  p: { x: 0.18, y: 0.26 },
-  q: { x: 0.82, y: 0.5 },
-  r: { x: 0.36, y: 0.8 },
+  p: { x: 0.14, y: 0.2 },
+  q: { x: 0.5, y: 0.8 },
+  r: { x: 0.86, y: 0.2 },
 };
 
 function groupOf(size: number) {
-  const names = NAMES.slice(0, size);
+  const names = IDS.slice(0, size);
   return {
     nodes: nodeGroup(names, { kind: PROCESS, behavior: processNode, config }),
     layout: size === 3 ? TRIANGLE : circleLayout(names),
+    portrait: size === 3 ? TRIANGLE : circleLayout(names),
     receivers: { nextUpdate: [...names, NOBODY] },
   };
 }
 
+/** Returns FIFO links, which the paper assumes. Latencies vary by two-sevenths around `delay`, in simulated µs. */
+function linksWith(delay: number) {
+  const spread = Math.round((2 * delay) / 7);
+  const latency = { type: "uniform", low: delay - spread, high: delay + spread } as const;
+  return () => ({ latency, order: "fifo" }) as const;
+}
+
+function variantOf({ processes = "3", delay = "350ms" }: Choices) {
+  return { ...groupOf(numberOf(processes)), links: linksWith(numberOf(delay)) };
+}
+
 export const scenario = lesson({
   id: "lamport-clocks",
-  ...groupOf(3),
-  variant: ({ processes }) => groupOf(numberOf(processes)),
-  // As the paper assumes: messages arrive in the order in which they were sent.
-  links: () => ({ latency: uniformMs(250, 450), order: "fifo" }),
+  version: 2,
+  ...variantOf({}),
+  variant: variantOf,
+  names: {
+    p: "Paula",
+    q: "Quinn",
+    r: "Rosa",
+    s: "Sam",
+    t: "Tara",
+    u: "Uma",
+    v: "Vic",
+    w: "Wendy",
+    y: "Yuri",
+  },
+  childNames: { counter: "number", x: "candies" },
   parameters,
   rules,
   monitors: [invariants.clockCondition, invariants.sameOrder, invariants.causesFirst].map(
     (monitor) => assuming(monitor, disksSurvive),
   ),
-  metrics: [orderingCosts],
+  metrics: [orderingCosts, updateLists],
+  dashboard: ["lists"],
+  board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3 },
   renderers: { [PROCESS]: processRenderer },
   legend: processLegend,

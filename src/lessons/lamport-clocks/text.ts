@@ -6,89 +6,100 @@ import {
   WAIT_FOR_ALL,
 } from "../../protocols/lamport-clocks/state.ts";
 
-// What each rule is for, and what history knows it by.
+// The rules that a learner can turn off.
 
 export const rules: readonly Rule[] = [
   {
     id: MERGE_ON_RECEIVE,
     label: "merge on receive",
-    eli5: "A process that gets a letter with a higher number than its own goes on from that number. Without it, an answer may bear a lower number than the question.",
+    eli5: "When a card has a bigger number than yours, you jump past it. Otherwise, an answer could get a smaller number than its question.",
     expert:
-      "IR2(b): a receipt sets the clock past the message’s stamp. Off: receipts tick like any other event, so an effect may be stamped before its cause. Lists are then ordered against happened-before, and differ: a process that lags behind makes updates that belong before those applied long ago.",
+      "A receiver moves its clock past the message’s timestamp (IR2). Without this rule, an effect can get a lower timestamp than its cause, and a lagging process can create updates that belong before ones that were already applied.",
     source: "Lamport 1978, IR2",
     realWorld:
-      "BearDrive, 2026: a device never raised its Lamport clock to what it read from others; once behind, each of its edits lost to older ones of its peers, and a sync that had just uploaded a file put the old bytes back (runbear-io/beardrive pull request 214).",
+      "In 2026, a BearDrive device never raised its Lamport clock to match what it read from its peers. Once it fell behind, its edits lost to older ones, and a sync restored a file’s old contents right after uploading it (runbear-io/beardrive pull request 214).",
   },
   {
     id: WAIT_FOR_ALL,
     label: "wait for all",
-    eli5: "A bead goes on the string only when nobody can still come with an earlier one. Without it, everybody threads what comes as it comes.",
+    eli5: "Before you follow a card, you wait until no earlier card can still be in the mail.",
     expert:
-      "The first update in the queue is applied when something later has been heard from every process. Off: it is applied at once, and one with a lesser timestamp may still be on its way.",
+      "A process applies the first queued update only after every other process has sent something later. Without this rule, it applies the update immediately, even though an earlier one may be in flight.",
     source: "Lamport 1978, rule 5; Schneider 1990, stability",
     realWorld:
-      "MySQL’s manual (5.1) of servers that replicate in a circle: updates may take place in a different sequence on each, so they must never update the same rows where the order counts. It had no rule like this one.",
+      "Circular replication in MySQL 5.1 had no such rule. The manual warns that servers can apply updates in different orders, so they must never make order-dependent updates to the same rows.",
   },
   {
     id: DURABLE_CLOCK,
     label: "durable clock",
-    eli5: "The number is written down, so that a nap does not make one count from the beginning again.",
+    eli5: "You write your number down, so you don’t start over after a nap.",
     expert:
-      "The clock is on disk before anything bears it. Off: after a restart it begins at 0, stamps are used twice, and what others take for the past comes from the future.",
+      "The clock is saved to disk before any message carries it. Without this rule, a restarted process counts from 0 and reuses timestamps that its peers assume are in the past.",
     source: "Lamport 1978, C1, for a process that crashes",
     realWorld:
-      "git-bug keeps its Lamport clocks in files and not only in memory (pull request 411, 2020). SlateDB had a clock that could go backwards over a restart, and made the last tick part of its manifest (issue 323, 2024).",
+      "git-bug stores its Lamport clocks in files (pull request 411, 2020). SlateDB’s clock could go backward after a restart, so it added the last tick to its manifest (issue 323, 2024).",
   },
 ];
 
-// What a learner may set, and what that does.
+// The parameters that a learner can set.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "workload",
     label: "Automatic updates",
-    help: "How often processes think of an update by themselves.",
+    help: "How often processes create updates on their own.",
     values: [
-      { value: "on", label: "Normal", help: "Each about every four seconds." },
-      { value: "busy", label: "Heavy", help: "Each about once a second." },
+      { value: "on", label: "Normal", help: "About one per process every four seconds." },
+      { value: "busy", label: "Heavy", help: "About one per process every second." },
       { value: "off", label: "Off", help: "Only when you fire a process’s timer." },
     ],
   },
   {
     id: "processes",
     label: "Processes",
-    help: "How many processes keep the list.",
+    help: "How many processes keep a copy of x.",
     values: ["3", "5", "9"].map((value) => ({ value, label: value })),
     range: integerRange(3, 9),
     atStart: true,
   },
+  {
+    id: "delay",
+    label: "Message delay",
+    help: "The average time that a message takes to arrive.",
+    values: [
+      { value: "350ms", label: "350 ms" },
+      { value: "50ms", label: "50 ms" },
+    ],
+    range: { min: "50ms", max: "450ms" },
+    atStart: true,
+  },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of the presets' buttons, by ID. */
 export const presetTexts = {
   "at-once": {
     label: "Concurrent updates",
     key: "T",
-    help: "Two processes make an update at the same moment; neither knows of the other's.",
+    help: "Two processes make concurrent updates at the same moment.",
   },
   answer: {
     label: "Question and answer",
     key: "A",
-    help: "One process makes an update; another makes one as soon as it has seen it.",
+    help: "One process makes an update, and another makes one right after receiving it.",
   },
   "left-behind": {
     label: "Isolate a process",
     key: "L",
-    help: "The link between one process and the others is cut for four seconds while the others go on; then it makes an update.",
+    help: "One process is cut off for four seconds while the others continue. Then it makes an update.",
   },
   "one-sleeps": {
     label: "Crash a process",
     key: "S",
-    help: "One process crashes, and another makes an update: it cannot be applied anywhere.",
+    help: "One process crashes, and another makes an update that no one can apply.",
   },
   nap: {
     label: "Crash and restart",
     key: "N",
-    help: "The process with the highest clock crashes, restarts at once, and makes an update.",
+    help: "The process with the highest clock crashes, restarts immediately, and makes an update.",
   },
 };

@@ -1,4 +1,4 @@
-/** The clock and the order that it makes: Lamport's own claims, on random runs of abstract processes. */
+/** Checks Lamport's claims about the clock and its total order on random executions. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -14,7 +14,7 @@ const play = (all: readonly ProcessEvent[]) =>
   );
 
 describe("the logical clock", () => {
-  test("what happened before has the lower clock", () => {
+  test("an event that happened before another has a lower timestamp", () => {
     fc.assert(
       fc.property(processEvents, (all) => {
         const events = play(all);
@@ -56,7 +56,7 @@ describe("the logical clock", () => {
 describe("the total order", () => {
   const stamps = fc.record({ ts: fc.nat(5), origin: fc.constantFrom("p", "q", "r") });
 
-  test("is total, antisymmetric and transitive", () => {
+  test("is total, antisymmetric, and transitive", () => {
     fc.assert(
       fc.property(stamps, stamps, stamps, (a, b, c) => {
         expect(Math.sign(compare(a, b)) + Math.sign(compare(b, a))).toBe(0);

@@ -2,12 +2,12 @@
 import type { NodeId } from "#sdk";
 import type { Update } from "./messages.ts";
 
-/** IR1: the clock goes on between any two events of a process. */
+/** Rule IR1: the clock advances between any two events of a process. */
 export function tick(clock: number): number {
   return clock + 1;
 }
 
-/** IR2: a node that receives a message sets its clock past the message's, and never back. */
+/** Rule IR2: a receiver moves its clock past the message's timestamp. */
 export function merge(clock: number, stamp: number): number {
   return Math.max(clock, stamp) + 1;
 }
@@ -20,12 +20,12 @@ export function compare(
   return a.ts - b.ts || (a.origin < b.origin ? -1 : Number(a.origin > b.origin));
 }
 
-/** How an update is called: `4p`, timestamp and process. */
+/** Returns an update's name, which is its timestamp and process, such as `4p`. */
 export function nameOf({ ts, origin }: Pick<Update, "ts" | "origin">): string {
   return `${ts}${origin}`;
 }
 
-/** The counts with at least so much for one process; the very same when nothing changes. */
+/** Raises one process's count to at least `count`. Returns the same object if nothing changes. */
 export function atLeast(
   counts: Readonly<Record<NodeId, number>>,
   of: NodeId,

@@ -1,6 +1,6 @@
 /**
- * What must hold of logical clocks and of the order that they make. Happened-before is the simulator's own: which event follows which on
- * a process, and which receipt belongs to which sending, is read from the trace and not from what processes say of it.
+ * The invariants of logical clocks and their total order. Happened-before is computed from the trace, not from the
+ * processes' clocks.
  */
 import {
   defineChecks,
@@ -27,13 +27,13 @@ interface Stamp {
   readonly event: EventId;
 }
 
-/** An event of a process with what its clock showed, and the sending that a receipt belongs to. */
+/** An event with its timestamp. A receive event also refers to its send event. */
 interface ClockEvent extends Stamp {
   readonly node: NodeId;
   readonly sent: { readonly by: NodeId; readonly clock: number; readonly event: EventId } | null;
 }
 
-/** The local events, sendings and receipts of a step, in order. The copies of one multicast are one event. */
+/** Returns a step's local, send, and receive events in order. A multicast is one event. */
 function clockEvents({ events }: StepView): ClockEvent[] {
   const found: ClockEvent[] = [];
   let delivered: (TraceEvent & { type: "deliver" }) | null = null;
@@ -61,7 +61,7 @@ function clockEvents({ events }: StepView): ClockEvent[] {
   return found;
 }
 
-/** What is wrong with an event's stamp, given the event before it on its process: Lamport's C1 and C2. */
+/** Checks Lamport's conditions C1 and C2, given the previous event on the same process. */
 function checkTimestamp(event: ClockEvent, before: Stamp | undefined): Violation | null {
   const { node, clock, sent } = event;
   if (before && clock <= before.clock)
@@ -80,8 +80,8 @@ function checkTimestamp(event: ClockEvent, before: Stamp | undefined): Violation
 }
 
 /**
- * a → b implies C(a) < C(b): for neighbours on one process (C1) and for a message's two ends (C2), and so for all. It remembers the last
- * event of each process.
+ * Checks that a → b implies C(a) < C(b). It compares consecutive events on a process (C1) and the two ends of each
+ * message (C2), and the rest follows by transitivity.
  */
 export const clockCondition = defineInvariant<ReadonlyMap<NodeId, Stamp>>({
   ...invariantInfo.clockCondition,
@@ -108,14 +108,14 @@ interface Applied extends Update {
 }
 
 interface Lists {
-  /** What was first applied at each place from `from` on. */
+  /** The first update that any process applied at each position, starting at `from`. */
   readonly agreed: readonly Applied[];
   readonly from: number;
   /** How many each process has applied. */
   readonly counts: ReadonlyMap<NodeId, number>;
 }
 
-/** Everybody applies the same updates in the same order. */
+/** Every process applies the same updates in the same order. */
 export const sameOrder = defineInvariant<Lists>({
   ...invariantInfo.sameOrder,
   start: ({ nodes }) => ({
@@ -132,7 +132,7 @@ export const sameOrder = defineInvariant<Lists>({
         if (first.origin !== origin || first.number !== number)
           return disagreement(first, update, position + 1);
         const now = new Map(counts).set(node, position + 1);
-        // What everybody has applied is settled.
+        // Positions that every process has applied need no more checking.
         const settled = Math.min(...now.values());
         return {
           agreed: (first === update ? [...agreed, update] : agreed).slice(settled - from),
@@ -155,7 +155,7 @@ function disagreement(first: Applied, second: Applied, position: number): Violat
 
 // ── Causes first ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** How many updates of each process. */
+/** The number of updates from each process. */
 type Counts = ReadonlyMap<NodeId, number>;
 
 interface Causes {

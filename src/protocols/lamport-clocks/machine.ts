@@ -1,42 +1,52 @@
 /**
- * A process with a logical clock (Lamport 1978) that keeps its copy of a list in the same order as everybody else: totally-ordered
- * multicast. A process that has something to add stamps it with the clock and sends it to all. Everybody queues it by timestamp (and by name
- * where timestamps are equal) and acknowledges it to all. What stands first in the queue is applied as soon as something later has been
- * heard from everybody: nobody can then still send anything earlier.
+ * Lamport clocks and totally ordered multicast (Lamport 1978). A process timestamps each update with its clock and
+ * sends it to every other process. Each receiver queues the update by timestamp, breaking ties by process ID, and
+ * acknowledges it to everyone. The first update in the queue is applied once every other process has sent something
+ * later, because nothing earlier can arrive after that.
  *
- * Events are sendings and receipts; the copies of one multicast are one event. Lamport assumes that messages arrive, and in the order in which they
- * were sent. This variant sees to it: updates bear a number, what comes too early is not taken, what nobody confirms goes again,
- * and everything is on disk before it is sent, so that a process that crashes goes on where it was.
+ * The copies of one multicast count as one event. The paper assumes reliable FIFO channels. This variant provides them
+ * by numbering updates, ignoring those that arrive early, resending unacknowledged ones, and saving its state to disk.
  *
- * For exercises, a hand that rings `nextUpdate` may name a receiver: instead of an update there is then a plain letter, or a local event.
+ * For exercises, the user can fire `nextUpdate` with a recipient, which produces a plain message or a local event.
  */
 import {
   between,
-  listProtocol,
-  type Received,
+  protocol,
+  ruleOn,
   type BootEvent,
+  type ProtocolNode,
+  type Received,
   type StepInput,
   type TimerEvent,
 } from "#sdk";
-import { nameOf, tick } from "./clock.ts";
+import { merge, nameOf, tick } from "./clock.ts";
 import type { Acknowledge, Letter, ProcessMessage } from "./messages.ts";
-import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
-import { lastMade, multicastOf, overdue, deliveryStatus, type ProcessContext } from "./state.ts";
+import type { ProcessContext } from "./state.ts";
+import type { logEvents } from "./text.ts";
 
-const builder = listProtocol<ProcessContext, typeof logEvents, ProcessMessage | Letter>()({
+type Message = ProcessMessage | Letter;
+type Process = ProtocolNode<Message, typeof logEvents, ProcessContext>;
+
+const { machine, action, restartTimer, applySettings } = protocol<
+  Message,
+  typeof logEvents,
+  ProcessContext
+>()({
+  initialContext: state.initialContext,
+  durable: ["clock", "queue", "outbox", "heard", "got", "confirmed", "applied", "log"],
   guards: {
-    "told: to nobody": (_, { to }: TimerEvent) => to === state.NOBODY,
-    "told: to one process": (_, { to }: TimerEvent) => to !== undefined,
-    "room in the queue": state.hasRoom,
-    "the next of its origin": (process, { update }: ProcessMessage) =>
-      deliveryStatus(process, update) === "next",
-    "got before": (process, { update }: ProcessMessage) =>
-      deliveryStatus(process, update) === "copy",
-    "wait for all: all heard from": state.isFirst,
-    "waits for somebody": state.isOutstanding,
-    "waits for nobody": (process) => !state.isOutstanding(process),
-    "something is overdue": (process, timer: StepInput) => overdue(process, timer).length > 0,
+    "is a local event": (_, { to }: TimerEvent) => to === state.NOBODY,
+    "has one recipient": (_, { to }: TimerEvent) => to !== undefined,
+    "queue has room": state.hasRoom,
+    "is next from its origin": (process, { update }: ProcessMessage) =>
+      state.deliveryStatus(process, update) === "next",
+    "is a duplicate": (process, { update }: ProcessMessage) =>
+      state.deliveryStatus(process, update) === "copy",
+    "heard from everyone": state.canApplyFirst,
+    "has pending updates": state.isOutstanding,
+    "has no pending updates": (process) => !state.isOutstanding(process),
+    "an update is overdue": (process, timer: StepInput) => state.overdue(process, timer).length > 0,
   },
   delays: {
     nextUpdate: ({ config, parameters }, random) =>
@@ -44,148 +54,115 @@ const builder = listProtocol<ProcessContext, typeof logEvents, ProcessMessage | 
     resend: ({ config }) => config.resend,
   },
 });
-const { broadcast, assign, log, reply, restart, send, sendEach } = builder;
 
-const persist = builder.persist(state.durablePart);
+/** Advances the clock for a new event, by one unless `clock` is given, and returns the event's timestamp. */
+function advance(node: Process, clock = tick(node.context.clock)): number {
+  node.assign({ clock }, { persist: ruleOn(node.context, state.DURABLE_CLOCK) });
+  return clock;
+}
 
-const acknowledgement = (
-  { clock, got }: ProcessContext,
-  { update }: ProcessMessage,
-): Acknowledge => ({ type: "Acknowledge", clock, update, got });
+/** Timestamps a receive event (rule IR2). */
+function stampReceive(node: Process, { from, clock: stamp }: Received<Message>): void {
+  const own = node.context.clock;
+  const merges = ruleOn(node.context, state.MERGE_ON_RECEIVE);
+  const clock = advance(node, merges ? merge(own, stamp) : tick(own));
+  node.log(clock > tick(own) ? "merged" : "ticked", { from, stamp, own, clock });
+}
 
-/** Before the message is taken in: it says what the clock was. */
-const receipt =
-  (merges: boolean) =>
-  (process: ProcessContext, { from, clock: stamp }: Received<ProcessMessage | Letter>) => {
-    const clock = state.receiptOf(process, stamp);
-    return clock > tick(process.clock) === merges
-      ? { from, stamp, own: process.clock, clock }
-      : null;
-  };
-const logReceipt = [log("merged", receipt(true)), log("ticked", receipt(false))];
+function acknowledgment(node: Process, { update }: ProcessMessage): Acknowledge {
+  return { type: "Acknowledge", clock: advance(node), update, got: node.context.got };
+}
 
-const receive = [...logReceipt, assign(state.receive), persist];
-const receiveAndTick = [...logReceipt, assign(state.receiveAndTick), persist];
+const recover = action((node, { input }: BootEvent) => {
+  if (Object.keys(input.disk).length === 0) return;
+  if (!ruleOn(node.context, state.DURABLE_CLOCK)) node.assign({ clock: 0 });
+  node.log("woke", { clock: node.context.clock, applied: node.context.applied });
+});
 
-const ticks = [assign(({ clock }) => ({ clock: tick(clock) })), persist];
+const receiveLetter = action((node, letter: Received<Letter>) => stampReceive(node, letter));
 
-const applyFirst = {
-  guard: "wait for all: all heard from",
-  actions: [
-    log("applied", (process) => {
-      const { ts, origin, number } = process.queue[0]!;
-      const update = nameOf({ ts, origin });
-      const [place, unheard] = [process.applied + 1, state.waitsFor(process)];
-      return { ts, origin, number, update, place, unheard };
-    }),
-    assign(state.apply),
-    persist,
-  ],
-} as const;
+const receive = action((node, message: Received<ProcessMessage>) => {
+  stampReceive(node, message);
+  node.assign(state.receive(node.context, message));
+});
 
-/** A process. `config` of its node is `ProcessConfig`. */
-export const processNode = builder.machine({
+const acknowledgeToAll = action((node, message: ProcessMessage) =>
+  node.send(node.context.peers, acknowledgment(node, message)),
+);
+
+const acknowledgeToSender = action((node, message: ProcessMessage) =>
+  node.reply(acknowledgment(node, message)),
+);
+
+const localEvent = action((node) => node.log("local", { clock: advance(node) }));
+
+const sendLetter = action((node, { to }: TimerEvent) =>
+  node.send(to!, { type: "Letter", clock: advance(node) }),
+);
+
+const multicastUpdate = action((node) => {
+  const clock = advance(node);
+  node.assign(state.addOwnUpdate(node.context, node.monotonic));
+  const update = node.context.outbox.at(-1)!;
+  node.send(node.context.peers, state.multicastOf(node.context, update));
+  node.log("made", { ...update, clock, update: nameOf(update) });
+});
+
+const applyFirst = action((node) => {
+  const { queue, applied } = node.context;
+  const { ts, origin, number } = queue[0]!;
+  const update = nameOf({ ts, origin });
+  const unheard = state.waitsFor(node.context);
+  node.log("applied", { ts, origin, number, update, place: applied + 1, unheard });
+  node.assign(state.apply(node.context));
+});
+
+/** Resends the overdue updates. All of the copies are one event. */
+const resend = action((node, timer: StepInput) => {
+  const overdue = state.overdue(node.context, timer);
+  node.log("sent-again", {
+    to: [...new Set(overdue.map(({ to }) => to))],
+    updates: [...new Set(overdue.map(({ update }) => nameOf(update)))],
+    clock: advance(node),
+  });
+  for (const { to, update } of overdue) node.send(to, state.multicastOf(node.context, update));
+  node.assign(state.afterResend(node.context, timer));
+});
+
+const scheduleUpdate = restartTimer("nextUpdate");
+const applyWhenStable = { guard: "heard from everyone", actions: applyFirst } as const;
+
+/** A process. Its node's `config` is a `ProcessConfig`. */
+export const processNode = machine({
   id: "process",
-  context: ({ input }) => state.initialContext(input),
-  entry: log("woke", ({ clock, applied }, { input }: BootEvent) =>
-    "applied" in input.disk ? { clock, applied } : null,
-  ),
+  entry: recover,
   initial: "settled",
   on: {
-    // A knob that was turned counts from now on.
-    settings: { actions: builder.applySettings({ workload: ["nextUpdate"] }) },
+    settings: { actions: applySettings({ workload: ["nextUpdate"] }) },
     Multicast: [
-      {
-        guard: "the next of its origin",
-        actions: [
-          ...receiveAndTick,
-          broadcast((process, message: ProcessMessage) => ({
-            to: process.peers,
-            message: acknowledgement(process, message),
-          })),
-        ],
-      },
-      {
-        guard: "got before",
-        actions: [...receiveAndTick, reply(acknowledgement)],
-      },
+      { guard: "is next from its origin", actions: [receive, acknowledgeToAll] },
+      { guard: "is a duplicate", actions: [receive, acknowledgeToSender] },
       { actions: receive },
     ],
     Acknowledge: { actions: receive },
-    Letter: {
-      actions: [
-        ...logReceipt,
-        assign((process, { clock }: Letter) => ({ clock: state.receiptOf(process, clock) })),
-        persist,
-      ],
-    },
+    Letter: { actions: receiveLetter },
   },
   after: {
     nextUpdate: [
-      {
-        guard: "told: to nobody",
-        actions: [...ticks, log("local", ({ clock }) => ({ clock })), restart("nextUpdate")],
-      },
-      {
-        guard: "told: to one process",
-        actions: [
-          ...ticks,
-          send(({ clock }, { to }: TimerEvent) => ({
-            to: to!,
-            message: { type: "Letter", clock },
-          })),
-          restart("nextUpdate"),
-        ],
-      },
-      {
-        guard: "room in the queue",
-        actions: [
-          assign(state.make),
-          persist,
-          broadcast((process) => ({
-            to: process.peers,
-            message: multicastOf(process, lastMade(process), process.clock),
-          })),
-          log("made", (process) => {
-            const update = lastMade(process);
-            return { ...update, clock: process.clock, update: nameOf(update) };
-          }),
-          restart("nextUpdate"),
-        ],
-      },
-      { actions: restart("nextUpdate") },
+      { guard: "is a local event", actions: [localEvent, scheduleUpdate] },
+      { guard: "has one recipient", actions: [sendLetter, scheduleUpdate] },
+      { guard: "queue has room", actions: [multicastUpdate, scheduleUpdate] },
+      { actions: scheduleUpdate },
     ],
   },
   states: {
-    settled: { always: [applyFirst, { guard: "waits for somebody", target: "waiting" }] },
+    settled: { always: [applyWhenStable, { guard: "has pending updates", target: "waiting" }] },
     waiting: {
-      always: [applyFirst, { guard: "waits for nobody", target: "settled" }],
+      always: [applyWhenStable, { guard: "has no pending updates", target: "settled" }],
       after: {
         resend: [
-          {
-            guard: "something is overdue",
-            actions: [
-              log("sent-again", (process, timer) => {
-                const gone = overdue(process, timer);
-                return {
-                  to: [...new Set(gone.map(({ to }) => to))],
-                  updates: [...new Set(gone.map(({ update }) => nameOf(update)))],
-                  clock: tick(process.clock),
-                };
-              }),
-              // All copies are one event.
-              sendEach((process, timer) =>
-                overdue(process, timer).map(({ to, update }) => ({
-                  to,
-                  message: multicastOf(process, update, tick(process.clock)),
-                })),
-              ),
-              assign(state.afterResend),
-              persist,
-              restart("resend"),
-            ],
-          },
-          { actions: restart("resend") },
+          { guard: "an update is overdue", actions: [resend, restartTimer("resend")] },
+          { actions: restartTimer("resend") },
         ],
       },
     },

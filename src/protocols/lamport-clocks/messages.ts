@@ -1,34 +1,34 @@
-/** What processes say to each other. Every message bears the logical clock of its sending (Lamport 1978, IR2). */
+/** The messages between processes. Each carries its send event's timestamp (Lamport 1978, IR2). */
 import type { NodeId } from "#sdk";
 
-/** An update that every process is to apply, at the same place among all updates. */
+/** An update that every process must apply at the same position. */
 export interface Update {
-  /** Its timestamp: the clock of the event that made it. */
+  /** The timestamp of the event that created the update. */
   readonly ts: number;
-  /** Who made it. Of two updates with one timestamp the one of the lesser name comes first. */
+  /** The process that created the update. The lower ID wins a tie between timestamps. */
   readonly origin: NodeId;
-  /** It is the origin's first, second, … */
+  /** The update's position among its origin's updates, starting at 1. */
   readonly number: number;
 }
 
-/** Which update it is, whatever else is said of it. */
+/** Returns a key that identifies an update even if its timestamp is reused. */
 export const keyOf = ({ origin, number }: Update): string => `${origin} ${number}`;
 
-/** What every message says of its sender. */
+/** The fields that describe the sender of a message. */
 interface Stamped {
-  /** The sender's clock at the sending. The copies of one multicast bear the same: they are one event. */
+  /** The send event's timestamp, which all copies of a multicast share. */
   readonly clock: number;
-  /** How many updates of each process the sender has, its own among them. A node that has fewer of the sender's misses something. */
+  /** How many updates the sender has from each process, including itself. */
   readonly got: Readonly<Record<NodeId, number>>;
 }
 
-/** An update goes to everybody else; also when it goes again, or is passed on. */
+/** Carries an update, whether it is new or resent. */
 export interface Multicast extends Stamped {
   readonly type: "Multicast";
   readonly update: Update;
 }
 
-/** The sender has got an update: nothing that it makes from now on will stand before it. */
+/** Acknowledges an update. All of the sender's future updates will be ordered after it. */
 export interface Acknowledge extends Stamped {
   readonly type: "Acknowledge";
   readonly update: Update;
@@ -36,7 +36,7 @@ export interface Acknowledge extends Stamped {
 
 export type ProcessMessage = Multicast | Acknowledge;
 
-/** A message as in an exercise, sent only by hand: it goes to one process, bears nothing but its clock, and gets no answer. */
+/** A plain message for exercises. It goes to one process, carries only a timestamp, and gets no reply. */
 export interface Letter {
   readonly type: "Letter";
   readonly clock: number;

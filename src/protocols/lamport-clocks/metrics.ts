@@ -1,7 +1,10 @@
-/** What a total order costs, in messages and in time. */
+/** Measures the cost of a total order, and shows each process's list of updates. */
 import {
   defineChecks,
+  errorCount,
+  figureMetric,
   metricValue,
+  valueColor,
   durationValue,
   SECOND,
   slidingWindow,
@@ -9,24 +12,27 @@ import {
   withSample,
   type Micros,
   type SlidingWindow,
+  type World,
 } from "#sdk";
+import { nameOf } from "./clock.ts";
 import { keyOf } from "./messages.ts";
+import { operationOf, valueAfter } from "./operations.ts";
 import type { logEvents } from "./text.ts";
-import { processesOf } from "./selectors.ts";
+import { contextOrDisk, processesOf } from "./selectors.ts";
 
 interface Costs {
   readonly processes: number;
   readonly messages: number;
   readonly made: number;
-  /** Updates that somebody has still to apply: when they were made, and by how many they have been applied. */
+  /** The updates that some process hasn't applied yet: when each was made, and how many have applied it. */
   readonly open: ReadonlyMap<string, { readonly made: Micros; readonly applied: number }>;
-  /** Updates that everybody has applied. */
+  /** The number of updates that every process has applied. */
   readonly everywhere: number;
   /** How long the recent ones took, in simulated µs. */
   readonly waits: SlidingWindow;
 }
 
-/** Updates applied everywhere, how long each took from its making until then, and messages for each update made. */
+/** Counts the updates applied everywhere, the messages per update, and the time that each one takes. */
 export const orderingCosts = defineChecks<typeof logEvents>().defineMetric<Costs>({
   id: "ordering",
   start: (world) => ({
@@ -49,14 +55,17 @@ export const orderingCosts = defineChecks<typeof logEvents>().defineMetric<Costs
       applied: (costs, update, { time }) => afterApplying(costs, keyOf(update), time),
     },
   },
-  read: ({ messages, made, everywhere, waits, open }, { time }) => [
-    metricValue("everywhere", "on all lists", everywhere),
+  read: ({ messages, made, everywhere, waits, open }, world) => [
+    metricValue("everywhere", "updates applied everywhere", everywhere),
     metricValue(
       "messages",
-      "messages each",
+      "messages per update",
       made === 0 ? null : Math.round((10 * messages) / made) / 10,
     ),
-    durationValue("wait", "until then", meanWait(waits, open, time), { kind: "latency" }),
+    durationValue("wait", "time to apply everywhere", meanWait(waits, open, world.time), {
+      kind: "latency",
+    }),
+    errorCount("disputed", "recent updates in the wrong order", disputedPositions(world).size),
   ],
 });
 
@@ -83,3 +92,36 @@ function afterApplying(costs: Costs, key: string, now: Micros): Costs {
     waits: withSample(costs.waits, now, now - one.made),
   };
 }
+
+/** Returns the list positions, counted from 0, at which two processes recently applied different updates. */
+function disputedPositions(world: World): ReadonlySet<number> {
+  const first = new Map<number, string>();
+  const disputed = new Set<number>();
+  for (const { applied = 0, log = [] } of processesOf(world).map(contextOrDisk))
+    log.forEach((update, i) => {
+      const position = applied - log.length + i;
+      if (!first.has(position)) first.set(position, keyOf(update));
+      else if (first.get(position) !== keyOf(update)) disputed.add(position);
+    });
+  return disputed;
+}
+
+/** The most updates that a row of the table shows. */
+const MAX_SHOWN = 4;
+
+/** A table of each process's latest updates in order, with the resulting value of x. */
+export const updateLists = figureMetric("lists", (world) => ({
+  type: "table",
+  title: "Updates in order (dashed: not applied yet)",
+  rows: processesOf(world).map((node) => {
+    const { applied = 0, log = [], queue = [] } = contextOrDisk(node);
+    const queued = queue.slice(0, MAX_SHOWN - 1);
+    const cells = [...log, ...queued].map((update, i) => ({
+      text: `${nameOf(update)}: ${operationOf(update)}`,
+      epoch: valueColor(operationOf(update)),
+      ...(i >= log.length && { state: "open" as const }),
+    }));
+    const note = applied === log.length ? `x = ${valueAfter(log)}` : `${applied} applied`;
+    return { label: node.spec.id, cells: cells.slice(-MAX_SHOWN), note };
+  }),
+}));

@@ -1,4 +1,4 @@
-/** What onlookers (judges, meters, set-ups) may see of a process. */
+/** Gives invariants, metrics, and presets typed access to the processes. */
 import { nodeSelectors } from "#sdk";
 import type { ProcessContext, ProcessDisk } from "./state.ts";
 

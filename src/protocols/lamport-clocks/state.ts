@@ -1,35 +1,35 @@
-/** What a process knows, and the pure functions that move it. */
-import type { Boot, Disk, Micros, NodeId, Received, Settings, StepInput } from "#sdk";
-import { atLeast, compare, merge, tick } from "./clock.ts";
+/** A process's state, and the pure functions that update it. */
+import type { Boot, Micros, NodeId, Received, Settings, StepInput } from "#sdk";
+import { atLeast, compare } from "./clock.ts";
 import type { Multicast, ProcessMessage, Update } from "./messages.ts";
 
 /** A process's parameters. Times are local µs. */
 export interface ProcessConfig {
-  /** Pause between two updates of the workload, by the knob's value. */
+  /** The range of the pause between automatic updates, for each value of the workload parameter. */
   readonly pauses: Readonly<Record<string, readonly [low: Micros, high: Micros]>>;
   /** How long an update may be outstanding before it is sent again. */
   readonly resend: Micros;
 }
 
-/** An update that is not done with. */
+/** An update that hasn't been applied, or hasn't been acknowledged by everyone. */
 export interface Pending extends Update {
-  /** When it came, or was last asked after, by the monotonic clock. */
+  /** When the update arrived or was last resent, on the monotonic clock. */
   readonly at: Micros;
 }
 
-/** What a crash leaves in place. */
+/** The state that survives a crash. */
 export interface ProcessDisk {
   /** The logical clock. */
   readonly clock: number;
-  /** Updates that wait for their turn, in the total order. */
+  /** The updates that haven't been applied yet, in the total order. */
   readonly queue: readonly Pending[];
-  /** Own updates that somebody has not confirmed, the oldest first. */
+  /** This process's updates that some peer hasn't acknowledged, oldest first. */
   readonly outbox: readonly Pending[];
-  /** The latest clock of each other process, up to which it has kept nothing back. */
+  /** The latest timestamp from each peer that has no earlier update still in flight. */
   readonly heard: Readonly<Record<NodeId, number>>;
-  /** How many updates of each process have come, in order and without a gap. */
+  /** How many updates have arrived from each process, without gaps. */
   readonly got: Readonly<Record<NodeId, number>>;
-  /** How many own updates each other process has. */
+  /** How many of this process's updates each peer has. */
   readonly confirmed: Readonly<Record<NodeId, number>>;
   /** How many updates have been applied, and the last few of them. */
   readonly applied: number;
@@ -42,25 +42,25 @@ export interface ProcessContext extends ProcessDisk, Settings {
   readonly config: ProcessConfig;
 }
 
-/** What a step changes of it. */
+/** The fields that a step changes. */
 type Change = Partial<ProcessContext>;
 
-/** Off: a receipt does not set the clock past the message's. */
+/** When this rule is off, a receiver ignores the message's timestamp. */
 export const MERGE_ON_RECEIVE = "merge-on-receive";
-/** Off: an update is applied as soon as it stands first in the queue. */
+/** When this rule is off, an update is applied as soon as it's first in the queue. */
 export const WAIT_FOR_ALL = "wait-for-all";
-/** Off: the clock is in memory only and begins at 0 after a crash. */
+/** When this rule is off, the clock restarts from 0 after a crash. */
 export const DURABLE_CLOCK = "durable-clock";
 
 /** The receiver of an event that sends nothing: `fire p nextUpdate to nobody`. */
 export const NOBODY = "nobody";
 
-/** So many of the updates applied are kept to be looked at. */
-const LOG = 10;
-/** So many own updates may wait; a node that waits for others makes no more. */
+/** The number of applied updates that are kept for display. */
+const MAX_LOG = 10;
+/** A process stops making updates while this many of its own are queued. */
 const MAX_PENDING = 4;
-/** So many updates go again to one process at a time. */
-const BURST = 4;
+/** The most updates that are resent to one peer at a time. */
+const MAX_RESENDS = 4;
 
 const EMPTY: ProcessDisk = {
   clock: 0,
@@ -73,47 +73,30 @@ const EMPTY: ProcessDisk = {
   log: [],
 };
 
-/** A process as it wakes up with what its disk holds. */
-export function initialContext({ id, peers, disk, settings, config }: Boot): ProcessContext {
-  return {
-    ...EMPTY,
-    ...(disk as Partial<ProcessDisk>),
-    ...{ id, peers, config: config as ProcessConfig },
-    ...{ rules: settings.rules, parameters: settings.parameters },
-  };
-}
-
-/** What is written down. */
-export function durablePart(context: ProcessContext): Disk {
-  const { clock, queue, outbox, heard, got, confirmed, applied, log } = context;
-  const kept = context.rules[DURABLE_CLOCK] === false ? 0 : clock;
-  return { clock: kept, queue, outbox, heard, got, confirmed, applied, log } satisfies ProcessDisk;
+/** Returns a new process's context. After a restart, the values on disk replace these. */
+export function initialContext({ id, peers, settings, config }: Boot): ProcessContext {
+  return { ...EMPTY, ...settings, id, peers, config: config as ProcessConfig };
 }
 
 // ── Making updates ────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether it may make another update: not while too many of its own wait. */
+/** Returns whether the process can make another update. */
 export function hasRoom({ queue, id }: ProcessContext): boolean {
   return queue.filter(({ origin }) => origin === id).length < MAX_PENDING;
 }
 
-/** Makes an update: one event, and the sending of it. */
-export function make(context: ProcessContext, { monotonic: at }: StepInput): Change {
-  const { id, queue, outbox, got } = context;
-  const clock = tick(context.clock);
+/** Queues a new update, timestamped with the current clock. `at` is the monotonic time in µs. */
+export function addOwnUpdate(
+  { id, clock, queue, outbox, got }: ProcessContext,
+  at: Micros,
+): Change {
   const number = (got[id] ?? 0) + 1;
   const update: Pending = { ts: clock, origin: id, number, at };
   return {
-    clock,
     queue: insert(queue, update),
     outbox: [...outbox, update],
     got: { ...got, [id]: number },
   };
-}
-
-/** The update that it has just made. */
-export function lastMade({ outbox }: ProcessContext): Update {
-  return outbox.at(-1)!;
 }
 
 function insert(queue: readonly Pending[], update: Pending): readonly Pending[] {
@@ -122,60 +105,46 @@ function insert(queue: readonly Pending[], update: Pending): readonly Pending[] 
 
 // ── Receiving ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The clock of the receipt of a message. */
-export function receiptOf({ clock, rules }: ProcessContext, stamp: number): number {
-  return rules[MERGE_ON_RECEIVE] === false ? tick(clock) : merge(clock, stamp);
-}
-
-/** How an update stands to what has come of its origin: the next one, one that is known, or one before which something is missing. */
+/** Returns whether an update is the next one from its origin, a duplicate, or ahead of a missing one. */
 export function deliveryStatus({ got }: ProcessContext, { origin, number }: Update) {
   const known = got[origin] ?? 0;
   return number <= known ? "copy" : number === known + 1 ? "next" : "early";
 }
 
-/**
- * Takes a message in. An update that is new is queued; what the sender has, and up to where it has been heard, is learnt from any message.
- */
+/** Queues a message's update if it's new, and records the sender's timestamp and the updates that it has. */
 export function receive(context: ProcessContext, message: Received<ProcessMessage>): Change {
   const { from } = message;
   const { id, peers } = context;
-  const receipt = receiptOf(context, message.clock);
   let { queue, got, heard } = context;
   const { update } = message;
   if (message.type === "Multicast" && deliveryStatus(context, update) === "next") {
     got = { ...got, [update.origin]: update.number };
     queue = insert(queue, { ...update, at: message.monotonic });
   }
-  // Something that it made before this message may still be on its way.
+  // The timestamp counts only if none of the sender's earlier updates is still in flight.
   if ((got[from] ?? 0) >= (message.got[from] ?? 0)) heard = atLeast(heard, from, message.clock);
   const confirmed = atLeast(context.confirmed, from, message.got[id] ?? 0);
   const all = Math.min(...peers.map((peer) => confirmed[peer] ?? 0));
   const outbox = context.outbox.filter(({ number }) => number > all);
-  return { clock: receipt, queue, got, heard, confirmed, outbox };
-}
-
-/** The same, with an answer, which is an event of its own. */
-export function receiveAndTick(context: ProcessContext, message: Received<ProcessMessage>): Change {
-  const taken = receive(context, message);
-  return { ...taken, clock: tick(taken.clock!) };
+  return { queue, got, heard, confirmed, outbox };
 }
 
 // ── Applying ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether something later than the update has been heard of a process, so that nothing of it can still come before. */
+/** Returns whether a peer has sent something later than the update, so that nothing earlier can follow. */
 function heardLater({ heard }: ProcessContext, peer: NodeId, update: Update): boolean {
   return peer === update.origin || compare({ ts: heard[peer] ?? 0, origin: peer }, update) > 0;
 }
 
-/** Whom the first update in the queue waits for. */
+/** Returns the peers that the first queued update is waiting for. */
 export function waitsFor(context: ProcessContext): readonly NodeId[] {
   const first = context.queue[0];
   if (!first) return [];
   return context.peers.filter((peer) => !heardLater(context, peer, first));
 }
 
-/** Whether the first update in the queue may be applied: everybody has been heard from with something later. */
-export function isFirst(context: ProcessContext): boolean {
+/** Returns whether the first queued update can be applied. */
+export function canApplyFirst(context: ProcessContext): boolean {
   if (context.queue.length === 0) return false;
   return context.rules[WAIT_FOR_ALL] === false || waitsFor(context).length === 0;
 }
@@ -184,17 +153,24 @@ export function isFirst(context: ProcessContext): boolean {
 export function apply({ queue, applied, log }: ProcessContext): Change {
   const [first, ...rest] = queue as [Pending, ...Pending[]];
   const { ts, origin, number } = first;
-  return { queue: rest, applied: applied + 1, log: [...log, { ts, origin, number }].slice(-LOG) };
+  return {
+    queue: rest,
+    applied: applied + 1,
+    log: [...log, { ts, origin, number }].slice(-MAX_LOG),
+  };
 }
 
-// ── Again ─────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Resending ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether it waits for anybody: to apply an update, or to know that everybody has its own. */
+/** Returns whether any update is still waiting to be applied or acknowledged. */
 export function isOutstanding({ queue, outbox }: ProcessContext): boolean {
   return queue.length > 0 || outbox.length > 0;
 }
 
-/** What goes again: own updates to a node that lacks them, and else the first of the queue to a node that has not been heard from since. */
+/**
+ * Returns what to resend to each peer: this process's updates that the peer lacks, or else the first queued update
+ * if it's waiting for that peer.
+ */
 export function overdue(
   context: ProcessContext,
   { monotonic: now }: StepInput,
@@ -205,13 +181,13 @@ export function overdue(
   return peers.flatMap((to) => {
     const lacks = outbox
       .filter((update) => update.number > (confirmed[to] ?? 0) && old(update))
-      .slice(0, BURST);
+      .slice(0, MAX_RESENDS);
     if (lacks.length > 0) return lacks.map((update) => ({ to, update }));
     return first && old(first) && !heardLater(context, to, first) ? [{ to, update: first }] : [];
   });
 }
 
-/** The clock after that, and when it was. Copies that go at once are one event. */
+/** Records when the overdue updates were resent. */
 export function afterResend(context: ProcessContext, timer: StepInput): Change {
   const gone = overdue(context, timer);
   const touched = (pending: Pending): Pending =>
@@ -219,7 +195,6 @@ export function afterResend(context: ProcessContext, timer: StepInput): Change {
       ? { ...pending, at: timer.monotonic }
       : pending;
   return {
-    clock: tick(context.clock),
     queue: context.queue.map(touched),
     outbox: context.outbox.map(touched),
   };
@@ -229,11 +204,10 @@ function isSame(a: Update, b: Update): boolean {
   return a.origin === b.origin && a.number === b.number;
 }
 
-/** An update as it is multicast, by a process whose clock shows this. */
+/** Returns the message that carries an update, stamped with the current clock. */
 export function multicastOf(
-  { got }: ProcessContext,
+  { got, clock }: ProcessContext,
   { ts, origin, number }: Update,
-  clock: number,
 ): Multicast {
   return { type: "Multicast", clock, update: { ts, origin, number }, got };
 }

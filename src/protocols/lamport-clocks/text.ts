@@ -2,12 +2,12 @@
 import { plural, type LogEvents, type NodeId } from "#sdk";
 import type { Update } from "./messages.ts";
 
-// Each note of a process as a sentence: to a child (lighthouse keepers who thread the same string of beads and write letters; on a slate each keeps a number), and to an expert with the source.
+// Log events. The child's text follows the lesson's story about friends who mail postcards.
 
-/** `update` is its name: `3q`. */
+/** An update with its name, such as `3q`. */
 type Named = Update & { readonly update: string };
 
-/** `stamp`: the message's clock; `own`: the process's before the receipt, `clock`: after it. */
+/** `stamp` is the message's timestamp. `own` and `clock` are the receiver's clock before and after. */
 interface Receipt {
   readonly from: NodeId;
   readonly stamp: number;
@@ -15,7 +15,7 @@ interface Receipt {
   readonly clock: number;
 }
 
-/** `unheard`: who was not waited for. */
+/** `unheard` lists the peers that the process didn't wait for. */
 interface Applied extends Named {
   readonly place: number;
   readonly unheard: readonly NodeId[];
@@ -33,30 +33,30 @@ export const logEvents = {
   made: (node, { update, ts }: Named & { readonly clock: number }) => ({
     label: `makes ${update}`,
     mark: String(ts),
-    eli5: `${node} counts on to ${ts}, makes the bead ${update} and writes to the others.`,
-    expert: `${node} makes ${update} at C = ${ts}, queues it and multicasts it.`,
+    eli5: `${node} counts up to ${ts} and mails card ${update} to everyone.`,
+    expert: `${node} creates update ${update} at C = ${ts}, queues it, and multicasts it.`,
     source: "Lamport 1978, IR1 and algorithm rule 1",
   }),
   local: (node, { clock }: { readonly clock: number }) => ({
     label: `C = ${clock}`,
     mark: String(clock),
-    eli5: `${node} does something by itself and counts on to ${clock}.`,
+    eli5: `${node} does something at home and counts up to ${clock}.`,
     expert: `${node} has a local event: C = ${clock}.`,
     source: "Lamport 1978, IR1",
   }),
   merged: (node, { from, stamp, own, clock }: Receipt) => ({
     label: `C = ${clock}`,
     mark: String(clock),
-    eli5: `The letter from ${from} says ${stamp}, the slate of ${node} only ${own}. It jumps to ${clock}.`,
-    expert: `${node} receives stamp ${stamp} from ${from} at its own ${own}: C = max(${own}, ${stamp}) + 1 = ${clock}.`,
+    eli5: `The card from ${from} says ${stamp}, so ${node} jumps from ${own} to ${clock}.`,
+    expert: `${node} receives timestamp ${stamp} from ${from}: C = max(${own}, ${stamp}) + 1 = ${clock}.`,
     source: "Lamport 1978, IR2",
     weight: "detail",
   }),
   ticked: (node, { from, stamp, own, clock }: Receipt) => ({
     label: `C = ${clock}`,
     mark: String(clock),
-    eli5: `A letter from ${from} with the number ${stamp}. ${node} counts on by one, to ${clock}.`,
-    expert: `${node} receives stamp ${stamp} from ${from} at its own ${own}: C = ${own} + 1 = ${clock}.`,
+    eli5: `${node} reads a card from ${from} that says ${stamp}, and counts up to ${clock}.`,
+    expert: `${node} receives timestamp ${stamp} from ${from}: C = ${own} + 1 = ${clock}.`,
     source: "Lamport 1978, IR1",
     weight: "detail",
   }),
@@ -64,60 +64,60 @@ export const logEvents = {
     label: `applies ${update}`,
     ...(unheard.length === 0
       ? {
-          eli5: `${node} has heard from everybody, and nothing can come before ${update} any more. It goes on the string as bead number ${place}.`,
-          expert: `${node} applies ${update} at place ${place}: first in its queue, with something later heard from every process.`,
+          eli5: `${node} has heard from everyone, so it’s safe to do what card ${update} says.`,
+          expert: `${node} applies ${update} at position ${place}, because every other process has sent something later.`,
         }
       : {
-          eli5: `${node} does not wait for ${list(unheard)} and threads ${update} at once, as bead number ${place}.`,
-          expert: `${node} applies ${update} at place ${place} without having heard anything later from ${list(unheard)}.`,
+          eli5: `${node} does what card ${update} says without waiting for ${list(unheard)}.`,
+          expert: `${node} applies ${update} at position ${place} without waiting to hear from ${list(unheard)}.`,
         }),
     source: "Lamport 1978, algorithm rule 5",
   }),
   "sent-again": (node, { to, updates, clock }: SentAgain) => ({
-    label: "sends again",
-    eli5: `${node} has waited long enough for ${list(to)} and writes once more about ${list(updates)}.`,
-    expert: `${node} has no answer from ${list(to)} and sends ${list(updates)} again, at C = ${clock}: a new event, an old timestamp.`,
-    source: "Lamport 1978 assumes that every message arrives in the end",
+    label: "resends",
+    eli5: `${node} hasn’t heard back from ${list(to)} and mails ${list(updates)} again.`,
+    expert: `${node} resends ${list(updates)} to ${list(to)} at C = ${clock}. An update keeps its original timestamp.`,
+    source: "Lamport 1978 assumes that every message eventually arrives",
   }),
   woke: (node, { clock, applied }: { readonly clock: number; readonly applied: number }) => ({
     label: "wakes up",
-    eli5: `${node} wakes up. The slate says ${clock}, and on the string there ${plural(applied, "is {n} bead", "are {n} beads")}.`,
+    eli5: `${node} wakes up and starts counting from ${clock}.`,
     expert: `${node} restarts from disk with C = ${clock} and ${plural(applied, "{n} update", "{n} updates")} applied.`,
     source: "Lamport 1978 considers no failures",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
+// The invariants, and the messages that report their violations.
 
 export const invariantInfo = {
   clockCondition: {
     id: "clock-condition",
-    title: "Clock Condition",
-    eli5: "What happens because of something else gets a higher number.",
+    title: "Clock condition",
+    eli5: "An answer always gets a bigger number than its question.",
     source: "Lamport 1978, conditions C1 and C2",
   },
   sameOrder: {
     id: "total-order",
     title: "Total order",
-    eli5: "All strings bear the same beads in the same order.",
+    eli5: "Everyone follows the cards in the same order.",
     source: "Lamport 1978, ordering the events totally; Hadzilacos & Toueg 1993, Total Order",
   },
   causesFirst: {
     id: "causes-first",
     title: "The order extends happened-before",
-    eli5: "Who has seen a bead and then makes one of its own, finds its own behind it on the string.",
+    eli5: "If you read a card and then write one, yours comes later on everyone’s list.",
     source: "Lamport 1978: if a → b then a ⇒ b",
   },
 };
 
 export const verdicts = {
   clockWentBack: (node: string, before: number, clock: number) => ({
-    eli5: `The slate of ${node} went from ${before} to ${clock}. What happened later has the lower number.`,
-    expert: `C1 is broken: two events of ${node}, the earlier stamped ${before}, the later ${clock}.`,
+    eli5: `${node}’s number went from ${before} to ${clock}. It’s always supposed to go up!`,
+    expert: `C1 is violated: ${node} stamped one event ${before} and a later event ${clock}.`,
   }),
   receivedBeforeSent: (sent: { by: string; clock: number }, node: string, clock: number) => ({
-    eli5: `${sent.by} wrote ${sent.clock} on the letter, and ${node} has written down ${clock} for its arrival: it came before it was sent!`,
-    expert: `C2 is broken: ${sent.by} sent at C = ${sent.clock}, and ${node} received at C = ${clock}. The effect is stamped before its cause.`,
+    eli5: `${sent.by} wrote ${sent.clock} on the card, but ${node} only counted ${clock} for reading it. Reading should get a bigger number!`,
+    expert: `C2 is violated: ${sent.by} sent a message at C = ${sent.clock}, and ${node} received it at C = ${clock}.`,
   }),
   differentOrder: (
     position: number,
@@ -126,21 +126,21 @@ export const verdicts = {
     other: string,
     second: string,
   ) => ({
-    eli5: `Bead number ${position} is ${one} on the string of ${first} and ${other} on the string of ${second}.`,
-    expert: `${first} applied ${one} at place ${position}, ${second} applied ${other} there.`,
+    eli5: `Step ${position} is card ${one} for ${first}, but it’s card ${other} for ${second}.`,
+    expert: `At position ${position}, ${first} applied ${one} but ${second} applied ${other}.`,
   }),
   effectBeforeCause: (origin: string, count: number, cause: string, name: string, by: string) => ({
-    eli5: `News of ${cause}’s bead number ${count} could have reached ${origin} before it made ${name}, but ${by} threads ${name} first.`,
+    eli5: `${origin} could have heard about ${cause}’s card number ${count} before writing ${name}, but ${by} follows ${name} first.`,
     expert: `Update ${count} of ${cause} happened before ${origin} made ${name}, but ${by} applies ${name} first.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for the inspector's rows, by name. */
 export const help = {
-  C: "The logical clock: one more for each event, and past the stamp of each message that comes.",
-  applied: "How long its copy of the list is.",
-  queue: "Updates that are known and not yet applied, by timestamp and process.",
-  heard: "The latest clock heard of each other process: nothing earlier will come from it.",
-  got: "How many updates of each process have come.",
-  unconfirmed: "Its own updates that not everybody has confirmed.",
+  C: "The Lamport clock. It grows with each event and moves past each received timestamp.",
+  applied: "How many updates this process has applied.",
+  queue: "The updates that haven’t been applied yet, sorted by timestamp and then by process.",
+  heard: "The latest timestamp from each peer. Nothing earlier can arrive from that peer.",
+  got: "How many updates have arrived from each process.",
+  unconfirmed: "This process’s updates that some peer hasn’t acknowledged.",
 };

@@ -1,4 +1,4 @@
-/** How processes and what goes between them show. The clock stands in the badge and in front of every message's label. */
+/** How processes and their messages are drawn. */
 import {
   formatVector,
   createLegend,
@@ -6,54 +6,43 @@ import {
   onDisk,
   plural,
   createRenderer,
-  type Badge,
+  valueColor,
   type Cell,
   type Field,
   type Message,
   type MessageStyle,
   type MessageStyles,
   type MessageView,
-  type NodeId,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import { nameOf } from "./clock.ts";
+import { operationOf, valueAfter } from "./operations.ts";
 import { help, logEvents } from "./text.ts";
 import type { Letter, Multicast, ProcessMessage, Update } from "./messages.ts";
 import { waitsFor, type ProcessContext, type ProcessDisk } from "./state.ts";
 
-/** So many of the updates applied are drawn. */
+/** The number of applied updates that the state table shows. */
 const SHOWN = 4;
 
-function badgeOf(clock: number): Badge {
-  return { text: String(clock), title: `logical clock: ${clock}` };
+/** Returns the counter and, once there are updates, the value of x. A long run shows the latest update instead of x. */
+function rowsOf({ clock = 0, applied = 0, log = [], queue = [] }: Partial<ProcessDisk>) {
+  const counter = { value: "counter", text: `counter ${clock}`, title: `Lamport clock: ${clock}` };
+  if (applied + queue.length === 0) return [counter];
+  const value = String(valueAfter(log));
+  if (applied === log.length) return [counter, { value, text: `x = ${value}` }];
+  return [counter, { value: String(applied), text: `#${applied} is ${nameOf(log.at(-1)!)}` }];
 }
 
-/** What a process's updates do to x. In another order they come to another x. */
-const CHANGES: Readonly<Record<NodeId, { readonly text: string; to(x: number): number }>> = {
-  p: { text: "+5", to: (x) => x + 5 },
-  q: { text: "+1", to: (x) => x + 1 },
-  r: { text: "×2", to: (x) => 2 * x },
-  s: { text: "−3", to: (x) => x - 3 },
-  t: { text: "×3", to: (x) => 3 * x },
-  u: { text: "+7", to: (x) => x + 7 },
-  v: { text: "−2", to: (x) => x - 2 },
-  w: { text: "×4", to: (x) => 4 * x },
-  x: { text: "+9", to: (x) => x + 9 },
-};
-
-/** What x is, while all updates are remembered; and whom the first in the queue waits for. */
-function captionOf(process: ProcessContext): string {
-  const { queue, applied, log } = process;
-  const others = waitsFor(process).join(", ");
-  return [
-    ...(applied === log.length
-      ? [`x = ${log.reduce((x, { origin }) => CHANGES[origin]!.to(x), 10)}`]
-      : []),
-    ...(others === "" ? [] : [`${nameOf(queue[0]!)} waits for ${others}`]),
-  ].join(", ");
+/** Returns a status line that names the peers that the first queued update is waiting for. */
+function statusOf(process: ProcessContext): Partial<NodeView> {
+  const [first, ...others] = waitsFor(process);
+  if (first === undefined) return {};
+  const peers = others.length === 0 ? first : `${others.length + 1} others`;
+  return { caption: `needs ${peers}`, severity: "warning" };
 }
 
-/** Beads in the order of the list: the last applied ones, and behind them those that wait for their turn. */
+/** Returns the latest applied updates, followed by the queued ones. */
 function cellsOf({ applied = 0, log = [], queue = [] }: Partial<ProcessDisk>): Cell[] {
   const shown = log.slice(-SHOWN);
   return [
@@ -62,16 +51,16 @@ function cellsOf({ applied = 0, log = [], queue = [] }: Partial<ProcessDisk>): C
   ];
 }
 
-/** Everybody's updates have a colour of their own. */
+/** Returns an update's cell, in the color of its operation. */
 function cellOf(update: Update, index: number, settled: boolean): Cell {
   const name = nameOf(update);
   return {
     text: name,
-    value: CHANGES[update.origin]!.text,
+    value: operationOf(update),
     column: String(index),
-    epoch: update.origin.charCodeAt(0) % 8,
+    epoch: valueColor(operationOf(update)),
     settled,
-    title: settled ? `place ${index}: ${name}, applied` : `${name} waits in the queue`,
+    title: settled ? `position ${index}: ${name}, applied` : `${name} waits in the queue`,
   };
 }
 
@@ -92,43 +81,44 @@ const stateStyles = {
     role: "settled",
     tone: "follower",
     shape: "circle",
-    legend: "process, its list complete",
+    legend: "process with nothing pending",
   },
   waiting: {
     role: "waiting",
     tone: "candidate",
     shape: "dashed",
-    legend: "process that waits to hear from others",
+    legend: "process that is waiting for its peers",
   },
 } satisfies Record<string, StateStyle>;
 
 const again: MessageStyle<Multicast> = {
   glyph: "square",
   tone: "candidate",
-  label: ({ clock, update }) => `${clock}: again ${nameOf(update)}`,
-  legend: "Multicast: one that goes again",
+  label: ({ update }) => `resend ${nameOf(update)}`,
+  legend: "resent update",
 };
 
 const messages: MessageStyles<ProcessMessage> = {
   Multicast: {
     glyph: "square",
     tone: "leader",
-    label: ({ clock, update }) => `${clock}: new ${nameOf(update)}`,
-    legend: "Multicast: an update",
+    label: ({ update }) => `${nameOf(update)}: ${operationOf(update)}`,
+    varies: ({ update }) => ({ value: operationOf(update) }),
+    legend: "update",
   },
   Acknowledge: {
     glyph: "circle",
     tone: "follower",
-    label: ({ clock, update }) => `${clock}: has ${nameOf(update)}`,
-    legend: "Acknowledge",
+    label: ({ clock, update }) => `ack ${nameOf(update)}, stamp ${clock}`,
+    legend: "acknowledgment",
   },
 };
 
 const letter: MessageStyle<Letter> = {
   glyph: "diamond",
   tone: "client",
-  label: ({ clock }) => `${clock}: letter`,
-  legend: "Letter: sent by hand",
+  label: ({ clock }) => `stamp ${clock}`,
+  legend: "plain message",
 };
 
 const shown = createMessageRenderer(messages);
@@ -143,6 +133,7 @@ function viewMessage(message: Message): MessageView {
   return {
     ...(first ? shown : shownAgain)(message),
     mark: String(clock),
+    ...(type === "Acknowledge" && { control: true }),
     fields: [
       { name: "C", value: String(clock) },
       { name: "update", value: `${nameOf(update)} (${update.origin} ${update.number})` },
@@ -159,20 +150,20 @@ export const processLegend = createLegend([stateStyles], {
 });
 
 export const processRenderer = createRenderer<ProcessContext, ProcessDisk>({
-  body: "server",
+  body: "user",
+  room: { rows: 2, status: 1 },
   stateStyles,
   logEvents,
   help,
   message: viewMessage,
   view: (process) => ({
-    badge: badgeOf(process.clock),
-    caption: captionOf(process),
-    ...(process.parameters["workload"] === "off" ? {} : { ring: "nextUpdate" }),
+    rows: rowsOf(process),
+    ...statusOf(process),
     cells: cellsOf(process),
     fields: fieldsOf(process),
   }),
   down: (disk) => ({
-    ...(disk.clock === undefined ? {} : { badge: badgeOf(disk.clock) }),
+    rows: rowsOf(disk),
     cells: cellsOf(disk),
     fields: fieldsOf(disk),
   }),
