@@ -8,7 +8,7 @@ test("a process that forgets its clock is caught however long it was down", () =
   expect(resultOf(play(scenario, script, 65), "clock-condition").verdict).toBe("violated");
 });
 
-test("a letter can be sent to any of nine processes", () => {
+test("a message can be sent to any of nine processes", () => {
   const run = play(scenario, "set processes 9; set workload off; at 1s fire p nextLetter to x", 2);
   expect(run.world.node("x").disk["vector"]).toMatchObject({ p: 1, x: 1 });
 });

@@ -8,18 +8,18 @@ export const terms: readonly Term[] = [
     term: "vector clock",
     also: ["vector time", "vector timestamp"],
     about: TOPIC,
-    eli5: "A sheet with a number for each friend: how many of its doings one knows of.",
+    eli5: "One number for each friend. It counts how many of the things they did you’ve heard about.",
     expert:
-      "A counter per process: how many of its events are in the past of this one, itself included. Compared by component, such clocks order exactly as happened-before does (Fidge 1988, Mattern 1989).",
+      "One counter per process, which counts that process’s events in the causal history. Compared element-wise, vector clocks capture happened-before exactly (Fidge 1988, Mattern 1989).",
     related: ["happened-before", "lamport-clock", "version-vector", "concurrent"],
   },
   {
     id: "strong-clock-condition",
     term: "strong clock condition",
     about: TOPIC,
-    eli5: "If the numbers say that one thing came before another, it did, and it was known.",
+    eli5: "If the numbers say that one card knew about another, it really did.",
     expert:
-      "C(e) < C(f) if and only if e → f. Vector clocks satisfy it; Lamport’s satisfy one direction only.",
+      "C(e) < C(f) if and only if e → f. Vector clocks satisfy both directions, but Lamport clocks satisfy only one.",
     related: ["clock-condition", "vector-clock"],
   },
 ];

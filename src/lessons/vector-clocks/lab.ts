@@ -2,7 +2,7 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Friends mail postcards. Every card has a number for each friend that counts how many things the writer knows that friend has done.",
+    five: "Paula, Quinn, and Rosa mail postcards. Each card has a number for every friend, which shows how much news the writer has heard.",
     student:
       "Each process keeps a [vector clock](term:vector-clock) with one counter per process. Comparing two vectors shows whether one event happened before the other or they’re [concurrent](term:concurrent).",
   },
@@ -10,7 +10,10 @@ export const lab: LabGuide = {
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },
   start: ["fire p nextLetter to q"],
   window: 4 * SECOND,
-  metrics: [{ type: "count", events: ["received"], label: "messages received" }],
+  metrics: [
+    { type: "count", events: ["received"], label: "messages received" },
+    { type: "count", events: ["local"], label: "local events" },
+  ],
   explanations: [
     {
       settings: { "merge-on-receive": "off" },
@@ -49,6 +52,8 @@ export const lab: LabGuide = {
         five: "When you get a card, you keep the bigger number for each friend. Then you add one to your own.",
         student:
           "A receiver takes the maximum of each entry and then increments its own, so its vector counts every event that happened before.",
+        expert:
+          "Each vector encodes its event’s causal history. The element-wise maximum is the union of two histories, which gives the [strong clock condition](term:strong-clock-condition).",
       },
     },
   ],
@@ -56,14 +61,14 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Click the line between p and r to cut it. Does r still hear what p has done?",
+        five: "Click the line between Paula and Rosa to cut it. Does Rosa still hear news about Paula?",
         student: "Cut the link between p and r. Does p’s entry in r’s clock keep growing?",
       },
     },
     {
       done: "crash",
       text: {
-        five: "Click q to put that friend to sleep. Which numbers stop growing?",
+        five: "Click Quinn to put him to sleep. Which numbers stop growing?",
         student: "Crash q as well. Which entries stop growing?",
       },
     },

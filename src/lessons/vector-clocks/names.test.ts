@@ -1,4 +1,4 @@
-/** A process that has forgotten its clock uses names twice; a verdict must tell the two events apart all the same. */
+/** A process that forgets its clock reuses event names, but a verdict must still tell the events apart. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -13,7 +13,7 @@ function results(lines: string) {
   return run.world.results;
 }
 
-test("two events of one name are told apart by their times", () => {
+test("two events with the same name are distinguished by their times", () => {
   const [clockCondition] = results(
     `rule durable-clock off
     at 1s fire q nextEvent
@@ -26,7 +26,7 @@ test("two events of one name are told apart by their times", () => {
   expect(clockCondition!.eli5).toContain("q1 at 1.00 s came before q1 at 2.00 s");
 });
 
-test("a process whose disk was wiped is not blamed: nothing was guaranteed", () => {
+test("a wiped disk is outside the model, so it isn’t a violation", () => {
   for (const { verdict, expert = "Nothing was guaranteed." } of results(
     `at 1s fire q nextEvent
     at 1.5s crash q

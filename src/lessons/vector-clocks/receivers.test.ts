@@ -7,7 +7,7 @@ import { scenario } from "./scenario.ts";
 
 const read = (line: string) => parseActions(line, scriptSchemaOf(scenario), 0)[0]!.what;
 
-test("a hand says to whom one letter goes, and the next ones go in turn again", () => {
+test("the user can pick one message’s recipient, and then the rotation continues", () => {
   expect(formatIntervention(read("fire p nextLetter to r"))).toBe("fire p nextLetter to r");
   const run = play(scenario, "at 1ms fire p nextLetter to r", 10);
   const sent = run
@@ -20,6 +20,6 @@ test.each([
   ["fire p nextLetter to p", "receiver for p"],
   ["fire p nextEvent to q", "nextEvent takes no receiver; leave out “to q”"],
   ["fire p nextLetter to", "invalid “fire”"],
-])("%s is refused", (line, why) => {
+])("%s is rejected", (line, why) => {
   expect(() => read(line)).toThrow(why);
 });

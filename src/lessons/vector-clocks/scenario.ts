@@ -1,13 +1,22 @@
-/** Processes that do things and write letters, and clocks that tell which event knew of which. */
-import { nodeGroup, lesson, SECOND, DEFAULT_FAULTS, circleLayout, numberOf } from "#sdk";
+/** Vector clocks: processes whose timestamps show exactly which events happened before which. */
+import {
+  nodeGroup,
+  lesson,
+  SECOND,
+  DEFAULT_FAULTS,
+  circleLayout,
+  numberOf,
+  type Choices,
+} from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { strongClockCondition } from "../../protocols/vector-clocks/invariants.ts";
 import { processNode, type ProcessConfig } from "../../protocols/vector-clocks/machine.ts";
+import { lists, lostItems } from "../../protocols/vector-clocks/metrics.ts";
 import { legend, renderer } from "../../protocols/vector-clocks/view.ts";
 import { parameters, rules } from "../../protocols/vector-clocks/text.ts";
 
-/** An hour: nothing happens but what a hand makes happen. */
+/** An hour is long enough that only the user triggers events. */
 const NEVER = [3_600 * SECOND, 3_600 * SECOND] as const;
 
 const config: ProcessConfig = {
@@ -18,26 +27,52 @@ const config: ProcessConfig = {
   },
 };
 
-const NAMES = ["p", "q", "r", "s", "t", "u", "v", "w", "x"];
-const TRIANGLE = { p: { x: 0.18, y: 0.26 }, q: { x: 0.82, y: 0.5 }, r: { x: 0.36, y: 0.8 } };
+const IDS = ["p", "q", "r", "s", "t", "u", "v", "w", "x"];
+const TRIANGLE = { p: { x: 0.14, y: 0.2 }, q: { x: 0.5, y: 0.8 }, r: { x: 0.86, y: 0.2 } };
 
 function groupOf(size: number) {
-  const names = NAMES.slice(0, size);
+  const names = IDS.slice(0, size);
   return {
     nodes: nodeGroup(names, { kind: "process", behavior: processNode, config }),
     layout: size === 3 ? TRIANGLE : circleLayout(names),
+    portrait: size === 3 ? TRIANGLE : circleLayout(names),
     receivers: { nextLetter: names },
   };
 }
 
+/** Returns links on which a message takes `delay` simulated µs, give or take a third. */
+function linksWith(delay: number) {
+  const spread = Math.round(delay / 3);
+  const latency = { type: "uniform", low: delay - spread, high: delay + spread } as const;
+  return () => ({ latency });
+}
+
+function variantOf({ processes = "3", delay = "450ms" }: Choices) {
+  return { ...groupOf(numberOf(processes)), links: linksWith(numberOf(delay)) };
+}
+
 export const scenario = lesson({
   id: "vector-clocks",
-  ...groupOf(3),
-  variant: ({ processes }) => groupOf(numberOf(processes)),
-  links: () => ({ latency: { type: "uniform", low: 0.3 * SECOND, high: 0.6 * SECOND } }),
+  version: 2,
+  ...variantOf({}),
+  variant: variantOf,
+  names: {
+    p: "Paula",
+    q: "Quinn",
+    r: "Rosa",
+    s: "Sam",
+    t: "Tara",
+    u: "Uma",
+    v: "Vic",
+    w: "Wendy",
+    x: "Xena",
+  },
+  childNames: { version: "numbers" },
   parameters,
   rules,
   monitors: [strongClockCondition],
+  metrics: [lostItems, lists],
+  board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
   renderers: { process: renderer },
   legend,

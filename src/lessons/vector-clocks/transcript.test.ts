@@ -1,7 +1,4 @@
-/**
- * Golden transcripts of the lesson's set pieces, reviewed as text. A change of behaviour shows as a diff of these files;
- * `npx vitest run <path> --update` writes them anew.
- */
+/** Golden transcripts of typical runs. A change in behavior appears as a diff in these files. */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { scenario } from "./scenario.ts";
@@ -20,7 +17,7 @@ test.each<[string, readonly string[], number]>([
     3,
   ],
   [
-    "from hand to hand, a crash between",
+    "a relay with a crash",
     [
       MANUAL,
       "at 1s fire p nextLetter",

@@ -1,6 +1,6 @@
 /**
- * What vector clocks promise: VC(e) < VC(f) exactly if e happened before f. What happened before what is read from the trace, by its
- * definition (Lamport 1978), and not from the clocks.
+ * The strong clock condition: VC(e) < VC(f) if and only if e happened before f. Happened-before is computed from the
+ * trace by its definition (Lamport 1978), not from the clocks.
  */
 import {
   defineChecks,
@@ -18,24 +18,26 @@ import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import type { Dated, Letter } from "./machine.ts";
 import { isLess, formatVector } from "./vector.ts";
 
-/** Of each process the last event that happened before another one, or is it. Those before that one did, too. */
+/** An event's causal history, stored as the latest event in it from each process. */
 type Past = Readonly<Record<NodeId, EventId>>;
 type Happened = Pick<TraceEvent, "id" | "time" | "message"> & { readonly node: NodeId };
 
 interface Order {
-  /** A new event is compared with these: the last events, each process’s latest, and the sends of letters in flight. */
+  /** The events to compare a new one with: recent ones, each process's latest, and sends still in flight. */
   readonly recent: readonly (Dated & Happened)[];
   readonly last: Readonly<Record<NodeId, Past>>;
-  /** The pasts of the sendings whose letters are on their way. */
+  /** The causal history of each message in flight. */
   readonly sent: ReadonlyMap<MessageId, Past>;
-  /** What was delivered last. */
+  /** The latest delivery. */
   readonly delivered: Pick<TraceEvent, "id" | "message">;
 }
 
 const RECENT = 40;
 
-/** Adds an event, unless its clock and an earlier one's lie. `sending`: the past of the letter that it receives. */
-function happen(
+/**
+ * Adds an event, or reports that its vector misorders it. For a receive, `sending` is the send's causal history.
+ */
+function checkEvent(
   order: Order,
   { event, vector }: Dated,
   { id, node, time, message }: Happened,
@@ -45,12 +47,12 @@ function happen(
   const past = { ...join(order.last[node] ?? {}, sending), [node]: id };
   const now = { event, vector, id, node, time, message };
   for (const before of order.recent) {
-    const led = (past[before.node] ?? 0) >= before.id;
-    if (isLess(before.vector, vector) === led && !isLess(vector, before.vector)) continue;
+    const precedes = (past[before.node] ?? 0) >= before.id;
+    if (isLess(before.vector, vector) === precedes && !isLess(vector, before.vector)) continue;
     const [e, f] = [before, now].map((one) => `${one.event} at ${formatSeconds(one.time)}`);
     const [u, v] = [before, now].map((one) => formatVector(one.vector));
     return violated({
-      ...verdicts.wrongOrder(led, e!, f!, u!, v!),
+      ...verdicts.wrongOrder(precedes, e!, f!, u!, v!),
       nodes: [...new Set([before.node, node])],
       events: [before.id, id],
     });
@@ -76,17 +78,17 @@ export const strongClockCondition = defineChecks<typeof logEvents, Letter>().def
     assumes: [disksSurvive],
     start: () => ({ recent: [], last: {}, sent: new Map(), delivered: { id: 0, message: 0 } }),
     on: {
-      send: { Letter: happen },
+      send: { Letter: checkEvent },
       duplicate: (order, { message, data }) => ({
         ...order,
         sent: new Map(order.sent).set(message, order.sent.get(data.of)!),
       }),
       deliver: (order, delivered) => ({ ...order, delivered }),
       log: {
-        local: happen,
+        local: checkEvent,
         received(order, data, event, world) {
           const { id, message } = order.delivered;
-          return happen(order, data, { ...event, id }, world, order.sent.get(message));
+          return checkEvent(order, data, { ...event, id }, world, order.sent.get(message));
         },
       },
     },

@@ -1,159 +1,184 @@
 /**
- * Vector clocks (Fidge 1988, Mattern 1989). A process's clock has an entry for each process: how many of its events are known here.
- * Each event adds one to the process's own entry, a letter carries the clock of its sending, and a receipt first takes the higher
- * number in each entry. So an event's clock counts exactly the events that happened before it, and itself.
+ * Vector clocks (Fidge 1988, Mattern 1989). A clock has one entry per process. Each event increments the process's own
+ * entry, each message carries its send event's vector, and a receiver first takes the element-wise maximum. An event's
+ * vector therefore counts exactly the events that happened before it, plus itself.
  *
- * Letters may get lost, and nothing is sent again. The clock is on disk before a letter carries it.
+ * Lost messages aren't resent. Messages can also carry a shopping list, which shows how vectors order versions.
  */
 import {
   between,
   drawAgain,
-  listProtocol,
-  type Disk,
+  protocol,
+  ruleOn,
+  type BootEvent,
   type Micros,
   type NodeId,
+  type ProtocolNode,
   type RandomValue,
   type Received,
   type Settings,
-  type BootEvent,
   type TimerEvent,
 } from "#sdk";
+import { groceriesOf, LOCAL_ITEM, reconcile, write, type Version } from "./shopping-list.ts";
 import type { logEvents } from "./text.ts";
 import { next, zero, type Vector } from "./vector.ts";
 
-/** An event with its clock. The third event of p is called `p3`. */
+/** An event with its vector timestamp. The third event of p is named `p3`. */
 export interface Dated {
   readonly event: string;
   readonly vector: Vector;
 }
 
-/** Says nothing but when it was sent. */
-export type Letter = Dated & { readonly type: "Letter" };
-/** `own`: the clock before, `stamp`: the letter's. */
+/** A message, with its send event's timestamp and, if the processes share one, the shopping list. */
+export type Letter = Dated & { readonly type: "Letter"; readonly items?: readonly string[] };
+
+/** A receive event. `own` is the receiver's previous clock, and `stamp` is the message's timestamp. */
 export type Receipt = Dated & {
   readonly from: NodeId;
   readonly own: Vector;
   readonly stamp: Vector;
 };
 
-/** What a crash leaves in place. */
+type EventKind = "local" | "sent" | "received";
+
+/** The state that survives a crash. */
 export interface ProcessDisk {
-  /** The clock of its last event. */
+  /** The timestamp of the latest event. */
   readonly vector: Vector;
-  /** How many letters it has written. They go to the others in turn. */
+  /** The number of messages sent. They go to the peers in rotation. */
   readonly letters: number;
   /** The last few events. */
-  readonly recent: readonly (Dated & { readonly kind: "local" | "sent" | "received" })[];
+  readonly recent: readonly (Dated & { readonly kind: EventKind })[];
+  /** The versions of the shopping list. More than one means a conflict. */
+  readonly versions: readonly Version[];
 }
 
 export interface Process extends ProcessDisk, Settings {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
   readonly config: ProcessConfig;
+  /** The version that the latest event discarded, if any. */
+  readonly ignored: Version | null;
 }
 
 type Timer = "nextEvent" | "nextLetter";
 export interface ProcessConfig {
-  /** Between two events of its own, and between two letters, in local µs, by the knob's value. */
+  /** The range of each timer's duration in local µs, for each value of the workload parameter. */
   readonly pauses: Readonly<Record<string, Readonly<Record<Timer, readonly [Micros, Micros]>>>>;
 }
 
-/** Off: a receipt learns nothing from the letter's clock. */
+/** When this rule is off, a receiver ignores the message's vector. */
 export const MERGE_ON_RECEIVE = "merge-on-receive";
-/** Off: the clock is in memory only and begins at zero after a crash. */
+/** When this rule is off, the clock restarts from zero after a crash. */
 export const DURABLE_CLOCK = "durable-clock";
 
-/** Two timers of one step draw twice. */
+const MAX_RECENT = 5;
+
+/** Returns a timer's delay function. Both timers can start in one step, so each has its own `draw`. */
 const pause = (timer: Timer, draw: number) => (process: Process, random: RandomValue) =>
   between(
     drawAgain(random, draw),
     ...process.config.pauses[process.parameters["workload"]!]![timer],
   );
 
-const builder = listProtocol<Process, typeof logEvents, Letter>()({
+const { machine, action, applySettings } = protocol<Letter, typeof logEvents, Process>()({
+  initialContext: ({ id, peers, config, settings }) => ({
+    ...settings,
+    id,
+    peers,
+    config: config as ProcessConfig,
+    vector: zero([id, ...peers]),
+    letters: 0,
+    recent: [],
+    versions: [],
+    ignored: null,
+  }),
+  durable: ["vector", "letters", "recent", "versions"],
   guards: {
-    "knows of everybody": ({ vector }) => Object.values(vector).every((count) => count > 0),
+    "has heard from everyone": ({ vector }) => Object.values(vector).every((count) => count > 0),
   },
   delays: { nextEvent: pause("nextEvent", 1), nextLetter: pause("nextLetter", 2) },
 });
-const { assign, log, restart, send } = builder;
 
-const nameOf = (process: NodeId, vector: Vector): string => `${process}${vector[process]}`;
-const dated = ({ id, vector }: Process): Dated => ({ event: nameOf(id, vector), vector });
+type ProcessNode = ProtocolNode<Letter, typeof logEvents, Process>;
 
-/** The clock of its next event; of a receipt, by the letter's. */
-const nextClock = ({ id, vector, rules }: Process, { vector: stamp }: Partial<Letter>): Vector =>
-  next(id, vector, rules[MERGE_ON_RECEIVE] === false ? undefined : stamp);
+/** Returns the peer that gets the next message, unless the user picks another. */
+export const nextRecipient = ({ peers, letters }: Process) => peers[letters % peers.length]!;
 
-const happens = (kind: "local" | "sent" | "received") =>
-  assign((process, cause: Partial<Letter>) => {
-    const vector = nextClock(process, cause);
-    const event = { event: nameOf(process.id, vector), kind, vector };
-    const letters = process.letters + Number(kind === "sent");
-    return { vector, letters, recent: [...process.recent, event].slice(-5) };
-  });
+/** Advances the clock for a new event and returns that event. A receive event passes the message's `stamp`. */
+function advance(node: ProcessNode, kind: EventKind, stamp?: Vector): Dated {
+  const { id, recent } = node.context;
+  const vector = next(id, node.context.vector, stamp);
+  const event = `${id}${vector[id]}`;
+  node.assign({ vector }, { persist: ruleOn(node.context, DURABLE_CLOCK) });
+  node.assign({ recent: [...recent, { event, kind, vector }].slice(-MAX_RECENT), ignored: null });
+  return { event, vector };
+}
 
-const persist = builder.persist(({ id, peers, rules, vector, letters, recent }): Disk => {
-  const kept = rules[DURABLE_CLOCK] === false ? zero([id, ...peers]) : vector;
-  return { vector: kept, letters, recent } satisfies ProcessDisk;
+/** Writes a new version of the shopping list at the current event. Returns null if the processes don't share one. */
+function editList(node: ProcessNode, added: readonly string[]): Version | null {
+  const { parameters, versions, vector } = node.context;
+  if (parameters["payload"] !== "list") return null;
+  const version = write(versions, added, vector);
+  node.assign({ versions: [version] });
+  return version;
+}
+
+function receiveList(node: ProcessNode, arrived: Version): void {
+  const versions = reconcile(node.context.versions, arrived);
+  if (versions === node.context.versions) {
+    const lost = arrived.items.filter(
+      (item) => !versions.some(({ items }) => items.includes(item)),
+    );
+    node.assign({ ignored: arrived });
+    node.log("ignored", { ...arrived, lost });
+    return;
+  }
+  node.assign({ versions });
+  if (versions.length > 1) node.log("conflict", arrived);
+}
+
+const recover = action((node, { input }: BootEvent) => {
+  if (Object.keys(input.disk).length === 0) return;
+  const { id, peers } = node.context;
+  if (!ruleOn(node.context, DURABLE_CLOCK)) node.assign({ vector: zero([id, ...peers]) });
+  node.log("woke", { vector: node.context.vector });
 });
 
-/** To whom a letter goes: to the others in turn. The first one has the number 0. */
-export const readerOf = ({ peers }: Process, letter: number) => peers[letter % peers.length]!;
-/** What it has just written. A hand that rings the timer may say to whom. */
-const written = (by: Process, { to }: TimerEvent) => ({
-  to: to ?? readerOf(by, by.letters - 1),
-  ...dated(by),
+const localEvent = action((node) => {
+  node.log("local", advance(node, "local"));
+  editList(node, [LOCAL_ITEM]);
+  node.restartTimer("nextEvent");
 });
 
-export const processNode = builder.machine({
+const sendLetter = action((node, { to = nextRecipient(node.context) }: TimerEvent) => {
+  const { id, letters, peers } = node.context;
+  const sent = advance(node, "sent");
+  const list = editList(node, groceriesOf(id, Math.floor(letters / peers.length)));
+  node.assign({ letters: letters + 1 });
+  node.send(to, { type: "Letter", ...sent, ...(list && { items: list.items }) });
+  node.log("sent", { to, ...sent });
+  node.restartTimer("nextLetter");
+});
+
+const receiveLetter = action((node, { from, vector: stamp, items }: Received<Letter>) => {
+  const own = node.context.vector;
+  const merged = ruleOn(node.context, MERGE_ON_RECEIVE) ? stamp : undefined;
+  node.log("received", { from, stamp, own, ...advance(node, "received", merged) });
+  if (items) receiveList(node, { items, vector: stamp });
+});
+
+export const processNode = machine({
   id: "process",
-  context: ({ input: { id, peers, config, settings, disk } }) => ({
-    ...{
-      id,
-      peers,
-      config: config as ProcessConfig,
-      rules: settings.rules,
-      parameters: settings.parameters,
-    },
-    ...{ vector: zero([id, ...peers]), letters: 0, recent: [], ...disk },
-  }),
-  entry: log("woke", ({ vector }, { input }: BootEvent) =>
-    "vector" in input.disk ? { vector } : null,
-  ),
+  entry: recover,
   initial: "partial",
   on: {
-    // A knob that was turned counts from now on.
-    settings: { actions: builder.applySettings({ workload: ["nextEvent", "nextLetter"] }) },
-    Letter: {
-      actions: [
-        log("received", (process, letter: Received<Letter>) => {
-          const vector = nextClock(process, letter);
-          const { from, vector: stamp } = letter;
-          return { from, stamp, own: process.vector, vector, event: nameOf(process.id, vector) };
-        }),
-        happens("received"),
-        persist,
-      ],
-    },
+    settings: { actions: applySettings({ workload: ["nextEvent", "nextLetter"] }) },
+    Letter: { actions: receiveLetter },
   },
-  after: {
-    nextEvent: { actions: [happens("local"), persist, log("local", dated), restart("nextEvent")] },
-    nextLetter: {
-      actions: [
-        happens("sent"),
-        persist,
-        send((process, timer) => {
-          const { to, ...letter } = written(process, timer);
-          return { to, message: { type: "Letter", ...letter } };
-        }),
-        log("sent", written),
-        restart("nextLetter"),
-      ],
-    },
-  },
+  after: { nextEvent: { actions: localEvent }, nextLetter: { actions: sendLetter } },
   states: {
-    partial: { always: { guard: "knows of everybody", target: "informed" } },
+    partial: { always: { guard: "has heard from everyone", target: "informed" } },
     informed: {},
   },
 });

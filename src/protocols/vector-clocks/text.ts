@@ -1,9 +1,10 @@
 /** The text that this protocol shows to learners. */
 import { integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
 import { DURABLE_CLOCK, MERGE_ON_RECEIVE, type Dated, type Receipt } from "./machine.ts";
+import { formatItems, type Version } from "./shopping-list.ts";
 import { formatVector as print } from "./vector.ts";
 
-// What processes tell of themselves: to a child, friends who write letters and each keep a sheet of three numbers.
+// Log events. The child's text follows the lesson's story about friends who mail postcards.
 
 const describeEvent = ({ event, vector }: Dated) =>
   ({ label: `${event}: ${print(vector)}`, mark: `(${print(vector)})`, weight: "event" }) as const;
@@ -11,93 +12,108 @@ const describeEvent = ({ event, vector }: Dated) =>
 export const logEvents = {
   local: (node, { event, vector }: Dated) => ({
     ...describeEvent({ event, vector }),
-    eli5: `${node} does something: ${event}. Its own number goes up by one, and the sheet says ${print(vector)}.`,
-    expert: `${event}, an event of ${node}: VC = (${print(vector)}).`,
+    eli5: `${node} does something at home. Now the numbers say ${print(vector)}.`,
+    expert: `${node} has a local event at (${print(vector)}).`,
     source: "Mattern 1989",
   }),
   sent: (node, { event, vector, to }: Dated & { readonly to: NodeId }) => ({
     ...describeEvent({ event, vector }),
-    eli5: `${node} writes to ${to} and copies its sheet onto the letter: ${print(vector)}.`,
-    expert: `${event}: ${node} sends to ${to} with VC = (${print(vector)}).`,
+    eli5: `${node} mails ${to} a card with the numbers ${print(vector)}.`,
+    expert: `${node} sends a message to ${to} with timestamp (${print(vector)}).`,
     source: "Fidge 1988",
   }),
   received: (node, { event, vector, from, stamp, own }: Receipt) => ({
     ...describeEvent({ event, vector }),
-    eli5: `${node} reads the letter from ${from}: ${print(stamp)} there, ${print(own)} on its own sheet. Now its sheet says ${print(vector)}.`,
-    expert: `${event}: ${node} receives (${print(stamp)}) from ${from} at (${print(own)}), and VC = (${print(vector)}).`,
+    eli5: `${node} reads a card from ${from} that says ${print(stamp)}, and goes from ${print(own)} to ${print(vector)}.`,
+    expert: `${node} receives (${print(stamp)}) from ${from}, and the clock goes from (${print(own)}) to (${print(vector)}).`,
     source: "Mattern 1989",
   }),
+  ignored: (node, { items, vector }: Version & { readonly lost: readonly string[] }) => ({
+    label: "ignores a list",
+    eli5: `The numbers say that “${formatItems(items)}” is old news, so ${node} throws it away.`,
+    expert: `${node} discards “${formatItems(items)}” because (${print(vector)}) is no newer than the stored version.`,
+    source: "DeCandia et al. 2007, section 4.4",
+  }),
+  conflict: (node, { items, vector }: Version) => ({
+    label: "finds a conflict",
+    eli5: `${node} gets “${formatItems(items)}” from a friend who hadn’t seen the other list, and keeps both.`,
+    expert: `${node} keeps both lists, because “${formatItems(items)}” (${print(vector)}) is concurrent with the stored version.`,
+    source: "DeCandia et al. 2007, section 4.4",
+    weight: "turn",
+  }),
   woke: (node, { vector }: Pick<Dated, "vector">) => ({
-    eli5: `${node} wakes up, and its sheet says ${print(vector)}.`,
+    eli5: `${node} wakes up with the numbers ${print(vector)}.`,
     expert: `${node} restarts from disk with VC = (${print(vector)}).`,
     source: "Fidge 1988 considers no failures",
     weight: "event",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
+// The invariant, and the message that reports a violation.
 
 export const invariantInfo = {
   strongClockCondition: {
     id: "clock-condition",
-    title: "Strong clock condition: VC(e) < VC(f) ⇔ e → f",
-    eli5: "The numbers say that one thing came before another exactly if it did.",
+    title: "Strong clock condition",
+    eli5: "The numbers always show who knew about what.",
     source: "Fidge 1988; Mattern 1989; Schwarz & Mattern 1994",
   },
 };
 
 export const verdicts = {
-  wrongOrder: (led: boolean, e: string, f: string, u: string, v: string) => ({
-    eli5: led
-      ? `${e} came before ${f}, but the numbers ${u} and ${v} do not show it.`
-      : `The numbers ${u} of ${e} and ${v} of ${f} tell of an order that there never was.`,
-    expert: led
-      ? `${e} → ${f}, and not (${u}) < (${v}).`
-      : `${e} has (${u}), ${f} has (${v}): the clocks order them, happened-before does not.`,
+  wrongOrder: (precedes: boolean, e: string, f: string, u: string, v: string) => ({
+    eli5: precedes
+      ? `${e} came before ${f}, but the numbers ${u} and ${v} don’t show it.`
+      : `The numbers ${u} and ${v} put ${e} and ${f} in an order that isn’t true.`,
+    expert: precedes
+      ? `${e} → ${f}, but (${u}) isn’t less than (${v}).`
+      : `${e} has (${u}) and ${f} has (${v}), an order that doesn’t match happened-before.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for the inspector's rows, by name. */
 export const help = {
-  VC: "For each process, by name, how many of its events are known here.",
-  "last events": "With their clocks. p3 is the third event of p.",
-  "next letter to": "It writes to the others in turn.",
+  VC: "The vector clock, which counts each process’s events in this one’s causal history.",
+  "last events":
+    "The latest events and their timestamps. The name p3 means the third event of the first process.",
+  list: "The shopping list and its version. Two lists mean a conflict.",
+  "next message to": "Messages go to the other processes in rotation.",
 };
 
-// What each rule is for, and what history knows it by.
+// The rules that a learner can turn off.
 
 export const rules: readonly Rule[] = [
   {
     id: MERGE_ON_RECEIVE,
     label: "merge on receive",
-    eli5: "Who reads a letter copies every higher number from it onto its own sheet. Without it, the sheet does not know what the letter told.",
+    eli5: "When you read a card, you copy any numbers that are bigger than yours. That’s how you keep track of what you’ve heard.",
     expert:
-      "A receipt takes the componentwise maximum of its own clock and the message’s before it ticks. Off: it only ticks, and the sending looks concurrent with its own receipt.",
+      "A receiver takes the element-wise maximum of its clock and the message’s, and then increments its own entry. Without this rule, a send looks concurrent with its own receive.",
     source: "Fidge 1988; Mattern 1989",
     realWorld:
-      "Riak CS wrote a file’s manifest without first reading the clock of the one before it: versions that came one after the other looked concurrent and piled up as siblings under load. Since 2014 it can read first (basho/riak_cs pull request 1011).",
+      "Riak CS wrote a file’s manifest without reading the previous version’s clock, so successive versions looked concurrent and piled up as siblings under load. Since 2014, it can read first (basho/riak_cs pull request 1011).",
   },
   {
     id: DURABLE_CLOCK,
     label: "durable clock",
-    eli5: "The sheet is kept in a drawer, so that a nap does not make one count from nothing again.",
+    eli5: "You write your numbers down, so you don’t start over after a nap.",
     expert:
-      "The clock is on disk before anything bears it. Off: after a restart a process counts from zero, names its events a second time, and its newer ones look older.",
+      "The clock is saved to disk before any message carries it. Without this rule, a restarted process counts from zero and reuses timestamps, so its new events look old.",
     source: "Fidge 1988: a component never decreases",
     realWorld:
-      "Riak, 2013 to 2015: a node that had lost its entry for a key began to count anew; its new write looked older than the others’ copies and was repaired out of existence. Each such beginning got a name of its own, a per-key epoch (basho/riak_kv issue 679, pull request 1094).",
+      "From 2013 to 2015, a Riak node that lost its entry for a key restarted its count. Its new write looked older than the other copies and was overwritten by repair. The fix gave each restart its own per-key epoch (basho/riak_kv issue 679, pull request 1094).",
   },
 ];
 
-// What a learner may set, and what that does.
+// The parameters that a learner can set.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "workload",
     label: "Automatic events",
-    help: "How often processes do something, and write, by themselves.",
+    help: "How often processes have local events and send messages on their own.",
     values: [
-      { value: "on", label: "Normal", help: "Each writes every two seconds or so." },
+      { value: "on", label: "Normal", help: "Each sends about every two seconds." },
       { value: "busy", label: "Heavy", help: "About three times as often." },
       { value: "off", label: "Off", help: "Only when you fire a process’s timer." },
     ],
@@ -105,9 +121,30 @@ export const parameters: readonly Parameter[] = [
   {
     id: "processes",
     label: "Processes",
-    help: "How many processes there are. Each clock has that many entries.",
+    help: "The number of processes, which is also the number of entries in each vector.",
     values: ["3", "5", "9"].map((value) => ({ value, label: value })),
     range: integerRange(3, 9),
+    atStart: true,
+  },
+  {
+    id: "payload",
+    label: "Messages carry",
+    help: "Whether messages also carry a shared shopping list, which the vectors put in order.",
+    values: [
+      { value: "clock", label: "Only a clock" },
+      { value: "list", label: "A shopping list" },
+    ],
+    atStart: true,
+  },
+  {
+    id: "delay",
+    label: "Message delay",
+    help: "The average time that a message takes to arrive.",
+    values: [
+      { value: "450ms", label: "450 ms" },
+      { value: "60ms", label: "60 ms" },
+    ],
+    range: { min: "60ms", max: "600ms" },
     atStart: true,
   },
 ];

@@ -1,4 +1,4 @@
-/** The clocks and what they say of order, on random runs of abstract processes. */
+/** Checks vector clocks against happened-before on random executions. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -14,7 +14,7 @@ const play = (all: readonly ProcessEvent[]) =>
   stamp<Vector>(all, (at, own = zero(PROCESSES), received) => next(PROCESSES[at]!, own, received));
 
 describe("vector clocks", () => {
-  test("VC(e) < VC(f) exactly if e happened before f", () => {
+  test("VC(e) < VC(f) if and only if e happened before f", () => {
     fc.assert(
       fc.property(processEvents, (all) => {
         const events = play(all);
@@ -27,7 +27,7 @@ describe("vector clocks", () => {
     );
   });
 
-  test("a component says how many events of that process are in the past, itself among them", () => {
+  test("each entry counts that process’s events in the causal history", () => {
     fc.assert(
       fc.property(processEvents, (all) => {
         const events = play(all);

@@ -1,50 +1,77 @@
-/** How processes and their letters show. */
-import { createLegend, createMessageRenderer, onDisk, createRenderer } from "#sdk";
+/** How processes and their messages are drawn. */
+import {
+  createLegend,
+  createMessageRenderer,
+  createRenderer,
+  onDisk,
+  type MessageStyles,
+  type NodeView,
+} from "#sdk";
+import { nextRecipient, type Letter, type Process, type ProcessDisk } from "./machine.ts";
+import { formatItems } from "./shopping-list.ts";
 import { help, logEvents } from "./text.ts";
-import { readerOf, type Letter, type Process, type ProcessDisk } from "./machine.ts";
 import { formatVector } from "./vector.ts";
 
 const stateStyles = {
-  informed: { role: "informed", tone: "follower", shape: "circle", legend: "knows of everybody" },
-  partial: { role: "partial", tone: "candidate", shape: "dashed", legend: "has not heard of all" },
+  informed: { role: "informed", tone: "follower", shape: "circle", legend: "has news of everyone" },
+  partial: { role: "partial", tone: "follower", shape: "circle" },
 } as const;
 
-const messages = {
+const messages: MessageStyles<Letter> = {
   Letter: {
     glyph: "square",
     tone: "leader",
-    label: ({ event, vector }: Letter) => `${event}: ${formatVector(vector)}`,
-    legend: "letter, with the clock of its sending",
+    label: ({ items, vector }) =>
+      `${items ? `${formatItems(items)} ` : ""}(${formatVector(vector)})`,
+    legend: "message, with its vector timestamp",
+    varies: ({ items }) => (items ? { value: formatItems(items) } : {}),
   },
-} as const;
+};
 
-/** What its disk tells, whether it is up or down. */
-function known({ vector = {}, recent = [] }: Partial<ProcessDisk>) {
-  const clock = formatVector(vector);
+/** Returns the view of the state on disk, which a crashed process has too. */
+function stored({ vector, recent = [], versions = [] }: Partial<ProcessDisk>) {
+  const clock = vector ? formatVector(vector) : null;
   const events = recent.map(({ event, vector: at }) => `${event} (${formatVector(at)})`);
+  const lists = versions.map(({ items, vector: at }) => ({
+    value: formatItems(items),
+    title: `${formatItems(items)} (${formatVector(at)})`,
+  }));
   return {
-    badge: { text: clock, title: `vector clock: (${clock})` },
+    rows: [...(clock === null ? [] : [{ value: "counter", text: `(${clock})` }]), ...lists],
     cells: events.slice(-4).map((title) => {
       const [text = ""] = title.split(" ");
       return { text, epoch: text.charCodeAt(0) % 8, settled: true, title };
     }),
-    fields: onDisk({ VC: clock, "last events": events.join(" ") || "none" }),
+    fields: onDisk({
+      VC: clock,
+      "last events": events.join(" ") || "none",
+      list: lists.map(({ title }) => title).join(" or ") || null,
+    }),
   };
 }
 
+/** Returns a status line about the list: its version, a conflict, or a version that was just discarded. */
+function statusOf({ versions, ignored }: Process): Partial<NodeView> {
+  const lost = ignored?.items.find((item) => !versions.some(({ items }) => items.includes(item)));
+  if (lost) return { caption: `lost the ${lost}`, severity: "bad" };
+  if (versions.length > 1) return { caption: "conflict", severity: "warning" };
+  if (ignored) return { caption: "ignored old list" };
+  return versions[0] ? { caption: `version (${formatVector(versions[0].vector)})` } : {};
+}
+
 export const renderer = createRenderer<Process, ProcessDisk>({
-  body: "server",
+  body: "user",
+  room: { rows: 3, status: 1 },
   stateStyles,
   logEvents,
   help,
   message: createMessageRenderer<Letter>(messages),
   view(process) {
-    const { fields, ...shown } = known(process);
-    const reader = readerOf(process, process.letters);
-    const next = onDisk({ "next letter to": reader });
-    return { ...shown, caption: `writes to ${reader} next`, fields: [...fields, ...next] };
+    const { fields, ...shown } = stored(process);
+    const next = onDisk({ "next message to": nextRecipient(process) });
+    return { ...shown, ...statusOf(process), fields: [...fields, ...next] };
   },
-  down: known,
+  down: stored,
 });
 
 export const legend = createLegend([stateStyles], messages);
