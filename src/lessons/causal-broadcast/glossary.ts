@@ -1,4 +1,4 @@
-/** The words of causal broadcast, in English. */
+/** This lesson's glossary terms. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Time and order";
@@ -11,7 +11,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "Everybody gets every card, and nobody sees an answer before its question.",
     expert:
-      "A broadcast in which every member delivers m before m′ if the sending of m happened before the sending of m′. Concurrent messages may be delivered in different orders.",
+      "A broadcast in which every member delivers m before m′ if the send of m happened before the send of m′. Concurrent messages may be delivered in different orders.",
     related: ["causal-delivery", "hold-back-queue", "total-order-broadcast", "vector-clock"],
   },
   {
@@ -19,9 +19,9 @@ export const terms: readonly Term[] = [
     term: "hold-back queue",
     also: ["delay queue"],
     about: TOPIC,
-    eli5: "A drawer for cards that have come too early.",
+    eli5: "A drawer for cards that come too early.",
     expert:
-      "Where a message waits between being received from the network and being delivered to the application, until the messages that must come before it are delivered.",
+      "A buffer for messages that have been received from the network but can’t be delivered to the application until earlier messages are.",
     related: ["causal-broadcast"],
   },
   {
@@ -30,7 +30,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "A card that all the friends have. Nobody needs to keep a spare copy.",
     expert:
-      "A message that every member is known to have. Until then members keep it, so that they can send it again if its sender fails.",
+      "A message that every member is known to have. Members keep a message until it’s stable, so that they can resend it if its sender fails.",
     related: ["causal-broadcast"],
   },
 ];

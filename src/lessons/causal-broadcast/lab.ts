@@ -44,6 +44,8 @@ export const lab: LabGuide = {
         five: "Each card says which cards came before it. If you’re missing one of those, the new card waits in a drawer.",
         student:
           "Each message carries a vector of what its sender had delivered. It waits in the [hold-back queue](term:hold-back-queue) until the receiver has delivered those messages too.",
+        expert:
+          "A message from j with timestamp T waits in the [hold-back queue](term:hold-back-queue) until T[j] = V[j] + 1 and T[k] ≤ V[k] for every other k. Concurrent messages can be delivered in any order.",
       },
     },
   ],
@@ -51,7 +53,7 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Click the line between ann and cat to cut it. Which cards wait in the drawer?",
+        five: "Click the line between Ann and Cat to cut it. Which cards wait in the drawer?",
         student:
           "Cut the link between ann and cat. Which messages are held back, and who resends the missing ones?",
       },
@@ -66,7 +68,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Turn the queue back on. Put bob to sleep, then wake him up. How does he catch up?",
+        five: "Turn the queue back on. Put Bob to sleep, then wake him up. How does he catch up?",
         student:
           "Turn the queue back on, crash bob, and restart him a little later. How does he catch up?",
       },

@@ -16,7 +16,7 @@ testLesson(scenario, {
   }),
   recovered({ world }, seed) {
     const members = all(world).map((node) => getContext(node)!);
-    // All have delivered everything, and nothing is held back or kept any more.
+    // Every member has delivered every message, and all queues and buffers are empty.
     for (const member of members)
       expect(member, `seed ${seed}`).toMatchObject({
         vector: members[0]!.vector,

@@ -1,4 +1,4 @@
-/** How often the answer is first, counted in runs of the protocol, against the formula and against what the lesson says. */
+/** Compares how often an answer overtakes its question with the formula and with the lesson's captions. */
 import { expect, test } from "vitest";
 import { logEventMatcher, type LessonScenario, type TraceEvent } from "#sdk";
 import type { Run } from "../../sim/run.ts";
@@ -10,7 +10,7 @@ import { scenario } from "./scenario.ts";
 const RACE = "seed 1; latency all 0ms+100ms";
 const OFF = "rule hold-back-queue off";
 
-/** The lesson's table: counted, then computed; in each row received, then delivered. */
+/** Returns the lesson's table: a measured row and a computed row, each with received and delivered fractions. */
 function sharesIn(run: Run<LessonScenario>): number[][] {
   const figure = figureOf(run, "overtaking");
   if (figure?.type !== "table") throw new Error("nothing was counted");
@@ -19,7 +19,7 @@ function sharesIn(run: Run<LessonScenario>): number[][] {
   );
 }
 
-// About 1,200 questions each; the tolerance is three standard deviations of so many.
+// Each run has about 1,200 questions, and the tolerance is three standard deviations.
 test.each([
   { answers: "anybody", thinking: 0, members: 5, share: 0.5, tolerance: 0.031 },
   { answers: "friend", thinking: 0, members: 3, share: 0.25, tolerance: 0.038 },
@@ -31,7 +31,7 @@ test.each([
   expect(Math.abs(counted![1]! - share)).toBeLessThan(tolerance);
 });
 
-test("among ten, nearly every first answer is first for somebody", () => {
+test("with ten members, nearly every first answer overtakes its question somewhere", () => {
   const run = play(scenario, `set members 10; set thinking 0; ${OFF}; ${RACE}`, 200);
   const noted = logEventMatcher<typeof logEvents>();
   const events = run.events(1, run.world.lastEvent);
@@ -54,7 +54,7 @@ test.each([
   { run: "2-first-reader.txt", counted: [50, 50] },
   { run: "2-one-friend.txt", counted: [26, 26] },
   { run: "7-with-the-queue.txt", counted: [49, 0] },
-])("the captions say what was counted in $run", ({ run, counted }) => {
+])("the captions match the measurements in $run", ({ run, counted }) => {
   const [shares] = sharesIn(play(scenario, run, 800));
   expect(shares!.map((share) => Math.round(100 * share))).toEqual(counted);
 });

@@ -1,4 +1,4 @@
-/** A group chat without a server: each message goes to each member by itself, and takes its own time. */
+/** A group chat without a server, in which each message travels to each member separately. */
 import {
   afterMs,
   nodeGroup,
@@ -11,7 +11,7 @@ import {
   numberOf,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { NAMES, parameters, rules } from "../../protocols/causal-broadcast/text.ts";
+import { MEMBER_IDS, parameters, rules } from "../../protocols/causal-broadcast/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { chats, overtaking } from "../../protocols/causal-broadcast/metrics.ts";
@@ -19,11 +19,14 @@ import { causalDelivery } from "../../protocols/causal-broadcast/invariants.ts";
 import { MEMBER, memberNode } from "../../protocols/causal-broadcast/machine.ts";
 import { legend, renderer } from "../../protocols/causal-broadcast/view.ts";
 
+const TRIANGLE = { ann: { x: 0.14, y: 0.2 }, bob: { x: 0.5, y: 0.8 }, cat: { x: 0.86, y: 0.2 } };
+
 function groupOf(size: number) {
-  const names = NAMES.slice(0, size);
+  const names = MEMBER_IDS.slice(0, size);
   return {
     nodes: nodeGroup(names, { kind: MEMBER, behavior: memberNode }),
-    layout: circleLayout(names),
+    layout: size === 3 ? TRIANGLE : circleLayout(names),
+    portrait: size === 3 ? TRIANGLE : circleLayout(names),
   };
 }
 
@@ -33,6 +36,9 @@ export const scenario = lesson({
   id: "causal-broadcast",
   ...groupOf(3),
   variant: ({ members }) => groupOf(numberOf(members)),
+  names: Object.fromEntries(MEMBER_IDS.map((id) => [id, id[0]!.toUpperCase() + id.slice(1)])),
+  childNames: { held: "drawer" },
+  board: { figure: "spacetime", side: "below" },
   links: () => ({ latency }),
   parameters,
   rules,
@@ -52,7 +58,7 @@ export const scenario = lesson({
   }),
   renderers: { [MEMBER]: renderer },
   legend,
-  pace: 0.4,
+  pace: 0.2,
   recovery: 25 * SECOND,
   counterexamples,
   lab,

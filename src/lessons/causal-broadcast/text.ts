@@ -1,17 +1,17 @@
-/** What the presets’ buttons say. */
+/** The text of the presets' buttons, by ID. */
 export const presetTexts = {
   slow: {
     label: "Delay a question",
     key: "Q",
-    help: "ann asks something. From now on her messages need 1.5 s to reach cat.",
+    help: "Ann asks a question. From now on, her messages take 1.5 seconds to reach Cat.",
   },
   lost: {
     label: "Drop a question",
     key: "L",
-    help: "ann asks something, and for a second nothing from her reaches cat.",
+    help: "Ann asks a question, and her messages to Cat are lost for one second.",
   },
   race: {
     label: "Answers race questions",
-    help: "A new run: five members answer at once, and delays are exponential with a mean of 100 ms.",
+    help: "Starts a new run in which five members answer immediately, with exponential delays that average 100 ms.",
   },
 };

@@ -1,4 +1,4 @@
-/** Causal delivery, by its definition. What a message depends on is read from what its sender had delivered, not from its stamp. */
+/** Checks causal delivery. A message's causes come from the trace, not from its timestamp. */
 import {
   defineChecks,
   disksSurvive,
@@ -12,15 +12,15 @@ import { invariantInfo, verdicts, type logEvents, type PostData } from "./text.t
 import { counts, isSame } from "./post.ts";
 
 interface Sent extends PostData {
-  /** What its sender had delivered before. */
+  /** The messages that its sender had already delivered. */
   readonly causes: VersionVector;
   readonly event: EventId;
 }
 
 interface Deliveries {
-  /** As long as the promise holds, each member has the first so many messages of each sender. */
+  /** What each member has delivered. While the invariant holds, that's a prefix of each sender's messages. */
   readonly has: Readonly<Record<NodeId, VersionVector>>;
-  /** The messages that not all have delivered, the oldest first. */
+  /** The messages that some member hasn't delivered, oldest first. */
   readonly open: readonly Sent[];
 }
 
@@ -33,7 +33,7 @@ function delivered(
   if (counts(own, post))
     return violated({ ...verdicts.twice(node, post), nodes: [node], events: [id] });
   const sent = open.find((entry) => isSame(entry, post));
-  // After an excused violation the judge begins anew, and does not know the older messages.
+  // The check restarts after a violation outside the model, so it doesn't know about older messages.
   if (!sent) return { has: before, open };
   const missing = open.find((entry) => counts(sent.causes, entry) && !counts(own, entry));
   if (missing)

@@ -4,7 +4,7 @@
  * it has delivered all of those too.
  *
  * The paper assumes lossless channels. Here, each member periodically sends its vector to one peer, which replies with the messages that
- * the member is missing, whoever wrote them. A member keeps each message until it knows that everyone has it.
+ * the member is missing, no matter who wrote them. A member keeps each message until it knows that everyone has it.
  */
 import {
   scaleByWorkload,
@@ -27,47 +27,47 @@ import { answerTo, QUESTIONS, type logEvents } from "./text.ts";
 import { counts, idOf, isDeliverable, isSame, missingFor, type Post } from "./post.ts";
 import { HOLD_BACK_QUEUE } from "./rules.ts";
 
-/** “This is what I have delivered.” */
+/** Reports which messages the sender has delivered. */
 export interface Status {
   readonly type: "Status";
   readonly vector: VersionVector;
 }
 export type ChatMessage = Post | Status;
 
-/** What a crash leaves in place. */
+/** The state that survives a crash. */
 export interface MemberDisk {
-  /** How many messages of each member it has delivered: always the first ones. */
+  /** How many of each member's messages have been delivered, without gaps. */
   readonly vector: VersionVector;
-  /** The last messages on its screen, the oldest first. */
+  /** The latest messages in the chat, oldest first. */
   readonly chat: readonly Post[];
-  /** Delivered messages that somebody may still lack, and since when it has them, by its monotonic clock. */
+  /** Delivered messages that a peer might still lack, each with its delivery time on the monotonic clock. */
   readonly unstable: readonly { readonly post: Post; readonly since: Micros }[];
 }
 
 export interface Member extends MemberDisk, Settings {
   readonly id: NodeId;
-  /** The others, beginning with the next one in the group. */
+  /** The other members, starting with the next one in the group. */
   readonly peers: readonly NodeId[];
   /** The hold-back queue. */
   readonly queue: readonly Post[];
-  /** Without the rule: delivered before their causes, so that `vector` cannot count them yet. */
+  /** Messages delivered before their causes, which `vector` can't count yet. This needs the rule to be off. */
   readonly early: readonly Post[];
   /** The last `Status` of each peer. */
   readonly known: Readonly<Record<NodeId, VersionVector>>;
-  /** How many it has sent. They go to the peers in turn. */
+  /** The number of `Status` messages sent. They go to the peers in rotation. */
   readonly statuses: number;
 }
 
 export const MEMBER = "member";
 
-/** So many messages are on a member's screen. */
+/** The number of messages that a chat keeps. */
 const SCREEN = 4;
-/** So many wait in the queue, or are sent again at a time. The rest comes after a later `Status`. */
+/** The most messages that are queued or resent at once. The rest follow a later `Status`. */
 const MAX_QUEUED = 64;
-/** A message that is younger may still be on its way, and is not sent again. */
+/** A newer message might still be in flight, so it isn't resent. */
 export const MIN_RESEND_AGE = SECOND;
 
-/** The time to think before an answer, in local µs. */
+/** Returns the delay between reading a question and answering it, in local µs. */
 export const thinkTime = ({ parameters }: Settings): Micros =>
   numberOf(parameters["thinking"]) * MILLISECOND;
 
@@ -99,7 +99,7 @@ const nextToDeliver = (member: Member): Post | undefined =>
     (post) => !ruleOn(member, HOLD_BACK_QUEUE) || isDeliverable(member.vector, post),
   );
 
-/** What a `Post` says, without what the kernel adds when it arrives. */
+/** Returns a received `Post` without the fields that the simulator adds. */
 const postIn = ({ from: _, now: __, monotonic: ___, random: ____, ...post }: Received<Post>) =>
   post as Post;
 

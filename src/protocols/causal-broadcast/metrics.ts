@@ -1,7 +1,8 @@
-/** What each member's screen shows, and how often the first answer to a question overtakes it, beside the formula. */
+/** Shows each member's chat, and compares how often an answer overtakes its question with the formula. */
 import {
   commonLatency,
   defineChecks,
+  errorCount,
   nodeSelectors,
   figureMetric,
   plural,
@@ -12,6 +13,7 @@ import {
   faultWhileMeasuring,
   formulaNote,
   SECOND,
+  valueColor,
   wipeFault,
   type NodeId,
   type TableCell,
@@ -22,33 +24,34 @@ import type { logEvents } from "./text.ts";
 import { idOf, isSame, formatStamp, type PostId } from "./post.ts";
 import { MEMBER, MIN_RESEND_AGE, thinkTime, type ChatMessage, type Member } from "./machine.ts";
 import { HOLD_BACK_QUEUE } from "./rules.ts";
-import { colorOf } from "./view.ts";
 
 const members = nodeSelectors<Member>(MEMBER);
 
 export const chats = figureMetric("chats", (world) => ({
   type: "table",
-  title: "Each one’s chat, in the order shown",
+  title: "Chats, oldest first (dashed: held back)",
   rows: members.all(world).map((node) => {
     const { chat = [], queue = [], vector } = members.contextOrDisk(node);
     const cells: TableCell[] = [
-      ...chat.map((post) => ({ text: post.text, epoch: colorOf(post) })),
-      ...queue.slice(0, 2).map(({ text }) => ({ text, state: "open" as const })),
+      ...chat.map((post) => ({ text: post.text, epoch: valueColor(post.text) })),
+      ...queue
+        .slice(0, 2)
+        .map(({ text }) => ({ text, epoch: valueColor(text), state: "open" as const })),
     ];
     return { label: node.spec.id, cells, note: vector ? formatStamp(vector) : "down" };
   }),
 }));
 
-/** Where a race ends: at a member's network card, or on its screen. */
+/** Where a race ends: when a message is received, or when it is delivered. */
 type Goal = "received" | "delivered";
 
-/** A question and its first answer race to each member who wrote neither. */
+/** A race between a question and its first answer, to each member who wrote neither. */
 interface Race extends Readonly<Record<Goal, Readonly<Record<NodeId, "question" | "decided">>>> {
   readonly question: PostId;
   readonly answer?: PostId;
 }
 
-/** Of so many races, each to one member, the answer has won so many. */
+/** The number of finished races, and how many of them the answer won. */
 interface Score {
   readonly races: number;
   readonly overtaken: number;
@@ -56,7 +59,7 @@ interface Score {
 
 interface Overtaking extends Readonly<Record<Goal, Score>> {
   readonly open: readonly Race[];
-  /** How many have been answered. */
+  /** The number of answered questions. */
   readonly questions: number;
   /** When the latest race was decided. */
   readonly decidedAt: Micros | null;
@@ -64,7 +67,7 @@ interface Overtaking extends Readonly<Record<Goal, Score>> {
   readonly fault: string | null;
 }
 
-/** Races that are still undecided after so many newer questions are left out. */
+/** An undecided race is dropped after this many newer questions. */
 const WATCHED = 16;
 const NO_RACES: Score = { races: 0, overtaken: 0 };
 const INITIAL: Overtaking = {
@@ -79,7 +82,7 @@ const INITIAL: Overtaking = {
 const updateRace = ({ open }: Overtaking, race: Race, change: Partial<Race>) =>
   open.map((other) => (other === race ? { ...race, ...change } : other));
 
-/** A member has got a message. A race counts when the answer is there: so its author, who never gets it, is left out. */
+/** Records an arrival. A race counts once the answer arrives, which excludes the answer's author. */
 function recordArrival(
   state: Overtaking,
   goal: Goal,
@@ -105,9 +108,12 @@ function recordArrival(
 }
 
 /**
- * The chance that the answer is received first; null unless all delays are alike and exponential. Such a delay has no memory: once the
- * answer has set out, and has passed the fixed part of its delay, a question that is still on its way is as likely to lose as to win.
- * When the first reader gets it, it is still on its way to all others; when a given friend does, to half of them.
+ * Returns the probability that the answer is received first, or null unless all delays are identical and
+ * exponential.
+ *
+ * Exponential delays are memoryless, so once the answer is past the fixed part of its delay, it has an even chance
+ * against a question that's still in flight. The question is still in flight to every other member when the first
+ * reader gets it, and to half of them when a particular friend does.
  */
 function overtakeProbability({ network, settings }: World): number | null {
   const delay = commonLatency(network);
@@ -120,24 +126,24 @@ function overtakeProbability({ network, settings }: World): number | null {
 function formulaFault({ fault }: Overtaking, world: World): string | null {
   const { network, settings } = world;
   if (ruleOn(settings, HOLD_BACK_QUEUE))
-    return "it’s for a group without the hold-back queue, which can delay the reading of a question";
+    return "it’s for a group without the hold-back queue, which can delay a question’s delivery";
   if (settings.parameters["answers"] === "nobody") return "nobody answers";
   const delay = commonLatency(network);
   if (delay?.type !== "exponential") return "the links don’t all have the same exponential delay";
   if (delay.floor + 3 * delay.mean > MIN_RESEND_AGE)
-    return "messages are so slow that many are sent again";
+    return "messages are so slow that many are resent";
   if ([...network.directions()].some((link) => network.link(...link)!.conditions.order === "fifo"))
     return "a FIFO link makes messages wait for each other";
   return fault ?? wipeFault(world);
 }
 
-const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
+const percent = (part: number): string => `${(100 * part).toFixed(1)}%`;
 
 export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMetric<Overtaking>({
   id: "overtaking",
   start: () => INITIAL,
   on: {
-    // What was counted under other settings says nothing about these.
+    // Counts from earlier settings don't apply to the new ones.
     intervention: (state, { data: { what } }, world) =>
       ["set", "rule", "latency", "order"].includes(what.type)
         ? { ...INITIAL, fault: faultAtStart(world) }
@@ -171,6 +177,7 @@ export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMe
       percentValue("received", "answer received first", received.overtaken, received.races),
       computedValue("computed", "computed", computed, formulaFault(state, world), { unit: "%" }),
       percentValue("delivered", "answer delivered first", delivered.overtaken, delivered.races),
+      errorCount("misordered", "answers shown before their question", delivered.overtaken),
     ];
   },
   figure(state, world) {
@@ -182,12 +189,12 @@ export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMe
     const computed = [probability, isCausal ? 0 : probability];
     return {
       type: "table",
-      title: `${plural(state.questions, "{n} question", "{n} questions")}: the answer was first`,
+      title: `${plural(state.questions, "{n} question", "{n} questions")}: how often the answer came first`,
       columns: goals,
       ...(fault !== null && { note: formulaNote(fault) }),
       rows: [
         {
-          label: "counted",
+          label: "measured",
           cells: goals.map((goal) => ({
             text: percent(state[goal].overtaken / Math.max(1, state[goal].races)),
             tone: "leader",

@@ -1,7 +1,7 @@
-/** A message of the chat, its stamp, and when it may be delivered (Birman, Schiper and Stephenson 1991). */
+/** A chat message, its vector timestamp, and the delivery rule (Birman, Schiper, and Stephenson 1991). */
 import { covers, type NodeId, type VersionVector } from "#sdk";
 
-/** A message by its sender and its place among the sender's messages, from 1. */
+/** Identifies a message by its sender and its position among that sender's messages, starting at 1. */
 export interface PostId {
   readonly sender: NodeId;
   readonly number: number;
@@ -9,12 +9,12 @@ export interface PostId {
 
 export interface Post extends PostId {
   readonly type: "Post";
-  /** The stamp: how many messages of each member the sender had delivered, this one included. */
+  /** The timestamp: how many of each member's messages the sender had delivered, including this one. */
   readonly vector: VersionVector;
   readonly text: string;
-  /** Of a question that only one member is to answer: that member. */
+  /** The only member who should answer this question, if there is one. */
   readonly asks?: NodeId;
-  /** Of an answer: its question. Only readers look at it, delivery does not. */
+  /** The question that this message answers. The delivery rule doesn't use it. */
   readonly answers?: PostId;
 }
 
@@ -23,22 +23,22 @@ export const isSame = (a: PostId, b: PostId | undefined): boolean =>
 
 export const idOf = ({ sender, number }: PostId): PostId => ({ sender, number });
 
-/** Whether a member with this vector has delivered the message. */
+/** Returns whether a member with this vector has delivered the message. */
 export const counts = (vector: VersionVector, { sender, number }: PostId): boolean =>
   number <= (vector[sender] ?? 0);
 
-/** It is the next one from its sender, and all else that the sender had delivered is delivered here. */
+/** Returns whether a message is next from its sender and all of its other causes have been delivered. */
 export function isDeliverable(own: VersionVector, { sender, number, vector }: Post): boolean {
   return number === own[sender]! + 1 && covers({ ...own, [sender]: number }, vector);
 }
 
-/** Of each member the first message that must be delivered before this one, and is not. */
+/** Returns each member's first undelivered message that must precede this one. */
 export function missingFor(own: VersionVector, { sender, number, vector }: Post): PostId[] {
   return Object.entries({ ...vector, [sender]: number - 1 })
     .filter(([member, count]) => own[member]! < count)
     .map(([member]) => ({ sender: member, number: own[member]! + 1 }));
 }
 
-/** `(1,1,0)`: the entries in the order of the members. */
+/** Formats a vector as `(1,1,0)`, with its entries in the order of the members. */
 export const formatStamp = (vector: VersionVector): string =>
   `(${Object.values(vector).join(",")})`;

@@ -1,4 +1,4 @@
 /** The IDs of the rules that a learner can turn off. */
 
-/** Off: a message is delivered the moment it is received. */
+/** When this rule is off, a message is delivered as soon as it's received. */
 export const HOLD_BACK_QUEUE = "hold-back-queue";

@@ -11,25 +11,25 @@ import {
 import { formatStamp, type Post, type PostId } from "./post.ts";
 import { HOLD_BACK_QUEUE } from "./rules.ts";
 
-// What members tell of themselves: to a child, friends who send each other postcards and pin them to their walls.
+// Log events. The child's text follows the lesson's story about friends who pin postcards to their walls.
 
-/** A message as notes tell of it. */
+/** The fields of a message that appear in log events. */
 export type PostData = Omit<Post, "type" | "asks">;
 
-const source = "Birman, Schiper and Stephenson 1991";
+const source = "Birman, Schiper, and Stephenson 1991";
 
 export const logEvents = {
   posted: (node, { text, vector }: PostData) => ({
     label: `sends “${text}”`,
     eli5: `${node} writes “${text}” to all the others.`,
-    expert: `${node} broadcasts “${text}” with the stamp ${formatStamp(vector)}.`,
+    expert: `${node} broadcasts “${text}” with timestamp ${formatStamp(vector)}.`,
     source,
   }),
   held: (node, { text, vector, missing }: PostData & { readonly missing: readonly PostId[] }) => ({
     label: `holds “${text}” back`,
-    mark: "held back",
-    eli5: `${node} puts “${text}” in the drawer. An earlier card has not come yet.`,
-    expert: `${node} holds “${text}” ${formatStamp(vector)} back. It has not delivered ${missing.map(({ sender, number }) => `message ${number} of ${sender}`).join(" and ")}.`,
+    mark: "held",
+    eli5: `${node} puts “${text}” in the drawer. An earlier card is still missing.`,
+    expert: `${node} holds “${text}” ${formatStamp(vector)} back, waiting for ${missing.map(({ sender, number }) => `${sender}’s message ${number}`).join(" and ")}.`,
     source,
     weight: "turn",
   }),
@@ -41,36 +41,36 @@ export const logEvents = {
     source,
   }),
   repaired: (node, { to, count }: { readonly to: NodeId; readonly count: number }) => ({
-    label: "sends again",
-    eli5: `${node} copies ${plural(count, "a card", "{n} cards")} that ${to} has not got.`,
-    expert: `${node} sends ${plural(count, "{n} message", "{n} messages")} that ${to} has not delivered.`,
+    label: "resends",
+    eli5: `${node} copies ${plural(count, "a card", "{n} cards")} that ${to} is missing.`,
+    expert: `${node} resends ${plural(count, "{n} message", "{n} messages")} that ${to} hasn’t delivered.`,
     source,
   }),
 } satisfies LogEvents;
 
-// What the promise is called, and what is said when it is broken.
+// The invariant, and the messages that report its violations.
 
 export const invariantInfo = {
   id: "causal-delivery",
-  title: "Causal delivery: each message once, after its causes",
+  title: "Causal delivery",
   eli5: "Nobody sees an answer before its question.",
-  source: "Birman, Schiper and Stephenson 1991",
+  source: "Birman, Schiper, and Stephenson 1991",
 };
 
 export const verdicts = {
   tooEarly: (node: NodeId, post: PostData, missing: PostData) => ({
-    eli5: `${node} sees “${post.text}” before “${missing.text}”, which ${post.sender} knew when writing it.`,
-    expert: `${node} delivers ${post.sender}’s “${post.text}” before ${missing.sender}’s “${missing.text}”, which happened before it.`,
+    eli5: `${node} sees “${post.text}” before “${missing.text},” even though ${post.sender} had already read that one.`,
+    expert: `${node} delivers ${post.sender}’s “${post.text}” before ${missing.sender}’s “${missing.text},” which happened before it.`,
   }),
   twice: (node: NodeId, { sender, number }: PostData) => ({
     eli5: `${node} pins up ${sender}’s card number ${number} for the second time.`,
-    expert: `${node} delivers a message ${number} of ${sender} for the second time.`,
+    expert: `${node} delivers ${sender}’s message ${number} for the second time.`,
   }),
 };
 
-// Who is in the group, and what they say.
+// The members' IDs, and what they say.
 
-export const NAMES = ["ann", "bob", "cat", "dan", "eve", "fay", "gus", "hal", "ida", "jon"];
+export const MEMBER_IDS = ["ann", "bob", "cat", "dan", "eve", "fay", "gus", "hal", "ida", "jon"];
 
 const TALK: Readonly<Record<string, string>> = {
   "When?": "At six",
@@ -86,50 +86,50 @@ export const QUESTIONS = Object.keys(TALK);
 
 export const answerTo = (question: string): string => TALK[question]!;
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for the inspector's rows, by name. */
 export const help = {
-  VT: "For each member, how many of its messages have been delivered here.",
-  chat: "The last messages on its screen, the oldest first.",
+  VT: "How many of each member’s messages have been delivered here.",
+  chat: "The latest delivered messages, oldest first.",
   "kept for others": "Delivered messages that another member may still lack.",
-  queue: "Received, but not delivered: an earlier message is missing.",
+  queue: "Messages that were received but can’t be delivered until an earlier one arrives.",
 };
 
-// What each rule is for, and what history knows it by.
+// The rules that a learner can turn off.
 
 export const rules: readonly Rule[] = [
   {
     id: HOLD_BACK_QUEUE,
     label: "hold-back queue",
-    eli5: "A card that has come too early waits in the drawer.",
+    eli5: "A card that comes too early waits in the drawer.",
     expert:
-      "A message is delivered only after all that its stamp counts. Off: it is delivered the moment it is received, so an answer may show before its question.",
-    source: "Birman, Schiper and Stephenson 1991",
+      "A message is delivered only after every message that its timestamp counts. Without this rule, it’s delivered as soon as it’s received, so an answer can appear before its question.",
+    source: "Birman, Schiper, and Stephenson 1991",
     realWorld:
-      "The Isis toolkit kept it in its CBCAST (1991). Libraries for shared documents keep it today: Loro reports changes as pending until the ones that they depend on have come.",
+      "The Isis toolkit’s CBCAST protocol used a hold-back queue (1991), and collaborative editing libraries still do. Loro reports changes as pending until their dependencies arrive.",
   },
 ];
 
-// What a learner may set, and what that does.
+// The parameters that a learner can set.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "members",
     label: "Members",
-    help: "How many are in the group. Each stamp has that many numbers.",
+    help: "The size of the group, which is also the number of entries in each timestamp.",
     atStart: true,
     values: [
       { value: "3", label: "3" },
       { value: "5", label: "5" },
       { value: "10", label: "10", costly: true },
     ],
-    range: integerRange(3, NAMES.length),
+    range: integerRange(3, MEMBER_IDS.length),
   },
   {
     id: "answers",
     label: "Who answers",
-    help: "Who answers a question.",
+    help: "Which members reply to a question.",
     values: [
-      { value: "anybody", label: "Anyone", help: "Each reader that has not seen an answer yet." },
+      { value: "anybody", label: "Anyone", help: "Every reader who hasn’t seen an answer yet." },
       { value: "friend", label: "One friend", help: "Only the next member after the asker." },
       { value: "nobody", label: "No one" },
     ],

@@ -1,14 +1,16 @@
-/** How members and their messages show. */
+/** How members and their messages are drawn. */
 import {
   inMemory,
   createLegend,
   createMessageRenderer,
   onDisk,
   createRenderer,
+  valueColor,
   type MessageStyles,
+  type NodeView,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import { formatStamp, type Post } from "./post.ts";
+import { counts, formatStamp, isSame, type Post } from "./post.ts";
 import type { ChatMessage, Member, MemberDisk } from "./machine.ts";
 
 const stateStyles = {
@@ -28,33 +30,63 @@ const messages: MessageStyles<ChatMessage> = {
     glyph: "square",
     tone: "leader",
     label: stamped,
-    legend: "message, with its stamp",
-    varies: (post) => ({ mark: stamped(post) }),
+    legend: "message, with its timestamp",
+    varies: (post) => ({ mark: stamped(post), value: post.text }),
   },
   Status: {
     glyph: "ring",
     tone: "plain",
     label: ({ vector }) => `I have ${formatStamp(vector)}`,
     legend: "status: what a member has delivered",
+    varies: () => ({ mark: "", control: true }),
   },
 };
 
-/** Each sender's messages have a colour. */
-export const colorOf = ({ sender, vector }: Post): number =>
-  Object.keys(vector).indexOf(sender) + 1;
+/** The most messages that are drawn under a member. */
+const ROWS = 3;
+
+/** Returns whether a message in the chat was delivered before one of its causes. */
+function isOutOfOrder({ chat, early }: Member, post: Post): boolean {
+  const later = chat.slice(chat.indexOf(post) + 1);
+  return (
+    early.some((other) => isSame(other, post)) || later.some((other) => counts(post.vector, other))
+  );
+}
+
+/** Returns the latest delivered messages, followed by those that are held back. */
+function rowsOf(member: Member) {
+  return [
+    ...member.chat.map((post) => ({
+      value: post.text,
+      title: stamped(post),
+      conflict: isOutOfOrder(member, post),
+    })),
+    ...member.queue
+      .slice(0, ROWS - 1)
+      .map((post) => ({ value: post.text, title: `${stamped(post)}: held back`, pending: true })),
+  ].slice(-ROWS);
+}
+
+function statusOf(member: Member): Partial<NodeView> {
+  const { chat, queue, vector } = member;
+  if (chat.slice(-ROWS).some((post) => isOutOfOrder(member, post)))
+    return { caption: "out of order", severity: "bad" };
+  if (queue.length === 0) return { caption: formatStamp(vector) };
+  return { caption: `${formatStamp(vector)} holds ${queue.length}`, severity: "warning" };
+}
 
 const cellOf = (post: Post, settled: boolean) => ({
   text: post.text,
-  epoch: colorOf(post),
+  epoch: valueColor(post.text),
   settled,
   title: `${stamped(post)} from ${post.sender}: ${settled ? "delivered" : "held back"}`,
 });
 
-/** What its disk tells, whether it is up or down. */
+/** Returns the view of the state on disk, which a crashed member has too. */
 function stored({ vector, chat = [], unstable = [] }: Partial<MemberDisk>) {
   const stamp = vector ? formatStamp(vector) : null;
   return {
-    ...(stamp && { badge: { text: stamp.slice(1, -1), title: `delivered: ${stamp}` } }),
+    rows: chat.slice(-ROWS).map(({ text }) => ({ value: text })),
     cells: chat.map((post) => cellOf(post, true)),
     fields: onDisk({
       VT: stamp,
@@ -65,16 +97,18 @@ function stored({ vector, chat = [], unstable = [] }: Partial<MemberDisk>) {
 }
 
 export const renderer = createRenderer<Member, MemberDisk>({
-  body: "server",
+  body: "user",
+  room: { rows: ROWS, status: 1 },
   stateStyles,
   logEvents,
   help,
   message: createMessageRenderer(messages),
   view(member) {
-    const { cells, fields, ...shown } = stored(member);
+    const { cells, fields } = stored(member);
     const { queue } = member;
     return {
-      ...shown,
+      rows: rowsOf(member),
+      ...statusOf(member),
       cells: [...cells, ...queue.slice(0, 2).map((post) => cellOf(post, false))],
       fields: [...fields, ...inMemory({ queue: queue.map(stamped).join(" ") || "empty" })],
     };
