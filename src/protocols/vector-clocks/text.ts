@@ -75,7 +75,7 @@ export const verdicts = {
 export const help = {
   VC: "The vector clock, which counts each process’s events in this one’s causal history.",
   "last events":
-    "The latest events and their timestamps. The name p3 means the third event of the first process.",
+    "The latest events and their timestamps. Each name is a process’s initial and the number of its event.",
   list: "The shopping list and its version. Two lists mean a conflict.",
   "next message to": "Messages go to the other processes in rotation.",
 };

@@ -37,7 +37,7 @@ function stored({ vector, recent = [], versions = [] }: Partial<ProcessDisk>) {
     title: `${formatItems(items)} (${formatVector(at)})`,
   }));
   return {
-    rows: [...(clock === null ? [] : [{ value: "counter", text: `(${clock})` }]), ...lists],
+    rows: [...(clock === null ? [] : [{ value: "vector clock", text: `(${clock})` }]), ...lists],
     cells: events.slice(-4).map((title) => {
       const [text = ""] = title.split(" ");
       return { text, epoch: text.charCodeAt(0) % 8, settled: true, title };
