@@ -71,6 +71,7 @@ export interface TableRow {
 }
 
 export interface TableCell extends Color {
+  /** The text breaks only at a `\n`. */
   readonly text: string;
   /** `open` marks a value that isn't final yet. `gone` strikes it through. */
   readonly state?: "open" | "gone";
