@@ -48,6 +48,43 @@ test.each([
   expect(resultOf(run, "serializable").expert).toContain(name);
 });
 
+const PHANTOM = "at 1s client ann icu-admit; at 1.3s client bob icu-list";
+
+test.each([
+  ["read-uncommitted", "violated"],
+  ["read-committed", "violated"],
+  ["repeatable-read", "violated"],
+  ["snapshot-isolation", "holds"],
+  ["serializable", "holds"],
+])("an insert between two scans at %s: serializability is %s", (level, verdict) => {
+  expect(resultOf(quiet(level, PHANTOM), "serializable").verdict).toBe(verdict);
+});
+
+test("repeatable read prevents every anomaly but phantoms", () => {
+  const discharge = "at 2.5s client ann icu-discharge; at 2.8s client bob icu-list";
+  const bothInsert = "at 1s client ann icu-admit; at 1.05s client bob icu-admit";
+  const count = "at 1s client ann admit; at 1.3s client bob count";
+  for (const lines of [BOTH_ADMIT, BOTH_SIGN_OFF, DIRTY, count, bothInsert])
+    expect(metricValueOf(quiet("repeatable-read", lines), "anomalies").value, lines).toBe(0);
+  const run = quiet("repeatable-read", `${PHANTOM}; ${discharge}`, 6);
+  expect(metricValueOf(run, "anomalies").value).toBe(1);
+  expect(resultOf(run, "serializable").expert).toContain("phantom");
+  expect(resultOf(run, "repeatable-read").verdict).toBe("holds");
+});
+
+test.each(["repeatable-read", "snapshot-isolation", "serializable"])(
+  "%s holds while inserts, deletes, and scans overlap",
+  (level) => {
+    const tasks = ["icu-admit", "icu-list", "icu-discharge", "icu-list", "icu-admit"];
+    const lines = Array.from(
+      { length: 60 },
+      (_, i) => `at ${370 * i}ms client ${i % 2 ? "ann" : "bob"} ${tasks[i % 5]}`,
+    );
+    const run = play(scenario, `set isolation ${level}; set workload off; ${lines.join("; ")}`, 25);
+    expect(resultOf(run, level).verdict).toBe("holds");
+  },
+);
+
 test("a lost update counts even if it overlaps an earlier one", () => {
   const lines =
     "latency bob-db 180ms; at 1s client ann admit; at 1s client bob admit; at 1.65s client ann admit";

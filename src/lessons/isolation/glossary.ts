@@ -1,4 +1,4 @@
-/** The words of transactions side by side. */
+/** The glossary terms for transaction isolation. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Transactions";
@@ -9,27 +9,37 @@ export const terms: readonly Term[] = [
     term: "isolation level",
     also: ["isolation levels"],
     about: TOPIC,
-    eli5: "How much you may see of what others have only half done.",
+    eli5: "How much you can see of someone else’s unfinished work.",
     expert:
-      "Which anomalies a store rules out among transactions that run at the same time: read uncommitted, read committed, snapshot isolation, serializable (Berenson and others 1995).",
+      "The set of anomalies that a database prevents among concurrent transactions. SQL defines read uncommitted, read committed, repeatable read, and serializable. Many databases also offer snapshot isolation (Berenson et al. 1995).",
     related: ["transaction", "snapshot-isolation", "serializable"],
+  },
+  {
+    id: "phantom",
+    term: "phantom",
+    also: ["phantom read"],
+    about: TOPIC,
+    eli5: "A new line that shows up on the list between two looks.",
+    expert:
+      "A row that appears when a transaction repeats a query, because another transaction inserted it or changed it to match. Protecting only the rows that were already read doesn’t prevent it.",
+    related: ["isolation-level", "serializable"],
   },
   {
     id: "snapshot-isolation",
     term: "snapshot isolation",
     about: TOPIC,
-    eli5: "You look at a photo of the list, taken when you began.",
+    eli5: "You work from a photo of the list that you took when you started.",
     expert:
-      "A transaction reads what had been committed when it began. It commits only if nobody else has committed a write to the same data since (Berenson and others 1995).",
+      "A transaction reads the data that was committed when it began. It can commit only if no other transaction has committed a write to the same rows since then (Berenson et al. 1995).",
     related: ["isolation-level", "write-skew", "lost-update"],
   },
   {
     id: "write-skew",
     term: "write skew",
     about: TOPIC,
-    eli5: "Each leaves because the other one stays.",
+    eli5: "You both leave, because each of you thinks that the other is staying.",
     expert:
-      "Two transactions read the same data, and each then changes another part of them. Each keeps a rule by itself, both together break it. Snapshot isolation allows it.",
+      "Two transactions read the same rows and then write different ones. Each preserves a constraint on its own, but together they violate it. Snapshot isolation allows this anomaly.",
     related: ["snapshot-isolation", "serializable"],
   },
   {
@@ -37,9 +47,9 @@ export const terms: readonly Term[] = [
     term: "serializable",
     also: ["serializability"],
     about: TOPIC,
-    eli5: "It comes out as if everybody had waited for their turn.",
+    eli5: "It works out as if everyone took turns.",
     expert:
-      "The result of the transactions is that of some serial order of them. The order need not be that of real time: strict serializability asks for that, too.",
+      "Transactions have the same result as if they ran one at a time in some order. Strict serializability also requires that order to respect real time.",
     related: ["isolation-level", "linearizability"],
   },
 ];

@@ -1,10 +1,10 @@
-/** The judge names an anomaly once, also where no scene shows it. */
+/** Tests that each anomaly is reported once, even in cases that no scene shows. */
 import { expect, test } from "vitest";
 import { checkClaims } from "../../sdk/teaching/claims.ts";
 import { scenario } from "./scenario.ts";
 
 test.each(["set data documents", "set isolation read-committed"])(
-  "two reads that differ, with every answer doubled: %s",
+  "a non-repeatable read is reported once when every response is duplicated: %s",
   (setting) => {
     const text = `scenario isolation\n${setting}
 set workload off

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
   },
   mainSetting: { parameter: "isolation" },
   traffic: workloadTraffic,
-  requests: { "*": ["admit", "sign-off", "count", "sign-on"] },
+  requests: { "*": ["admit", "sign-off", "count", "sign-on", "icu-list", "icu-admit"] },
   window: 5 * SECOND,
   stuckAfter: 3 * SECOND,
   metrics: [
@@ -18,6 +18,7 @@ export const lab: LabGuide = {
         "dirty write",
         "dirty read",
         "non-repeatable read",
+        "phantom",
         "lost update",
         "read skew",
         "write skew",
@@ -26,7 +27,7 @@ export const lab: LabGuide = {
       label: "anomalies",
       bad: true,
     },
-    { type: "count", events: ["late", "dangerous", "refused"], label: "aborts" },
+    { type: "count", events: ["late", "invalid", "dangerous", "refused"], label: "aborts" },
   ],
   explanations: [
     {
@@ -62,6 +63,22 @@ export const lab: LabGuide = {
       },
     },
     {
+      settings: { data: "rows", isolation: "repeatable-read" },
+      text: {
+        five: "If a line that you read changes, you start over. But a brand-new line can still sneak onto the list.",
+        student:
+          "At repeatable read, a transaction aborts if a row that it read has changed. Newly inserted rows aren’t checked, so a repeated query can return a [phantom](term:phantom).",
+      },
+    },
+    {
+      settings: { data: "rows", isolation: "snapshot-isolation", "first-committer-wins": "off" },
+      text: {
+        five: "Ann and Bob each work from a photo, and no one checks whether the list has changed. A treat can go missing.",
+        student:
+          "Without first committer wins, a transaction can overwrite a row that changed after its snapshot, which causes a lost update.",
+      },
+    },
+    {
       settings: { data: "rows", isolation: "snapshot-isolation" },
       text: {
         five: "Ann and Bob each work from a photo of the list. Both can see that the other is home, and both can leave the dog alone.",
@@ -87,7 +104,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "If someone changed your page while you were thinking, you start over. Nobody checks the other pages.",
+        five: "If someone changed your page while you were thinking, you start over. No one checks the other pages.",
         student:
           "A document store replaces a document only if it hasn’t changed since it was read. It can’t protect a constraint that spans two documents.",
       },
@@ -97,16 +114,16 @@ export const lab: LabGuide = {
     {
       done: "client",
       text: {
-        five: "Click ann and then bob right away, so both give the dog a treat. Does someone have to start over?",
+        five: "Click Ann and then Bob right away, so both give the dog a treat. Does someone have to start over?",
         student:
-          "Click ann and then bob right away, so both admit a patient. Does one transaction abort?",
+          "Click Ann and then Bob right away, so both admit a patient. Does one transaction abort?",
       },
     },
     {
       done: "cut",
       text: {
-        five: "Click the line between ann and db. Can Bob still use the list?",
-        student: "Cut the link between ann and db. Do Bob’s transactions still abort?",
+        five: "Click the line between Ann and the fridge. Can Bob still use the list?",
+        student: "Cut the link between Ann and the database. Do Bob’s transactions still abort?",
       },
     },
     {
@@ -115,6 +132,13 @@ export const lab: LabGuide = {
         five: "Switch to “Read committed” and watch for a while. Does the list get mixed up?",
         student:
           "Switch to “Read committed” and watch for a while. What happens to aborts and anomalies?",
+      },
+    },
+    {
+      done: "set isolation snapshot-isolation",
+      text: {
+        five: "Switch to “Snapshot” and keep watching. Is the dog ever left alone?",
+        student: "Switch to “Snapshot” and watch the schedule. Which anomaly is left?",
       },
     },
   ],

@@ -4,7 +4,7 @@ export default {
   id: "isolation",
   title: "Transaction isolation levels",
   chapter: "Replication and consistency",
-  summary: "See which isolation levels allow dirty reads, lost updates, and write skew.",
+  summary: "See which isolation levels allow dirty reads, lost updates, phantoms, and write skew.",
   prerequisites: [],
   realWorld: ["PostgreSQL", "Oracle Database", "MongoDB"],
   difficulty: "advanced",

@@ -1,4 +1,4 @@
-/** All orders of two transactions of three steps, played by the real store. */
+/** Runs every interleaving of two three-step transactions against the database. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,7 +7,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { orders } from "../../protocols/isolation/metrics.ts";
 import { scenario } from "./scenario.ts";
 
-/** How many orders were played, and how many went wrong. */
+/** Returns how many interleavings ran and how many went wrong. */
 function played(...lines: readonly string[]) {
   const script = parseScript(["scenario isolation", ...lines].join("\n"), scriptSchemaOf(scenario));
   const run = new Run({ ...scenario, monitors: [], metrics: [orders] }, script);
@@ -19,14 +19,19 @@ test.each([
   ["sign-off", "snapshot-isolation", 18],
   ["sign-off", "serializable", 0],
   ["sign-off", "read-committed", 18],
+  ["sign-off", "repeatable-read", 0],
+  ["admit", "repeatable-read", 0],
   ["admit", "snapshot-isolation", 0],
   ["admit", "serializable", 0],
   ["admit", "read-committed", 18],
-])("%s under %s: %i of 20 orders go wrong", (clients, isolation, wrong) => {
+])("%s under %s: %i of 20 interleavings go wrong", (clients, isolation, wrong) => {
   expect(played(`set clients ${clients}`, `set isolation ${isolation}`)).toEqual([20, wrong]);
 });
 
-test.each(["tester", "db"])("a crash of %s within an order makes no order wrong", (node) => {
-  const crash = [`at 130ms crash ${node}`, `at 1s restart ${node}`];
-  expect(played("set clients admit", ...crash)).toEqual([20, 0]);
-});
+test.each(["tester", "db"])(
+  "a crash of %s during an interleaving doesn't count as a wrong result",
+  (node) => {
+    const crash = [`at 130ms crash ${node}`, `at 1s restart ${node}`];
+    expect(played("set clients admit", ...crash)).toEqual([20, 0]);
+  },
+);

@@ -1,7 +1,10 @@
-/** Two doctors and a store; or a tester that plays two transactions in every order. */
+/** A database with either two doctors or a tester that runs every interleaving of two transactions. */
 import {
   lesson,
   definePresets,
+  afterMs,
+  MILLISECOND,
+  numberOf,
   uniformMs,
   DEFAULT_FAULTS,
   workloadParameter,
@@ -34,40 +37,80 @@ const doctors = DOCTORS.map((id): NodeSpec => {
   return { id, kind: "client", behavior: doctor, closes: { to: "db", message } };
 });
 
-function variantOf({ clients }: Choices) {
+function variantOf({ clients, delay = "100ms" }: Choices) {
   const isTested = clients !== "doctors";
   const test: NodeSpec = { id: "tester", kind: "tester", behavior: tester, config: clients };
-  const latency = isTested ? uniformMs(8, 8) : uniformMs(80, 120);
-  const pair = { ann: { x: 0.14, y: 0.86 }, bob: { x: 0.86, y: 0.86 } };
+  const mean = numberOf(delay) / MILLISECOND;
+  const spread = Math.round(mean / 5);
+  const latency = isTested ? uniformMs(8, 8) : uniformMs(mean - spread, mean + spread);
+  const wide = { ann: { x: 0.1, y: 0.9 }, bob: { x: 0.9, y: 0.9 } };
+  const narrow = { ann: { x: 0.1, y: 0.1 }, bob: { x: 0.1, y: 0.9 } };
   return {
     nodes: [STORE, ...(isTested ? [test] : doctors)],
     links: (from: NodeSpec, to: NodeSpec) => (from.kind === to.kind ? null : { latency }),
-    layout: { db: { x: 0.5, y: 0.2 }, ...(isTested ? { tester: { x: 0.5, y: 0.8 } } : pair) },
+    layout: { db: { x: 0.5, y: 0.15 }, ...(isTested ? { tester: wide.ann } : wide) },
+    portrait: { db: { x: 0.9, y: 0.5 }, ...(isTested ? { tester: narrow.ann } : narrow) },
+    board: { figure: isTested ? "orders" : "schedule", side: "below" as const },
   };
 }
 
-const TASKS = ["sign-off", "sign-on", "admit", "count"];
-const both = (task: string) => (world: World) =>
-  world.settings.parameters["clients"] === "doctors"
-    ? DOCTORS.map((id) => `client ${id} ${task}`)
-    : [];
+const TASKS = ["sign-off", "sign-on", "admit", "count", "icu-list", "icu-admit", "icu-discharge"];
+
+const withDoctors = (lines: (world: World) => readonly string[]) => (world: World) =>
+  world.settings.parameters["clients"] === "doctors" ? lines(world) : [];
+const both = (task: string) => withDoctors(() => DOCTORS.map((id) => `client ${id} ${task}`));
+
+/** Times Ann's insert to commit between Bob's two scans, after any earlier row is deleted. */
+const phantom = withDoctors((world) => {
+  const delay = numberOf(world.settings.parameters["delay"]) / MILLISECOND;
+  return [
+    "set workload off",
+    "client ann icu-discharge",
+    afterMs(world, 2_500, "client ann icu-admit"),
+    afterMs(world, 2_500 + Math.round(3 * delay), "client bob icu-list"),
+  ];
+});
 
 export const scenario = lesson({
   id: "isolation",
-  version: 2,
+  version: 3,
   ...variantOf({ clients: "doctors" }),
   variant: variantOf,
   parameters: [...parameters, workloadParameter],
   validateSettings: ({ parameters: { clients, data } }) =>
     clients !== "doctors" && data !== "rows"
-      ? "The tester counts the orders of transactions; choose data in rows"
+      ? "The tester needs transactions, so set the data model to rows"
       : null,
   rules,
   monitors,
   metrics: [anomalies, orders, schedule, antidependencies],
-  operations: TASKS.map((f) => ({ f, label: f.replace("-", " "), arguments: [] })),
-  presets: definePresets(presetTexts, { admit: both("admit"), "sign-off": both("sign-off") }),
+  operations: TASKS.map((f) => ({
+    f,
+    label: f.replace("icu", "ICU").replace("-", " "),
+    arguments: [],
+  })),
+  presets: definePresets(presetTexts, {
+    admit: both("admit"),
+    "sign-off": both("sign-off"),
+    phantom,
+  }),
   faults: { ...DEFAULT_FAULTS, stall: true },
+  names: { ann: "Ann", bob: "Bob", db: "Database", tester: "Tester" },
+  childNames: {
+    db: "Fridge",
+    patients: "treats",
+    "sign on": "come home",
+    "sign off": "go out",
+    on: "home",
+    off: "out",
+    admit: "give a treat",
+    commit: "ink",
+    abort: "erase",
+    Schedule: "Steps",
+    "lost update": "missing treat",
+    "dirty read": "only pencil",
+    "write skew": "dog alone",
+  },
   renderers,
   legend,
   counterexamples,

@@ -12,7 +12,15 @@ import {
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import type { Answer, Result, Rollback, Statement } from "./messages.ts";
-import { documentOf, hasDocuments, INITIAL, isAtLeast, RULES } from "./settings.ts";
+import {
+  documentOf,
+  hasDocuments,
+  ICU,
+  INITIAL,
+  isAtLeast,
+  isRepeatableRead,
+  RULES,
+} from "./settings.ts";
 import * as store from "./store.ts";
 
 export interface Database extends store.Store, Settings {
@@ -32,9 +40,11 @@ function commitOrAbort(node: DatabaseNode, txn: store.Transaction, since: number
   const keys = Object.keys(writes).flatMap((key) => documentOf(key, db));
   const isLate = since !== null && keys.some((key) => store.versionAt(db, key).commit > since);
   const checks = isAtLeast(db, "serializable") && ruleOn(db, RULES.serializable);
-  if (isLate || (checks && store.isDangerous(db, txn))) {
+  const isInvalid = store.failsValidation(db, txn);
+  if (isLate || isInvalid || (checks && store.isDangerous(db, txn))) {
     node.assign(store.update(db, by));
-    node.log(hasDocuments(db) ? "refused" : isLate ? "late" : "dangerous", { by });
+    const reason = isLate ? "late" : isInvalid ? "invalid" : "dangerous";
+    node.log(hasDocuments(db) ? "refused" : reason, { by });
     return { type: "Aborted" };
   }
   node.assign(store.commit(db, txn));
@@ -55,11 +65,12 @@ function execute(node: DatabaseNode, txn: store.Transaction, statement: Statemen
     node.log("wrote", { by, writes });
     return { type: "Written" };
   }
-  const { keys } = statement;
+  const keys = statement.type === "Scan" ? Object.keys(ICU) : statement.keys;
   const rows = keys.map((key) => store.read(db, txn, key, !isAtLeast(db, "read-committed")));
+  const seen = isRepeatableRead(db) ? [...txn.seen, ...rows] : [];
   if (!hasDocuments(db))
-    node.assign(store.update(db, by, { ...txn, reads: [...txn.reads, ...keys] }));
-  node.log("read", { by, rows: store.valuesOf(rows) });
+    node.assign(store.update(db, by, { ...txn, reads: [...txn.reads, ...keys], seen }));
+  node.log("read", { by, rows: store.valuesOf(rows.filter(store.exists)) });
   return { type: "Rows", rows, revision: db.commits };
 }
 
@@ -70,7 +81,7 @@ function transactionOf(db: Database, { txn, step }: Statement): store.Transactio
   const snapshot = isAtLeast(db, "snapshot-isolation") ? db.commits : Infinity;
   // In a document store each statement stands alone.
   const begins = hasDocuments(db) ? isNew || !last.committed : isNew && step === 1;
-  if (begins) return { ...txn, snapshot, reads: [], writes: {} };
+  if (begins) return { ...txn, snapshot, reads: [], seen: [], writes: {} };
   return store.running(db).find(({ by, number }) => by === txn.by && number === txn.number);
 }
 
@@ -78,16 +89,17 @@ const { machine, action } = protocol<Answer, typeof logEvents, Database, Stateme
   initialContext: ({ settings }) => ({
     ...settings,
     commits: 0,
-    versions: store.versionsOf(INITIAL, null, 0),
+    versions: store.versionsOf({ ...INITIAL, ...ICU }, null, 0),
     last: {},
     transactions: [],
   }),
   durable: ["commits", "versions", "last"],
   guards: {
     "is not outdated": ({ last }, { txn }: Statement) => txn.number >= (last[txn.by]?.number ?? 0),
-    "has something open": (db, { by }: Rollback) => store.running(db).some((txn) => txn.by === by),
-    "transactions run": (db) => store.running(db).length > 0,
-    "none runs": (db) => store.running(db).length === 0,
+    "has an open transaction": (db, { by }: Rollback) =>
+      store.running(db).some((txn) => txn.by === by),
+    "transactions are running": (db) => store.running(db).length > 0,
+    "none is running": (db) => store.running(db).length === 0,
   },
 });
 
@@ -117,14 +129,15 @@ export const database = machine({
   id: "database",
   on: {
     Read: served,
+    Scan: served,
     Write: served,
     Replace: served,
     Commit: served,
-    Rollback: { guard: "has something open", actions: rollBack },
+    Rollback: { guard: "has an open transaction", actions: rollBack },
   },
   initial: "idle",
   states: {
-    idle: { always: { guard: "transactions run", target: "busy" } },
-    busy: { always: { guard: "none runs", target: "idle" } },
+    idle: { always: { guard: "transactions are running", target: "busy" } },
+    busy: { always: { guard: "none is running", target: "idle" } },
   },
 });

@@ -15,8 +15,9 @@ import {
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import type { Answer, Rollback, Statement } from "./messages.ts";
-import { after, isAnswerTo, rowsOf, statementOf, writesOf, type Session } from "./session.ts";
+import { after, isAnswerTo, statementOf, writesOf, type Session } from "./session.ts";
 import { hasDocuments } from "./settings.ts";
+import { exists } from "./store.ts";
 
 export interface Doctor extends clientParts.ClosedLoop, Session, Settings {
   /** The durable copy of the latest transaction's `number`, so that no number is used twice. */
@@ -31,13 +32,18 @@ type DoctorNode = ProtocolNode<Statement | Rollback, typeof logEvents, Doctor>;
 const WORK = ["sign-off", "sign-off", "sign-on", "sign-on", "admit", "admit", "count"];
 
 const due = (doctor: Doctor) => statementOf(doctor, hasDocuments(doctor));
-const mayCount = (doctor: Doctor) => ["Commit", "Replace"].includes(due(doctor)!.type);
+const mayHaveCommitted = (doctor: Doctor) => ["Commit", "Replace"].includes(due(doctor)!.type);
 const staysOnCall = (doctor: Doctor) => doctor.task === "sign-off" && !writesOf(doctor);
 
-/** What it has written, or else what it has read. */
+/** Summarizes what the transaction wrote or, if it wrote nothing, what each of its reads returned. */
 function resultOf(doctor: Doctor): string {
-  const values = writesOf(doctor) ?? rowsOf(doctor).map(({ value }) => value);
-  return staysOnCall(doctor) ? "stays on call" : Object.values(values).join(", then ");
+  if (staysOnCall(doctor)) return "stays on call";
+  const writes = writesOf(doctor);
+  if (writes) return String(Object.values(writes)[0] ?? "deleted");
+  return doctor.answers
+    .filter((answer) => answer.type === "Rows")
+    .map(({ rows }) => (doctor.task === "count" ? rows[0]!.value : rows.filter(exists).length))
+    .join(", then ");
 }
 
 const { machine, action } = protocol<Statement | Rollback, typeof logEvents, Doctor, Answer>()({
@@ -55,10 +61,10 @@ const { machine, action } = protocol<Statement | Rollback, typeof logEvents, Doc
   }),
   durable: ["op"],
   guards: {
-    "has something to ask": ({ queue }) => queue.length > 0,
+    "has a queued request": ({ queue }) => queue.length > 0,
     working: ({ parameters }) => parameters["workload"] !== "off",
-    "answers this": isAnswerTo,
-    "all is answered": (doctor) => due(doctor) === null,
+    "is the expected response": isAnswerTo,
+    "transaction is done": (doctor) => due(doctor) === null,
   },
   delays: {
     thinkTime: ({ parameters }, random) =>
@@ -66,7 +72,7 @@ const { machine, action } = protocol<Statement | Rollback, typeof logEvents, Doc
         between(random, 200 * MILLISECOND, 600 * MILLISECOND),
         parameters["workload"],
       ),
-    patience: () => 1_500 * MILLISECOND,
+    timeout: () => 1_500 * MILLISECOND,
     backoff: (_, random) => between(random, 50 * MILLISECOND, 250 * MILLISECOND),
   },
 });
@@ -105,7 +111,7 @@ const recordAnswer = action((node, answer: Answer) => {
   node.assign(after(node.context, answer));
   sendNextStatement(node);
 });
-const answered = { guard: "answers this", actions: recordAnswer } as const;
+const answered = { guard: "is the expected response", actions: recordAnswer } as const;
 
 const finish = action((node) => {
   const { callId, operation } = node.context;
@@ -117,12 +123,12 @@ const finish = action((node) => {
 
 const giveUp = action((node) => {
   const { callId, by } = node.context;
-  const unsure = mayCount(node.context);
+  const unsure = mayHaveCommitted(node.context);
   node.log("gave-up", { unsure });
   node.return({
     op: callId,
     outcome: unsure ? "unknown" : "fail",
-    data: { reason: "nobody answered in time", answered: false },
+    data: { reason: "the database didn’t respond", answered: false },
   });
   node.send("db", { type: "Rollback", by });
 });
@@ -133,7 +139,7 @@ export const doctor = machine({
   on: { command: { actions: enqueue } },
   states: {
     idle: {
-      always: { guard: "has something to ask", target: "busy", actions: startQueued },
+      always: { guard: "has a queued request", target: "busy", actions: startQueued },
       on: { command: { target: "busy", actions: startCommand } },
       after: {
         thinkTime: [
@@ -144,14 +150,14 @@ export const doctor = machine({
     },
     busy: {
       entry: startTransaction,
-      always: { guard: "all is answered", target: "idle", actions: finish },
+      always: { guard: "transaction is done", target: "idle", actions: finish },
       on: {
         Rows: answered,
         Written: answered,
         Committed: answered,
-        Aborted: { guard: "answers this", target: "waiting" },
+        Aborted: { guard: "is the expected response", target: "waiting" },
       },
-      after: { patience: { target: "idle", actions: giveUp } },
+      after: { timeout: { target: "idle", actions: giveUp } },
     },
     waiting: { after: { backoff: "busy" } },
   },

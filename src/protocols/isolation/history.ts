@@ -1,8 +1,8 @@
 /**
  * Finds the anomalies in a run. It combines the rows that each client received with the store's commits, because a
- * client can't tell whether an unanswered commit took effect. Dirty reads, non-repeatable reads, and lost updates are
- * recognized by their definitions (P1, P2, and P4 in Berenson and others 1995). The serializability checker finds the
- * rest. A row's version is identified by the transaction that wrote it.
+ * client can't tell whether an unanswered commit took effect. Dirty reads, non-repeatable reads, phantoms, and lost
+ * updates are recognized by their definitions (P1, A2, A3, and P4 in Berenson et al. 1995). The serializability checker
+ * finds the rest. A row's version is identified by the transaction that wrote it.
  */
 import {
   defineChecks,
@@ -21,7 +21,7 @@ import {
 import type { Database } from "./database.ts";
 import { describeAnomaly, type logEvents } from "./text.ts";
 import type { Answer, TransactionMessage } from "./messages.ts";
-import { nameOf, running, type Key, type Txn, type Version } from "./store.ts";
+import { exists, nameOf, running, type Key, type Txn, type Version } from "./store.ts";
 
 /** A committed transaction, in the form that the checker takes. */
 interface Entry extends HistoryOperation {
@@ -59,8 +59,9 @@ export interface History {
   /** The IDs of the versions that the store recently sent before they were committed. */
   readonly uncommitted: readonly string[];
   readonly anomalies: number;
-  /** The first anomaly of each level. */
+  /** The first anomaly of each kind. */
   readonly first: readonly Anomaly[];
+  readonly newest: Anomaly | null;
   /** Each client's first anomaly in its current operation. It becomes `shown` when the operation ends. */
   readonly unshown: readonly Anomaly[];
   readonly shown: Anomaly | null;
@@ -75,6 +76,7 @@ export const NO_HISTORY: History = {
   uncommitted: [],
   anomalies: 0,
   first: [],
+  newest: null,
   unshown: [],
   shown: null,
 };
@@ -113,7 +115,10 @@ function report(
   return {
     ...history,
     anomalies: history.anomalies + 1,
-    first: first.some((other) => other.level === level) ? first : [...first, found],
+    newest: found,
+    first: first.some((other) => other.level === level && other.name === found.name)
+      ? first
+      : [...first, found],
     unshown: unshown.some((other) => other.nodes[0] === nodes[0]) ? unshown : [...unshown, found],
   };
 }
@@ -149,10 +154,12 @@ function afterRowsReceived(
   const place = { by, event: id, world };
   const dirty = rows.find((row) => isDirty(before, row));
   if (dirty) history = report(history, "G1a", "read-committed", [clientOf(dirty.writer!)], place);
-  if (
-    rows.some((row) => own.rows.some(({ key, writer }) => key === row.key && writer !== row.writer))
-  )
-    history = report(history, "internal", "snapshot-isolation", [], place);
+  const changes = rows.flatMap((row) => {
+    const old = own.rows.find(({ key, writer }) => key === row.key && writer !== row.writer);
+    if (!old) return [];
+    return exists(old) ? ["internal"] : exists(row) ? ["phantom"] : [];
+  });
+  if (changes[0]) history = report(history, changes[0], "snapshot-isolation", [], place);
   return history;
 }
 

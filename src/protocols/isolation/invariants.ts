@@ -1,4 +1,4 @@
-/** What each isolation level promises, the hospital's rule, and progress. */
+/** What each isolation level guarantees, the hospital's on-call constraint, and progress. */
 import {
   defineChecks,
   disksSurvive,
@@ -17,14 +17,14 @@ import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
 import { invariantInfo, nobodyOnCall, type logEvents } from "./text.ts";
 import { followHistory, NO_HISTORY } from "./history.ts";
-import { DOCTORS, isAtLeast } from "./settings.ts";
+import { DOCTORS, isAtLeast, isRepeatableRead } from "./settings.ts";
 import { versionAt } from "./store.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 const { one, getContext } = nodeSelectors<Database>("database");
 
 /** No anomaly occurs that this level or a weaker one forbids. */
-const keeps = (level: Level & keyof typeof invariantInfo) =>
+const levelHolds = (level: Level & keyof typeof invariantInfo) =>
   defineInvariant({
     id: level,
     ...invariantInfo[level],
@@ -41,6 +41,21 @@ const keeps = (level: Level & keyof typeof invariantInfo) =>
       return found ? violated(found) : history;
     },
   });
+
+/** No anomaly occurs except for phantoms (PL-2.99 in Adya, Liskov, and O'Neil 2000). */
+const repeatableRead = defineInvariant({
+  id: "repeatable-read",
+  ...invariantInfo["repeatable-read"],
+  assumes: [disksSurvive],
+  guaranteed: (settings) => isRepeatableRead(settings) || isAtLeast(settings, "serializable"),
+  start: () => NO_HISTORY,
+  missed: ({ missed }) => missed,
+  step(before, step, world) {
+    const history = followHistory(before, step, world);
+    const found = history.first.find(({ name }) => name !== "phantom");
+    return found ? violated(found) : history;
+  },
+});
 
 const somebodyOnCall = defineInvariant<null>({
   id: "somebody-on-call",
@@ -83,9 +98,10 @@ const progress = clientsServed({
 });
 
 export const monitors = [
-  keeps("read-committed"),
-  keeps("snapshot-isolation"),
-  keeps("serializable"),
+  levelHolds("read-committed"),
+  repeatableRead,
+  levelHolds("snapshot-isolation"),
+  levelHolds("serializable"),
   somebodyOnCall,
   progress,
 ];

@@ -1,15 +1,18 @@
-/** The statements of a transaction, one message each, and what the store answers. */
+/** A transaction's statements, each of which is one message, and the database's responses. */
 import type { NodeId } from "#sdk";
 import type { Key, Txn, Values, Version } from "./store.ts";
 
 export type Request =
   | { readonly type: "Read"; readonly keys: readonly Key[] }
+  // A predicate read, which asks for every patient in intensive care.
+  | { readonly type: "Scan" }
   | { readonly type: "Write"; readonly values: Values }
   | { readonly type: "Commit" }
-  // To a document store: write and commit at once, if the document has not changed since `revision`. Null: in any case.
+  // A document store writes and commits in one step, unless the document has changed since `revision`. Null skips the check.
   | { readonly type: "Replace"; readonly values: Values; readonly revision: number | null };
 
 export type Result =
+  // A scan's rows include tombstones. Clients ignore them, but they tell the checker which version was read.
   | { readonly type: "Rows"; readonly rows: readonly Version[]; readonly revision: number }
   | { readonly type: "Written" }
   | { readonly type: "Committed" }

@@ -1,45 +1,55 @@
-/** The schedule of the transactions, their antidependencies and anomalies, and how many of all orders go wrong. */
+/** The schedule, its antidependencies and anomalies, and how many interleavings go wrong. */
 import {
   defineChecks,
   errorCount,
   metricValue,
   nodeSelectors,
   figureMetric,
+  valueColor,
+  type NodeId,
   type TableCell,
-  type TableRow,
 } from "#sdk";
 import type { Database } from "./database.ts";
-import { describeRead, type logEvents } from "./text.ts";
-import { followHistory, NO_HISTORY } from "./history.ts";
+import { describeRead, describeWrite, type logEvents } from "./text.ts";
+import { followHistory, NO_HISTORY, type History } from "./history.ts";
 import { DOCTORS, hasDocuments } from "./settings.ts";
-import { misses } from "./store.ts";
+import { inkOf, misses, type Values } from "./store.ts";
 import { ORDERS, type Tester } from "./tester.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 const testers = nodeSelectors<Tester>("tester");
 const stores = nodeSelectors<Database>("database");
 
-/** The tester's results; null without a tester. */
+/** The tester's results, or null if there is no tester. */
 export const orders = defineMetric<Tester["results"] | null>({
   id: "orders",
   start: () => null,
   step: (results, { node }) => testers.getContext(node)?.results ?? results,
   read(results) {
     if (!results) return [];
-    const wrong = errorCount("wrong", "orders that go wrong", results.filter(Boolean).length);
-    return [metricValue("played", "orders played", results.length), wrong];
+    const wrong = errorCount(
+      "wrong",
+      "interleavings that go wrong",
+      results.filter(Boolean).length,
+    );
+    return [metricValue("played", "interleavings tested", results.length), wrong];
   },
   figure(results) {
     if (!results) return null;
     const cells = ORDERS.map((order, i): TableCell => {
       const text = order.join("");
       if (i >= results.length) return { text, state: "open" };
-      return { text, tone: results[i] ? "traitor" : "client" };
+      return results[i] ? { text: `${text} ✗`, tone: "traitor" } : { text, tone: "client" };
     });
     const row = (i: number) => ({ label: `${i + 1}`, cells: cells.slice(i, i + 4) });
     const below = `Measured: ${results.filter(Boolean).length} of ${results.length} go wrong. Computed: ${ORDERS.length - 2} overlap.`;
     const rows = [0, 4, 8, 12, 16].map(row);
-    return { type: "table", title: "All orders", rows, ...(results.length > 0 && { below }) };
+    return {
+      type: "table",
+      title: "All interleavings",
+      rows,
+      ...(results.length > 0 && { below }),
+    };
   },
 });
 
@@ -56,42 +66,81 @@ export const anomalies = defineMetric({
   },
 });
 
-type Schedule = readonly TableRow[];
-
-/** One more step of a doctor; the last six are kept. */
-function append(rows: Schedule, by: string, cell: TableCell): Schedule {
-  const label = String(Number(rows.at(-1)?.label ?? 0) + 1);
-  const cells = DOCTORS.map((doctor) => (doctor === by ? cell : null));
-  return DOCTORS.includes(by) ? [...rows, { label, cells }].slice(-6) : rows;
-}
-function fails(text: string) {
-  return (rows: Schedule, { by }: { by: string }) => append(rows, by, { text, tone: "traitor" });
+interface Step {
+  readonly by: NodeId;
+  readonly cell: TableCell;
+  /** The name of the anomaly that this step caused. */
+  readonly anomaly?: string;
 }
 
-/** A schedule as textbooks draw it: a column for each client, and time runs downwards. */
-export const schedule = defineMetric<Schedule>({
-  id: "schedule",
-  start: () => [],
-  on: {
-    log: {
-      read: (rows, read) => append(rows, read.by, { text: describeRead(read.rows) }),
-      wrote: (rows, { by, writes }) =>
-        append(rows, by, { text: `writes ${Object.values(writes)[0]}` }),
-      committed(rows, { by, writes }, _, { settings }) {
-        const text = hasDocuments(settings) ? `replaces: ${Object.values(writes)[0]}` : "commits";
-        return append(rows, by, { text, tone: "leader" });
-      },
-      late: fails("aborted"),
-      dangerous: fails("aborted"),
-      refused: fails("refused"),
-      "rolled-back": fails("rolled back"),
-    },
-  },
-  read: () => [],
-  figure: (rows) => ({ type: "table", title: "Steps at the store", columns: DOCTORS, rows }),
+interface Schedule {
+  readonly steps: readonly Step[];
+  readonly history: History;
+}
+
+/** The number of steps that the schedule shows. */
+const SHOWN = 6;
+
+function append(state: Schedule, by: NodeId, cell: TableCell): Schedule {
+  if (!DOCTORS.includes(by)) return state;
+  return { ...state, steps: [...state.steps, { by, cell }].slice(-SHOWN) };
+}
+
+/** Returns a narrow cell with the verb on its own line, in the color of the first value. */
+const cellOf = (text: string, values: Values): TableCell => ({
+  text: text.replace(" ", "\n").replace(", ", "\n"),
+  epoch: valueColor(inkOf(Object.values(values)[0])),
 });
 
-/** An arrow from each reader to each writer that it has missed. */
+function fails(text: string) {
+  return (state: Schedule, { by }: { by: NodeId }) => append(state, by, { text, tone: "leader" });
+}
+
+/** The latest steps in the order that the database ran them, with a row for each doctor. Anomalies are red. */
+export const schedule = defineMetric<Schedule>({
+  id: "schedule",
+  start: () => ({ steps: [], history: NO_HISTORY }),
+  on: {
+    log: {
+      read: (state, { by, rows }) => append(state, by, cellOf(describeRead(rows), rows)),
+      wrote: (state, { by, writes }) => append(state, by, cellOf(describeWrite(writes), writes)),
+      committed: (state, { by, writes }, _, { settings }) =>
+        append(
+          state,
+          by,
+          hasDocuments(settings) ? cellOf(describeWrite(writes), writes) : { text: "commit" },
+        ),
+      late: fails("abort"),
+      invalid: fails("abort"),
+      dangerous: fails("abort"),
+      refused: fails("abort"),
+      "rolled-back": fails("roll\nback"),
+    },
+  },
+  step(state, step, world) {
+    const history = followHistory(state.history, step, world);
+    if (history === state.history) return state;
+    const found = history.newest === state.history.newest ? null : history.newest;
+    const last = state.steps.findLast(({ by }) => by === found?.nodes[0]);
+    const steps = state.steps.map((old) => (old === last ? { ...old, anomaly: found!.name } : old));
+    return { steps, history };
+  },
+  read: () => [],
+  figure({ steps }) {
+    const flagged = steps.findLast(({ anomaly }) => anomaly);
+    const rows = DOCTORS.map((label) => ({
+      label,
+      cells: steps.map(({ by, cell, anomaly }): TableCell | null => {
+        if (by !== label) return null;
+        return anomaly ? { text: `${cell.text}\n✗`, tone: "traitor" } : cell;
+      }),
+    }));
+    const title = flagged ? `Schedule: ✗ ${flagged.anomaly}` : "Schedule (left to right)";
+    return { type: "table", title, rows };
+  },
+});
+
+/** Draws an arrow from each reader to each writer whose write it missed. */
 export const antidependencies = figureMetric("antidependencies", (world) => {
   const { transactions = [] } = stores.getContext(stores.one(world)) ?? {};
   const arrows = transactions.flatMap((reader) =>

@@ -1,31 +1,39 @@
-/** A transaction from its client's side: some reads, a write that depends on them, a commit. */
+/** The client's side of a transaction: some reads, a write that depends on them, and a commit. */
 import type { Answer, Request, Statement } from "./messages.ts";
 import { DOCTORS, INITIAL } from "./settings.ts";
-import { nameOf, valuesOf, type Key, type Txn, type Values } from "./store.ts";
+import { nameOf, valuesOf, type Txn, type Values } from "./store.ts";
 
 interface Task {
-  /** One statement for each list of keys. */
-  readonly reads: readonly (readonly Key[])[];
+  readonly reads: readonly Request[];
   readonly writes: (seen: Values, doctor: string) => Values | null;
 }
 
-/** By the names of the clients' operations. */
+const read = (...keys: readonly string[]): Request => ({ type: "Read", keys });
+const SCAN: Request = { type: "Scan" };
+
+/** The transactions, keyed by operation name. */
 const TASKS: Readonly<Record<string, Task>> = {
   "sign-off": {
-    reads: [DOCTORS],
+    reads: [read(...DOCTORS)],
     writes: (seen, me) =>
       DOCTORS.some((other) => other !== me && seen[other] === "on") ? { [me]: "off" } : null,
   },
   "sign-on": { reads: [], writes: (_, me) => ({ [me]: "on" }) },
-  admit: { reads: [["patients"]], writes: ({ patients }) => ({ patients: Number(patients) + 1 }) },
-  count: { reads: [["patients"], ["patients"]], writes: () => null },
-  /** Of the tester, between two orders. */
-  reset: { reads: [Object.keys(INITIAL)], writes: () => INITIAL },
+  admit: {
+    reads: [read("patients")],
+    writes: ({ patients }) => ({ patients: Number(patients) + 1 }),
+  },
+  count: { reads: [read("patients"), read("patients")], writes: () => null },
+  "icu-admit": { reads: [SCAN], writes: ({ Lee }) => (Lee ? null : { Lee: "ICU" }) },
+  "icu-discharge": { reads: [SCAN], writes: ({ Lee }) => (Lee ? { Lee: null } : null) },
+  "icu-list": { reads: [SCAN, SCAN], writes: () => null },
+  /** The tester runs this between two interleavings. */
+  reset: { reads: [read(...Object.keys(INITIAL))], writes: () => INITIAL },
 };
 
 export interface Session extends Txn {
   readonly task: string;
-  /** One for each statement so far. */
+  /** The response to each statement so far. */
   readonly answers: readonly Answer[];
 }
 
@@ -40,10 +48,10 @@ export const rowsOf = ({ answers }: Session) => answers.flatMap((a) => ("rows" i
 export const writesOf = (session: Session) =>
   TASKS[session.task]!.writes(valuesOf(rowsOf(session)), session.by);
 
-/** The statement that is due; null when the transaction has ended. */
+/** Returns the next statement to send, or null if the transaction has ended. */
 export function statementOf(session: Session, documents = false): Statement | null {
   const { task, by, number, answers } = session;
-  const requests = TASKS[task]!.reads.map((keys): Request => ({ type: "Read", keys }));
+  const requests = [...TASKS[task]!.reads];
   const values = writesOf(session);
   const revision = answers.find((answer) => answer.type === "Rows")?.revision ?? null;
   if (values && documents) requests.push({ type: "Replace", values, revision });

@@ -1,45 +1,51 @@
 /**
- * A store that keeps several versions of each row, so that nobody has to wait. A transaction reads from a snapshot and keeps its
- * writes to itself until it commits. What is checked then makes the isolation level:
+ * A multi-version store in which no transaction ever waits. A transaction buffers its writes until it commits, and the
+ * isolation level decides which of these checks it has to pass then:
  *
- * - first committer wins (Berenson and others 1995): nobody else has committed a write to the same row since the snapshot;
- * - serializable snapshot isolation (Cahill, Röhm & Fekete 2008): the transaction does not complete a dangerous structure. As in
- *   PostgreSQL, one is dangerous only if the last of the three has committed first, so that a second attempt can succeed.
+ * - Read validation (Kung and Robinson 1981): no row that the transaction read has changed since.
+ * - First committer wins (Berenson et al. 1995): no other transaction has committed a write to the same row since the
+ *   snapshot.
+ * - Serializable snapshot isolation (Cahill, Röhm, and Fekete 2008): the transaction doesn't complete a dangerous
+ *   structure. As in PostgreSQL, a structure counts only if the last of its three transactions committed first, so
+ *   that a retry can succeed.
  */
 import type { NodeId } from "#sdk";
 
 export type Key = string;
-export type Values = Readonly<Record<Key, string | number>>;
+/** Row values by key. Null is a tombstone, which means that the row doesn't exist. */
+export type Values = Readonly<Record<Key, string | number | null>>;
 
-/** A transaction's name: its client, and a number that grows. */
+/** Identifies a transaction by its client and a sequence number. */
 export type Txn = { readonly by: NodeId; readonly number: number };
 export const nameOf = ({ by, number }: Txn): string => `${by}.${number}`;
 
 export interface Version {
   readonly key: Key;
   readonly value: Values[Key];
-  /** The name of the transaction that wrote it; null: it was there before. */
+  /** The name of the transaction that wrote this version, or null for an initial version. */
   readonly writer: string | null;
-  /** The number of the commit that wrote it. */
+  /** The number of the commit that wrote this version. */
   readonly commit: number;
 }
 
 export interface Transaction extends Txn {
-  /** The last commit that it sees. Infinity: always the latest. */
+  /** The last commit that the transaction sees, or Infinity if it always sees the latest one. */
   readonly snapshot: number;
   readonly reads: readonly Key[];
+  /** The versions that the transaction has read. Only the repeatable read level keeps them. */
+  readonly seen: readonly Version[];
   readonly writes: Values;
-  /** The number of its commit; missing while it runs. */
+  /** The transaction's commit number, which is missing while it runs. */
   readonly committed?: number;
-  /** It missed a write that committed before it did. So it is a pivot as soon as another transaction misses one of its own. */
+  /** Whether it missed a write that committed first. If so, it becomes a pivot once another transaction misses its write. */
   readonly hasMissed?: boolean;
 }
 
 export interface Store {
   readonly commits: number;
-  /** Of all rows, the oldest first. */
+  /** The versions of all rows, oldest first. */
   readonly versions: readonly Version[];
-  /** The running ones, and those that committed while one of them was running. */
+  /** The running transactions, and those that committed while one of them was running. */
   readonly transactions: readonly Transaction[];
 }
 
@@ -48,22 +54,32 @@ export const versionsOf = (values: Values, writer: string | null, commit: number
 export const valuesOf = (versions: readonly Version[]): Values =>
   Object.fromEntries(versions.map(({ key, value }) => [key, value]));
 
+/** Returns the text that selects a row value's color. “Off” on its own would be green, which suggests success. */
+export const inkOf = (value: Values[Key] | undefined): string =>
+  value === "off" ? "off call" : String(value);
+
+export const exists = ({ value }: Version): boolean => value !== null;
+
 export const running = (store: Store) => store.transactions.filter((txn) => !txn.committed);
 
-/** A row as a snapshot has it; by default its newest version. */
+/** Returns the version of a row that a snapshot sees, which by default is the newest. */
 export const versionAt = ({ versions }: Store, key: Key, snapshot = Infinity): Version =>
   versions.findLast((version) => version.key === key && version.commit <= snapshot)!;
 
-/** What a transaction reads: its own write, then another uncommitted one if `dirty`, then its snapshot. */
+/**
+ * Returns the version that a transaction reads. In order of preference, that's its own write, another uncommitted write
+ * if `dirty` is set, the version that it has already seen, or the one in its snapshot.
+ */
 export function read(store: Store, txn: Transaction, key: Key, dirty: boolean): Version {
   const writer = [txn, ...(dirty ? running(store) : [])].find(({ writes }) => key in writes);
-  if (!writer) return versionAt(store, key, txn.snapshot);
+  const seen = txn.seen.find((row) => row.key === key && exists(row));
+  if (!writer) return seen ?? versionAt(store, key, txn.snapshot);
   return { key, value: writer.writes[key]!, writer: nameOf(writer), commit: store.commits };
 }
 
 /**
- * Replaces a client's running transaction by `next`, or rolls it back if none is given. Drops the versions and the committed
- * transactions that no running one needs any more.
+ * Replaces a client's running transaction with `next`, or rolls it back if none is given. Drops the versions and the committed
+ * transactions that no running transaction still needs.
  */
 export function update(store: Store, by: NodeId, ...next: readonly Transaction[]): Store {
   const all = [...store.transactions.filter((txn) => txn.committed || txn.by !== by), ...next];
@@ -74,7 +90,16 @@ export function update(store: Store, by: NodeId, ...next: readonly Transaction[]
   return { commits: store.commits, versions: store.versions.filter(isNeeded), transactions };
 }
 
-/** A read–write antidependency: the two overlap, and the reader has not seen what the writer writes. */
+/**
+ * Whether a row that the transaction read has changed since. A missing row counts only if the transaction inserts it,
+ * which would duplicate a key. Other inserts go unnoticed, and that's what allows phantoms.
+ */
+export const failsValidation = (store: Store, { seen, writes }: Transaction): boolean =>
+  seen.some(
+    (row) => (exists(row) || row.key in writes) && versionAt(store, row.key).commit > row.commit,
+  );
+
+/** Whether there's a read-write antidependency: the two overlap, and the reader didn't see the writer's write. */
 export const misses = (reader: Transaction, writer: Transaction): boolean =>
   reader !== writer &&
   (writer.committed ?? Infinity) > reader.snapshot &&
@@ -84,7 +109,7 @@ export const misses = (reader: Transaction, writer: Transaction): boolean =>
 const missedBy = ({ transactions }: Store, txn: Transaction) =>
   transactions.filter((other) => other.committed && misses(txn, other));
 
-/** Whether its commit would complete a dangerous structure: as the pivot in the middle, or as the first of the three. */
+/** Whether committing would complete a dangerous structure, either as the pivot or as the first of the three. */
 export function isDangerous(store: Store, txn: Transaction): boolean {
   const isMissed = store.transactions.some((other) => misses(other, txn));
   return missedBy(store, txn).some(({ hasMissed }) => isMissed || hasMissed);

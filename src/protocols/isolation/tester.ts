@@ -9,30 +9,36 @@ import { after, isAnswerTo, rowsOf, statementOf, type Session } from "./session.
 import { INITIAL } from "./settings.ts";
 import { valuesOf } from "./store.ts";
 
-/** A connection: ann's, bob's, and a third that reads the result of an order and resets the rows. */
+/** The connections are Ann's, Bob's, and a third that reads each interleaving's result and resets the rows. */
 type Connection = "a" | "b" | "reset";
 
-/** All orders of `a` steps of ann and `b` steps of bob. */
+/** Returns every interleaving of `a` steps by Ann and `b` steps by Bob. */
 function ordersOf(a: number, b: number): readonly (readonly Connection[])[] {
   if (a < 0 || b < 0) return [];
   if (a + b === 0) return [[]];
-  const behind = (connection: Connection) => (rest: readonly Connection[]) => [connection, ...rest];
-  return [...ordersOf(a - 1, b).map(behind("a")), ...ordersOf(a, b - 1).map(behind("b"))];
+  const startingWith = (connection: Connection) => (rest: readonly Connection[]) => [
+    connection,
+    ...rest,
+  ];
+  return [
+    ...ordersOf(a - 1, b).map(startingWith("a")),
+    ...ordersOf(a, b - 1).map(startingWith("b")),
+  ];
 }
-/** Each transaction reads, writes and commits. */
+/** Each transaction reads, writes, and commits. */
 export const ORDERS = ordersOf(3, 3);
 
 export interface Tester {
   /** The durable copy of the current transaction number, so that no number is used twice. */
   readonly op: number;
   readonly sessions: Readonly<Record<Connection, Session>>;
-  /** The turns that are left of this order. */
+  /** The remaining steps of the current interleaving. */
   readonly turns: readonly Connection[];
-  /** Of each order so far: whether the result is wrong. */
+  /** Whether each interleaving so far had a wrong result. */
   readonly results: readonly boolean[];
 }
 
-/** An order and the reset after it. */
+/** Sets up an interleaving and the reset that follows it. */
 function round(
   task: string,
   number: number,
@@ -45,7 +51,7 @@ function round(
 
 const hasCommitted = ({ answers }: Session): boolean => answers.at(-1)?.type === "Committed";
 
-/** Nobody is on call, or there are fewer patients than were admitted. */
+/** Whether no one is on call, or there are fewer patients than were admitted. */
 function isWrong({ a, b, reset }: Tester["sessions"]): boolean {
   const { ann, bob, patients } = valuesOf(rowsOf(reset));
   const admitted = [a, b].filter(
@@ -66,10 +72,10 @@ const { machine, action } = protocol<Statement, typeof logEvents, Tester, Answer
   durable: ["op"],
   writeUnchanged: true,
   guards: {
-    "all are played": isDone,
-    "answers this": (self, answer: Answer) => isAnswerTo(current(self), answer),
+    "all interleavings are done": isDone,
+    "is the expected response": (self, answer: Answer) => isAnswerTo(current(self), answer),
   },
-  delays: { patience: () => 500 * MILLISECOND },
+  delays: { timeout: () => 500 * MILLISECOND },
 });
 
 const sendStatement = action((node) => {
@@ -95,7 +101,7 @@ const recordAnswer = action((node, answer: Answer) => {
 });
 
 const again = { target: "asking", reenter: true };
-const answered = { ...again, guard: "answers this", actions: recordAnswer } as const;
+const answered = { ...again, guard: "is the expected response", actions: recordAnswer } as const;
 
 /** The tester. Its node's `config` names the task that both transactions perform. */
 export const tester = machine({
@@ -104,9 +110,9 @@ export const tester = machine({
   states: {
     asking: {
       entry: sendStatement,
-      always: { guard: "all are played", target: "done" },
+      always: { guard: "all interleavings are done", target: "done" },
       on: { Rows: answered, Written: answered, Committed: answered, Aborted: answered },
-      after: { patience: again },
+      after: { timeout: again },
     },
     done: {},
   },

@@ -1,9 +1,7 @@
-/** The text that this protocol shows to learners. */
+/** The text that this protocol shows to learners. In the child's version, Ann and Bob share a list about their dog. */
 import type { LogEvents, NodeId, Parameter, Rule } from "#sdk";
 import type { Values } from "./store.ts";
-import { RULES } from "./settings.ts";
-
-// What nodes tell of themselves. For a child, two friends look after a dog: “on call” is at home, and the store is the list on the fridge.
+import { ICU, RULES } from "./settings.ts";
 
 interface By {
   readonly by: NodeId;
@@ -11,106 +9,124 @@ interface By {
 
 export const formatValues = (values: Values): string =>
   Object.entries(values)
-    .map(([key, value]) => `${key} ${value}`)
+    .map(([key, value]) => `${key} ${value ?? "absent"}`)
     .join(", ");
 
-/** What somebody has read, in few words. */
-export const describeRead = (values: Values): string => {
-  const onCall = Object.values(values).filter((value) => value === "on").length;
-  return `reads ${"patients" in values ? values["patients"] : `${onCall} on call`}`;
-};
+/** Summarizes a read in a few words, such as `read 5`. */
+export function describeRead(values: Values): string {
+  const keys = Object.keys(values);
+  if (keys.some((key) => key in ICU)) return `read ${keys.join(", ")}`;
+  const onCall = keys.filter((key) => values[key] === "on").length;
+  return `read ${values["patients"] ?? `${onCall} on`}`;
+}
 
-const BERENSON = "Berenson and others 1995";
-const CAHILL = "Cahill, Röhm & Fekete 2008";
+/** Summarizes a write in a few words, such as `write 6` or `insert Lee`. */
+export function describeWrite(values: Values): string {
+  const [key, value] = Object.entries(values)[0]!;
+  return key in ICU ? `${value ? "insert" : "delete"} ${key}` : `write ${value}`;
+}
+
+const BERENSON = "Berenson et al. 1995";
+const CAHILL = "Cahill, Röhm, and Fekete 2008";
 
 export const logEvents = {
   read: (_, { by, rows }: By & { readonly rows: Values }) => ({
-    eli5: `${by} looks at the list and reads “${formatValues(rows)}”.`,
+    eli5: `${by} looks at the list.`,
     expert: `${by}’s transaction reads ${formatValues(rows)}.`,
     weight: "detail",
   }),
   wrote: (_, { by, writes }: By & { readonly writes: Values }) => ({
-    eli5: `${by} wants to write “${formatValues(writes)}”. It does not count yet.`,
-    expert: `${by}’s transaction writes ${formatValues(writes)}. It has not committed.`,
+    eli5: `${by} writes in pencil. It doesn’t count yet.`,
+    expert: `${by}’s transaction writes ${formatValues(writes)} but hasn’t committed yet.`,
     weight: "detail",
   }),
   committed: (_, { by, writes }: By & { readonly writes: Values }) => ({
-    eli5: `Now what ${by} has done counts.`,
-    expert: `${by}’s transaction commits${Object.keys(writes).length > 0 ? `: ${formatValues(writes)}` : ", having written nothing"}.`,
+    eli5: `${by} is done, and any pencil marks are now in ink.`,
+    expert: `${by}’s transaction commits${Object.keys(writes).length > 0 ? `: ${formatValues(writes)}` : " without writing anything"}.`,
     source: BERENSON,
   }),
   late: (_, { by }: By) => ({
-    label: "came late",
-    eli5: `Somebody has changed that line since ${by} looked. ${by} must start again.`,
-    expert: `First committer wins: somebody else has committed a write to the same data since ${by} read it. ${by}’s transaction is aborted.`,
+    label: "write conflict",
+    eli5: `Someone changed that line after ${by} looked, so ${by} has to start over.`,
+    expert: `${by}’s transaction aborts because another one committed a write to the same row first.`,
     source: BERENSON,
     weight: "turn",
   }),
+  invalid: (_, { by }: By) => ({
+    label: "validation failed",
+    eli5: `A line that ${by} read has changed, so ${by} has to start over.`,
+    expert: `${by}’s transaction aborts because a row that it read has changed.`,
+    source: "Kung and Robinson 1981",
+    weight: "turn",
+  }),
   refused: (_, { by }: By) => ({
-    eli5: `Somebody has changed that sheet since ${by} looked. ${by} must start again.`,
-    expert: `The document has changed since ${by} read it. The store refuses to replace it.`,
+    eli5: `Someone changed that page after ${by} looked, so ${by} has to start over.`,
+    expert: `The document has changed since ${by} read it, so the database rejects the update.`,
     source: "CouchDB documentation",
     weight: "turn",
   }),
   dangerous: (_, { by }: By) => ({
     label: "not serializable",
-    eli5: `${by} has decided by a list that is no longer true. ${by} must start again.`,
-    expert: `${by}’s transaction would complete a dangerous structure: two read–write antidependencies in a row. It is aborted.`,
+    eli5: `${by} made a plan from an old list and has to start over.`,
+    expert: `${by}’s transaction aborts because it would complete two read-write antidependencies in a row.`,
     source: CAHILL,
     weight: "turn",
   }),
   "rolled-back": (_, { by }: By) => ({
     label: "rolled back",
-    eli5: `${by} has gone away in the middle. What ${by} wanted to write is crossed out.`,
-    expert: `${by}’s connection has ended. Its open transaction is rolled back.`,
+    eli5: `${by} left without finishing, so the pencil marks get erased.`,
+    expert: `${by}’s connection closed, so the database rolls back the open transaction.`,
     source: BERENSON,
   }),
   stays: (doctor) => ({
-    eli5: `Nobody else would be there. So ${doctor} stays.`,
-    expert: `${doctor} has read that nobody else is on call, and stays.`,
+    eli5: `The dog would be alone, so ${doctor} stays home.`,
+    expert: `${doctor} sees that no one else is on call and stays.`,
     source: CAHILL,
   }),
   "gave-up": (doctor, { unsure }: { readonly unsure: boolean }) => ({
     label: "gave up",
     eli5: `${doctor} gets no answer and gives up.`,
-    expert: `${doctor} gets no answer and gives up. ${unsure ? "The commit was sent, so it may have happened." : "The commit was not sent, so nothing has happened."}`,
+    expert: `${doctor} times out. ${unsure ? "The commit was already sent, so it might have succeeded." : "The commit was never sent, so nothing changed."}`,
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-/** What the promises are called. */
-const source = "Berenson and others 1995; Adya, Liskov & O’Neil 2000";
+const source = "Berenson et al. 1995; Adya, Liskov, and O’Neil 2000";
 
 export const invariantInfo = {
   "read-committed": {
-    title: "Read committed: no dirty reads",
-    eli5: "Nobody reads a line that is only written in pencil.",
+    title: "No dirty reads",
+    eli5: "No one reads a line that’s only in pencil.",
+    source,
+  },
+  "repeatable-read": {
+    title: "Repeatable read",
+    eli5: "A line that you’ve read stays the same until you’re done.",
     source,
   },
   "snapshot-isolation": {
-    title: "Snapshot isolation: no lost updates, and reads can be repeated",
-    eli5: "No change gets lost, and nothing changes while you look.",
+    title: "Snapshot isolation",
+    eli5: "No change gets lost, and the list holds still while you look.",
     source,
   },
   serializable: {
-    title: "Serializable: as if one transaction had come after another",
-    eli5: "It comes out as if everybody had waited for their turn.",
+    title: "Serializability",
+    eli5: "It works out as if everyone took turns.",
     source,
   },
   "somebody-on-call": {
-    title: "Somebody is always on call",
+    title: "Someone on call",
     eli5: "The dog is never alone.",
-    source: "Cahill, Röhm & Fekete 2008",
+    source: CAHILL,
   },
 };
 
 export const nobodyOnCall = (by: string) => ({
-  eli5: `${by} has gone, too. Now the dog is alone.`,
-  expert: `After the commit of ${by}’s transaction nobody is on call.`,
+  eli5: `${by} left too. Now the dog is alone.`,
+  expert: `After ${by}’s transaction commits, no one is on call.`,
 });
 
-// The judge's anomalies by the names that Berenson and others gave them in 1995, and what has happened in each.
-
+/** An anomaly's textbook name, and what happened. */
 interface Named {
   readonly name: string;
   readonly eli5: string;
@@ -121,88 +137,91 @@ const named = (name: string, eli5: string, expert: string): Named => ({ name, el
 
 const DIRTY_READ = named(
   "dirty read",
-  "somebody has read a line that was only written in pencil",
-  "one of them has read what another one had written but not committed",
+  "Someone read a line that was only in pencil",
+  "one transaction read another’s uncommitted write",
 );
 
+/** The anomalies, keyed by the checker's names for them. */
 const ANOMALIES: Readonly<Record<string, Named>> = {
   G0: named(
     "dirty write",
-    "they have written over each other in turns",
-    "they have overwritten each other before either had committed",
+    "They wrote over each other’s pencil marks",
+    "one transaction overwrote another’s uncommitted write",
   ),
   G1a: DIRTY_READ,
   G1b: DIRTY_READ,
   G1c: DIRTY_READ,
   internal: named(
     "non-repeatable read",
-    "the same line said something else at the second look",
-    "the same transaction has read the same row twice, with two results",
+    "The same line said something different the second time",
+    "one transaction read the same row twice and got different results",
+  ),
+  phantom: named(
+    "phantom",
+    "A new line showed up between two looks at the list",
+    "one transaction ran the same query twice, and a new row appeared",
   ),
   "lost update": named(
     "lost update",
-    "both have counted on from the same number, so one of them is missing",
-    "both have read the same version and written the next one, so one of the two updates is lost",
+    "Both started from the same number, so one change got lost",
+    "both transactions read the same version, and one overwrote the other’s update",
   ),
   "G-single": named(
     "read skew",
-    "somebody has seen one half of a change and not the other",
-    "one of them has seen a part of what another one did, and missed a part",
+    "Someone saw only half of a change",
+    "one transaction saw only part of another’s writes",
   ),
   "G2-item": named(
     "write skew",
-    "each has decided by what the other was just changing",
-    "each has read what the other one overwrites, so neither can have come last",
+    "Each one counted on a line that the other was changing",
+    "each transaction read a row that the other overwrote, so no serial order fits",
   ),
 };
 const OTHER = named(
   "not serializable",
-  "no order of them explains what they have read",
-  "no serial order explains what they have read",
+  "This couldn’t have happened if they took turns",
+  "no serial order explains what the transactions read",
 );
 
-const together = (who: readonly NodeId[]): string =>
-  who.length > 1 ? `${who.slice(0, -1).join(", ")} and ${who.at(-1)}` : (who[0] ?? "");
-
-/** @param anomaly by the judge's name. */
+/** Describes an anomaly, given the checker's name for it and the clients involved. */
 export function describeAnomaly(anomaly: string, who: readonly NodeId[]): Named {
   const { name, eli5, expert } = ANOMALIES[anomaly] ?? OTHER;
-  const whose = together(who);
   return {
     name,
-    eli5: `${whose}: ${eli5}.`,
-    expert: `A ${name} in the transactions of ${whose}: ${expert}.`.replace("A not", "Not"),
+    eli5: `${eli5}.`,
+    expert: `Anomaly involving ${who.join(" and ")} (${name}): ${expert}.`,
   };
 }
 
-/** What the inspector's rows mean. */
+/** The help text for the inspector's rows. */
 export const help = {
-  commits: "How many transactions have committed. A snapshot is such a number.",
-  running: "Transactions that have begun, with the snapshot that each one reads.",
-  transactions: "How many it has begun. The number is kept, so that none is used twice.",
-  orders: "How many orders it has played.",
+  commits:
+    "The number of transactions that have committed. A snapshot is identified by this number.",
+  running: "The open transactions, and the snapshot that each one reads.",
+  transactions: "The number of transactions started. It’s on disk so that no number is reused.",
+  interleavings: "The number of interleavings tested so far.",
 };
 
 export const rules: readonly Rule[] = [
   {
     id: RULES.firstCommitterWins,
     label: "first committer wins",
-    eli5: "If somebody has changed your line since you looked, you must start again. Without it you write over their change.",
+    eli5: "If someone changed your line after you looked, you start over. Without this rule, you write over their change.",
     expert:
-      "Snapshot isolation: a transaction aborts if another one has committed a write to the same row since its snapshot. Off: it overwrites what it has not seen.",
-    source: "Berenson and others 1995",
+      "With snapshots, a transaction aborts if another one has committed a write to the same row since its snapshot. Without this rule, it overwrites an update that it never saw.",
+    source: BERENSON,
     realWorld:
       "Oracle Database and PostgreSQL use a variant called first updater wins. The second writer waits for the row’s lock and fails if the first one commits, in Oracle with error ORA-08177.",
   },
   {
     id: RULES.serializable,
     label: "serializable",
-    eli5: "If you have decided by something that somebody else was changing, you must start again. Without it two can decide by an old list.",
+    eli5: "If you counted on a line that someone else was changing, you start over. Without this rule, you can both leave the dog.",
     expert:
-      "Serializable level: a transaction aborts if it would complete two read–write antidependencies in a row. Off: the level is no more than snapshot isolation.",
-    source: "Cahill, Röhm & Fekete 2008",
+      "At the serializable level, a transaction aborts if it would complete two read-write antidependencies in a row. Without this rule, the level is just snapshot isolation.",
+    source: CAHILL,
     realWorld:
-      "PostgreSQL had no such check before version 9.1 of 2011: a transaction that asked for “serializable” got snapshot isolation (README-SSI in its source).",
+      "PostgreSQL had no such check before version 9.1 (2011), so a transaction that asked for “serializable” got snapshot isolation (see README-SSI in its source).",
   },
 ];
 
@@ -210,27 +229,32 @@ export const parameters: readonly Parameter[] = [
   {
     id: "isolation",
     label: "Isolation level",
-    help: "How much transactions that run at the same time may see of each other.",
+    help: "How much concurrent transactions can affect each other.",
     values: [
       {
         value: "serializable",
         label: "Serializable",
-        help: "As if one transaction had come after another.",
+        help: "The result is the same as if the transactions ran one at a time.",
       },
       {
         value: "snapshot-isolation",
         label: "Snapshot",
-        help: "Each transaction sees the data as they were when it began.",
+        help: "Each transaction sees the data as it was when the transaction began.",
+      },
+      {
+        value: "repeatable-read",
+        label: "Repeatable read",
+        help: "Rows that a transaction has read stay the same, but new rows can appear.",
       },
       {
         value: "read-committed",
         label: "Read committed",
-        help: "Each statement sees what has been committed so far.",
+        help: "Each statement sees everything that has committed so far.",
       },
       {
         value: "read-uncommitted",
         label: "Read uncommitted",
-        help: "Each statement also sees what others have written and not committed.",
+        help: "Each statement also sees other transactions’ uncommitted writes.",
       },
     ],
     atStart: true,
@@ -238,23 +262,39 @@ export const parameters: readonly Parameter[] = [
   {
     id: "data",
     label: "Data model",
-    help: "A relational store with transactions, or a document store that compares and replaces one document at a time.",
+    help: "A relational database with transactions, or a document store that updates one document at a time.",
     values: [
-      { value: "rows", label: "Rows", help: "A relational store, with the isolation above." },
-      { value: "documents", label: "Documents", help: "Each doctor has a document." },
-      { value: "document", label: "One document", help: "Both doctors stand in one document." },
+      {
+        value: "rows",
+        label: "Rows",
+        help: "A relational database at the chosen isolation level.",
+      },
+      { value: "documents", label: "Documents", help: "Each doctor has a separate document." },
+      { value: "document", label: "One document", help: "Both doctors share one document." },
     ],
     atStart: true,
   },
   {
     id: "clients",
     label: "Clients",
-    help: "Two doctors, or a tester that plays two transactions in every order.",
+    help: "Two doctors, or a tester that runs every interleaving of two transactions.",
     values: [
       { value: "doctors", label: "Doctors" },
       { value: "sign-off", label: "All interleavings: sign off", help: "Both doctors sign off." },
       { value: "admit", label: "All interleavings: admit", help: "Both admit a patient." },
     ],
     atStart: true,
+  },
+  {
+    id: "delay",
+    label: "Network delay",
+    help: "The average time that a message takes between a doctor and the database.",
+    values: [
+      { value: "100ms", label: "100 ms" },
+      { value: "20ms", label: "20 ms" },
+    ],
+    range: { min: "20ms", max: "180ms" },
+    atStart: true,
+    excludeFromSearch: true,
   },
 ];

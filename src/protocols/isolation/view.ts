@@ -1,4 +1,4 @@
-/** How the store, its clients and their statements show. */
+/** How the database, the doctors, and their statements are drawn. */
 import {
   clientStyle,
   inMemory,
@@ -9,18 +9,35 @@ import {
   type Cell,
   type MessageStyles,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
-import { help, logEvents, formatValues } from "./text.ts";
+import { describeRead, describeWrite, help, logEvents, formatValues } from "./text.ts";
 import type { TransactionMessage } from "./messages.ts";
-import { DOCTORS, documentOf, hasDocuments } from "./settings.ts";
-import { running, valuesOf, versionAt, type Store } from "./store.ts";
+import { DOCTORS, documentOf, hasDocuments, ICU, INITIAL } from "./settings.ts";
+import {
+  exists,
+  inkOf,
+  running,
+  valuesOf,
+  versionAt,
+  type Key,
+  type Store,
+  type Values,
+} from "./store.ts";
 import { ORDERS, type Tester } from "./tester.ts";
 
-const storing: StateStyle = { role: "store", tone: "leader", shape: "square", legend: "store" };
+const storing: StateStyle = {
+  role: "database",
+  tone: "leader",
+  shape: "square",
+  legend: "database",
+};
 const doctor = { ...clientStyle, legend: "doctor", role: "doctor" };
 const testing = { ...clientStyle, role: "tester" };
+
+const colorOf = (values: Values) => ({ value: inkOf(Object.values(values)[0]) });
 
 const styles: MessageStyles<TransactionMessage> = {
   Read: {
@@ -29,10 +46,12 @@ const styles: MessageStyles<TransactionMessage> = {
     label: (m) => `read ${m.keys.join(", ")}`,
     legend: "read",
   },
+  Scan: { glyph: "circle", tone: "client", label: "who’s in the ICU?" },
   Write: {
     glyph: "diamond",
     tone: "client",
-    label: (m) => `write ${formatValues(m.values)}`,
+    label: (m) => describeWrite(m.values),
+    varies: ({ values }) => colorOf(values),
     legend: "write",
   },
   Commit: { glyph: "star", tone: "client", label: "commit", legend: "commit" },
@@ -45,27 +64,73 @@ const styles: MessageStyles<TransactionMessage> = {
   Rows: {
     glyph: "circle",
     tone: "leader",
-    label: (m) => formatValues(valuesOf(m.rows)),
+    label: (m) => formatValues(valuesOf(m.rows.filter(exists))),
+    varies: ({ rows }) => colorOf(valuesOf(rows)),
     legend: "rows",
   },
-  Written: { glyph: "bar", tone: "leader", label: "noted", legend: "noted" },
+  Written: { glyph: "bar", tone: "leader", label: "OK", legend: "OK" },
   Committed: { glyph: "star", tone: "leader", label: "committed", legend: "committed" },
   Aborted: { glyph: "cross", tone: "leader", label: "aborted", legend: "aborted" },
 };
 
 export const legend = createLegend([{ storing, doctor }], styles);
 
+/** The number of rows that fit in the database. */
+const ROOM = 5;
+const TABLES = [DOCTORS, ["patients"], Object.keys(ICU)];
+
+/** Returns the keys of the tables that transactions have used, so that a scene shows only the data that it's about. */
+function keysInUse({ versions, transactions }: Store): readonly Key[] {
+  const used = [
+    ...versions.filter(({ writer }) => writer).map(({ key }) => key),
+    ...transactions.flatMap(({ reads, writes }) => [...reads, ...Object.keys(writes)]),
+  ];
+  const keys = TABLES.filter((table) => table.some((key) => used.includes(key))).flat();
+  return keys.length > 0 ? keys : Object.keys(INITIAL);
+}
+
+const labelOf = (key: Key, value: Values[Key]): string =>
+  key === "patients" ? `${value} patients` : `${key}: ${value ?? "deleted"}`;
+
+/** Returns the committed rows and, as far as there's room, their uncommitted writes and old versions. */
+function rowsOf(db: Store): readonly StoredRow[] {
+  const keys = keysInUse(db);
+  const noOneOnCall = DOCTORS.every((key) => versionAt(db, key).value === "off");
+  const committed = keys.map((key) => versionAt(db, key)).filter(exists);
+  const pending = running(db).flatMap(({ by, writes }) =>
+    Object.entries(writes).map(([key, value]) => ({
+      key,
+      value: inkOf(value),
+      text: key === "patients" ? `${value} by ${by}` : labelOf(key, value),
+      pending: true,
+      title: `${by} hasn’t committed this write`,
+    })),
+  );
+  const old = db.versions
+    .filter((row) => exists(row) && row !== versionAt(db, row.key))
+    .map(({ key, value }) => ({
+      key,
+      value: inkOf(value),
+      text: key === "patients" ? `was ${value}` : `${key} was ${value}`,
+      title: "An old version that a running transaction’s snapshot still needs",
+    }));
+  const rows = committed.map(({ key, value }) => ({
+    key,
+    value: inkOf(value),
+    text: labelOf(key, value),
+    conflict: noOneOnCall && DOCTORS.includes(key),
+  }));
+  return [...rows, ...pending, ...old]
+    .slice(0, ROOM)
+    .toSorted((a, b) => keys.indexOf(a.key) - keys.indexOf(b.key));
+}
+
 /**
- * A cell for each version of a row or document; an old version is grey. An uncommitted write follows, behind an arrow, the version that
- * its transaction sees. Once the doctors' rows or the patients' row are in use, unused ones are left out.
+ * Returns a cell for each version of a row or document, with old versions in gray. An uncommitted write appears after
+ * an arrow, in the cell of the version that its transaction sees.
  */
 function cellsOf(db: Store & Pick<Database, "parameters">): readonly Cell[] {
-  const used = [
-    ...db.versions.filter(({ writer }) => writer).map(({ key }) => key),
-    ...db.transactions.flatMap(({ reads, writes }) => [...reads, ...Object.keys(writes)]),
-  ].flatMap((key) => (DOCTORS.includes(key) ? DOCTORS : key));
-  const shown = db.versions.filter(({ key }) => used.length === 0 || used.includes(key));
-  shown.sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key));
+  const shown = keysInUse(db).flatMap((key) => db.versions.filter((row) => row.key === key));
   return shown.flatMap((version) => {
     const { key } = version;
     const [first, ...others] = documentOf(key, db);
@@ -76,9 +141,30 @@ function cellsOf(db: Store & Pick<Database, "parameters">): readonly Cell[] {
     const text = [formatValues(values), ...open].join("→");
     const title = `${text}: ${open.size > 0 ? "the last value is not committed" : "committed"}`;
     const color = version === versionAt(db, key) && { epoch: 1 };
-    // With a value, even an empty one, the cells may take more room.
-    return { text, value: "", settled: open.size === 0, title, ...color };
+    return { text, settled: open.size === 0, title, ...color };
   });
+}
+
+function modeOf(db: Database): string {
+  if (!hasDocuments(db)) return db.parameters["isolation"]!.replace("-", " ");
+  return db.parameters["data"] === "document" ? "one document" : "two documents";
+}
+
+/** What a doctor says when an operation succeeds, given its result. */
+const ANSWERS: Readonly<Record<string, (result: string) => string>> = {
+  admit: (result) => `Saved ${result}`,
+  count: (result) => `Read ${result}`,
+  "sign-off": (result) => (result === "off" ? "I’m leaving" : "I’m staying"),
+  "sign-on": () => "I’m back",
+  "icu-admit": () => "Lee is in",
+  "icu-discharge": () => "Lee is out",
+  "icu-list": (result) => `Saw ${result}`,
+};
+
+/** Describes a doctor's transaction while it runs, by what it last read. */
+function progressOf({ task, answers }: Doctor): string {
+  const rows = answers.findLast((answer) => answer.type === "Rows")?.rows;
+  return `${rows ? describeRead(valuesOf(rows.filter(exists))) : task.replace("icu", "ICU").replace("-", " ")} …`;
 }
 
 const shared = { logEvents, help, message: createMessageRenderer(styles) };
@@ -86,6 +172,7 @@ const shared = { logEvents, help, message: createMessageRenderer(styles) };
 export const renderers = {
   database: createRenderer<Database, Store>({
     body: "database",
+    room: { rows: ROOM },
     ...shared,
     stateStyles: { idle: storing, busy: storing },
     view(db) {
@@ -94,28 +181,33 @@ export const renderers = {
       );
       return {
         cells: cellsOf(db),
-        caption: hasDocuments(db)
-          ? "document store"
-          : db.parameters["isolation"]!.replace("-", " "),
+        rows: rowsOf(db),
+        caption: modeOf(db),
         fields: [
           ...onDisk({ commits: db.commits }),
           ...inMemory({ running: open.join(", ") || "none" }),
         ],
       };
     },
-    down: ({ versions = [], commits = 0 }) => ({
-      cells: cellsOf({ versions, commits, transactions: [], parameters: {} }),
-      fields: onDisk({ commits }),
-    }),
+    down({ versions, commits = 0 }) {
+      const db = versions && { versions, commits, transactions: [], parameters: {} };
+      return { ...(db && { cells: cellsOf(db), rows: rowsOf(db) }), fields: onDisk({ commits }) };
+    },
   }),
   client: createRenderer<Doctor>({
     body: "user",
+    room: {},
     ...shared,
     stateStyles: { idle: doctor, busy: doctor, waiting: doctor },
-    view({ task, last, number }, stateName) {
-      const result =
-        stateName === "waiting" ? "tries again" : last ? String(last.value) : "gave up";
-      const caption = stateName === "busy" ? `${task} …` : `${task}: ${result}`;
+    answer: ({ operation, outcome, value }) =>
+      outcome === "ok" ? { text: ANSWERS[operation.f]!(value as string), note: undefined } : {},
+    view(context, stateName) {
+      const { task, last, number } = context;
+      const ended =
+        stateName === "waiting"
+          ? "trying again …"
+          : `${task}: ${last ? (last.value as string) : "gave up"}`;
+      const caption = stateName === "busy" ? progressOf(context) : ended;
       return { ...(task && { caption }), fields: onDisk({ transactions: number }) };
     },
   }),
@@ -124,8 +216,8 @@ export const renderers = {
     ...shared,
     stateStyles: { asking: testing, done: testing },
     view: ({ results }) => ({
-      caption: `order ${Math.min(results.length + 1, ORDERS.length)} of ${ORDERS.length}`,
-      fields: inMemory({ orders: results.length }),
+      caption: `test ${Math.min(results.length + 1, ORDERS.length)} of ${ORDERS.length}`,
+      fields: inMemory({ interleavings: results.length }),
     }),
   }),
 };
