@@ -183,8 +183,13 @@ export interface SpacetimeMessage {
   readonly receipt: number | null;
   /** When the message arrives, or would have arrived if it hadn't been lost. */
   readonly arrives: Micros;
-  /** How far the message has traveled, from 0 to 1. */
-  readonly progress: number;
+  /** How far the message has traveled, from 0 to 1. By default, it moves at a constant speed until `arrives`. */
+  readonly progress?: number;
+  /**
+   * Marks a message that crosses the cut. A `forward` one is in transit in the snapshot. A `backward` one is received
+   * before the cut but sent after it, so both it and the cut are drawn in red. Its `label` is always shown.
+   */
+  readonly crosses?: "forward" | "backward";
   readonly lost: boolean;
   /** Marks a control message, as opposed to an application message. It is drawn dashed. */
   readonly control?: true;

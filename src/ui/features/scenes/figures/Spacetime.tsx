@@ -48,7 +48,9 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
           </g>
         ))}
         {layout.messages.map(({ start, end }, i) => {
-          const { progress, lit, lost, control, label, sending } = messages[i]!;
+          const { lit, lost, control, crosses, label, sending, arrives } = messages[i]!;
+          const sent = events[sending]!.at;
+          const { progress = Math.max(0, now - sent) / Math.max(1, arrives - sent) } = messages[i]!;
           const [dx, dy] = [end.x - start.x, end.y - start.y];
           const angle = (Math.atan2(dy, dx) * 180) / Math.PI;
           // Stop the message's arrow at the edge of the receive event's dot, not at its center.
@@ -61,6 +63,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
               data-lit={lit}
               data-control={control}
               data-lost={lost}
+              data-crosses={crosses}
             >
               {control ? (
                 <line x1={start.x} y1={start.y} x2={head.x} y2={head.y} />
@@ -81,7 +84,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
                   transform: `translate(${head.x}px, ${head.y}px) rotate(${angle}deg) scale(${em})`,
                 }}
               />
-              {events[sending]!.mark === undefined && (
+              {(crosses !== undefined || events[sending]!.mark === undefined) && (
                 <text x={start.x + dx / 2} y={start.y + dy / 2} dy="-0.4em">
                   {label}
                 </text>
