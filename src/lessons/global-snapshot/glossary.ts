@@ -1,4 +1,4 @@
-/** The words of global snapshots, in English. */
+/** The glossary terms for global snapshots. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Time and order";
@@ -9,18 +9,18 @@ export const terms: readonly Term[] = [
     term: "global state",
     also: ["global snapshot"],
     about: TOPIC,
-    eli5: "What is in every bag, and what is rolling in every pipe.",
+    eli5: "What’s in every bag, plus what’s rolling in every pipe.",
     expert:
-      "The state of each process, and the messages in each channel. A global snapshot records one while the system keeps running (Chandy and Lamport 1985).",
+      "The state of each process and the messages in each channel. A global snapshot records one while the system keeps running (Chandy and Lamport 1985).",
     related: ["consistent-cut", "snapshot-marker"],
   },
   {
     id: "consistent-cut",
     term: "consistent cut",
     about: TOPIC,
-    eli5: "A way of counting in which nothing has arrived that was not sent.",
+    eli5: "A way of counting where nothing arrives before it’s sent.",
     expert:
-      "A cut takes each process’s events up to some point. It is consistent if it has the sending of every message whose receipt it has: it is closed under happened-before.",
+      "A cut contains each process’s events up to some point. It’s consistent if it includes the send event of every message whose receive event it includes, which makes it closed under happened-before.",
     related: ["happened-before", "global-state"],
   },
   {
@@ -28,18 +28,18 @@ export const terms: readonly Term[] = [
     term: "marker",
     also: ["checkpoint barrier"],
     about: TOPIC,
-    eli5: "A purple ball in a pipe. It says: I have counted, and all behind me is new.",
+    eli5: "A purple ball in a pipe. It says, “I just counted. Now count yours!”",
     expert:
-      "A message that a process sends on each channel right after it has recorded its state. In a FIFO channel it separates the messages sent before the cut from those sent after it.",
+      "A message that a process sends on each channel right after it records its state. In a FIFO channel, it separates the messages sent before the cut from those sent after it.",
     related: ["consistent-cut"],
   },
   {
     id: "stable-property",
     term: "stable property",
     about: TOPIC,
-    eli5: "Something that stays true once it is true, such as “the game is over”.",
+    eli5: "Something that stays true once it’s true, like “the game is over.”",
     expert:
-      "A property of global states that never becomes false again: termination, deadlock, an object being garbage. If it holds in a snapshot, it holds from the snapshot’s end on.",
+      "A property that stays true once it becomes true, such as termination or deadlock. If it holds in a snapshot, it still holds after the snapshot ends.",
     related: ["global-state"],
   },
 ];

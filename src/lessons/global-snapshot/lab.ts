@@ -59,8 +59,8 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Click the pipe between p and q to block it. Can the friends finish counting?",
-        student: "Cut the link between p and q. Can the next snapshot finish?",
+        five: "Click the pipe between Pete and Quinn to block it. Can the friends finish counting?",
+        student: "Cut the link between Bank A and Bank B. Can the next snapshot finish?",
       },
     },
     {
@@ -73,8 +73,16 @@ export const lab: LabGuide = {
     {
       done: "rule record-channels off",
       text: {
-        five: "Turn off “record channels.” Do any marbles go missing from the count?",
+        five: "Stop counting the pipes. Do any marbles go missing from the count?",
         student: "Turn off “record channels.” Do the snapshots still add up?",
+      },
+    },
+    {
+      done: "rule fifo-channels off",
+      text: {
+        five: "Under “More tools,” turn off “FIFO channels” so marbles can pass the ball. Are any counted twice?",
+        student:
+          "Under “More tools,” turn off “FIFO channels” and raise the traffic. Can you catch an inconsistent cut?",
       },
     },
   ],

@@ -13,7 +13,7 @@ testLesson(scenario, {
     banks: ["3", "2", "3", "5", "2"][seed % 5]!,
     workload: ["1", "0.2", "2", "4"][seed % 4]!,
   }),
-  // A second initiator, at any moment of the first one's snapshots.
+  // A second initiator starts a snapshot at a different moment for each seed.
   interventions: (seed) => [
     { at: 2 * SECOND + seed * 10_000, what: { type: "fire", node: "q", timer: "nextSnapshot" } },
   ],

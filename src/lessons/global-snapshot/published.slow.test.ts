@@ -1,9 +1,9 @@
-/** Snapshots as they are taken here, counted against the formula and against what the lesson says of them. */
+/** Compares the simulated snapshots with the formula and with the numbers in the lesson. */
 import { expect, test } from "vitest";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
-/** The lesson's table after so many simulated seconds, as shares: of states that never were, and of wrong sums. */
+/** Returns the fractions of snapshots whose state never occurred and whose total is wrong, after this many simulated seconds. */
 function tallyOf(script: string, seconds: number) {
   const figure = figureOf(play(scenario, script, seconds), "tally");
   if (figure?.type !== "table") throw new Error("nothing was counted");
@@ -13,12 +13,12 @@ function tallyOf(script: string, seconds: number) {
   return { title: figure.title, never: counted![0]!, wrong: counted![1]!, formula: computed![0]! };
 }
 
-// A message takes half a second. The tolerance is three standard deviations of so many snapshots.
+// A message takes half a second. The tolerance is three standard deviations for this many snapshots.
 test.each([
   { banks: 5, workload: 4, snapshots: 300, never: 0.975579 },
   { banks: 5, workload: 2, snapshots: 300, never: 0.819665 },
   { banks: 2, workload: 1, snapshots: 1_500, never: 0.264241 },
-])("$banks banks, $workload payments a second", ({ banks, workload, snapshots, never }) => {
+])("$banks banks, $workload payments per second", ({ banks, workload, snapshots, never }) => {
   const script = `seed 1; set banks ${banks}; set workload ${workload}; latency all 500ms`;
   const tally = tallyOf(script, 2 * snapshots + 1.5);
   expect(tally.formula).toBeCloseTo(never, 3);
@@ -33,7 +33,7 @@ test("with exponential delays every sum is right", () => {
   expect(tallyOf(UNEVEN, 300).wrong).toBe(0);
 });
 
-test("and without FIFO hardly any", () => {
+test("without FIFO, almost every sum is wrong", () => {
   const { wrong } = tallyOf(`${UNEVEN}; rule fifo-channels off`, 600);
   expect(Math.abs(wrong - 0.936)).toBeLessThan(0.06);
 });
@@ -42,6 +42,6 @@ test.each([
   { run: "4-recorded.txt", seconds: 2.5, title: "1 snapshot", never: 0 },
   { run: "6-never-was.txt", seconds: 2.5, title: "1 snapshot", never: 1 },
   { run: "7-five-banks.txt", seconds: 601.5, title: "300 snapshots", never: 0.987 },
-])("the captions say what was counted in $run", ({ run, seconds, title, never }) => {
+])("the captions match the counts in $run", ({ run, seconds, title, never }) => {
   expect(tallyOf(run, seconds)).toMatchObject({ title, never: expect.closeTo(never, 3), wrong: 0 });
 });

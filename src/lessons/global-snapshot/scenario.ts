@@ -15,16 +15,23 @@ import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { latestSnapshot, tally } from "../../protocols/global-snapshot/metrics.ts";
+import { cutDiagram } from "../../protocols/global-snapshot/figure.ts";
 import { conservation, consistentCut } from "../../protocols/global-snapshot/invariants.ts";
 import { bankNode } from "../../protocols/global-snapshot/machine.ts";
 import { BANK } from "../../protocols/global-snapshot/state.ts";
 import { legend, renderer } from "../../protocols/global-snapshot/view.ts";
 
+const IDS = ["p", "q", "r", "s", "t", "u", "v", "w", "x"];
+const FRIENDS = ["Pete", "Quinn", "Rosa", "Sam", "Tess", "Uma", "Vic", "Wes", "Xena"];
+
+/** A wide triangle leaves the most height for the diagram below it. */
+const TRIANGLE = { p: { x: 0.12, y: 0.15 }, q: { x: 0.5, y: 0.9 }, r: { x: 0.88, y: 0.15 } };
+
 function banksOf(count: number) {
-  const names = ["p", "q", "r", "s", "t", "u", "v", "w", "x"].slice(0, count);
+  const names = IDS.slice(0, count);
   return {
     nodes: nodeGroup(names, { kind: BANK, behavior: bankNode }),
-    layout: circleLayout(names, { offset: count === 2 ? -0.5 : 0 }),
+    layout: count === 3 ? TRIANGLE : circleLayout(names, { offset: count === 2 ? -0.5 : 0 }),
   };
 }
 
@@ -37,7 +44,24 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [consistentCut, conservation],
-  metrics: [latestSnapshot, tally],
+  metrics: [latestSnapshot, tally, cutDiagram],
+  board: { figure: "cut", side: "below" },
+  names: Object.fromEntries(IDS.map((id, i) => [id, `Bank ${"ABCDEFGHI"[i]}`])),
+  childNames: {
+    ...Object.fromEntries(IDS.map((id, i) => [id, FRIENDS[i]!])),
+    coins: "marbles",
+    saves: "counts",
+    saved: "counted",
+    "in transit": "rolling",
+    transit: "pipe",
+    Recording: "Counting",
+    "Consistent cut": "The count",
+    "Inconsistent cut": "Mixed-up count",
+    snapshot: "count",
+    nextPayment: "roll marbles",
+    nextSnapshot: "start counting",
+    "record channels": "count the pipes",
+  },
   dashboard: ["snapshot", "tally"],
   presets: definePresets(presetTexts, {
     two: (world) => ["fire p nextSnapshot", afterMs(world, 50, "fire q nextSnapshot")],

@@ -1,12 +1,12 @@
-/** What the presets’ buttons say. */
+/** The labels and help text of the presets. */
 export const presetTexts = {
   two: {
     label: "Two initiators",
     key: "T",
-    help: "p and q each start a snapshot at almost the same time, unless they are still recording one.",
+    help: "p and q each start a snapshot at almost the same time, unless they’re still recording one.",
   },
   busy: {
     label: "Five busy banks",
-    help: "A new run: each of five banks makes two payments in the time that a message takes.",
+    help: "Starts a new run in which each of five banks makes two payments per message delay.",
   },
 };

@@ -1,23 +1,23 @@
 /**
- * One end of two channels, to a peer and from it, as TCP makes them of a network that loses, doubles and reorders: messages are numbered,
- * kept until they are acknowledged, and handed over in the order of their numbers.
+ * One end of a reliable FIFO connection to a peer. Like TCP, it copes with loss, duplication, and reordering by numbering
+ * messages, keeping them until they're acknowledged, and delivering them in order.
  */
 import type { Micros } from "#sdk";
 
-/** Its place among all that its sender has sent on this channel, from 1. */
+/** A message with its sequence number on the channel, starting at 1. */
 interface Numbered {
   readonly number: number;
 }
 
 export interface Channel<M extends Numbered> {
   readonly sent: number;
-  /** What the peer has not acknowledged, and when it was sent, by the sender's monotonic clock. */
+  /** The messages that the peer hasn't acknowledged, with their send times on the sender's monotonic clock. */
   readonly unacknowledged: readonly { readonly message: M; readonly at: Micros }[];
-  /** All messages up to this number have been handed over. */
+  /** All messages up to this number have been delivered. */
   readonly received: number;
-  /** Received, and not yet handed over. */
+  /** The messages that have arrived but haven't been delivered. */
   readonly waiting: readonly M[];
-  /** Numbers beyond a gap that were handed over all the same. */
+  /** The numbers of messages that were delivered out of order, which happens only without FIFO. */
   readonly ahead: readonly number[];
 }
 
@@ -39,7 +39,10 @@ export const afterSending = <M extends Numbered>(
   unacknowledged: [...channel.unacknowledged, { message, at }],
 });
 
-export const isCopy = ({ received, waiting, ahead }: Channel<Numbered>, { number }: Numbered) =>
+export const isDuplicate = (
+  { received, waiting, ahead }: Channel<Numbered>,
+  { number }: Numbered,
+) =>
   number <= received ||
   ahead.includes(number) ||
   waiting.some((numbered) => numbered.number === number);
@@ -47,7 +50,7 @@ export const isCopy = ({ received, waiting, ahead }: Channel<Numbered>, { number
 export const isNext = ({ received }: Channel<Numbered>, { number }: Numbered): boolean =>
   number === received + 1;
 
-export function afterHandingOver<M extends Numbered>(channel: Channel<M>, message: M): Channel<M> {
+export function afterDelivering<M extends Numbered>(channel: Channel<M>, message: M): Channel<M> {
   const ahead = [...channel.ahead, message.number];
   let { received } = channel;
   while (ahead.includes(received + 1)) received++;

@@ -1,27 +1,29 @@
-/** Puts the banks' parts together, as an onlooker who sees them all. */
+/** Combines the banks' local snapshots, as an observer who can see all of them. */
 import type { EventId, ObservedEvent, NodeId, World, Micros } from "#sdk";
 import { CAPITAL, inChannels, type Part } from "./state.ts";
 
 /** A snapshot that all banks have finished. */
-export interface Whole {
+export interface Complete {
   readonly snapshot: number;
   /** When the last bank finished its part. */
   readonly time: Micros;
   /** Balances and channels together, in coins. */
   readonly sum: number;
-  /** What it should be. */
+  /** The total that the snapshot should have. */
   readonly money: number;
   readonly nodes: readonly NodeId[];
   readonly events: readonly EventId[];
 }
 
 export interface Collecting {
-  /** The finished parts of snapshots that are not whole yet. */
+  /** The finished parts of snapshots that aren't complete yet. */
   readonly parts: readonly (Part & { readonly node: NodeId; readonly event: EventId })[];
 }
 
-/** What to do with the note `finished`. `done`: what becomes of a memory once a snapshot is whole. */
-export function whenWhole<M extends Collecting, R>(done: (state: M, whole: Whole) => M | R) {
+/** Returns a handler for the `finished` log event, which calls `done` once every bank has finished a snapshot. */
+export function whenComplete<M extends Collecting, R>(
+  done: (state: M, complete: Complete) => M | R,
+) {
   return (
     state: M,
     part: Part,

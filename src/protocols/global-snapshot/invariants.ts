@@ -1,4 +1,4 @@
-/** What a snapshot promises: its cut is consistent, and it has all the money, once. */
+/** A snapshot's guarantees: its cut is consistent, and it counts every coin exactly once. */
 import {
   defineChecks,
   disksSurvive,
@@ -12,13 +12,13 @@ import {
   type Violation,
   type World,
 } from "#sdk";
-import { whenWhole, type Collecting } from "./collected.ts";
+import { whenComplete, type Collecting } from "./collected.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
-/** A payment's sending: after its sender had recorded this snapshot, and before it recorded the next. */
-interface Sending {
+/** A payment's send event. `after` is the last snapshot that its sender had recorded. */
+interface Send {
   readonly after: number;
   readonly event: EventId;
 }
@@ -26,15 +26,15 @@ interface Sending {
 interface Cuts {
   /** The last snapshot that each bank has recorded. */
   readonly recorded: Readonly<Record<NodeId, number>>;
-  /** Payments that aren’t credited yet and were sent beyond a cut that their receiver hadn’t recorded. */
-  readonly sent: ReadonlyMap<string, Sending>;
-  /** For each bank, a payment that it has credited and that was sent beyond the cut that it is yet to record. */
+  /** Payments that aren’t credited yet and were sent after a cut that their receiver hadn’t recorded. */
+  readonly sent: ReadonlyMap<string, Send>;
+  /** For each bank, a credited payment that was sent after a cut that the bank hasn't recorded yet. */
   readonly orphans: Readonly<
     Record<NodeId, { readonly from: NodeId; readonly amount: number; readonly events: EventId[] }>
   >;
 }
 
-/** So many payments on their way are remembered. */
+/** The maximum number of in-flight payments that the check tracks. */
 const WATCHED = 500;
 
 export const consistentCut = defineInvariant<Cuts>({
@@ -78,10 +78,10 @@ const sumsAreRight = defineInvariant<Collecting>({
   start: () => ({ parts: [] }),
   on: {
     log: {
-      finished: whenWhole<Collecting, Violation>((state, { nodes, events, ...whole }) =>
-        whole.sum === whole.money
+      finished: whenComplete<Collecting, Violation>((state, { nodes, events, ...complete }) =>
+        complete.sum === complete.money
           ? state
-          : violated({ ...verdicts.wrongSum(whole), nodes, events }),
+          : violated({ ...verdicts.wrongSum(complete), nodes, events }),
       ),
     },
   },

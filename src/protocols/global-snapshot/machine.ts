@@ -1,7 +1,7 @@
 /**
  * Banks that pay each other, and the snapshot algorithm of Chandy and Lamport (1985). A bank that starts a snapshot, or gets its first
- * marker, records its balance and at once sends a marker on each channel. Then it records what comes in on each channel until that
- * channel's marker is there. Snapshots are numbered, and any bank may start the next one. Each bank keeps its own part.
+ * marker, records its balance and immediately sends a marker on each channel. Then it records what arrives on each channel until that
+ * channel's marker arrives. Snapshots are numbered, and any bank may start the next one. Each bank keeps its own part.
  */
 import {
   between,
@@ -19,7 +19,7 @@ import {
   type Received,
   type Settings,
 } from "#sdk";
-import { afterHandingOver, afterSending, isCopy, isNext, UNUSED } from "./channel.ts";
+import { afterDelivering, afterSending, isDuplicate, isNext, UNUSED } from "./channel.ts";
 import type { logEvents } from "./text.ts";
 import {
   BANK,
@@ -37,15 +37,15 @@ import {
   type Payment,
 } from "./state.ts";
 
-/** Payments a second of each bank, on average; 0: only by hand. */
+/** Returns each bank's average number of payments per second, or 0 if payments are manual. */
 export const rateOf = ({ parameters }: Settings): number =>
   parameters["workload"] === "off" ? 0 : numberOf(parameters["workload"]);
 
-/** What a payment by hand is worth. */
+/** The amount of a manual payment. */
 const MANUAL = 10;
-/** A message that is younger may still be on its way, and is not sent again. */
+/** A message newer than this might still be in flight, so it isn't resent. */
 const MIN_RESEND_AGE = 2 * SECOND;
-/** So many are sent again at a time. */
+/** The maximum number of messages to resend at a time. */
 const BURST = 32;
 const NEVER = 60 * MINUTE;
 
@@ -96,7 +96,7 @@ function updateOpenParts(node: BankNode, from: NodeId, update: (part: Part) => P
   node.assign({ parts: parts.map((part) => (part.awaited.includes(from) ? update(part) : part)) });
 }
 
-/** The marker-receiving rule. Without FIFO the marker of a later snapshot may come first. */
+/** The marker-receiving rule. Without FIFO, a later snapshot's marker can arrive first. */
 function closeChannel(node: BankNode, from: NodeId, { snapshot }: Marker): void {
   while (lastOf(node.context) < snapshot) record(node);
   updateOpenParts(node, from, (part) => {
@@ -127,7 +127,7 @@ function receive(node: BankNode, event: Received<Carried>): void {
   channel = { ...channel, waiting: [...channel.waiting, message] };
   for (;;) {
     const next = channel.waiting.find((waiting) => !fifo || isNext(channel, waiting));
-    setChannel(node, from, next ? afterHandingOver(channel, next) : channel);
+    setChannel(node, from, next ? afterDelivering(channel, next) : channel);
     if (!next) return;
     if (next.type === "Marker") closeChannel(node, from, next);
     else credit(node, from, next);
@@ -149,10 +149,10 @@ function sendAcks(node: BankNode): void {
   for (const peer of peers) node.send(peer, { type: "Ack", received: channels[peer]!.received });
 }
 
-/** Whom a bank pays when a hand tells it to: the others in turn. */
+/** Returns the recipient of the next manual payment. The other banks take turns. */
 export const payeeOf = ({ peers, payments }: Bank): NodeId => peers[payments % peers.length]!;
 
-/** By itself a bank pays anybody up to a twentieth of its balance, so that none goes broke. */
+/** An automatic payment goes to a random bank. It is at most 5% of the balance, so that no bank runs out. */
 function makePayment(node: BankNode): void {
   const { context: bank, random } = node;
   if (rateOf(bank) === 0) return pay(node, payeeOf(bank), MANUAL);
@@ -169,7 +169,7 @@ const { machine, action, restartTimer, applySettings } = protocol<
   durable: ["balance", "payments", "channels", "parts"],
   guards: {
     "is new": ({ channels }, message: Received<Carried>) =>
-      !isCopy(channels[message.from]!, message),
+      !isDuplicate(channels[message.from]!, message),
     "awaits a marker": ({ parts }) => parts.some(isOpen),
     "has all markers": ({ parts }) => !parts.some(isOpen),
   },

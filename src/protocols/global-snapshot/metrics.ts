@@ -1,4 +1,4 @@
-/** The latest snapshot as a table, and how many snapshots show a state that never was, beside the formula. */
+/** The latest snapshot as a table, and how often a recorded state never occurred, both measured and computed. */
 import {
   commonLatency,
   defineChecks,
@@ -21,7 +21,7 @@ import {
   type World,
   type Micros,
 } from "#sdk";
-import { whenWhole, type Collecting } from "./collected.ts";
+import { whenComplete, type Collecting } from "./collected.ts";
 import type { logEvents } from "./text.ts";
 import { rateOf } from "./machine.ts";
 import {
@@ -36,21 +36,33 @@ import {
 
 const banks = nodeSelectors<Bank>(BANK);
 
-export const latestSnapshot = figureMetric("snapshot", (world) => {
-  const names = banks.names(world);
-  const all = banks.all(world).map((node) => banks.contextOrDisk(node).parts ?? []);
-  const number = Math.max(0, ...all.flat().map(({ snapshot }) => snapshot));
-  if (number === 0) return null;
-  const parts = all.map((own) => own.find(({ snapshot }) => snapshot === number));
+const partsOf = (world: World) =>
+  banks.all(world).map((node) => banks.contextOrDisk(node).parts ?? []);
+
+/** Adds up what the banks have recorded so far for the snapshot with this number. */
+export function recordedTotal(world: World, number: number) {
+  const parts = partsOf(world).map((own) => own.find(({ snapshot }) => snapshot === number));
   const sum = parts.reduce(
     (total, part) => total + (part ? part.balance + inChannels(part) : 0),
     0,
   );
-  const whole = parts.every((part) => part && !isOpen(part));
+  return { parts, sum, isComplete: parts.every((part) => part && !isOpen(part)) };
+}
+
+export const latestSnapshot = figureMetric("snapshot", (world) => {
+  const names = banks.names(world);
+  const number = Math.max(
+    0,
+    ...partsOf(world)
+      .flat()
+      .map(({ snapshot }) => snapshot),
+  );
+  if (number === 0) return null;
+  const { parts, sum, isComplete } = recordedTotal(world, number);
   const senders = ruleOn(world.settings, RECORD_CHANNELS) ? names : [];
   return {
     type: "table",
-    title: `Snapshot ${number}: what each bank has recorded`,
+    title: `Snapshot ${number}: what each bank recorded`,
     columns: ["balance", ...senders.map((name) => `from ${name}`)],
     rows: parts.map((part, i) => {
       const channels = senders.map((from): TableCell | null => {
@@ -61,19 +73,19 @@ export const latestSnapshot = figureMetric("snapshot", (world) => {
       const balance = part ? { text: String(part.balance), tone: "leader" as const } : null;
       return { label: names[i]!, cells: [balance, ...channels] };
     }),
-    below: `${whole ? "Sum" : "So far"}: ${sum} of ${CAPITAL * names.length} coins`,
+    below: `${isComplete ? "Total" : "So far"}: ${sum} of ${CAPITAL * names.length} coins`,
   };
 });
 
 interface Tally extends Collecting {
   /** The last snapshot that each bank has recorded. */
   readonly recorded: Readonly<Record<NodeId, number>>;
-  /** The last snapshot beyond whose cut money has moved. */
+  /** The latest snapshot for which money has moved after the cut. */
   readonly passed: number;
-  /** Snapshots before whose cut money has moved after that. */
-  readonly neverWere: readonly number[];
+  /** The snapshots for which money moved after the cut, and later moved before it at another bank. */
+  readonly neverOccurred: readonly number[];
   readonly counted: { readonly all: number; readonly never: number; readonly wrong: number };
-  /** When the latest snapshot became whole. */
+  /** When the latest snapshot was completed. */
   readonly countedAt: Micros | null;
   /** The first fault since counting began. */
   readonly fault: string | null;
@@ -81,20 +93,21 @@ interface Tally extends Collecting {
 
 const NONE: Tally["counted"] = { all: 0, never: 0, wrong: 0 };
 
-/** The system has been in a snapshot's state exactly if all that is before the cut has happened before all that is beyond it. */
+/** A recorded state actually occurred if and only if every event before the cut came earlier than every event after it. */
 function moneyMoves(tally: Tally, _: unknown, { node }: ObservedEvent<"log">): Tally {
   const after = tally.recorded[node] ?? 0;
   if (after > tally.passed) return { ...tally, passed: after };
   if (after === tally.passed) return tally;
   const late = Array.from({ length: tally.passed - after }, (__, i) => after + 1 + i);
-  return { ...tally, neverWere: [...new Set([...tally.neverWere, ...late])] };
+  return { ...tally, neverOccurred: [...new Set([...tally.neverOccurred, ...late])] };
 }
 
 /**
- * The chance of a state that never was; null unless all delays are the same and banks pay by themselves. The initiator records one delay
- * before the others. In that time it has `a` events on average and the others `b`, and the state is real if all of theirs come first.
+ * Returns the probability that a recorded state never occurred, or null unless delays are equal and payments are automatic.
+ * The initiator records one delay before the other banks. During that delay, it has `a` events on average and they have
+ * `b`. The state occurred only if all of their events come first.
  */
-function inconsistencyProbability({ network, settings, nodes }: World): number | null {
+function neverOccurredProbability({ network, settings, nodes }: World): number | null {
   const delay = commonLatency(network);
   if (delay?.type !== "fixed") return null;
   const a = (2 * rateOf(settings) * delay.value) / SECOND;
@@ -103,7 +116,7 @@ function inconsistencyProbability({ network, settings, nodes }: World): number |
   return 1 - (a === b ? Math.exp(-a) * (1 + a) : (b * Math.exp(-a) - a * Math.exp(-b)) / (b - a));
 }
 
-/** Names the assumption of {@link inconsistencyProbability} that fails, or returns null. */
+/** Names the assumption of {@link neverOccurredProbability} that fails, or returns null. */
 function formulaFault({ fault }: Tally, world: World): string | null {
   if (rateOf(world.settings) === 0) return "automatic payments are off";
   if (commonLatency(world.network)?.type !== "fixed")
@@ -111,7 +124,7 @@ function formulaFault({ fault }: Tally, world: World): string | null {
   return fault ?? wipeFault(world);
 }
 
-const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
+const percent = (part: number): string => `${(100 * part).toFixed(1)}%`;
 
 export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
   id: "tally",
@@ -119,13 +132,13 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
     parts: [],
     recorded: {},
     passed: 0,
-    neverWere: [],
+    neverOccurred: [],
     counted: NONE,
     countedAt: null,
     fault: null,
   }),
   on: {
-    // What was counted under other settings says nothing about these.
+    // Counts from other settings no longer apply.
     intervention(state, { data: { what } }, world) {
       if (["set", "rule", "latency"].includes(what.type))
         return { ...state, counted: NONE, fault: faultAtStart(world) };
@@ -144,15 +157,15 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
         ...state,
         recorded: { ...state.recorded, [node]: snapshot },
       }),
-      finished: whenWhole<Tally, never>((state, { snapshot, sum, money, time }) => {
+      finished: whenComplete<Tally, never>((state, { snapshot, sum, money, time }) => {
         const { all, never, wrong } = state.counted;
         return {
           ...state,
-          neverWere: state.neverWere.filter((value) => value !== snapshot),
+          neverOccurred: state.neverOccurred.filter((value) => value !== snapshot),
           countedAt: time,
           counted: {
             all: all + 1,
-            never: never + Number(state.neverWere.includes(snapshot)),
+            never: never + Number(state.neverOccurred.includes(snapshot)),
             wrong: wrong + Number(sum !== money),
           },
         };
@@ -167,13 +180,13 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
   staleAfter: 10 * SECOND,
   read(state, world) {
     const { all, never, wrong } = state.counted;
-    const probability = inconsistencyProbability(world);
+    const probability = neverOccurredProbability(world);
     const computed = probability && Math.round(100 * probability);
     return [
       metricValue("snapshots", "snapshots", all),
-      percentValue("never", "state never was", never, all),
+      percentValue("never", "never occurred", never, all),
       computedValue("computed", "computed", computed, formulaFault(state, world), { unit: "%" }),
-      errorCount("wrong", "wrong sums", wrong),
+      errorCount("wrong", "wrong totals", wrong),
     ];
   },
   figure(state, world) {
@@ -186,16 +199,16 @@ export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
     return {
       type: "table",
       title: plural(all, "{n} snapshot", "{n} snapshots"),
-      columns: ["state never was", "wrong sum"],
+      columns: ["never occurred", "wrong total"],
       ...(fault !== null && { note: formulaNote(fault) }),
       rows: [
         {
-          label: "counted",
+          label: "measured",
           cells: [never, wrong].map((count) => ({ text: percent(count / all), tone: "leader" })),
         },
         {
           label: "computed",
-          cells: [fault === null ? inconsistencyProbability(world) : null, correct ? 0 : null].map(
+          cells: [fault === null ? neverOccurredProbability(world) : null, correct ? 0 : null].map(
             (probability) => (probability === null ? null : { text: percent(probability) }),
           ),
         },

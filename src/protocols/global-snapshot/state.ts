@@ -1,4 +1,4 @@
-/** What banks send, and what they remember. */
+/** The banks' messages and state. */
 import type { NodeId, Settings } from "#sdk";
 import type { Channel } from "./channel.ts";
 
@@ -7,15 +7,15 @@ export interface Payment {
   readonly number: number;
   readonly amount: number;
 }
-/** “All that I have sent before this belongs to the snapshot.” */
+/** Separates the messages that were sent before the sender recorded its state from those sent after. */
 export interface Marker {
   readonly type: "Marker";
   readonly number: number;
   readonly snapshot: number;
 }
-/** What travels in a channel. */
+/** A message that travels in a reliable channel. */
 export type Carried = Payment | Marker;
-/** “I have all your messages up to this number.” It belongs to the channels, not to the algorithm. */
+/** Acknowledges every message up to this number. It's part of the channels, not of the snapshot algorithm. */
 export interface Ack {
   readonly type: "Ack";
   readonly received: number;
@@ -28,24 +28,24 @@ export interface Part {
   readonly balance: number;
   /** The coins recorded in each incoming channel, by its sender. */
   readonly coins: Readonly<Record<NodeId, number>>;
-  /** The senders whose marker has not come yet. */
+  /** The senders whose marker hasn't arrived yet. */
   readonly awaited: readonly NodeId[];
 }
 
-/** All of it is written in each step, so a crash only loses the messages that come while the bank is down. */
+/** The whole record is written at each step, so a crash loses only the messages that arrive while the bank is down. */
 export interface BankDisk {
   readonly balance: number;
-  /** How many it has made. */
+  /** The number of payments that the bank has made. */
   readonly payments: number;
   readonly channels: Readonly<Record<NodeId, Channel<Carried>>>;
-  /** Its parts of the last snapshots, the oldest first; all unfinished ones are among them. */
+  /** The bank's parts of recent snapshots, oldest first, including all unfinished ones. */
   readonly parts: readonly Part[];
 }
 
 export interface Bank extends BankDisk, Settings {
-  /** The others, beginning with the next one. */
+  /** The other banks, starting with the next one. */
   readonly peers: readonly NodeId[];
-  /** Whether it starts snapshots by itself. */
+  /** Whether the bank starts snapshots automatically. */
   readonly initiates: boolean;
 }
 
@@ -53,12 +53,12 @@ export const BANK = "bank";
 /** Each bank's balance at the start, in coins. */
 export const CAPITAL = 100;
 
-/** Off: messages are handled in the order of their arrival, so payments and markers overtake each other. */
+/** With this rule off, messages are handled as they arrive, so payments and markers can overtake each other. */
 export const FIFO_CHANNELS = "fifo-channels";
-/** Off: only balances are recorded. */
+/** With this rule off, only balances are recorded. */
 export const RECORD_CHANNELS = "record-channels";
 
-/** The number of the last snapshot for which it has recorded its balance; 0 before the first. */
+/** Returns the number of the last snapshot that the bank recorded, or 0 if there is none. */
 export const lastOf = ({ parts }: BankDisk): number => parts.at(-1)?.snapshot ?? 0;
 
 export const isOpen = ({ awaited }: Part): boolean => awaited.length > 0;
