@@ -1,14 +1,13 @@
 /**
- * A client of the register: reads or writes, one operation at a time. It keeps the latest timestamp that it has met and says it with
- * every request, so that whatever it asks for is stamped later than what it knows of, whichever replica it asks (as MongoDB’s drivers pass
- * on the cluster time). Without an answer it asks the same replica the same again; when its patience ends a read has had no
- * effect, and a write’s outcome is unknown.
+ * A client that reads and writes the register, one operation at a time. It sends the highest timestamp that it has seen
+ * with every request, as MongoDB's drivers do with the cluster time, so its writes come after everything it knows about.
+ * That's why it can't use the shared client. It retries the same replica until it times out.
  */
 import {
   enqueue,
   formatValue,
-  idleState,
-  listProtocol,
+  lastOpNumber,
+  protocol,
   nextDataOperation,
   thinkTime,
   timeoutOutcome,
@@ -17,25 +16,24 @@ import {
   type Command,
   type CompletedOperation,
   type Micros,
-  type NextOperation,
-  type NodeEvent,
+  type ManualRequest,
   type NodeId,
-  type TypedEffectParams,
+  type ProtocolNode,
   type Settings,
   type ThinkTime,
 } from "#sdk";
 import { later, type HLC } from "./clock.ts";
-import { writeOf, type Read, type Reply, type StoreMessage, type Write } from "./messages.ts";
+import { writeOf, type Reply, type StoreMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { CLIENT_STAMP } from "./state.ts";
 
-/** A client’s parameters. Times are local µs. */
+/** A client's configuration. Times are in µs on its own clock. */
 export interface ClientConfig extends ThinkTime {
-  /** The replica that it asks while it stays at home. */
+  /** The replica that the client uses unless it takes them in turn. */
   readonly home: NodeId;
   readonly servers: readonly NodeId[];
   readonly keys: readonly string[];
-  /** Share of reads in its workload, 0 to 1. */
+  /** The fraction of automatic operations that are reads, from 0 to 1. */
   readonly reads: number;
   readonly resend: Micros;
   readonly timeout: Micros;
@@ -46,46 +44,35 @@ export interface ClientContext extends Settings, ClosedLoop<CompletedOperation<s
   readonly config: ClientConfig;
   readonly target: NodeId;
   readonly attempts: number;
-  /** The latest timestamp that it has met. On disk, as is `op`. */
+  /** The highest timestamp that the client has seen. Like `op`, it's on disk. */
   readonly seen: HLC | null;
 }
 
-/** Whom a client that roams asks for its operation of this number: the next replica each time. */
+/** Returns the replica that a round-robin client uses for this operation number. */
 export function roamingTarget({ servers, home }: ClientConfig, op: number): NodeId {
   return servers[(servers.indexOf(home) + op) % servers.length]!;
 }
 
-function beginOperation(
-  client: ClientContext,
-  { via, ...operation }: Command,
-): Partial<ClientContext> {
-  const { config, parameters } = client;
-  const op = client.op + 1;
-  const usual = parameters["clients"] === "roam" ? roamingTarget(config, op) : config.home;
-  return { op, operation, target: via ?? usual, attempts: 1 };
-}
+type Client = ProtocolNode<StoreMessage, typeof logEvents, ClientContext>;
 
-function request({
-  op,
-  operation,
-  target,
-  seen,
-  rules,
-}: ClientContext): TypedEffectParams<StoreMessage>["send"] {
-  const { f, key = "", value } = operation!;
-  const at = rules[CLIENT_STAMP] === false ? null : seen;
-  const message: Read | Write =
-    f === "read"
-      ? { type: "Read", op, key, at }
-      : { type: "Write", op, key, value: formatValue(value), at };
-  return { to: target, message };
-}
-
-const builder = listProtocol<ClientContext, typeof logEvents, StoreMessage>()({
+const { machine, action } = protocol<StoreMessage, typeof logEvents, ClientContext>()({
+  initialContext: (boot) => ({
+    ...boot.settings,
+    id: boot.id,
+    config: boot.config as ClientConfig,
+    op: lastOpNumber(boot),
+    operation: null,
+    target: (boot.config as ClientConfig).home,
+    attempts: 0,
+    seen: null,
+    queue: [],
+    last: null,
+  }),
+  durable: ["op", "seen"],
   guards: {
-    "has something to ask": ({ queue }) => queue.length > 0,
+    "has a queued request": ({ queue }) => queue.length > 0,
     working: ({ parameters }) => parameters["workload"] !== "off",
-    "answers this": ({ op }, reply: Reply) => reply.op === op,
+    "is the expected response": ({ op }, reply: Reply) => reply.op === op,
   },
   delays: {
     thinkTime,
@@ -93,93 +80,109 @@ const builder = listProtocol<ClientContext, typeof logEvents, StoreMessage>()({
     patience: ({ config }) => config.timeout,
   },
 });
-const { assign, log, send } = builder;
+
+function sendRequest(node: Client): void {
+  const { op, operation, target, seen, rules } = node.context;
+  const { f, key = "", value } = operation!;
+  const at = rules[CLIENT_STAMP] === false ? null : seen;
+  if (f === "read") node.send(target, { type: "Read", op, key, at });
+  else node.send(target, { type: "Write", op, key, value: formatValue(value), at });
+}
+
+function start(node: Client, { via, ...operation }: Command): void {
+  const { config, parameters } = node.context;
+  const op = node.context.op + 1;
+  const usual = parameters["clients"] === "roam" ? roamingTarget(config, op) : config.home;
+  node.assign({ op, operation, target: via ?? usual, attempts: 1 });
+  node.persist();
+  node.call(op, operation);
+  sendRequest(node);
+}
+
+const startCommand = action((node, { operation }: ManualRequest) => start(node, operation));
+const startQueued = action((node) => {
+  const [next, ...queue] = node.context.queue;
+  node.assign({ queue });
+  start(node, next!);
+});
+const startRandom = action((node) => {
+  const { config, op, id } = node.context;
+  const operation = nextDataOperation({ type: "data", ...config }, node.random, op + 1, id);
+  start(node, operation);
+});
+const queueCommand = action((node, command: ManualRequest) =>
+  node.assign(enqueue(node.context, command)),
+);
+
+const rememberTimestamp = action((node, { at }: Reply) => {
+  const { seen } = node.context;
+  node.assign({ seen: seen === null ? at : later(seen, at) });
+  node.persist();
+});
+
+const finish = action((node, { version }: Reply) => {
+  const { op, operation } = node.context;
+  const value = version?.value ?? null;
+  node.return({ op, outcome: "ok", value, data: { write: version && writeOf(version) } });
+  node.assign({ last: { operation: operation!, outcome: "ok", value } });
+});
 
 const logData = ({ operation, target, attempts }: ClientContext) => ({
-  ...{ f: operation!.f, key: operation!.key, to: target, attempts },
+  f: operation!.f,
+  key: operation!.key,
+  to: target,
+  attempts,
 });
-const keep = builder.persist(({ op, seen }) => ({ op, seen }));
-const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
-  assign((client, event: E) => beginOperation(client, next(client, event))),
-  keep,
-  builder.call(({ op, operation }) => ({ op, operation: operation! })),
-  send(request),
-];
-const keepLatest = [
-  assign(({ seen }, { at }: Reply) => ({ seen: seen === null ? at : later(seen, at) })),
-  keep,
-];
 
-const machine = builder.machine({
+const retry = action((node) => {
+  node.assign({ attempts: node.context.attempts + 1 });
+  sendRequest(node);
+  node.log("asks-again", logData(node.context));
+  node.restartTimer("resendInterval");
+});
+
+const giveUp = action((node) => {
+  const { op, operation } = node.context;
+  const outcome = timeoutOutcome(node.context);
+  node.return({ op, outcome, data: { reason: "nobody answered in time", answered: false } });
+  node.log("gave-up", logData(node.context));
+  node.assign({ last: { operation: operation!, outcome, value: null } });
+});
+
+const client = machine({
   id: "client",
-  context: ({ input: { id, config, settings, disk, monotonic } }) =>
-    ({
-      ...{ id, config, parameters: settings.parameters, rules: settings.rules },
-      // Without its disk it must not use a number again either: the clock has gone on.
-      op: disk["op"] ?? monotonic,
-      operation: null,
-      target: (config as ClientConfig).home,
-      attempts: 0,
-      seen: disk["seen"] ?? null,
-      queue: [],
-      last: null,
-    }) as never,
   initial: "idle",
-  on: { Reply: { actions: keepLatest } },
+  on: { Reply: { actions: rememberTimestamp } },
   states: {
-    idle: idleState(builder, "asking", begin, ({ config, op, id }, { random }) =>
-      nextDataOperation({ type: "data", ...config }, random, op + 1, id),
-    ),
-    asking: {
-      on: {
-        command: { actions: assign(enqueue) },
-        Reply: [
-          {
-            guard: "answers this",
-            target: "idle",
-            actions: [
-              ...keepLatest,
-              builder.return(({ op }, { version }: Reply) => ({
-                ...{ op, outcome: "ok", value: version?.value ?? null },
-                data: { write: version && writeOf(version) },
-              })),
-              assign(({ operation }, { version }: Reply) => ({
-                last: { operation: operation!, outcome: "ok", value: version?.value ?? null },
-              })),
-            ],
-          },
-          { actions: keepLatest },
+    idle: {
+      always: { guard: "has a queued request", target: "asking", actions: startQueued },
+      on: { command: { target: "asking", actions: startCommand } },
+      after: {
+        thinkTime: [
+          { guard: "working", target: "asking", actions: startRandom },
+          { target: "idle", reenter: true },
         ],
       },
-      after: {
-        resendInterval: {
-          actions: [
-            assign(({ attempts }) => ({ attempts: attempts + 1 })),
-            send(request),
-            log("asks-again", logData),
-            builder.restart("resendInterval"),
-          ],
-        },
-        patience: {
-          target: "idle",
-          actions: [
-            builder.return((client) => ({
-              ...{ op: client.op, outcome: timeoutOutcome(client) },
-              data: { reason: "nobody answered in time", answered: false },
-            })),
-            log("gave-up", logData),
-            assign((client) => ({
-              last: { operation: client.operation!, outcome: timeoutOutcome(client), value: null },
-            })),
-          ],
-        },
+    },
+    asking: {
+      on: {
+        command: { actions: queueCommand },
+        Reply: [
+          {
+            guard: "is the expected response",
+            target: "idle",
+            actions: [rememberTimestamp, finish],
+          },
+          { actions: rememberTimestamp },
+        ],
       },
+      after: { resendInterval: { actions: retry }, patience: { target: "idle", actions: giveUp } },
     },
   },
 });
 
-/** A client. `config` of its node is {@link ClientConfig}. */
+/** A client. Its node's `config` is a {@link ClientConfig}. */
 export const clientNode: Behavior = {
-  ...machine,
+  ...client,
   servers: (_, { config }) => (config as ClientConfig).servers,
 };

@@ -1,155 +1,158 @@
 /**
- * A replica of a register in which the last writer wins. It answers clients from its own copy at once, stamps what they write, and
- * spreads it afterwards; of two versions the one with the later timestamp stays, the same everywhere. So all depends on what “later” means.
+ * A replica of a last-write-wins register. It answers clients from its own copy immediately, gives each write a
+ * timestamp, and replicates it afterward. Every replica keeps the version with the highest timestamp.
  *
- * Rule `hybrid-clock` on, a timestamp is the replica’s hybrid logical clock (Kulkarni et al. 2014, Figure 5): events are the receipt of a
- * message and the sending of what follows from it, and every message bears the timestamp of its sending. Messages that go in one step
- * are one event, and a write bears the timestamp of the step that sends it. Off, a timestamp is what the physical clock shows.
+ * With the `hybrid-clock` rule on, timestamps come from a hybrid logical clock (Kulkarni et al. 2014, Figure 5).
+ * Receiving a message is one event, and sending all of the messages that result from it is another. Every message
+ * carries the timestamp of its send event, and so does a write. With the rule off, timestamps come from the wall clock.
  *
- * Everything is on disk before anybody is told of it. What is not confirmed goes again; a client’s request is done once however often it
- * comes, so that a late copy of an old write is no new write with a new timestamp.
+ * State reaches the disk before any message is sent, and versions are resent until they're acknowledged. A client's
+ * request runs only once, so a late duplicate of an old write never gets a new timestamp.
  */
-import { listProtocol, type CommonEvent, type Received, type BootEvent } from "#sdk";
-import type { Read, Replicate, StoreMessage, Write } from "./messages.ts";
+import { protocol, type CommonEvent, type ProtocolNode, type Received, type BootEvent } from "#sdk";
+import type { Ack, Read, Replicate, StoreMessage, Write } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { HYBRID_CLOCK, isHybrid, replicateOf, unconfirmed, type ReplicaContext } from "./state.ts";
 
 type Request = Received<Read | Write>;
+type Replica = ProtocolNode<StoreMessage, typeof logEvents, ReplicaContext>;
 
-const builder = listProtocol<ReplicaContext, typeof logEvents, StoreMessage>()({
+const { machine, action, applySettings } = protocol<
+  StoreMessage,
+  typeof logEvents,
+  ReplicaContext
+>()({
+  initialContext: state.initialContext,
+  durable: ["clock", "pt", "registers", "owed", "answered"],
   guards: {
-    // Neither the one answered last nor an older one that the network has kept.
-    "asked for the first time": ({ answered }, { from, op }: Request) =>
-      op > (answered[from]?.op ?? 0),
-    // The answer may have been lost.
-    "answered before": ({ answered }, { from, op }: Request) => op === answered[from]?.op,
-    "somebody has not confirmed": (replica) => unconfirmed(replica).length > 0,
-    "all confirmed": (replica) => unconfirmed(replica).length === 0,
+    "is a new request": ({ answered }, { from, op }: Request) => op > (answered[from]?.op ?? 0),
+    "repeats the last request": ({ answered }, { from, op }: Request) => op === answered[from]?.op,
+    "awaits an ack": (replica) => unconfirmed(replica).length > 0,
+    "has all acks": (replica) => unconfirmed(replica).length === 0,
   },
   delays: { resend: ({ config }) => config.resend },
 });
-const { assign, log, reply, sendEach } = builder;
 
-const persist = builder.persist(state.durablePart);
-const tick = assign(state.tickForSending);
-
-/** Whether the rule that makes timestamps hybrid has just been switched on. */
-const enablesHybrid = (
-  replica: ReplicaContext,
-  { settings }: Extract<CommonEvent, { type: "settings" }>,
-) => settings.rules[HYBRID_CLOCK] !== false && !isHybrid(replica);
-
-/** The note says what the clock was, and what it becomes. */
-const receipt = (hybrid: boolean) => (replica: ReplicaContext, message: Received<StoreMessage>) => {
-  if (isHybrid(replica) !== hybrid) return null;
+/** Advances the clock for a receive event. */
+function receive(node: Replica, message: Received<StoreMessage>): void {
+  const replica = node.context;
   const { clock, pt, leader } = state.receiptOf(replica, message);
-  return { from: message.from, pt, own: replica.clock, at: message.at, leader, ...clock };
-};
-const receive = [
-  log("received", receipt(true)),
-  log("read-the-clock", receipt(false)),
-  assign(state.receive),
-];
+  const receipt = { from: message.from, pt, own: replica.clock, at: message.at, leader, ...clock };
+  node.log(isHybrid(replica) ? "received" : "read-the-clock", receipt);
+  node.assign({ clock, pt });
+}
 
-const answer = reply(({ answered, clock }, { from }: Request) => ({
-  ...{ type: "Reply", ...answered[from]!, at: clock },
-}));
+/** Advances the clock for a send event. */
+function tick(node: Replica): void {
+  node.assign(state.tickForSending(node.context, node));
+}
 
-const answerDuplicate = [
-  { guard: "answered before", actions: [...receive, tick, persist, answer] },
-  // Its client has long given it up.
-  { actions: [...receive, persist] },
+function respond(node: Replica, { from }: Request): void {
+  const { answered, clock } = node.context;
+  node.reply({ type: "Reply", ...answered[from]!, at: clock });
+}
+
+const write = action((node, request: Received<Write>) => {
+  receive(node, request);
+  tick(node);
+  const comparison = state.written(node.context, request);
+  const winner = state.winner(comparison);
+  if (winner) node.log("written", winner);
+  else node.log("overruled", state.loser(comparison)!);
+  node.assign(state.write(node.context, request));
+  node.persist();
+  if (winner)
+    for (const peer of node.context.peers) node.send(peer, replicateOf(node.context, request.key));
+  respond(node, request);
+});
+
+const read = action((node, request: Received<Read>) => {
+  receive(node, request);
+  tick(node);
+  node.assign(state.read(node.context, request));
+  node.persist();
+  respond(node, request);
+});
+
+const respondAgain = action((node, request: Request) => {
+  receive(node, request);
+  tick(node);
+  node.persist();
+  respond(node, request);
+});
+
+const ignore = action((node, request: Request) => {
+  receive(node, request);
+  node.persist();
+});
+
+/** The response to the last request may have been lost. The client has already given up on any older one. */
+const duplicates = [
+  { guard: "repeats the last request", actions: respondAgain },
+  { actions: ignore },
 ] as const;
 
-/** A replica. `config` of its node is `ReplicaConfig`. */
-export const replicaNode = builder.machine({
+const merge = action((node, message: Received<Replicate>) => {
+  receive(node, message);
+  tick(node);
+  const comparison = state.compareWithStored(node.context, message);
+  const [winner, loser] = [state.winner(comparison), state.loser(comparison)];
+  if (winner) node.log("took", winner);
+  if (loser) node.log("kept", loser);
+  node.assign(state.merge(node.context, message));
+  node.persist();
+  node.reply({ type: "Ack", key: message.key, version: message.version, at: node.context.clock });
+});
+
+const recordAck = action((node, ack: Received<Ack>) => {
+  receive(node, ack);
+  node.assign(state.acknowledged(node.context, ack));
+  node.persist();
+});
+
+const resend = action((node) => {
+  const missing = unconfirmed(node.context);
+  node.log("sent-again", { to: [...new Set(missing.map(([peer]) => peer))] });
+  tick(node);
+  node.persist();
+  for (const [peer, key] of missing) node.send(peer, replicateOf(node.context, key));
+  node.restartTimer("resend");
+});
+
+/** Starts the hybrid clock if its rule is being turned on. This must run before the new settings are applied. */
+const startHybridClock = action(
+  (node, { settings }: Extract<CommonEvent, { type: "settings" }>) => {
+    if (settings.rules[HYBRID_CLOCK] !== false && !isHybrid(node.context)) {
+      const clock = state.adoptHybrid(node.context);
+      node.log("adopted", clock);
+      node.assign({ clock });
+    }
+    node.persist();
+  },
+);
+
+const logRestart = action((node, { input }: BootEvent) => {
+  if (input.disk["clock"] !== undefined) node.log("woke", node.context.clock);
+});
+
+/** A replica. Its node's `config` is a `ReplicaConfig`. */
+export const replicaNode = machine({
   id: "replica",
-  context: ({ input }) => state.initialContext(input),
-  entry: log("woke", ({ clock }, { input }: BootEvent) =>
-    input.disk["clock"] === undefined ? null : clock,
-  ),
+  entry: logRestart,
   initial: "settled",
   on: {
-    settings: {
-      actions: [
-        log("adopted", (replica, event: Extract<CommonEvent, { type: "settings" }>) =>
-          enablesHybrid(replica, event) ? state.adoptHybrid(replica) : null,
-        ),
-        assign((replica, event: Extract<CommonEvent, { type: "settings" }>) =>
-          enablesHybrid(replica, event) ? { clock: state.adoptHybrid(replica) } : {},
-        ),
-        ...builder.applySettings(),
-        persist,
-      ],
-    },
-    Write: [
-      {
-        guard: "asked for the first time",
-        actions: [
-          ...receive,
-          tick,
-          log("written", (replica, message) => state.winner(state.written(replica, message))),
-          log("overruled", (replica, message) => state.loser(state.written(replica, message))),
-          assign(state.write),
-          persist,
-          // To everybody, if the client’s write is what stands now.
-          sendEach((replica, { from, op, key }) => {
-            const current = replica.registers[key];
-            return current?.client === from && current.op === op
-              ? replica.peers.map((to) => ({ to, message: replicateOf(replica, key) }))
-              : [];
-          }),
-          answer,
-        ],
-      },
-      ...answerDuplicate,
-    ],
-    Read: [
-      {
-        guard: "asked for the first time",
-        actions: [...receive, tick, assign(state.read), persist, answer],
-      },
-      ...answerDuplicate,
-    ],
-    Replicate: {
-      actions: [
-        ...receive,
-        tick,
-        log("took", (replica, message: Replicate) =>
-          state.winner(state.compareWithStored(replica, message)),
-        ),
-        log("kept", (replica, message: Replicate) =>
-          state.loser(state.compareWithStored(replica, message)),
-        ),
-        assign(state.merge),
-        persist,
-        reply(({ clock }, { key, version }: Replicate) => ({
-          ...{ type: "Ack", key, version, at: clock },
-        })),
-      ],
-    },
-    Ack: { actions: [...receive, assign(state.acknowledged), persist] },
+    settings: { actions: [startHybridClock, ...applySettings()] },
+    Write: [{ guard: "is a new request", actions: write }, ...duplicates],
+    Read: [{ guard: "is a new request", actions: read }, ...duplicates],
+    Replicate: { actions: merge },
+    Ack: { actions: recordAck },
   },
   states: {
-    settled: { always: { guard: "somebody has not confirmed", target: "spreading" } },
+    settled: { always: { guard: "awaits an ack", target: "spreading" } },
     spreading: {
-      always: { guard: "all confirmed", target: "settled" },
-      after: {
-        resend: {
-          actions: [
-            log("sent-again", (replica) => ({
-              to: [...new Set(unconfirmed(replica).map(([peer]) => peer))],
-            })),
-            tick,
-            persist,
-            sendEach((replica) =>
-              unconfirmed(replica).map(([to, key]) => ({ to, message: replicateOf(replica, key) })),
-            ),
-            builder.restart("resend"),
-          ],
-        },
-      },
+      always: { guard: "has all acks", target: "settled" },
+      after: { resend: { actions: resend } },
     },
   },
 });

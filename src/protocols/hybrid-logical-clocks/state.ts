@@ -3,7 +3,6 @@ import {
   compareTags,
   lwwRegister,
   type Boot,
-  type Disk,
   type Micros,
   type NodeEvent,
   type NodeId,
@@ -57,19 +56,10 @@ export interface ReplicaContext extends ReplicaDisk {
 
 type Change = Partial<ReplicaContext>;
 
-/** A replica as it wakes up with what its disk holds. */
-export function initialContext({ id, peers, disk, settings, config }: Boot): ReplicaContext {
-  return {
-    ...{ clock: hlc.START, pt: 0, registers: {}, owed: {}, answered: {} },
-    ...(disk as Partial<ReplicaDisk>),
-    ...{ id, peers, config: config as ReplicaConfig, rules: settings.rules },
-  };
-}
-
-/** What is written down before anybody is told. */
-export function durablePart(context: ReplicaContext): Disk {
-  const { clock, pt, registers, owed, answered } = context;
-  return { clock, pt, registers, owed, answered } satisfies ReplicaDisk;
+/** Returns the context of a replica with an empty disk. */
+export function initialContext({ id, peers, settings, config }: Boot): ReplicaContext {
+  const empty = { clock: hlc.START, pt: 0, registers: {}, owed: {}, answered: {} };
+  return { ...empty, id, peers, config: config as ReplicaConfig, rules: settings.rules };
 }
 
 // ── The clock ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -91,11 +81,6 @@ export function receiptOf(
   if (at !== null)
     return { clock: hlc.receive(own, at, pt), pt, leader: hlc.leaderOf(own, at, pt) };
   return { clock: hlc.tick(own, pt), pt, leader: pt > own.l ? "physical" : "own" };
-}
-
-export function receive(context: ReplicaContext, message: Stamped): Change {
-  const { clock, pt } = receiptOf(context, message);
-  return { clock, pt };
 }
 
 /** The messages of one step bear the same timestamp. */
