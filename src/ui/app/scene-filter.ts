@@ -47,10 +47,15 @@ function filterManifest(
   forPhone: boolean,
 ): Manifest {
   if (places === null) return manifest;
+  const users = manifest.nodes.filter(({ kind, body }) =>
+    body ? body === "user" : kind === "client",
+  );
   const nodes = places.flatMap(({ id, x, y }) => {
     const card = manifest.nodes.find((node) => node.id === id);
+    if (!card) return [];
     // Without portrait positions, a phone's layout may turn the scene on its side.
-    return card ? [{ ...card, place: { x, y }, portrait: forPhone ? { x, y } : undefined }] : [];
+    const portrait = forPhone ? { x, y } : undefined;
+    return [{ ...card, place: { x, y }, portrait, look: Math.max(0, users.indexOf(card)) }];
   });
   const shown = new Set(nodes.map(({ id }) => id));
   const { links } = manifest;

@@ -143,14 +143,14 @@ export function layOut(
     const points = ring ? separate(ring.items, area, gap / 4) : closest(choices, area, gap, free);
     if (!points) continue;
     let users = 0;
-    const positions = nodes.map(({ id, kind, room }, i): NodePosition => {
+    const positions = nodes.map(({ id, kind, room, look }, i): NodePosition => {
       const anatomy = anatomies[i]!;
       const at = { x: Math.round(points[i]!.x), y: Math.round(points[i]!.y) };
       return {
         id,
         ...placeBody(anatomy, at, scale),
         client: kind === "client",
-        look: anatomy.kind === "user" ? users++ : 0,
+        look: anatomy.kind === "user" ? (look ?? users++) : 0,
         ownWords: room === undefined,
       };
     });

@@ -95,6 +95,8 @@ export interface NodeInfo {
   /** Defaults to a user for the kind `client`, and to a server for other kinds. */
   readonly body?: Body | undefined;
   readonly room?: Room | undefined;
+  /** Which person a user looks like. A scene sets this so that hiding one user doesn't change the others' faces. */
+  readonly look?: number;
 }
 
 export interface PresetInfo {
