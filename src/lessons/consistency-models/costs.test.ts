@@ -1,16 +1,16 @@
-/** What Attiya and Welch say that reads and writes must cost, beside what they cost here. */
+/** Compares the measured latencies with the bounds of Attiya and Welch. */
 import { expect, test } from "vitest";
 import { MILLISECOND, SECOND } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
 import { boundsOf, worstCaseLatency } from "../../protocols/consistency-models/metrics.ts";
-import { STORES, type Store } from "../../protocols/consistency-models/store.ts";
+import { STORES, type Store } from "../../protocols/consistency-models/state.ts";
 import { scenario } from "./scenario.ts";
 
-/** As in `scenario.ts`. */
+/** The default delays in `scenario.ts`. */
 const DELAYS = { d: 240 * MILLISECOND, u: 160 * MILLISECOND };
 
-/** The slowest read and write of half a minute, in µs. */
+/** Returns the slowest read and write in 30 seconds, in µs. */
 function slowest(store: Store): { read: number; write: number } {
   const run = new Run(scenario, { ...emptyScript(scenario.id, 1), parameters: { store } });
   run.seek(30 * SECOND);
@@ -22,24 +22,21 @@ function slowest(store: Store): { read: number; write: number } {
   return { read: value("slowest-read"), write: value("slowest-write") };
 }
 
-test.each(STORES)(
-  "the %s store: no faster than theory allows, no slower than it needs",
-  (store) => {
-    const { read, write } = slowest(store);
-    const least = boundsOf(store, DELAYS);
-    const most = worstCaseLatency(store, DELAYS);
-    console.log(
-      `${store}: read ${read / MILLISECOND} ms, write ${write / MILLISECOND} ms; at least ${(least.together ?? 0) / MILLISECOND} ms together`,
-    );
-    expect(read).toBeGreaterThanOrEqual(least.read ?? 0);
-    expect(write).toBeGreaterThanOrEqual(least.write ?? 0);
-    expect(read + write).toBeGreaterThanOrEqual(least.together ?? 0);
-    expect(read).toBeLessThanOrEqual(most.read);
-    expect(write).toBeLessThanOrEqual(most.write);
-  },
-);
+test.each(STORES)("the %s store's latency is between its lower and upper bounds", (store) => {
+  const { read, write } = slowest(store);
+  const least = boundsOf(store, DELAYS);
+  const most = worstCaseLatency(store, DELAYS);
+  console.log(
+    `${store}: read ${read / MILLISECOND} ms, write ${write / MILLISECOND} ms; at least ${(least.together ?? 0) / MILLISECOND} ms together`,
+  );
+  expect(read).toBeGreaterThanOrEqual(least.read ?? 0);
+  expect(write).toBeGreaterThanOrEqual(least.write ?? 0);
+  expect(read + write).toBeGreaterThanOrEqual(least.together ?? 0);
+  expect(read).toBeLessThanOrEqual(most.read);
+  expect(write).toBeLessThanOrEqual(most.write);
+});
 
-test("the same seed asks the same of every store", () => {
+test("one seed gives every store the same workload", () => {
   const workloadFor = (store: Store) => {
     const run = new Run(scenario, { ...emptyScript(scenario.id, 3), parameters: { store } });
     run.seek(12 * SECOND);

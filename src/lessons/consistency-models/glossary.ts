@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     term: "consistency model",
     also: ["consistency models"],
     about: TOPIC,
-    eli5: "An agreement about which answers may be given, and which may not.",
+    eli5: "The rules for which answers count as right.",
     expert:
-      "The set of histories that a store may show to its clients. A stronger model allows fewer of them; models form a partial order, not a line (Viotti & Vukolić 2016).",
+      "The set of histories that a database is allowed to produce. A stronger model allows fewer histories, and some models are incomparable (Viotti & Vukolić 2016).",
     related: ["history", "linearizability", "sequential-consistency", "causal-consistency"],
   },
   {
@@ -18,27 +18,27 @@ export const terms: readonly Term[] = [
     term: "causal consistency",
     also: ["causal memory"],
     about: TOPIC,
-    eli5: "Nobody sees an answer before the question that it answers.",
+    eli5: "No one hears an answer before its question.",
     expert:
-      "Operations are seen in an order that keeps causality: each process’s own order, and a write before those who read it. Causal memory (Ahamad et al. 1995) gives each process one such order of all writes; concurrent writes may be ordered differently, and copies need not converge.",
+      "Every process sees operations in an order that respects program order and puts each write before the reads that return it. Causal memory (Ahamad et al. 1995) gives each process one such order of all writes. Processes can disagree about concurrent writes, so copies may never converge.",
     related: ["happened-before", "causal-delivery", "sequential-consistency"],
   },
   {
     id: "weak-consistency",
     term: "weak consistency",
     about: TOPIC,
-    eli5: "No promise: an answer may be new, old, or new and then old again.",
+    eli5: "Anything goes. An answer can be new, old, or new and then old again.",
     expert:
-      "A store whose reads need not reflect writes in any order, nor in bounded time, nor ever. In the literature of processors the same words name something else: memory that is ordered at synchronization operations alone.",
+      "A model in which reads don’t have to reflect writes in any order, or at all. In computer architecture, the term means something else: memory that is ordered only at synchronization operations.",
     related: ["eventual-consistency", "consistency-model"],
   },
   {
     id: "sequencer",
     term: "sequencer",
     about: TOPIC,
-    eli5: "The one who puts a number on every slip, so that all do the same in the same order.",
+    eli5: "The one who numbers every note, so everyone reads them in the same order.",
     expert:
-      "A process that numbers messages, so that all deliver them in one total order. Simple and fast, and a single point of failure: to replace it safely takes consensus.",
+      "A process that numbers messages, so that every process delivers them in the same order. It’s simple and fast, but it’s a single point of failure, and replacing it safely requires consensus.",
     related: ["total-order-broadcast"],
   },
 ];

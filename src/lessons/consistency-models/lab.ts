@@ -1,14 +1,30 @@
 import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
+/** Returns the requests of a client that writes each of the space-separated days to x and reads it back. */
+const writes = (days: string) => days.split(" ").flatMap((day) => [`write x ${day}`, "read x"]);
+
+const localReads = {
+  five: "Every change has to go through Owl. But each animal answers questions from its own sign, even if the sign is old.",
+  student:
+    "Writes need the [sequencer](term:sequencer), n1, but reads are local. A replica that can’t reach n1 blocks writes and can return stale data.",
+  expert:
+    "Writes use total order broadcast, and reads return the local prefix of that order. That gives [sequential consistency](term:sequential-consistency), with no bound on staleness.",
+};
+
 export const lab: LabGuide = {
   about: {
-    five: "Some villages each have a bulletin board that says when the party is. Bike riders carry the news between them, and that takes time.",
+    five: "Each animal keeps the party plan on a sign. They send each other the news by paper airplane, and that takes time.",
     student:
-      "The replicas each serve one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
+      "Each replica serves one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
   },
   mainSetting: { parameter: "store" },
   traffic: workloadTraffic,
-  requests: writeThenRead("x"),
+  requests: {
+    ...writeThenRead("x"),
+    c1: writes("Sun Mon Tue"),
+    c2: writes("Wed Thu"),
+    c3: writes("Fri Sat"),
+  },
   window: 3 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [
@@ -19,46 +35,38 @@ export const lab: LabGuide = {
     {
       settings: { store: "strong", "ordered-reads": "on" },
       text: {
-        five: "Every question and every change has to go through village n1. A village that can’t reach n1 has to wait.",
+        five: "Every question and every change needs a number from Owl. An animal who can’t reach Owl has to wait.",
         student:
-          "Every read and write gets its place in one order from n1, the [sequencer](term:sequencer). A client is served only if its own replica is up and can reach n1.",
+          "The [sequencer](term:sequencer), n1, numbers every read and write. A client is served only if its own replica is up and can reach n1.",
+        expert:
+          "Every operation goes through total order broadcast, which costs a round trip to n1. The [sequencer](term:sequencer) is fixed, so there’s no failover.",
       },
     },
-    {
-      settings: { store: "strong" },
-      text: {
-        five: "Changes have to go through village n1, but each village reads from its own board, even if that board is behind.",
-        student:
-          "Writes need n1, the [sequencer](term:sequencer), but each replica answers reads from its own copy. A replica that can’t reach n1 blocks writes and can return stale data.",
-      },
-    },
-    {
-      settings: { store: "sequential" },
-      text: {
-        five: "Changes have to go through village n1, but each village reads from its own board, even if that board is behind.",
-        student:
-          "Writes need n1, the [sequencer](term:sequencer), but each replica answers reads from its own copy. A replica that can’t reach n1 blocks writes and can return stale data.",
-      },
-    },
+    { settings: { store: "strong" }, text: localReads },
+    { settings: { store: "sequential" }, text: localReads },
     {
       settings: { store: "causal", "causal-delivery": "on" },
       text: {
-        five: "Each village uses its own board without waiting. If an answer arrives before its question, the village holds it back.",
+        five: "Each animal answers from its own sign right away. If a note arrives too soon, the animal holds it until the earlier news comes.",
         student:
           "Each replica answers from its own copy, so a client needs only that replica. For [causal consistency](term:causal-consistency), a remote write waits until the writes it depends on arrive.",
+        expert:
+          "Operations are local, and each update carries a [version vector](term:version-vector) of its dependencies. Concurrent writes are applied in arrival order, so replicas can diverge.",
       },
     },
     {
       settings: { store: "eventual", "anti-entropy": "on" },
       text: {
-        five: "Each village uses its own board without waiting. Now and then, the villages compare boards to catch up.",
+        five: "Each animal answers from its own sign right away. Now and then, the animals compare signs to catch up.",
         student:
           "Each replica answers from its own copy, so a client needs only that replica. Replicas compare copies periodically and converge once they can reach each other and writes stop.",
+        expert:
+          "Operations are local, conflicts are resolved by [last write wins](term:last-write-wins), and [anti-entropy](term:anti-entropy) repairs lost updates. Nothing orders writes to different keys.",
       },
     },
     {
       text: {
-        five: "Each village uses its own board and pins up news as it comes. The boards can say different things.",
+        five: "Each animal answers from its own sign and posts news as it comes. The signs can say different things.",
         student:
           "Each replica answers from its own copy and applies remote writes as they arrive. A client needs only its own replica, but reads can be stale or out of order.",
       },
@@ -68,14 +76,14 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around n3 and c3. Does c3 still get answers?",
+        five: "Draw a wall around Bear and Zoe. Does Zoe still get answers?",
         student: "Draw a line that separates n3 and c3 from the rest. Is c3 still served?",
       },
     },
     {
       done: "crash n1",
       text: {
-        five: "Use “Heal all,” then click n1 to put that village to sleep. Who still gets answers?",
+        five: "Use “Heal all,” then put Owl to sleep. Who still gets answers?",
         student:
           "Use “Heal all,” then crash n1. Do the other two replicas keep serving their clients?",
       },

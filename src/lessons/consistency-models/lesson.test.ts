@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { SECOND } from "#sdk";
-import { STORES } from "../../protocols/consistency-models/store.ts";
+import { STORES } from "../../protocols/consistency-models/state.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
@@ -12,7 +12,7 @@ testLesson(scenario, {
     const waiting = world.nodes.filter(({ calls }) => calls.length > 0);
     expect(
       waiting.map(({ spec }) => spec.id),
-      `seed ${seed}, ${script.parameters["store"]}: still asking`,
+      `seed ${seed}, ${script.parameters["store"]}: still waiting`,
     ).toEqual([]);
   },
 });

@@ -1,4 +1,4 @@
-/** The live judges of sequential and causal consistency against the judge of whole histories, which tries every order. */
+/** Compares the live checks for sequential and causal consistency with the exhaustive offline checker. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { SECOND, type HistoryOperation } from "#sdk";
@@ -13,7 +13,7 @@ import {
   proofOf,
   type Access,
 } from "../../protocols/consistency-models/observed.ts";
-import { STORES } from "../../protocols/consistency-models/store.ts";
+import { STORES } from "../../protocols/consistency-models/state.ts";
 import { scenario } from "./scenario.ts";
 
 function accessOf({ id, process, f, key, input, output, outcome }: HistoryOperation): Access {
@@ -28,7 +28,7 @@ function accessOf({ id, process, f, key, input, output, outcome }: HistoryOperat
   };
 }
 
-/** The other way round. */
+/** Converts accesses back into a history. */
 function historyOf(accesses: readonly Access[]): History {
   return {
     operations: accesses.map(({ client, writes, key, value, outcome }, id): HistoryOperation => ({
@@ -45,7 +45,7 @@ function historyOf(accesses: readonly Access[]): History {
   };
 }
 
-/** Reads of what nobody can have written are accused by the judge alone: no store here makes values up. */
+/** Returns whether a read returns a value that was never written. Only the offline checker looks for that. */
 function madeUp({ operations }: History): boolean {
   return operations.some(
     (read) =>
@@ -78,7 +78,7 @@ describe("on random histories", () => {
     );
   });
 
-  test("nobody is accused wrongly of breaking sequential consistency, and nearly nobody gets away", () => {
+  test("the sequential check has no false positives and few false negatives", () => {
     let violating = 0;
     let flagged = 0;
     fc.assert(
@@ -95,7 +95,7 @@ describe("on random histories", () => {
     expect(flagged / violating).toBeGreaterThan(0.98);
   });
 
-  test("values written twice do not lead to a wrong accusation", () => {
+  test("values written twice don't cause a false positive", () => {
     fc.assert(
       fc.property(histories(true), (history) => {
         for (const consistency of ["causal", "sequential"] as const)
@@ -106,7 +106,7 @@ describe("on random histories", () => {
     );
   });
 
-  test("a proof is still a contradiction, and the judge agrees", () => {
+  test("the offline checker rejects every shrunken history", () => {
     fc.assert(
       fc.property(histories(false), (history) => {
         const accesses = history.operations.map(accessOf);
@@ -122,7 +122,7 @@ describe("on random histories", () => {
   });
 });
 
-test("what clients of the five stores were told is judged as the judge of whole histories does", () => {
+test("the live and offline checkers agree on runs of all five stores", () => {
   for (let seed = 1; seed <= 4; seed++)
     for (const store of STORES) {
       const run = new Run(scenario, { ...emptyScript(scenario.id, seed), parameters: { store } });

@@ -7,7 +7,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { explainingOrder } from "./order.ts";
 import { scenario } from "./scenario.ts";
 
-/** The picture at so many simulated s of a scene's run, its rows without holes. */
+/** Returns the figure at a time in a scene's run, without its empty cells. */
 function pictureOf(name: string, seconds: number) {
   const text = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
@@ -16,30 +16,30 @@ function pictureOf(name: string, seconds: number) {
   const figure = explainingOrder.figure!(run.world.metrics[at] as never, run.world);
   if (figure?.type !== "table") return null;
   const rows = figure.rows.map(({ cells }) => cells.flatMap((cell) => cell?.text ?? []));
-  return { rows, below: figure.below };
+  return { rows, verdict: figure.below ?? figure.title };
 }
 
-test("a linearizable store's order follows the clock", () => {
+test("a linearizable store's order matches real time", () => {
   expect(pictureOf("1-one-copy", 2.1)).toEqual({
     rows: [["write x Sat"], ["write x Sun"], ["read x = Sun"]],
-    below: "It follows the clock.",
+    verdict: "This order works and matches real time",
   });
 });
 
-test("a stale read stands earlier in the order than by the clock", () => {
+test("a stale read comes earlier in the order than in real time", () => {
   expect(pictureOf("2-own-copy", 1.45)).toEqual({
     rows: [["write x Sat"], ["read x = Sat"], ["write x Sun"]],
-    below: "It does not follow the clock.",
+    verdict: "This order works but doesn’t match real time",
   });
 });
 
-test("where no order explains the answers, they are told", () => {
-  expect(pictureOf("3-one-van-causal", 1.9)).toEqual({
+test("if no order explains the results, the figure lists each client's operations", () => {
+  expect(pictureOf("3-one-van-causal", 1.91)).toEqual({
     rows: [
       ["write x No", "write y No"],
       ["write x Yes", "write y Yes"],
       ["read y = No", "read x = No"],
     ],
-    below: "No single order explains these answers.",
+    verdict: "No single order explains these results.",
   });
 });

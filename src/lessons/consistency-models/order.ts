@@ -1,6 +1,6 @@
 /**
- * The idea of the lesson as a picture: one order of all operations that explains every answer, and whether it follows the clock. Where there is
- * none, the operations that contradict each other.
+ * The lesson's key figure: an order of all operations that explains every result, and whether it matches real time. If
+ * there is no such order, it shows the operations that contradict each other.
  */
 import {
   checkSequential,
@@ -8,6 +8,7 @@ import {
   historyOf,
   operationsIn,
   register,
+  valueColor,
   type HistoryOperation,
   type Table,
   type TableCell,
@@ -15,12 +16,14 @@ import {
   type VisualMetric,
 } from "#sdk";
 
-/** Calls and returns of so many operations fit into the picture. */
+/** The figure handles up to nine operations, each with a call and a return. */
 const MAX_OPERATIONS = 2 * 9;
-/** More than so few operations can need. */
+/** The figure shows only the end of a longer order, so that it fits on a phone. */
+const MAX_ROWS = 4;
+/** The search budget, which is ample for that many operations. */
 const BUDGET = { states: 20_000 };
 
-/** The clients' calls and returns, up to one more than fit. */
+/** Collects the clients' calls and returns until there are too many to draw. */
 export const explainingOrder: VisualMetric<readonly TraceEvent[]> = {
   id: "order",
   start: () => [],
@@ -48,29 +51,30 @@ function ordered(operations: readonly HistoryOperation[]): Table {
   const clients = clientsOf(operations);
   return {
     type: "table",
-    title: "In this order, every answer is right",
+    title: `This order works ${late ? "but doesn’t match" : "and matches"} real time`,
     columns: clients,
-    rows: operations.map((op, i) => ({
-      label: `${i + 1}`,
-      cells: clients.map((client) => (client === op.process ? cellOf(op) : null)),
-    })),
-    below: late ? "It does not follow the clock." : "It follows the clock.",
+    rows: operations
+      .map((op, i) => ({
+        label: `${i + 1}`,
+        cells: clients.map((client) => (client === op.process ? cellOf(op) : null)),
+      }))
+      .slice(-MAX_ROWS),
   };
 }
 
-/** What each client did, one after the other. */
+/** Lists each client's operations in program order. */
 function contradiction(operations: readonly HistoryOperation[]): Table {
   const clients = clientsOf(operations);
   const own = clients.map((client) => operations.filter(({ process }) => process === client));
   return {
     type: "table",
-    title: "What each client did, in its own order",
+    title: "What each client did",
     columns: clients,
     rows: Array.from({ length: Math.max(...own.map(({ length }) => length)) }, (_, i) => ({
       label: `${i + 1}`,
       cells: own.map((list) => (list[i] ? cellOf(list[i]) : null)),
     })),
-    below: "No single order explains these answers.",
+    below: "No single order explains these results.",
   };
 }
 
@@ -79,12 +83,10 @@ function clientsOf(operations: readonly HistoryOperation[]): readonly string[] {
 }
 
 function cellOf({ f, key, input, output, returned }: HistoryOperation): TableCell {
+  const value = formatValue((f === "write" ? input : output) ?? null);
   return {
-    text:
-      f === "write"
-        ? `write ${key} ${formatValue(input)}`
-        : `read ${key} = ${formatValue(output ?? null)}`,
-    ...(f === "write" ? { tone: "client" } : {}),
+    text: f === "write" ? `write ${key} ${value}` : `read ${key} = ${value}`,
+    epoch: valueColor(value),
     ...(returned === null ? { state: "open" } : {}),
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Consistency models: replicas and their clients, and five stores that they may keep. Which one is chosen before the start, since a history
- * is a history of one store; the seed gives the clients the same wishes in all of them.
+ * Replicas and their clients, running one of five stores. The store is chosen before a run starts, because a history
+ * belongs to one store. One seed gives every store the same workload.
  */
 import {
   assuming,
@@ -16,6 +16,7 @@ import {
   staleReads,
   timersFire,
   uniformMs,
+  type Micros,
   DEFAULT_FAULTS,
   workloadParameter,
   circleLayout,
@@ -35,9 +36,9 @@ import {
 import { storeClient, type StoreClientConfig } from "../../protocols/consistency-models/client.ts";
 import { consistency } from "../../protocols/consistency-models/invariants.ts";
 import { rules, storeParameter } from "../../protocols/consistency-models/text.ts";
-import { stores } from "../../protocols/consistency-models/lesson.ts";
+import { stores } from "../../protocols/consistency-models/stores.ts";
 import { costOf } from "../../protocols/consistency-models/metrics.ts";
-import type { ReplicaConfig, Store } from "../../protocols/consistency-models/store.ts";
+import type { ReplicaConfig, Store } from "../../protocols/consistency-models/state.ts";
 import {
   REPLICA,
   valuesPresent,
@@ -56,7 +57,7 @@ import {
 } from "./presets.ts";
 
 const KEYS = ["x", "y"];
-/** So long after the last fault and the last write copies are the same. */
+/** The copies must converge within this time after the last fault and the last write. */
 const CONVERGED_WITHIN = 4 * SECOND;
 const SEQUENCER = "n1";
 
@@ -93,13 +94,39 @@ function nodesOf(store: Store, replicas: readonly NodeId[]): NodeSpec[] {
   ];
 }
 
+/** Returns links on which a message between replicas takes `delay` simulated µs, give or take half. */
+function linksWith(delay: Micros) {
+  const spread = Math.round(delay / 2);
+  const latency = { type: "uniform", low: delay - spread, high: delay + spread } as const;
+  return (from: NodeSpec, to: NodeSpec) => {
+    if (from.kind === REPLICA && to.kind === REPLICA) return { latency };
+    return homeOf(from.id) === homeOf(to.id) ? { latency: uniformMs(10, 20) } : null;
+  };
+}
+
+/** Assigns space-separated display names to the replicas and clients, in order. */
+function namesOf(replicas: string, clients: string): Record<NodeId, string> {
+  const named = (prefix: string, names: string) =>
+    names.split(" ").map((name, i) => [`${prefix}${i + 1}`, name] as const);
+  return Object.fromEntries([...named("n", replicas), ...named("c", clients)]);
+}
+
 const LAYOUT_OF_THREE: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.17 },
-  n2: { x: 0.28, y: 0.66 },
-  n3: { x: 0.72, y: 0.66 },
-  c1: { x: 0.78, y: 0.14 },
-  c2: { x: 0.08, y: 0.72 },
-  c3: { x: 0.92, y: 0.72 },
+  n2: { x: 0.28, y: 0.72 },
+  n3: { x: 0.72, y: 0.72 },
+  c1: { x: 0.26, y: 0.12 },
+  c2: { x: 0.06, y: 0.72 },
+  c3: { x: 0.94, y: 0.72 },
+};
+
+const PORTRAIT_OF_THREE: Readonly<Record<NodeId, Position>> = {
+  n1: { x: 0.3, y: 0.12 },
+  n2: { x: 0.12, y: 0.5 },
+  n3: { x: 0.3, y: 0.88 },
+  c1: { x: 0.7, y: 0.12 },
+  c2: { x: 0.7, y: 0.5 },
+  c3: { x: 0.7, y: 0.88 },
 };
 
 function layoutOf(replicas: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
@@ -123,7 +150,7 @@ function blockedBy(store: Store, world: World, client: NodeId): string | null {
   return nodeFault(world, SEQUENCER) ?? linkFault(world, home, SEQUENCER, LIMITS);
 }
 
-/** What each store promises, of what is judged. */
+/** The invariants that each store guarantees. */
 const INVARIANTS: Readonly<Record<Store, readonly string[]>> = {
   strong: ["linearizable", "sequential", "causal", "eventual"],
   sequential: ["sequential", "causal", "eventual"],
@@ -132,7 +159,7 @@ const INVARIANTS: Readonly<Record<Store, readonly string[]>> = {
   weak: [],
 };
 
-/** The same judges over every store; what it does not promise is told all the same. */
+/** Every store gets the same monitors, which also report violations of properties that it doesn't guarantee. */
 function monitorsOf(store: Store): Monitor[] {
   const isGuaranteed = (id: string) => () => INVARIANTS[store].includes(id);
   return [
@@ -166,13 +193,15 @@ function monitorsOf(store: Store): Monitor[] {
   ];
 }
 
-/** The lesson with this store. */
-function variantOf(store: Store, servers = "3") {
+/** Returns the parts of the scenario that depend on the store, the number of replicas, and the delay. */
+function variantOf(store: Store, servers = "3", delay = "160ms") {
   const replicas = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
   const { timers, renderers, legend } = stores[store];
   return {
     nodes: nodesOf(store, replicas),
+    links: linksWith(numberOf(delay)),
     layout: layoutOf(replicas),
+    portrait: replicas.length === 3 ? PORTRAIT_OF_THREE : layoutOf(replicas),
     monitors: monitorsOf(store),
     metrics: [costOf(store), staleReads, explainingOrder],
     timers,
@@ -186,17 +215,19 @@ const presets = definePresets(presetTexts, {
   "each-other": crossReads,
   "answer-first": answerFirstThenRead,
   "both-write": bothWrite,
-  lost: lost,
+  lost,
 });
 
 export const scenario = lesson({
   id: "consistency-models",
+  version: 2,
   ...variantOf("strong"),
-  variant: ({ store, servers }) => variantOf(store as Store, servers),
-  links(from, to) {
-    if (from.kind === REPLICA && to.kind === REPLICA) return { latency: uniformMs(80, 240) };
-    return homeOf(from.id) === homeOf(to.id) ? { latency: uniformMs(10, 20) } : null;
-  },
+  variant: ({ store, servers, delay }) => variantOf(store as Store, servers, delay),
+  names: namesOf("A B C D E F G H I", "Alice Bob Carol Dave Erin Frank Grace Henry Iris"),
+  childNames: namesOf(
+    "Owl Fox Bear Duck Frog Deer Mole Wolf Hare",
+    "Mia Ben Zoe Leo Ava Sam Lily Max Ruby",
+  ),
   parameters: [
     storeParameter,
     workloadParameter,
@@ -206,6 +237,17 @@ export const scenario = lesson({
       help: "How many replicas there are. Each has its own client.",
       values: ["3", "5", "9"].map((value) => ({ value, label: value })),
       range: integerRange(3, 9),
+      atStart: true,
+    },
+    {
+      id: "delay",
+      label: "Delay between replicas",
+      help: "How long a message between replicas takes on average.",
+      values: ["160ms", "20ms", "300ms"].map((value) => ({
+        value,
+        label: value.replace("ms", " ms"),
+      })),
+      range: { min: "20ms", max: "300ms" },
       atStart: true,
     },
   ],

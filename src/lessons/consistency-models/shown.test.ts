@@ -1,4 +1,4 @@
-/** What stands at replicas, at clients and on their answers is true of this run. */
+/** Tests that the status lines and message labels match the run. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -6,7 +6,7 @@ import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
-test("a replica does not say that a client waits which has given up", () => {
+test("a replica stops showing a request after its client gives up", () => {
   const text = [
     `scenario ${scenario.id}`,
     ...["seed 1", "set workload off", "at 1s partition n1 n2 c1 c2 | n3 c3"],
@@ -19,12 +19,12 @@ test("a replica does not say that a client waits which has given up", () => {
     const { state, spec } = run.world.node(id);
     return scenario.renderers[spec.kind]!.view(state, spec).caption;
   };
-  expect(caption(3, "n3")).toBe("c3 waits for a number");
+  expect(caption(3, "n3")).toBe("needs a number");
   expect(caption(3, "c3")).toBe("read x …");
   expect(caption(7.9, "n3")).toBe(undefined);
 });
 
-test("nobody is accused once a disk has been wiped", () => {
+test("a wiped disk doesn't count as a violation", () => {
   const text = `scenario ${scenario.id}
     seed 8374
     at 8s crash n1
@@ -35,7 +35,7 @@ test("nobody is accused once a disk has been wiped", () => {
   expect(run.world.results[0]!.eli5).toContain("n1’s disk was wiped");
 });
 
-test("the answer to a read shows what was read, and nothing as nothing", () => {
+test("a read of an unwritten key shows “nothing”", () => {
   const text = `scenario ${scenario.id}\nseed 1\nset workload off\nat 1s client c3 read y`;
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(3 * SECOND);

@@ -1,28 +1,28 @@
-/** What the presets’ buttons say, by their ids. */
+/** The text of the presets' buttons, by ID. */
 export const presetTexts = {
   "far-away": {
     label: "Write here, read there",
     key: "O",
-    help: "c1 writes x, and c3 asks for x before the news can have come to n3.",
+    help: "c1 writes x, and c3 reads it before the update can reach n3.",
   },
   "each-other": {
     label: "Read each other’s writes",
     key: "D",
-    help: "c1 writes x and asks for y, while c3 writes y and asks for x. May both find nothing new?",
+    help: "c1 writes x and reads y, while c3 writes y and reads x. Can both miss the other’s write?",
   },
   "answer-first": {
     label: "Effect before cause",
     key: "A",
-    help: "c1 writes x, c2 reads it and writes y; n3 hears n2 and not n1, and c3 asks for both.",
+    help: "While n3 is cut off from n1, c1 writes x, c2 reads it and writes y, and c3 reads both.",
   },
   "both-write": {
     label: "Concurrent writes",
     key: "W",
-    help: "c1 and c3 write x at the same moment, and a second later all three ask for it.",
+    help: "c1 and c3 write x at the same time. A second later, c1, c2, and c3 all read it.",
   },
   lost: {
     label: "Drop an update",
     key: "L",
-    help: "n3 does not hear n1 while c1 writes x; then it does again.",
+    help: "The link between n1 and n3 fails briefly while c1 writes x.",
   },
 };

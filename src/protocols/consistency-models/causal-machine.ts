@@ -1,130 +1,155 @@
 /**
- * A replica of the causal store: causal memory (Ahamad, Neiger, Burns, Kohli & Hutto 1995). It reads and writes the copy at hand and answers
- * at once; each write goes to everybody with what its origin had seen, and takes effect elsewhere after all of that. Two writes that do not
- * know of each other take effect in the order in which they come, which may be another one at another replica: nobody has promised that
- * copies converge. (COPS, Lloyd et al. 2011, adds that promise.)
+ * A replica of the causal store, which implements causal memory (Ahamad, Neiger, Burns, Kohli, and Hutto 1995). It
+ * reads and writes its local copy and replies immediately. It then broadcasts each write with its dependencies, and
+ * the other replicas apply the write only after those.
+ *
+ * Concurrent writes are applied in arrival order, which can differ between replicas, so the copies may never converge.
+ * COPS (Lloyd et al. 2011) adds that guarantee.
  */
 import {
-  listProtocol,
+  protocol,
   ruleOn,
+  type BootEvent,
   type ClientReply,
   type ClientRequest,
   type Received,
-  type BootEvent,
 } from "#sdk";
-import * as causality from "./causality.ts";
-import { readiness, unacknowledged, type CausalContext } from "./causality.ts";
-import type { CausalUpdate, ReplicaMessage } from "./messages.ts";
+import {
+  initialCausalContext,
+  learn,
+  missingCauses,
+  readiness,
+  receiveCausal,
+  unacknowledged,
+  writeCausally,
+  type CausalContext,
+} from "./causal-state.ts";
+import type { Acknowledge, CausalUpdate, ReplicaMessage } from "./messages.ts";
+import { CAUSAL_DELIVERY, isRead, lastReply, recordReply, requestGuards } from "./state.ts";
 import type { logEvents } from "./text.ts";
-import { answering, CAUSAL_DELIVERY, isRead, replyTo, requestGuards } from "./store.ts";
 
 const isEarly = ({ seen }: CausalContext, update: CausalUpdate) =>
   readiness(seen, update) === "early";
 
-const builder = listProtocol<
-  CausalContext,
+const { machine, action } = protocol<
+  ReplicaMessage | ClientRequest | ClientReply,
   typeof logEvents,
-  ReplicaMessage | ClientRequest | ClientReply
+  CausalContext
 >()({
+  initialContext: initialCausalContext,
+  durable: ["copies", "answered", "seen", "outbox"],
   guards: {
     ...requestGuards,
-    "a read": isRead,
-    "has taken effect": ({ seen }, update: CausalUpdate) => readiness(seen, update) === "copy",
-    "causal-delivery: lacks causes": (replica, update: CausalUpdate) =>
+    "is a read": isRead,
+    "already applied": ({ seen }, update: CausalUpdate) => readiness(seen, update) === "duplicate",
+    "must wait for dependencies": (replica, update: CausalUpdate) =>
       ruleOn(replica, CAUSAL_DELIVERY) && isEarly(replica, update),
-    "lacks causes": isEarly,
-    "somebody lacks a write": ({ outbox }) => outbox.length > 0,
-    "everybody has all": ({ outbox }) => outbox.length === 0,
+    "missing dependencies": isEarly,
+    "has unacknowledged writes": ({ outbox }) => outbox.length > 0,
+    "all writes acknowledged": ({ outbox }) => outbox.length === 0,
   },
   delays: { resend: ({ config }) => config.resend },
 });
-const { broadcast, assign, log, send, sendEach } = builder;
 
-const persist = builder.persist(({ copies, answered, seen, outbox }) => ({
-  copies,
-  answered,
-  seen,
-  outbox,
-}));
-const reply = send(replyTo);
+const logRestart = action((node, { input }: BootEvent) => {
+  if ("seen" in input.disk) node.log("woke");
+});
 
-// An update may wait in memory; when it came is no part of it.
-const receive = assign((replica, { monotonic: _monotonic, ...update }: Received<CausalUpdate>) =>
-  causality.receiveCausal(replica, update),
+const repeatReply = action((node, request: Received<ClientRequest>) =>
+  node.reply(lastReply(node.context, request.from)),
 );
 
-/** Before it is received. */
-const withoutCauses = ({ seen }: CausalContext, update: CausalUpdate) => {
+const read = action((node, request: Received<ClientRequest>) => {
+  node.assign(recordReply(node.context, request));
+  node.persist();
+  node.reply(lastReply(node.context, request.from));
+});
+
+const write = action((node, request: Received<ClientRequest>) => {
+  node.assign(writeCausally(node.context, request));
+  node.persist();
+  const update = node.context.outbox.at(-1)!;
+  node.log("written", update);
+  node.reply(lastReply(node.context, request.from));
+  node.send(node.context.peers, update);
+});
+
+const acknowledge = action((node) => node.reply({ type: "Acknowledge", seen: node.context.seen }));
+
+/** Returns the state changes for a received update. A buffered update doesn't keep its arrival time. */
+function receive(replica: CausalContext, { monotonic: _, ...update }: Received<CausalUpdate>) {
+  return receiveCausal(replica, update);
+}
+
+/** Returns the log data for an update that arrived before its dependencies. */
+function describeEarly({ seen }: CausalContext, update: CausalUpdate) {
   const { key, value, origin } = update;
-  return { key, value, origin, missing: causality.missingCauses(seen, update) };
-};
+  return { key, value, origin, missing: missingCauses(seen, update) };
+}
 
-const sendAgain = [
-  log("writes-again", (replica) => {
-    const gone = unacknowledged(replica);
-    if (gone.length === 0) return null;
-    return {
-      to: [...new Set(gone.map(({ to }) => to))],
-      writes: [...new Set(gone.map(({ message }) => `${message.origin}.${message.number}`))],
-    };
-  }),
-  sendEach(unacknowledged),
-  assign(({ seen, id }) => ({ looked: seen[id] ?? 0 })),
-] as const;
+const holdBack = action((node, update: Received<CausalUpdate>) => {
+  node.log("lacks-causes", describeEarly(node.context, update));
+  node.assign(receive(node.context, update), { persist: false });
+});
 
-/** A replica of the causal store. `config` of its node is `ReplicaConfig`. */
-export const causalReplica = builder.machine({
+const applyEarly = action((node, update: Received<CausalUpdate>) => {
+  node.log("too-early", describeEarly(node.context, update));
+  node.assign(receive(node.context, update));
+  node.persist();
+});
+
+/** Applies an update and any that were waiting for it, and acknowledges them to their origins. */
+const apply = action((node, update: Received<CausalUpdate>) => {
+  node.assign(receive(node.context, update));
+  node.persist();
+  const { latest, seen } = node.context;
+  if (latest.length > 0) node.log("took-effect", { what: latest });
+  for (const to of new Set(latest.map(({ origin }) => origin)))
+    node.send(to, { type: "Acknowledge", seen });
+});
+
+const recordAcknowledgment = action((node, acknowledgment: Received<Acknowledge>) => {
+  node.assign(learn(node.context, acknowledgment));
+  node.persist();
+});
+
+const resend = action((node) => {
+  const { seen, id } = node.context;
+  const due = unacknowledged(node.context);
+  if (due.length > 0)
+    node.log("writes-again", {
+      to: [...new Set(due.map(({ to }) => to))],
+      writes: [...new Set(due.map(({ message }) => `${message.origin}:${message.number}`))],
+    });
+  for (const { to, message } of due) node.send(to, message);
+  node.assign({ resendUpTo: seen[id] ?? 0 });
+});
+
+/** A replica of the causal store. The node's `config` must be a `ReplicaConfig`. */
+export const causalReplica = machine({
   id: "replica",
-  context: ({ input }) => causality.initialCausalContext(input),
-  entry: log("woke", (_, { input }: BootEvent) => ("seen" in input.disk ? {} : null)),
-  initial: "settled",
+  entry: logRestart,
+  initial: "idle",
   on: {
     ClientRequest: [
-      { guard: "older than answered" },
-      { guard: "answered before", actions: reply },
-      { guard: "a read", actions: [assign(answering), persist, reply] },
-      {
-        actions: [
-          assign(causality.writeCausally),
-          persist,
-          log("written", ({ outbox }) => outbox.at(-1)!),
-          reply,
-          broadcast(({ peers, outbox }) => ({ to: peers, message: outbox.at(-1)! })),
-        ],
-      },
+      { guard: "outdated request" },
+      { guard: "duplicate request", actions: repeatReply },
+      { guard: "is a read", actions: read },
+      { actions: write },
     ],
     CausalUpdate: [
-      {
-        guard: "has taken effect",
-        actions: builder.reply(({ seen }) => ({ type: "Acknowledge", seen })),
-      },
-      {
-        guard: "causal-delivery: lacks causes",
-        actions: [log("lacks-causes", withoutCauses), receive],
-      },
-      { guard: "lacks causes", actions: [log("too-early", withoutCauses), receive, persist] },
-      {
-        actions: [
-          receive,
-          persist,
-          log("took-effect", ({ latest }) => (latest.length === 0 ? null : { what: latest })),
-          // Everybody hears of it whose write has taken effect.
-          sendEach(({ latest, seen }) =>
-            [...new Set(latest.map(({ origin }) => origin))].map((to) => ({
-              to,
-              message: { type: "Acknowledge", seen },
-            })),
-          ),
-        ],
-      },
+      { guard: "already applied", actions: acknowledge },
+      { guard: "must wait for dependencies", actions: holdBack },
+      { guard: "missing dependencies", actions: applyEarly },
+      { actions: apply },
     ],
-    Acknowledge: { actions: [assign(causality.learn), persist] },
+    Acknowledge: { actions: recordAcknowledgment },
   },
   states: {
-    settled: { always: { guard: "somebody lacks a write", target: "spreading" } },
-    spreading: {
-      always: { guard: "everybody has all", target: "settled" },
-      after: { resend: { target: "spreading", reenter: true, actions: sendAgain } },
+    idle: { always: { guard: "has unacknowledged writes", target: "replicating" } },
+    replicating: {
+      always: { guard: "all writes acknowledged", target: "idle" },
+      after: { resend: { target: "replicating", reenter: true, actions: resend } },
     },
   },
 });

@@ -1,6 +1,6 @@
 /**
- * Somebody who uses the replica at hand, and no other. What it thinks of depends on the seed and on how much it has asked before, and on nothing
- * that a store does: so the same seed asks the same of every store. An unanswered request is sent again, under its number.
+ * A client that uses only its own replica. Its operations depend only on the seed and the operation number, so one seed
+ * gives every store the same workload.
  */
 import {
   defineClient,
@@ -10,24 +10,31 @@ import {
   type NodeId,
   type RandomValue,
 } from "#sdk";
+import { wordAt } from "./words.ts";
 
 export interface StoreClientConfig extends ClientConfig {
-  /** The replica at hand. */
+  /** The client's replica. */
   readonly home: NodeId;
   readonly keys: readonly string[];
-  /** Share of reads in the workload, 0 to 1. */
+  /** The fraction of automatic requests that are reads, from 0 to 1. */
   readonly reads: number;
 }
 
 interface ClientState {
-  /** The chance of its start, from which all that it thinks of is drawn. */
+  /** The random value from which all of the client's operations are derived. */
   readonly start: RandomValue;
+  /** Every client, in order. Each one writes different words, so no value is written twice. */
+  readonly clients: readonly NodeId[];
 }
 
-/** A client of one replica. `config` of its node is {@link StoreClientConfig}. */
+/** A client of one replica. The node's `config` must be a {@link StoreClientConfig}. */
 export const storeClient = defineClient<StoreClientConfig, ClientState>({
-  initialState: ({ random }) => ({ start: random }),
+  initialState: ({ random, members }) => ({ start: random, clients: members["client"]! }),
   servers: ({ home }) => [home],
-  nextOperation: ({ id, op, start, config: { keys, reads } }) =>
-    nextDataOperation({ type: "data", keys, reads }, drawAgain(start, op + 1), op + 1, id),
+  nextOperation({ id, op, start, clients, config: { keys, reads } }) {
+    const random = drawAgain(start, op + 1);
+    const next = nextDataOperation({ type: "data", keys, reads }, random, op + 1, id);
+    if (next.f === "read") return next;
+    return { ...next, value: wordAt(op * clients.length + clients.indexOf(id)) };
+  },
 });

@@ -1,143 +1,131 @@
 /**
- * A replica of the eventual and of the weak store. It reads and writes the copy at hand and answers at once; each write goes to everybody,
- * once, and may be lost or overtaken.
+ * A replica of the eventual or the weak store. It reads and writes its local copy and replies immediately. It
+ * broadcasts each write once, so the write can be lost or arrive out of order.
  *
- * **Eventual** (Terry et al. 1995; Vogels 2009): of two writes the one with the later stamp stays, everywhere; and every now and then a
- * replica compares all that it has with another one, drawn by lot, so that what was lost is made up for (Demers et al. 1987).
- * **Weak**: neither. Whatever comes last stays, and what is lost is lost.
+ * The eventual store (Terry et al. 1995; Vogels 2009) keeps the write with the higher timestamp. It also repairs lost
+ * writes by periodically comparing copies with a random peer (Demers et al. 1987). The weak store does neither, and
+ * keeps whichever write arrives last.
  */
 import {
   between,
   compareTags,
   drawAgain,
-  listProtocol,
   pick,
+  protocol,
+  type BootEvent,
   type ClientReply,
   type ClientRequest,
   type Received,
-  type BootEvent,
 } from "#sdk";
-import * as gossip from "./gossip.ts";
-import type { GossipContext } from "./gossip.ts";
-import type { Compare, Newer, Update, ReplicaMessage } from "./messages.ts";
+import { localWrite, newerLocalCopies, repairs, replaces } from "./gossip-state.ts";
+import type { Compare, Newer, ReplicaMessage, Update } from "./messages.ts";
+import {
+  initialStoreContext,
+  isRead,
+  lastReply,
+  recordReply,
+  requestGuards,
+  type StoreContext,
+} from "./state.ts";
 import type { logEvents } from "./text.ts";
-import { answering, isRead, replyTo, requestGuards } from "./store.ts";
 
-const builder = listProtocol<
-  GossipContext,
+const { machine, action } = protocol<
+  ReplicaMessage | ClientRequest | ClientReply,
   typeof logEvents,
-  ReplicaMessage | ClientRequest | ClientReply
+  StoreContext
 >()({
+  initialContext: initialStoreContext,
+  durable: ["copies", "answered"],
   guards: {
     ...requestGuards,
-    "a read": isRead,
-    "takes its place": gossip.replaces,
-    "anti-entropy": gossip.repairs,
-    "no anti-entropy": (replica) => !gossip.repairs(replica),
+    "is a read": isRead,
+    "replaces local copy": replaces,
+    "anti-entropy": repairs,
+    "no anti-entropy": (replica) => !repairs(replica),
   },
   delays: { round: ({ config }, random) => between(random, config.roundLow, config.roundHigh) },
 });
-const { broadcast, assign, log, send } = builder;
 
-const persist = builder.persist(({ copies, answered }) => ({ copies, answered }));
-const reply = send(replyTo);
+const logRestart = action((node, { input }: BootEvent) => {
+  if ("copies" in input.disk) node.log("woke");
+});
 
-/** What has just been written. */
-const newest = ({ latest }: GossipContext) => Object.entries(latest)[0]!;
+const repeatReply = action((node, request: Received<ClientRequest>) =>
+  node.reply(lastReply(node.context, request.from)),
+);
 
-/** Before it is taken in. `older`: whether it bears an older stamp than what it replaces. */
-const replacement =
-  (older: boolean) =>
-  ({ copies }: GossipContext, { key, copy, from }: Received<Update>) => {
-    const here = copies[key];
-    const isOlder = here !== undefined && compareTags(copy.stamp, here.stamp) < 0;
-    return isOlder === older ? { key, value: copy.value, before: here?.value ?? null, from } : null;
-  };
+const read = action((node, request: Received<ClientRequest>) => {
+  node.assign(recordReply(node.context, request));
+  node.persist();
+  node.reply(lastReply(node.context, request.from));
+});
 
-const takeAll = [
-  assign((replica, { copies }: Compare | Newer) => gossip.mergeCopies(replica, copies)),
-  persist,
-  log("made-up", ({ latest }, { from }: Received<Compare | Newer>) => {
-    const what = Object.entries(latest).map(([key, { value }]) => ({ key, value }));
-    return what.length === 0 ? null : { from, what };
-  }),
-] as const;
+const write = action((node, request: Received<ClientRequest>) => {
+  const { copies, peers } = node.context;
+  const { key, copy } = localWrite(node.context, request.operation);
+  node.assign({ ...recordReply(node.context, request), copies: { ...copies, [key]: copy } });
+  node.persist();
+  node.log("written-here", { key, value: copy.value, counter: copy.stamp.counter });
+  node.reply(lastReply(node.context, request.from));
+  node.send(peers, { type: "Update", key, copy });
+});
 
-/** A replica of the eventual or the weak store. `config` of its node is `ReplicaConfig`. */
-export const gossipReplica = builder.machine({
+const apply = action((node, { key, copy, from }: Received<Update>) => {
+  const { copies } = node.context;
+  const local = copies[key];
+  const isOlder = local !== undefined && compareTags(copy.stamp, local.stamp) < 0;
+  const before = local?.value ?? null;
+  node.log(isOlder ? "went-back" : "taken", { key, value: copy.value, before, from });
+  node.assign({ copies: { ...copies, [key]: copy } });
+  node.persist();
+});
+
+const discard = action((node, { key, copy, from }: Received<Update>) =>
+  node.log("older", { key, value: copy.value, stays: node.context.copies[key]!.value, from }),
+);
+
+const merge = action((node, { copies, from }: Received<Compare | Newer>) => {
+  const newer = Object.entries(copies).filter(([key, copy]) =>
+    replaces(node.context, { key, copy }),
+  );
+  node.assign({ copies: { ...node.context.copies, ...Object.fromEntries(newer) } });
+  node.persist();
+  if (newer.length > 0)
+    node.log("made-up", { from, what: newer.map(([key, { value }]) => ({ key, value })) });
+});
+
+const replyWithNewer = action((node, compare: Compare) => {
+  const copies = newerLocalCopies(node.context, compare.copies);
+  if (Object.keys(copies).length > 0) node.reply({ type: "Newer", copies });
+});
+
+const startRound = action((node) => {
+  const { copies, peers } = node.context;
+  if (Object.keys(copies).length > 0)
+    node.send(pick(drawAgain(node.random, 1), peers), { type: "Compare", copies });
+});
+
+/** A replica of the eventual or the weak store. The node's `config` must be a `ReplicaConfig`. */
+export const gossipReplica = machine({
   id: "replica",
-  context: ({ input }) => gossip.initialGossipContext(input),
-  entry: log("woke", (_, { input }: BootEvent) => ("copies" in input.disk ? {} : null)),
-  initial: "telling",
+  entry: logRestart,
+  initial: "broadcasting",
   on: {
     ClientRequest: [
-      { guard: "older than answered" },
-      { guard: "answered before", actions: reply },
-      { guard: "a read", actions: [assign(answering), persist, reply] },
-      {
-        actions: [
-          assign(gossip.writeLocally),
-          persist,
-          log("written-here", (replica) => {
-            const [key, { value, stamp }] = newest(replica);
-            return { key, value, counter: stamp.counter };
-          }),
-          reply,
-          broadcast((replica) => {
-            const [key, copy] = newest(replica);
-            return { to: replica.peers, message: { type: "Update", key, copy } };
-          }),
-        ],
-      },
+      { guard: "outdated request" },
+      { guard: "duplicate request", actions: repeatReply },
+      { guard: "is a read", actions: read },
+      { actions: write },
     ],
-    Update: [
-      {
-        guard: "takes its place",
-        actions: [
-          log("taken", replacement(false)),
-          log("went-back", replacement(true)),
-          assign((replica, { key, copy }: Update) => gossip.mergeCopies(replica, { [key]: copy })),
-          persist,
-        ],
-      },
-      {
-        actions: log("older", ({ copies }, { key, copy, from }) => ({
-          key,
-          value: copy.value,
-          stays: copies[key]!.value,
-          from,
-        })),
-      },
-    ],
-    Compare: {
-      actions: [
-        ...takeAll,
-        // What is newer here goes back.
-        send((replica, { from, copies }) => {
-          const newer = gossip.newerLocalCopies(replica, copies);
-          return Object.keys(newer).length === 0
-            ? null
-            : { to: from, message: { type: "Newer", copies: newer } };
-        }),
-      ],
-    },
-    Newer: { actions: takeAll },
+    Update: [{ guard: "replaces local copy", actions: apply }, { actions: discard }],
+    Compare: { actions: [merge, replyWithNewer] },
+    Newer: { actions: merge },
   },
   states: {
-    telling: { always: { guard: "anti-entropy", target: "comparing" } },
+    broadcasting: { always: { guard: "anti-entropy", target: "comparing" } },
     comparing: {
-      always: { guard: "no anti-entropy", target: "telling" },
-      after: {
-        round: {
-          target: "comparing",
-          reenter: true,
-          actions: send(({ copies, peers }, { random }) =>
-            Object.keys(copies).length === 0
-              ? null
-              : { to: pick(drawAgain(random, 1), peers), message: { type: "Compare", copies } },
-          ),
-        },
-      },
+      always: { guard: "no anti-entropy", target: "broadcasting" },
+      after: { round: { target: "comparing", reenter: true, actions: startRound } },
     },
   },
 });

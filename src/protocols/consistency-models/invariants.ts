@@ -1,4 +1,4 @@
-/** What the stores promise beside linearizability and convergence, which the judge has for all stores. */
+/** The checks for sequential and causal consistency. The SDK provides linearizability and convergence. */
 import {
   defineChecks,
   disksSurvive,
@@ -28,9 +28,9 @@ interface Checked {
 }
 
 /**
- * Sequential consistency, accused with proof and never wrongly, or causal consistency (CC), decided exactly: see `observed.ts`. It is
- * asked after every answered read, since a write can contradict nothing before somebody reads. After a read that can't be traced to
- * its write, the monitor keeps looking for violations but no longer claims that there are none.
+ * Creates the monitor for sequential or causal consistency (see `observed.ts`). It checks after each successful read,
+ * because a write can't contradict anything until it's read. After a read that can't be traced to its write, the
+ * monitor keeps looking for violations but no longer claims that there are none.
  */
 export function consistency(question: Question, guaranteed: () => boolean): Monitor {
   const monitor = defineMonitor<Checked>({
@@ -59,9 +59,9 @@ export function consistency(question: Question, guaranteed: () => boolean): Moni
   return assuming(monitor, disksSurvive);
 }
 
-/** In a few words: `c1 read y nothing`. */
+/** Describes an operation, as in `c1 read y = nothing`. */
 function describeAccess({ client, writes, key, value }: Access): string {
-  return `${client} ${writes ? "wrote" : "read"} ${key} ${formatValue(value)}`;
+  return `${client} ${writes ? "wrote" : "read"} ${key} = ${formatValue(value)}`;
 }
 
 function describeViolation(question: Question, proof: readonly Access[]) {

@@ -1,18 +1,18 @@
-/** What replicas send to each other, store by store. */
+/** The messages that replicas exchange in each store. */
 import type { NodeId, Operation, Tag, VersionVector } from "#sdk";
 
-/** What a replica holds of a key. No two writes have the same stamp, in no store. */
+/** A replica's copy of one key. Every write has a unique stamp. */
 export interface Copy {
   readonly value: unknown;
   readonly stamp: Tag;
 }
 
-/** By key. */
+/** A replica's copies, by key. */
 export type Copies = Readonly<Record<string, Copy>>;
 
 // ── Strong and sequential: total order broadcast ──────────────────────────────────────────────────────────────
 
-/** An operation that is to be given a number. */
+/** Asks the sequencer to number an operation. */
 export interface Submit {
   readonly type: "Submit";
   readonly client: NodeId;
@@ -20,7 +20,7 @@ export interface Submit {
   readonly operation: Operation;
 }
 
-/** An operation with its place in the one order, from 1. */
+/** An operation and its position in the total order, starting at 1. */
 export interface Entry {
   readonly index: number;
   /** The replica that answers the client. */
@@ -30,13 +30,13 @@ export interface Entry {
   readonly operation: Operation;
 }
 
-/** One entry, or all that a replica lacks, in order. */
+/** Carries one new entry, or all the entries that a replica hasn't acknowledged, in order. */
 export interface Ordered {
   readonly type: "Ordered";
   readonly entries: readonly Entry[];
 }
 
-/** The sender has delivered everything up to here. */
+/** Acknowledges every entry up to `upTo`. */
 export interface Delivered {
   readonly type: "Delivered";
   readonly upTo: number;
@@ -44,19 +44,19 @@ export interface Delivered {
 
 // ── Causal: causal broadcast ──────────────────────────────────────────────────────────────────────────────────
 
-/** A write as it left its origin. */
+/** Carries a write from the replica that accepted it, its origin. */
 export interface CausalUpdate {
   readonly type: "CausalUpdate";
   readonly origin: NodeId;
-  /** It is the origin's first, second, … */
+  /** The write's position among its origin's writes, starting at 1. */
   readonly number: number;
-  /** What its origin had seen: its causes. */
+  /** The write's dependencies: everything that its origin had applied. */
   readonly saw: VersionVector;
   readonly key: string;
   readonly value: unknown;
 }
 
-/** What the sender has seen by now. */
+/** Reports the writes that the sender has applied. */
 export interface Acknowledge {
   readonly type: "Acknowledge";
   readonly seen: VersionVector;
@@ -64,20 +64,20 @@ export interface Acknowledge {
 
 // ── Eventual and weak: gossip ─────────────────────────────────────────────────────────────────────────────────
 
-/** A write, once to everybody. */
+/** Carries a write to a peer. It's never resent. */
 export interface Update {
   readonly type: "Update";
   readonly key: string;
   readonly copy: Copy;
 }
 
-/** Anti-entropy: all that the sender holds, to be compared. */
+/** Starts a round of anti-entropy with all of the sender's copies. */
 export interface Compare {
   readonly type: "Compare";
   readonly copies: Copies;
 }
 
-/** What the sender holds newer than it was shown. */
+/** Answers `Compare` with the copies that are newer at the sender. */
 export interface Newer {
   readonly type: "Newer";
   readonly copies: Copies;

@@ -1,8 +1,10 @@
 /**
- * What operations cost, beside what theory says they must (Attiya & Welch 1994), where messages take between d − u and d: a linearizable read
- * takes at least u/4 and a write u/2 in the worst case; a read and a write together take at least d, when they are linearizable or sequentially
- * consistent (Lipton & Sandberg 1988). Measured at the replica, which to theory is the process itself: from a request’s arrival to its answer.
- * What a fault may have touched does not count, and whatever changes d or u begins the count anew.
+ * Compares measured latency with the lower bounds for message delays between d − u and d. In the worst case, a
+ * linearizable read takes at least u/4 and a write at least u/2 (Attiya and Welch 1994). With sequential consistency or
+ * stronger, a read and a write together take at least d (Lipton and Sandberg 1988).
+ *
+ * Latency is measured at the replica, from a request's arrival to its reply. Requests that a fault may have affected
+ * don't count, and changing d or u resets the measurements.
  */
 import {
   axis,
@@ -24,25 +26,25 @@ import {
   type World,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { STORES, type Store } from "./store.ts";
+import { STORES, type Store } from "./state.ts";
 import { REPLICA } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ClientRequest | ClientReply>();
 
-/** How long messages between replicas take: at most d, at least d − u. */
+/** Messages between replicas take at least d − u and at most d. */
 export interface Delays {
   readonly d: Micros;
   readonly u: Micros;
 }
 
-/** The least worst-case times that a store’s promise allows, in µs; null where theory asks for nothing. */
+/** Lower bounds on a store's worst-case latency, in µs. Null means that there is no bound. */
 export interface Bounds {
   readonly read: Micros | null;
   readonly write: Micros | null;
   readonly together: Micros | null;
 }
 
-/** Attiya & Welch 1994; for both together Lipton & Sandberg 1988. */
+/** Returns a store's lower bounds (Attiya and Welch 1994; Lipton and Sandberg 1988). */
 export function boundsOf(store: Store, { d, u }: Delays): Bounds {
   switch (store) {
     case "strong":
@@ -54,7 +56,7 @@ export function boundsOf(store: Store, { d, u }: Delays): Bounds {
   }
 }
 
-/** The most that this lesson’s replicas need: to the sequencer and back, or nothing. */
+/** Returns this implementation's worst-case latency in µs: a round trip to the sequencer, or zero. */
 export function worstCaseLatency(store: Store, { d }: Delays): { read: Micros; write: Micros } {
   return { read: store === "strong" ? 2 * d : 0, write: STORES.indexOf(store) < 2 ? 2 * d : 0 };
 }
@@ -62,9 +64,9 @@ export function worstCaseLatency(store: Store, { d }: Delays): { read: Micros; w
 interface Cost {
   readonly network: Network;
   readonly delays: Delays;
-  /** By client and operation: when its request came. */
+  /** When each pending request arrived, by client and operation number. */
   readonly arrived: Readonly<Record<string, Micros>>;
-  /** The longest of each kind so far; null before the first. */
+  /** The longest read and write so far, or null if there has been none. */
   readonly read: Micros | null;
   readonly write: Micros | null;
   /** When an operation of each kind was last timed. */
@@ -73,7 +75,7 @@ interface Cost {
 
 const delaysCache = new WeakMap<Network, Delays>();
 
-/** Networks are immutable, so each is looked at once. */
+/** Returns the delays between replicas. Networks are immutable, so the result is cached. */
 function delaysIn({ network, nodes }: World): Delays {
   let delays = delaysCache.get(network);
   if (delays === undefined) {
@@ -96,7 +98,7 @@ function rangeOf(latency: Latency): readonly [Micros, Micros] {
     case "uniform":
       return [latency.low, latency.high];
     case "exponential":
-      // It has no most; its mean stands for it.
+      // An exponential delay has no maximum, so use its mean.
       return [latency.floor, latency.floor + latency.mean];
   }
 }
@@ -130,7 +132,7 @@ function timed(cost: Cost, name: string, type: string, time: Micros): Cost {
   return { ...cost, arrived, timedAt, [f]: Math.max(time - began, cost[f] ?? 0) };
 }
 
-/** The meter of a store. */
+/** Creates the latency metric for a store. */
 export function costOf(store: Store): VisualMetric<Cost> {
   return defineMetric<Cost>({
     id: "cost",
@@ -184,7 +186,7 @@ export function costOf(store: Store): VisualMetric<Cost> {
       }),
       computedValue(
         "bound",
-        "together, at least",
+        "read + write lower bound",
         Math.round(inMs(boundsOf(store, delays).together ?? 0)),
         boundsFault(world),
         { unit: "ms" },
@@ -201,7 +203,7 @@ function sumOf({ read, write }: Pick<Cost, "read" | "write">): Micros | null {
   return read === null || write === null ? null : read + write;
 }
 
-/** The values that are known, each at its place. */
+/** Converts the non-null values to points, using each one's index as x. */
 function points(values: readonly (Micros | null)[]): (readonly [number, number])[] {
   return values.flatMap((value, i) => (value === null ? [] : [[i, inMs(value)] as const]));
 }
@@ -211,20 +213,20 @@ function operations(store: Store, cost: Cost): Plot {
   const most = worstCaseLatency(store, cost.delays);
   return {
     id: "operations",
-    title: "What an operation costs, at worst",
+    title: "Worst-case latency by operation",
     x: axis("", { names: ["read", "write", "read and write"] }),
     y: axis("at the replica", { unit: "ms", from: 0, to: inMs(4 * cost.delays.d) }),
     series: [
       measuredSeries("measured", "this run", "bars", points([cost.read, cost.write, sumOf(cost)])),
       publishedSeries(
         "least",
-        "no algorithm does with less",
+        "lower bound",
         "steps",
         points([least.read ?? 0, least.write ?? 0, least.together ?? 0]),
       ),
       publishedSeries(
         "most",
-        "this one needs no more",
+        "this database’s maximum",
         "points",
         points([most.read, most.write, sumOf(most)]),
       ),
@@ -236,9 +238,9 @@ function stores(store: Store, cost: Cost): Plot {
   const { delays } = cost;
   return {
     id: "stores",
-    title: "A read and a write, store by store",
+    title: "Read plus write latency by database",
     x: axis("", { names: STORES }),
-    y: axis("at worst", { unit: "ms", from: 0, to: inMs(4 * delays.d) }),
+    y: axis("worst case", { unit: "ms", from: 0, to: inMs(4 * delays.d) }),
     series: [
       measuredSeries(
         "measured",
@@ -248,13 +250,13 @@ function stores(store: Store, cost: Cost): Plot {
       ),
       publishedSeries(
         "least",
-        "no algorithm does with less",
+        "lower bound",
         "steps",
         points(STORES.map((other) => boundsOf(other, delays).together ?? 0)),
       ),
       publishedSeries(
         "most",
-        "these need no more",
+        "each database’s maximum",
         "points",
         points(STORES.map((other) => sumOf(worstCaseLatency(other, delays)))),
       ),

@@ -1,12 +1,14 @@
 /**
- * What clients were told, and what follows from it about the order of things: for judging sequential and causal consistency while a run goes
- * on. Reads and writes of registers; no value is written twice.
+ * Checks a history of register reads and writes for sequential and causal consistency while a run is in progress. It
+ * assumes that no value is written twice.
  *
- * What must come before what is kept as a graph: each client's own order, and a write before those who read it. **Causal** consistency (CC) is
- * exactly that this has no cycle and that nobody reads what is overwritten in their causal past (Bouajjani et al. 2017, table 2). For
- * **sequential** consistency more follows: if w' comes before a read of w, it comes before w; if it comes after w, it comes after the read
- * (Gibbons & Korach 1997). A cycle among these proves that there is no order. Without one there nearly always is an order, but to know takes a
- * search (the problem is NP-complete): so a run is accused with proof, and acquitted for want of it.
+ * A graph records what must come first: program order, and each write before the reads that return it. A history is
+ * causally consistent (CC) if and only if the graph has no cycle and no read returns a value that was overwritten in
+ * its causal past (Bouajjani et al. 2017, table 2).
+ *
+ * Sequential consistency adds edges. If w' precedes a read of w, it precedes w, and if it follows w, it follows the
+ * read (Gibbons and Korach 1997). A cycle proves that no order exists. Without a cycle, an order almost always exists,
+ * but deciding that is NP-complete. The check can therefore miss a violation, but it never reports a false one.
  */
 import type { EventId, NodeId, Outcome, TraceEvent } from "#sdk";
 
@@ -15,18 +17,20 @@ export interface Access {
   readonly client: NodeId;
   readonly writes: boolean;
   readonly key: string;
-  /** What was written, or read; null: nothing had been. */
+  /** The value that was written or read. It's null for a read of an unwritten key. */
   readonly value: unknown;
-  /** `open`: it has not returned. An open write, or one of unknown outcome, may take effect at any time after its call, or never. */
+  /**
+   * `open` means that it hasn't returned. An open or unknown write may take effect any time after its call, or never.
+   */
   readonly outcome: Outcome | "open";
   readonly call: EventId;
   readonly ended: EventId | null;
 }
 
-/** Older ones than this many are forgotten: what is left of an ordered history has an order, so nobody is accused wrongly. */
+/** The number of operations to keep. Dropping older ones can't cause a false violation. */
 const REMEMBERED = 120;
 
-/** The accesses after an event; the very same list when it is no call and no return. */
+/** Returns the accesses after an event. It returns the same list unless the event is a call or a return. */
 export function observed(accesses: readonly Access[], event: TraceEvent): readonly Access[] {
   if (event.node === null) return accesses;
   if (event.type === "call") {
@@ -55,11 +59,11 @@ export function observed(accesses: readonly Access[], event: TraceEvent): readon
 
 export type Question = "causal" | "sequential";
 
-/** Nobody’s write; and nobody knows whose. */
+/** Stand-ins for a read's source: the initial value, and a write that can't be identified. */
 const INITIAL = -1;
 const FORGOTTEN = -2;
 
-/** A value of a key, as one text. */
+/** Returns a string that identifies a key and value. */
 function slotOf({ key, value }: Access): string {
   return `${key} ${JSON.stringify(value)}`;
 }
@@ -76,7 +80,7 @@ export function untraceable(read: Access, accesses: readonly Access[]): string |
   return `${read.client} read a value of ${read.key} that was written ${why}`;
 }
 
-/** Whether what was observed contradicts the consistency. */
+/** Returns whether the accesses violate the consistency model. */
 export function contradicts(question: Question, accesses: readonly Access[]): boolean {
   const list = accesses.filter(
     ({ writes, outcome }) => outcome === "ok" || (writes && outcome !== "fail"),
@@ -92,7 +96,7 @@ export function contradicts(question: Question, accesses: readonly Access[]): bo
       : (writers.get(slotOf(access)) ?? (access.value === null ? INITIAL : FORGOTTEN)),
   );
 
-  // Each client is a chain; a write of unknown outcome is one of its own, after what its client did before.
+  // Each client's operations form a chain. A write with an unknown outcome branches off into a chain of its own.
   const chainOf = new Map<NodeId, number>();
   const chains: number[][] = [];
   const chain: number[] = [];
@@ -117,10 +121,10 @@ export function contradicts(question: Question, accesses: readonly Access[]): bo
   });
 
   const width = chains.length;
-  /** How many of each chain come before an access. */
+  /** For each access, how many operations of each chain precede it. */
   const clocks = new Int16Array(n * width);
   const precedes = (a: number, b: number) => clocks[b * width + chain[a]!]! > step[a]!;
-  /** Until nothing follows any more; false when something comes before itself. */
+  /** Computes the transitive closure. Returns false if there is a cycle. */
   const settle = (): boolean => {
     for (let changed = true; changed;) {
       changed = false;
@@ -144,7 +148,7 @@ export function contradicts(question: Question, accesses: readonly Access[]): bo
     }
     return true;
   };
-  /** The last write of a chain that comes before an access; none is undefined. */
+  /** Returns the last write in a chain that precedes access `i`, if any. */
   const lastBefore = (writes: readonly number[], i: number): number | undefined =>
     writes.findLast((write) => precedes(write, i));
 
@@ -178,7 +182,7 @@ export function contradicts(question: Question, accesses: readonly Access[]): bo
   }
 }
 
-/** A small part that contradicts it still: what goes on a value goes together, single reads may go. */
+/** Shrinks a violating history. It removes all operations on a value together, and then individual reads. */
 export function proofOf(question: Question, accesses: readonly Access[]): readonly Access[] {
   let kept = accesses.filter(({ writes, outcome }) => writes || outcome === "ok");
   const without = (drop: (access: Access) => boolean) => {
@@ -186,7 +190,7 @@ export function proofOf(question: Question, accesses: readonly Access[]): readon
     if (rest.length < kept.length && contradicts(question, rest)) kept = rest;
   };
   const slots = [...new Set(kept.filter(({ value }) => value !== null).map(slotOf))];
-  // Halves first: most of a long history has nothing to do with it.
+  // Try large groups first, because most of a long history is irrelevant.
   for (let size = Math.ceil(slots.length / 2); size >= 1; size = Math.floor(size / 2))
     for (let i = 0; i < slots.length; i += size) {
       const group = new Set(slots.slice(i, i + size));

@@ -1,197 +1,211 @@
 /**
- * A replica of the strong and of the sequential store (Attiya & Welch 1994). Operations are broadcast in one total order: their replica
- * submits them to the sequencer, which numbers them; every replica delivers them in the order of numbers, and the one that had asked answers
- * its client when it delivers the operation itself.
+ * A replica of the strong or the sequential store (Attiya and Welch 1994). A replica submits each operation to the
+ * sequencer, which numbers and broadcasts it. Every replica delivers operations in that order, and the one that
+ * submitted an operation replies to its client on delivery.
  *
- * **Strong**: reads and writes are ordered. **Sequential**: writes alone; a read is answered at once from the copy at hand.
+ * The strong store orders reads and writes. The sequential store orders only writes, and reads the local copy.
  *
- * The sequencer is fixed and keeps its log on disk. While it is down nobody's operation is ordered; a group that elects another one is the
- * subject of the lessons on consensus. What is lost is sent again: by the client as far as the sequencer, by the sequencer from there on.
+ * The sequencer is fixed and keeps its log on disk, so nothing is ordered while it's down. The client resends a request
+ * until it reaches the sequencer, and the sequencer resends it from there.
  */
 import {
   describeOperation,
-  listProtocol,
+  protocol,
   ruleOn,
+  type BootEvent,
   type ClientReply,
   type ClientRequest,
-  type BootEvent,
+  type NodeId,
+  type ProtocolNode,
+  type Received,
 } from "#sdk";
-import type { Entry, Ordered, Submit, ReplicaMessage } from "./messages.ts";
+import type { Delivered, Entry, Ordered, ReplicaMessage, Submit } from "./messages.ts";
+import {
+  initialOrderContext,
+  isSequencer,
+  learnDelivered,
+  missingBefore,
+  order,
+  receive,
+  unacknowledged,
+  type OrderContext,
+} from "./ordered-state.ts";
+import {
+  isRead,
+  lastReply,
+  ORDERED_READS,
+  recordReply,
+  requestGuards,
+  TOTAL_ORDER,
+} from "./state.ts";
 import type { logEvents } from "./text.ts";
-import * as order from "./order.ts";
-import { unacknowledged, type OrderContext } from "./order.ts";
-import { answering, isRead, ORDERED_READS, replyTo, requestGuards, TOTAL_ORDER } from "./store.ts";
+
+type Message = ReplicaMessage | ClientRequest | ClientReply;
+type Replica = ProtocolNode<Message, typeof logEvents, OrderContext, "resend" | "timeout">;
 
 const isEarly = ({ delivered }: OrderContext, { entries }: Ordered) =>
   entries[0]!.index > delivered + 1;
 
-const builder = listProtocol<
-  OrderContext,
-  typeof logEvents,
-  ReplicaMessage | ClientRequest | ClientReply
->()({
+const { machine, action } = protocol<Message, typeof logEvents, OrderContext>()({
+  initialContext: initialOrderContext,
+  durable: ["copies", "answered", "delivered", "last", "ordered", "log"],
   guards: {
     ...requestGuards,
-    "a read that need not be ordered": (replica, request: ClientRequest) =>
+    "is a local read": (replica, request: ClientRequest) =>
       isRead(replica, request) &&
       (replica.config.store === "sequential" || !ruleOn(replica, ORDERED_READS)),
-    "is the sequencer": order.isSequencer,
-    "has a number": ({ ordered }, { client, op }: Submit) => op <= (ordered[client] ?? 0),
-    "delivered before": ({ delivered }, { entries }: Ordered) =>
+    "is the sequencer": isSequencer,
+    "already numbered": ({ ordered }, { client, op }: Submit) => op <= (ordered[client] ?? 0),
+    "already delivered": ({ delivered }, { entries }: Ordered) =>
       entries.every(({ index }) => index <= delivered),
-    "total-order: its turn has not come": (replica, ordered: Ordered) =>
+    "must wait for earlier entries": (replica, ordered: Ordered) =>
       ruleOn(replica, TOTAL_ORDER) && isEarly(replica, ordered),
-    "before its turn": isEarly,
-    "somebody has not delivered all": ({ log }) => log.length > 0,
-    "everybody has delivered all": ({ log }) => log.length === 0,
-    "own operation under way": ({ pending }) => pending !== null,
-    "own operation delivered": ({ pending }) => pending === null,
+    "out of order": isEarly,
+    "has unacknowledged entries": ({ log }) => log.length > 0,
+    "all entries acknowledged": ({ log }) => log.length === 0,
+    "request pending": ({ pending }) => pending !== null,
+    "no request pending": ({ pending }) => pending === null,
   },
   delays: {
     resend: ({ config }) => config.resend,
-    patience: ({ config }) => config.timeout,
+    timeout: ({ config }) => config.timeout,
   },
 });
-const { broadcast, assign, log, restart, send, sendEach } = builder;
 
-const persist = builder.persist(order.orderOnDisk);
-const reply = send(replyTo);
-/** After entries have been delivered. */
-const replies = sendEach(order.repliesDue);
-const receive = assign(order.receive);
-
-const acknowledge = send(({ config, delivered }) => ({
-  to: config.sequencer,
-  message: { type: "Delivered", upTo: delivered },
-}));
-
-const nameOf = ({ client, operation }: Entry): string =>
+const describeEntry = ({ client, operation }: Entry): string =>
   `${client} ${describeOperation(operation)}`;
 
-/** After an operation has been given its number. */
-const announce = [
-  persist,
-  log("ordered", ({ log }) => {
-    const entry = log.at(-1)!;
-    return { index: entry.index, what: nameOf(entry) };
-  }),
-  broadcast(({ peers, log }) => ({
-    to: peers,
-    message: { type: "Ordered", entries: log.slice(-1) },
-  })),
-] as const;
-
-/** Before it is received. */
-const early = (replica: OrderContext, { entries }: Ordered) => {
+/** Returns the log data for entries that arrived before their turn. */
+function describeEarly(replica: OrderContext, { entries }: Ordered) {
   const { index } = entries[0]!;
-  return { index, what: nameOf(entries[0]!), missing: order.missingBefore(replica, index) };
-};
+  return { index, what: describeEntry(entries[0]!), missing: missingBefore(replica, index) };
+}
 
-const sendAgain = [
-  log("entries-again", (replica) => {
-    const gone = unacknowledged(replica);
-    if (gone.length === 0) return null;
-    return {
-      to: gone.map(({ to }) => to),
-      from: Math.min(...gone.map(({ message }) => message.entries[0]!.index)),
-    };
-  }),
-  sendEach(unacknowledged),
-  assign(({ last }) => ({ looked: last })),
-] as const;
+/** Gives an operation the next number and broadcasts it. Only the sequencer calls this. */
+function sequence(node: Replica, origin: NodeId, request: Omit<Submit, "type">): void {
+  node.assign(order(node.context, origin, request));
+  node.persist();
+  const entry = node.context.log.at(-1)!;
+  node.log("ordered", { index: entry.index, what: describeEntry(entry) });
+  node.send(node.context.peers, { type: "Ordered", entries: [entry] });
+}
 
-/** A replica of the strong or the sequential store. `config` of its node is `ReplicaConfig`. */
-export const orderedReplica = builder.machine({
+/** Replies to each local client whose operation was just delivered. */
+function replyToClients(node: Replica): void {
+  for (const { origin, client } of node.context.latest)
+    if (origin === node.context.id) node.send(client, lastReply(node.context, client));
+}
+
+const logRestart = action((node, { input }: BootEvent) => {
+  if ("delivered" in input.disk) node.log("woke-in-order", { delivered: node.context.delivered });
+});
+
+const repeatReply = action((node, request: Received<ClientRequest>) =>
+  node.reply(lastReply(node.context, request.from)),
+);
+
+const readLocally = action((node, request: Received<ClientRequest>) => {
+  node.assign({ ...recordReply(node.context, request), pending: null });
+  node.persist();
+  node.reply(lastReply(node.context, request.from));
+});
+
+const sequenceRequest = action((node, { from, op, operation }: Received<ClientRequest>) => {
+  sequence(node, node.context.id, { client: from, op, operation });
+  replyToClients(node);
+});
+
+const submit = action((node, { from, op, operation }: Received<ClientRequest>) => {
+  node.assign({ pending: from });
+  node.send(node.context.config.sequencer, { type: "Submit", client: from, op, operation });
+  // A repeated request shows that the client is still waiting.
+  node.restartTimer("timeout");
+});
+
+const sequenceSubmission = action((node, submission: Received<Submit>) =>
+  sequence(node, submission.from, submission),
+);
+
+const acknowledge = action((node) => {
+  const { config, delivered } = node.context;
+  node.send(config.sequencer, { type: "Delivered", upTo: delivered });
+});
+
+const holdBack = action((node, ordered: Ordered) => {
+  node.log("waits", describeEarly(node.context, ordered));
+  node.assign(receive(node.context, ordered), { persist: false });
+});
+
+const deliverEarly = action((node, ordered: Ordered) => {
+  node.log("out-of-turn", describeEarly(node.context, ordered));
+  node.assign(receive(node.context, ordered));
+  node.persist();
+  replyToClients(node);
+});
+
+const deliver = action((node, ordered: Ordered) => {
+  node.assign(receive(node.context, ordered));
+  node.persist();
+  const { latest, delivered } = node.context;
+  if (latest.length > 0)
+    node.log("delivered", { what: latest.map(describeEntry), upTo: delivered });
+  replyToClients(node);
+});
+
+const recordAcknowledgment = action((node, acknowledgment: Received<Delivered>) => {
+  node.assign(learnDelivered(node.context, acknowledgment));
+  node.persist();
+});
+
+const resend = action((node) => {
+  const due = unacknowledged(node.context);
+  if (due.length > 0)
+    node.log("entries-again", {
+      to: due.map(({ to }) => to),
+      from: Math.min(...due.map(({ message }) => message.entries[0]!.index)),
+    });
+  for (const { to, message } of due) node.send(to, message);
+  node.assign({ resendUpTo: node.context.last });
+});
+
+const stopWaiting = action((node) => node.assign({ pending: null }));
+
+/** A replica of the strong or the sequential store. The node's `config` must be a `ReplicaConfig`. */
+export const orderedReplica = machine({
   id: "replica",
-  context: ({ input }) => order.initialOrderContext(input),
-  entry: log("woke-in-order", ({ delivered }, { input }: BootEvent) =>
-    "delivered" in input.disk ? { delivered } : null,
-  ),
-  initial: "settled",
+  entry: logRestart,
+  initial: "idle",
   on: {
     ClientRequest: [
-      { guard: "older than answered" },
-      { guard: "answered before", actions: reply },
-      {
-        guard: "a read that need not be ordered",
-        actions: [
-          assign((replica, request) => ({
-            ...answering(replica, request),
-            pending: null,
-          })),
-          persist,
-          reply,
-        ],
-      },
-      {
-        guard: "is the sequencer",
-        actions: [
-          assign((replica, { from, op, operation }) =>
-            order.order(replica, replica.id, { client: from, op, operation }),
-          ),
-          ...announce,
-          replies,
-        ],
-      },
-      {
-        actions: [
-          assign((_, { from }) => ({ pending: from })),
-          send(({ config }, { from, op, operation }) => ({
-            to: config.sequencer,
-            message: { type: "Submit", client: from, op, operation },
-          })),
-          // Its client is still there.
-          restart("patience"),
-        ],
-      },
+      { guard: "outdated request" },
+      { guard: "duplicate request", actions: repeatReply },
+      { guard: "is a local read", actions: readLocally },
+      { guard: "is the sequencer", actions: sequenceRequest },
+      { actions: submit },
     ],
-    Submit: [
-      { guard: "has a number" },
-      {
-        actions: [
-          assign((replica, submit) => order.order(replica, submit.from, submit)),
-          ...announce,
-        ],
-      },
-    ],
+    Submit: [{ guard: "already numbered" }, { actions: sequenceSubmission }],
     Ordered: [
-      { guard: "delivered before", actions: acknowledge },
-      {
-        guard: "total-order: its turn has not come",
-        actions: [log("waits", early), receive],
-      },
-      {
-        guard: "before its turn",
-        actions: [log("out-of-turn", early), receive, persist, replies],
-      },
-      {
-        actions: [
-          receive,
-          persist,
-          log("delivered", ({ latest, delivered }) =>
-            latest.length === 0 ? null : { what: latest.map(nameOf), upTo: delivered },
-          ),
-          replies,
-          acknowledge,
-        ],
-      },
+      { guard: "already delivered", actions: acknowledge },
+      { guard: "must wait for earlier entries", actions: holdBack },
+      { guard: "out of order", actions: deliverEarly },
+      { actions: [deliver, acknowledge] },
     ],
-    Delivered: { actions: [assign(order.learnDelivered), persist] },
+    Delivered: { actions: recordAcknowledgment },
   },
   states: {
-    settled: {
+    idle: {
       always: [
-        { guard: "somebody has not delivered all", target: "spreading" },
-        { guard: "own operation under way", target: "waiting" },
+        { guard: "has unacknowledged entries", target: "replicating" },
+        { guard: "request pending", target: "waiting" },
       ],
     },
     waiting: {
-      always: { guard: "own operation delivered", target: "settled" },
-      after: { patience: { target: "settled", actions: assign(() => ({ pending: null })) } },
+      always: { guard: "no request pending", target: "idle" },
+      after: { timeout: { target: "idle", actions: stopWaiting } },
     },
-    spreading: {
-      always: { guard: "everybody has delivered all", target: "settled" },
-      after: { resend: { target: "spreading", reenter: true, actions: sendAgain } },
+    replicating: {
+      always: { guard: "all entries acknowledged", target: "idle" },
+      after: { resend: { target: "replicating", reenter: true, actions: resend } },
     },
   },
 });

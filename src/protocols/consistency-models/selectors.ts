@@ -1,9 +1,9 @@
-/** What onlookers (judges, meters, troubles) may see of the stores: read off disks and off messages under way. */
+/** Reads the stores' state from disks and in-flight messages, for invariants, metrics, and presets. */
 import { formatValue, nodeSelectors, valuesByKey, type NodeState, type World } from "#sdk";
 import type { Copies, ReplicaMessage } from "./messages.ts";
-import type { StoreContext, StoreDisk } from "./store.ts";
+import type { StoreContext, StoreDisk } from "./state.ts";
 
-/** The kind of the nodes that keep copies. */
+/** The node kind of a replica. */
 export const REPLICA = "replica";
 
 const replicas = nodeSelectors<StoreContext>(REPLICA);
@@ -12,7 +12,7 @@ function copiesOf(node: NodeState): Copies {
   return (node.disk as Partial<StoreDisk>).copies ?? {};
 }
 
-/** What a replica holds of each key, as texts that are equal when the writes are. */
+/** Returns a replica's copies as strings that are equal only if they come from the same write. */
 export function writesHeld(node: NodeState): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(copiesOf(node)).map(([key, { value, stamp }]) => [
@@ -22,7 +22,7 @@ export function writesHeld(node: NodeState): Readonly<Record<string, string>> {
   );
 }
 
-/** What a message brings of each key. */
+/** Returns the keys and values that a message carries. */
 function valuesIn(message: ReplicaMessage): readonly (readonly [key: string, value: unknown])[] {
   switch (message.type) {
     case "Submit":
@@ -43,7 +43,7 @@ function valuesIn(message: ReplicaMessage): readonly (readonly [key: string, val
   }
 }
 
-/** Every value of each key on a disk or in a message; null where a replica has none. */
+/** Returns every value of each key that is on a disk or in flight. It includes null if some replica lacks the key. */
 export function valuesPresent(world: World): ReadonlyMap<string, readonly unknown[]> {
   const { found, add } = valuesByKey();
   const holders = replicas.all(world);

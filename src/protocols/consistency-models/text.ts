@@ -8,9 +8,9 @@ import {
   type Rule,
   type VersionVector,
 } from "#sdk";
-import { ANTI_ENTROPY, CAUSAL_DELIVERY, ORDERED_READS, STORE, TOTAL_ORDER } from "./store.ts";
+import { ANTI_ENTROPY, CAUSAL_DELIVERY, ORDERED_READS, STORE, TOTAL_ORDER } from "./state.ts";
 
-// Each note as a sentence: to a child (friends who keep sticker albums, and slips of paper), and to an expert with the paper's section.
+// The child's text follows the lesson's story, in which animals keep signs and send each other notes.
 
 const BROADCAST = "Attiya & Welch 1994";
 const CAUSAL_MEMORY = "Ahamad et al. 1995";
@@ -23,7 +23,7 @@ interface Numbered {
   readonly what: string;
 }
 
-/** `missing`: numbers that should have come before. */
+/** An entry that arrived early. `missing` lists the numbers that must be delivered first. */
 interface Early extends Numbered {
   readonly missing: readonly number[];
 }
@@ -33,25 +33,29 @@ interface Write {
   readonly value: unknown;
 }
 
-/** `missing`: writes that its origin had seen before. */
+/** A write that arrived early. `missing` lists the dependencies that haven't been applied. */
 interface WithoutCauses extends Write {
   readonly origin: NodeId;
   readonly missing: readonly string[];
 }
 
-/** A write that takes the place of `before`. */
-interface Taken extends Write {
+/** A write that replaces the value `before`. */
+interface Replacement extends Write {
   readonly from: NodeId;
   readonly before: unknown;
 }
 
-/** `x = 1` */
+/** Formats a write, as in `x = Sun`. */
 function format({ key, value }: Write): string {
   return `${key} = ${formatValue(value)}`;
 }
 
 function formatAll(writes: readonly Write[]): string {
   return writes.map(format).join(", ");
+}
+
+function formatValues(writes: readonly Write[]): string {
+  return writes.map(({ value }) => formatValue(value)).join(" and ");
 }
 
 export function formatVector(vector: VersionVector): string {
@@ -61,25 +65,25 @@ export function formatVector(vector: VersionVector): string {
 
 export const logEvents = {
   ordered: (n, { index, what }: Numbered) => ({
-    eli5: `${n} writes number ${index} on “${what}” and sends it to everybody.`,
-    expert: `The sequencer ${n} gives “${what}” the number ${index}, delivers it and sends it to all.`,
+    eli5: `${n} puts number ${index} on a note and sends it to everyone.`,
+    expert: `The sequencer, ${n}, assigns number ${index} to (${what}), delivers it, and broadcasts it.`,
     source: BROADCAST,
     weight: "detail",
   }),
   delivered: (n, { what, upTo }: { readonly what: readonly string[]; readonly upTo: number }) => ({
-    eli5: `It is the turn of ${what.join(", ")} at ${n}.`,
-    expert: `${n} delivers in the order of numbers: ${what.join(", ")}. All up to ${upTo} are delivered here.`,
+    eli5: `${n} is all caught up through number ${upTo}.`,
+    expert: `${n} delivers ${what.join(", ")}. It’s now up to number ${upTo}.`,
     source: BROADCAST,
     weight: "detail",
   }),
   waits: (n, { index, what, missing }: Early) => ({
-    eli5: `${n} gets number ${index}, but ${missing.join(", ")} has not come yet. It waits.`,
-    expert: `${n} holds number ${index} (“${what}”) back until ${missing.join(", ")} has been delivered.`,
+    eli5: `${n} gets number ${index} too soon, so it waits for ${missing.join(", ")}.`,
+    expert: `${n} holds back number ${index} (${what}) until it delivers ${missing.join(", ")}.`,
     source: BROADCAST,
   }),
   "out-of-turn": (n, { index, what, missing }: Early) => ({
-    eli5: `${n} does number ${index} at once, although ${missing.join(", ")} has not come yet.`,
-    expert: `Without the total order ${n} lets number ${index} (“${what}”) take effect before ${missing.join(", ")}.`,
+    eli5: `${n} lets number ${index} cut in line ahead of ${missing.join(", ")}.`,
+    expert: `With total order off, ${n} applies number ${index} (${what}) before ${missing.join(", ")}.`,
     source: BROADCAST,
     weight: "turn",
   }),
@@ -87,60 +91,60 @@ export const logEvents = {
     n,
     { to, from }: { readonly to: readonly NodeId[]; readonly from: number },
   ) => ({
-    eli5: `${n} has not heard from ${to.join(", ")} and sends them again what they lack, from number ${from} on.`,
-    expert: `${n} sends again, from number ${from} on, what ${to.join(", ")} has not acknowledged, all in one message.`,
+    eli5: `${n} hasn’t heard back from ${to.join(", ")}, so it sends the notes again.`,
+    expert: `${n} resends the unacknowledged entries to ${to.join(", ")}, starting at number ${from}.`,
     source: BROADCAST,
     weight: "detail",
   }),
   "woke-in-order": (n, { delivered }: { readonly delivered: number }) => ({
-    eli5: `${n} wakes up. What it had stuck in is still there, up to number ${delivered}.`,
-    expert: `${n} restarts from disk, having delivered everything up to ${delivered}. What was waiting for its turn comes again.`,
+    eli5: `${n} wakes up and still has every note through number ${delivered}.`,
+    expert: `${n} restarts with every entry through number ${delivered} on disk. Any buffered entries will be resent.`,
     source: BROADCAST,
   }),
   written: (n, { saw, ...write }: Write & { readonly saw: VersionVector }) => ({
-    eli5: `${n} sticks in ${format(write)}, says “done” at once, and tells the others afterwards.`,
-    expert: `${n} writes ${format(write)} to its own copy and answers. To the others it goes with its causes: ${formatVector(saw)}.`,
+    eli5: `${n} writes down ${formatValue(write.value)}, says “Okay!” and then tells the others.`,
+    expert: `${n} writes ${format(write)} locally, replies, and broadcasts it with its dependencies (${formatVector(saw)}).`,
     source: CAUSAL_MEMORY,
     weight: "detail",
   }),
   "took-effect": (n, { what }: { readonly what: readonly Write[] }) => ({
-    eli5: `${n} sticks in ${formatAll(what)}. Everything that came before it was there already.`,
-    expert: `At ${n} takes effect, all causes being here: ${formatAll(what)}.`,
+    eli5: `${n} has all the earlier news, so it writes down ${formatValues(what)}.`,
+    expert: `${n} has every dependency, so it applies ${formatAll(what)}.`,
     source: CAUSAL_MEMORY,
     weight: "detail",
   }),
   "lacks-causes": (n, { origin, missing, ...write }: WithoutCauses) => ({
-    eli5: `${n} gets ${format(write)}, but something that ${origin} had seen before is still missing here. It waits.`,
-    expert: `${n} holds ${format(write)} of ${origin} back: its causes ${missing.join(", ")} have not taken effect here.`,
+    eli5: `${n} gets ${formatValue(write.value)}, but waits for the news that came before it.`,
+    expert: `${n} holds back ${format(write)} from ${origin}, because it depends on ${missing.join(", ")}.`,
     source: CAUSAL_MEMORY,
   }),
   "too-early": (n, { origin, missing, ...write }: WithoutCauses) => ({
-    eli5: `${n} sticks in ${format(write)} at once, although what ${origin} had seen before is missing here.`,
-    expert: `Without causal delivery ${n} lets ${format(write)} of ${origin} take effect before its causes ${missing.join(", ")}.`,
+    eli5: `${n} writes down ${formatValue(write.value)} without waiting for the news that came before it.`,
+    expert: `With causal delivery off, ${n} applies ${format(write)} from ${origin} before its dependencies (${missing.join(", ")}).`,
     source: CAUSAL_MEMORY,
     weight: "turn",
   }),
   "writes-again": (n, { to, writes }: Readonly<Record<"to" | "writes", readonly string[]>>) => ({
-    eli5: `${n} has not heard from ${to.join(", ")} and sends its slips again.`,
-    expert: `${n} sends ${writes.join(", ")} again to ${to.join(", ")}, of whom they have not been acknowledged.`,
+    eli5: `${n} hasn’t heard back from ${to.join(", ")}, so it sends the notes again.`,
+    expert: `${n} resends its unacknowledged writes (${writes.join(", ")}) to ${to.join(", ")}.`,
     source: CAUSAL_MEMORY,
     weight: "detail",
   }),
   "written-here": (n, { counter, ...write }: Write & { readonly counter: number }) => ({
-    eli5: `${n} sticks in ${format(write)}, says “done” at once, and sends each of the others one slip.`,
-    expert: `${n} writes ${format(write)} to its own copy with the stamp ${counter}, answers, and sends it to everybody once.`,
+    eli5: `${n} writes down ${formatValue(write.value)}, says “Okay!” and tells the others just once.`,
+    expert: `${n} writes ${format(write)} locally with timestamp ${counter}, replies, and broadcasts it once.`,
     source: LAST_WINS,
     weight: "detail",
   }),
-  taken: (n, { from, before, ...write }: Taken) => ({
-    eli5: `A slip of ${from} comes to ${n}: ${write.key} is ${formatValue(write.value)} now.`,
-    expert: `${n} takes ${format(write)} of ${from} in place of ${formatValue(before)}.`,
+  taken: (n, { from, before, ...write }: Replacement) => ({
+    eli5: `${n} gets a note from ${from} and writes down ${formatValue(write.value)}.`,
+    expert: `${n} applies ${format(write)} from ${from}, replacing ${formatValue(before)}.`,
     source: LAST_WINS,
     weight: "detail",
   }),
-  "went-back": (n, { from, before, ...write }: Taken) => ({
-    eli5: `An older slip of ${from} comes late to ${n}, and ${n} believes it: ${write.key} is ${formatValue(write.value)} again, not ${formatValue(before)}.`,
-    expert: `${n} lets ${format(write)} of ${from}, an older stamp, take the place of ${formatValue(before)}: the weak store keeps what came last.`,
+  "went-back": (n, { from, before, ...write }: Replacement) => ({
+    eli5: `An old note from ${from} shows up late, and ${n} changes ${formatValue(before)} back to ${formatValue(write.value)}.`,
+    expert: `${n} replaces ${formatValue(before)} with the older ${format(write)} from ${from}, because the weak database keeps the last arrival.`,
     source: LAST_WINS,
     weight: "turn",
   }),
@@ -148,139 +152,133 @@ export const logEvents = {
     n,
     { from, stays, ...write }: Write & { readonly from: NodeId; readonly stays: unknown },
   ) => ({
-    eli5: `The slip “${write.key} is ${formatValue(write.value)}” brings ${n} nothing new. ${formatValue(stays)} stays.`,
-    expert: `${n} drops ${format(write)} of ${from}: its own ${formatValue(stays)} bears a stamp no older.`,
+    eli5: `${formatValue(write.value)} is old news, so ${n} keeps ${formatValue(stays)}.`,
+    expert: `${n} discards ${format(write)} from ${from}, because its timestamp isn’t higher than that of ${formatValue(stays)}.`,
     source: LAST_WINS,
     weight: "detail",
   }),
   "made-up": (n, { from, what }: { readonly from: NodeId; readonly what: readonly Write[] }) => ({
-    eli5: `${n} puts its album beside that of ${from}, and finds what it had missed: ${formatAll(what)}.`,
-    expert: `Anti-entropy: ${n} takes from ${from} what bears a newer stamp: ${formatAll(what)}.`,
+    eli5: `${n} compares signs with ${from} and finds what it missed: ${formatValues(what)}.`,
+    expert: `Through anti-entropy, ${n} gets newer values from ${from}: ${formatAll(what)}.`,
     source: EPIDEMIC,
   }),
   woke: (n) => ({
-    eli5: `${n} wakes up. What it had stuck in is still there.`,
-    expert: `${n} restarts from disk with its copies and with what it had answered. What was under way to it is lost.`,
+    eli5: `${n} wakes up, and its sign is just as it left it.`,
+    expert: `${n} restarts with its copies and its latest replies on disk.`,
     source: CAUSAL_MEMORY,
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
-
 export const invariantInfo = {
   sequential: {
     title: "Sequential consistency",
-    eli5: "Everybody sees the same story, though perhaps late.",
+    eli5: "Everyone hears the same story, even if some hear it late.",
     source: "Lamport 1979",
   },
   causal: {
     title: "Causal consistency",
-    eli5: "Nobody sees an effect without its cause.",
+    eli5: "No one hears what happened without hearing why.",
     source: "Ahamad et al. 1995; Bouajjani et al. 2017",
   },
 };
 
 export const verdicts = {
   notCausal: (description: string, count: number) => ({
-    eli5: `Somebody saw what came of something, and then not the thing itself: ${description}.`,
-    expert: `A read returns what its causal past has overwritten. ${plural(count, "{n} operation proves", "{n} operations prove")} it, each client’s in its order: ${description}.`,
+    eli5: "Someone heard the news in the wrong order.",
+    expert: `A client saw an effect without its cause. ${plural(count, "{n} operation proves", "{n} operations prove")} it: ${description}.`,
   }),
   notSequential: (description: string, count: number) => ({
-    eli5: `No single story fits what everybody saw: ${description}.`,
-    expert: `No order of all operations that keeps each client’s own explains the answers. ${plural(count, "{n} operation proves", "{n} operations prove")} it: ${description}.`,
+    eli5: "No single story fits what everyone heard.",
+    expert: `No single order explains the results. ${plural(count, "{n} operation proves", "{n} operations prove")} it: ${description}.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** Help for the inspector's rows, by name. */
 export const help = {
-  delivered: "All operations up to this number have taken effect here.",
-  log: "What not everybody is known to have delivered.",
-  seen: "How many writes of each replica have taken effect here. Each new write bears this as its causes.",
-  outbox: "Own writes that not everybody has acknowledged.",
+  delivered: "This replica has applied every operation up to this number.",
+  log: "The entries that some replica hasn’t acknowledged yet.",
+  seen: "How many of each replica’s writes this one has applied. A new write depends on all of them.",
+  outbox: "This replica’s writes that some replica hasn’t acknowledged yet.",
 };
 
-/** For rows that their name does not identify. */
+/** Help for rows whose names vary. */
 export const rowHelp = {
-  key: "The copy at hand, and the stamp of the write: its number, and where it was made.",
+  key: "The local value, followed by the write’s number and the replica that accepted it.",
 };
-
-// What each rule is for, and what history knows it by.
 
 export const rules: readonly Rule[] = [
   {
     id: TOTAL_ORDER,
     label: "total order",
-    eli5: "Strong and sequential: everybody sticks the slips in by their numbers. Without it they stick them in as they come, and the albums tell different stories.",
+    eli5: "The careful animals read their notes in number order. Without this rule, their signs can tell different stories.",
     expert:
-      "Replicas deliver what the sequencer has ordered by its numbers, without gaps. Off: each operation takes effect when it arrives, and replicas may apply two writes in opposite orders.",
+      "In the strong and sequential databases, replicas deliver operations in the sequencer’s order, with no gaps. Without this rule, two replicas can apply the same writes in opposite orders.",
     source: "Attiya & Welch 1994 (atomic broadcast)",
     realWorld:
-      "ZooKeeper (Hunt et al. 2010) orders all writes by one leader, whose channels keep the order of sending (Zab). Kafka orders within a partition alone, and not between partitions (its documentation).",
+      "ZooKeeper (Hunt et al. 2010) orders all writes through one leader over FIFO channels (Zab). Kafka’s documentation guarantees order only within a partition.",
   },
   {
     id: ORDERED_READS,
     label: "ordered reads",
-    eli5: "Strong: who asks waits for a number, too. Without it one is told at once what the album at hand says, which may be old.",
+    eli5: "Even questions have to wait in line. Without this rule, an animal just reads its own sign, which might be old.",
     expert:
-      "A read is ordered like a write and answered when its own replica delivers it. Off: it is answered from the local copy, and the store is sequentially consistent at best.",
+      "In the strong database, a read gets a sequence number just like a write. Without this rule, replicas read their local copies, and the database is only sequentially consistent.",
     source: "Attiya & Welch 1994",
     realWorld:
-      "ZooKeeper answers reads from the server at hand, which may be behind, and offers sync to clients that mind (Hunt et al. 2010). etcd’s reads are linearizable by default, and its serializable ones, from the member at hand, may be stale (its API guarantees).",
+      "ZooKeeper serves reads from the client’s server, which can lag, and offers sync to catch it up (Hunt et al. 2010). In etcd, reads are linearizable by default, but serializable reads are local and can be stale.",
   },
   {
     id: CAUSAL_DELIVERY,
     label: "causal delivery",
-    eli5: "Causal: an answer is not shown before the question that it answers. Without it, it may be.",
+    eli5: "An animal holds on to a note until the news that came before it arrives. Without this rule, you might hear an answer before its question.",
     expert:
-      "A write takes effect after all that its origin had seen, by version vector. Off: it takes effect when it arrives, and a reader may see an effect and then miss its cause.",
+      "In the causal database, a replica applies a write only after everything in its version vector. Without this rule, a client can see an effect and then miss its cause.",
     source: "Ahamad et al. 1995; Birman, Schiper & Stephenson 1991",
     realWorld:
-      "COPS (Lloyd et al. 2011) keeps it between datacentres with explicit dependencies. MongoDB’s causally consistent sessions (since 3.6) keep it for clients that pass the session’s times on.",
+      "COPS (Lloyd et al. 2011) tracks explicit dependencies between data centers. Since version 3.6, MongoDB offers causally consistent sessions, in which clients pass timestamps along.",
   },
   {
     id: ANTI_ENTROPY,
     label: "anti-entropy",
-    eli5: "Eventual: every now and then two friends put their albums side by side. Without it, who has missed a slip never learns of it.",
+    eli5: "Now and then, two animals compare signs. Without this rule, an animal who misses a note never finds out.",
     expert:
-      "At random intervals a replica sends all that it holds to another one, which merges it by stamps and sends back what is newer. Off: an update that was lost is lost, and copies stay different.",
+      "In the eventual database, each replica periodically sends its copies to a random peer, which merges them and returns any newer ones. Without this rule, a lost update is never repaired.",
     source: "Demers et al. 1987, §1.3; Terry et al. 1995",
     realWorld:
-      "Dynamo (2007, §4.7) compares replicas by Merkle trees; Cassandra leaves it to its operator to run repair regularly (its documentation). Bayou (Terry et al. 1995) has nothing else.",
+      "Dynamo (2007, §4.7) compares replicas with Merkle trees, and Cassandra’s documentation tells operators to run repair regularly. Bayou (Terry et al. 1995) spreads writes only through anti-entropy.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const storeParameter: Parameter = {
   id: STORE,
   label: "Consistency model",
-  help: "Which store the replicas keep, from the strongest to the weakest; turning it opens an empty one, for the same clients.",
+  help: "Which database the replicas run, from strongest to weakest. Changing it starts over with the same workload.",
   atStart: true,
   values: [
     {
       value: "strong",
       label: "Strong",
-      help: "Linearizable: every read and every write gets a number from the sequencer.",
+      help: "Linearizable. The sequencer orders every read and write.",
     },
     {
       value: "sequential",
       label: "Sequential",
-      help: "Writes get a number; reads are answered from the copy at hand.",
+      help: "The sequencer orders writes, and reads are local.",
     },
     {
       value: "causal",
       label: "Causal",
-      help: "Reads and writes at hand; a write takes effect elsewhere after its causes.",
+      help: "Reads and writes are local. Other replicas apply a write only after its dependencies.",
     },
     {
       value: "eventual",
       label: "Eventual",
-      help: "Reads and writes at hand; the last stamp wins, and copies are compared now and then.",
+      help: "Reads and writes are local. The higher timestamp wins, and replicas compare copies periodically.",
     },
     {
       value: "weak",
       label: "Weak",
-      help: "Reads and writes at hand; each write is sent once, and what comes last stays.",
+      help: "Reads and writes are local. Each write is sent once, and the last one to arrive wins.",
     },
   ],
 };

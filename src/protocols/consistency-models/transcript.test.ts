@@ -1,15 +1,14 @@
 /**
- * Golden transcripts: what the five stores say and do in a few set pieces, as text that is reviewed like code. A change of behaviour shows as a
- * diff of these files; `npx vitest run <path> --update` writes them anew.
+ * Golden transcripts of the five stores. A change in behavior shows up as a diff, and `--update` rewrites the files.
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import type { Store } from "./store.ts";
+import type { Store } from "./state.ts";
 import { clusterOf } from "./testing/cluster.ts";
 
 const WRITE = "at 1s client c2 write x 1";
 
-/** c2 answers what c1 has asked, and n3 does not hear n1 for a while. */
+/** c2 answers c1's question while n3 is cut off from n1. */
 const ANSWER = [
   "at 900ms cut n1-n3",
   "at 1s client c1 write x question",
@@ -24,7 +23,7 @@ test.each<[string, Store, readonly string[], number]>([
   ["strong, a write and a read", "strong", [WRITE, "at 1.1s client c3 read x"], 1.3],
   ["strong, an entry is lost", "strong", ["at 900ms cut n1>n3", WRITE, "at 1.1s heal"], 1.5],
   [
-    "strong, two numbers change places",
+    "strong, two entries are reordered",
     "strong",
     ["at 1s client c2 write x 1", "at 1.001s client c3 write x 2", "at 1.021s delay m6 20ms"],
     1.2,
@@ -38,16 +37,16 @@ test.each<[string, Store, readonly string[], number]>([
   ["sequential, a write and a read", "sequential", [WRITE, "at 1.015s client c3 read x"], 1.2],
   ["causal, the answer waits", "causal", ANSWER, 1.6],
   ["causal, the answer does not wait", "causal", ["rule causal-delivery off", ...ANSWER], 1.6],
-  ["causal, two write at once", "causal", [WRITE, "at 1s client c3 write x 2"], 1.2],
-  ["eventual, two write at once", "eventual", [WRITE, "at 1s client c3 write x 2"], 1.15],
+  ["causal, concurrent writes", "causal", [WRITE, "at 1s client c3 write x 2"], 1.2],
+  ["eventual, concurrent writes", "eventual", [WRITE, "at 1s client c3 write x 2"], 1.15],
   [
-    "eventual, a lost update is made up for",
+    "eventual, a lost update is repaired",
     "eventual",
     ["at 900ms cut n2-n3", WRITE, "at 1.1s heal"],
     2,
   ],
   [
-    "weak, an old update comes late",
+    "weak, an old update arrives late",
     "weak",
     [WRITE, "at 1.012s delay m4 60ms", "at 1.03s client c2 write x 2"],
     1.2,

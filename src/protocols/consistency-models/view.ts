@@ -1,29 +1,26 @@
-/** How replicas of the five stores show, and what goes between them. Copies of one write have one colour everywhere. */
+/** How the five stores' replicas and messages look. A value has the same color everywhere. */
 import {
   clientRenderer,
   describeOperation,
-  fingerprint,
   formatValue,
   createLegend,
   createMessageRenderer,
   onDisk,
-  plural,
+  valueColor,
   createRenderer,
   type Cell,
   type LegendEntry,
   type Message,
   type MessageStyles,
-  type NodeId,
   type NodeRenderer,
   type NodeView,
   type Operation,
   type Row,
   type StateStyle,
-  type Tag,
+  type StoredRow,
 } from "#sdk";
-import type { CausalContext, CausalDisk } from "./causality.ts";
+import type { CausalContext, CausalDisk } from "./causal-state.ts";
 import { formatVector, help, logEvents, rowHelp } from "./text.ts";
-import type { GossipContext } from "./gossip.ts";
 import type {
   Acknowledge,
   CausalUpdate,
@@ -34,38 +31,44 @@ import type {
   Submit,
   Update,
 } from "./messages.ts";
-import { isSequencer, type OrderContext, type OrderDisk } from "./order.ts";
-import type { Store, StoreDisk } from "./store.ts";
+import { isSequencer, type OrderContext, type OrderDisk } from "./ordered-state.ts";
+import type { Store, StoreContext, StoreDisk } from "./state.ts";
 import { REPLICA } from "./selectors.ts";
 
 const replica = { role: "replica", tone: "follower", shape: "circle" } as const;
-const unsettled = { role: "replica", tone: "candidate", shape: "dashed" } as const;
+const blocked = { role: "replica", tone: "candidate", shape: "dashed" } as const;
 const client: StateStyle = { role: "client", tone: "client", shape: "rounded", legend: "client" };
 
-/** How the replicas of a store show beside their copies. */
+/** The parts of a replica's appearance that depend on its store. */
 interface StoreStyle<C, D, M extends Message> {
   readonly stateStyles: Readonly<Record<string, StateStyle>>;
   readonly messages: MessageStyles<M>;
+  /** Any `rows` are buffered writes, which appear below the copies if there is room. */
   readonly view?: (replica: C) => Partial<NodeView>;
-  /** What a replica keeps beside its copies, up or down. */
-  readonly keeps?: (disk: Partial<D>) => readonly Row[];
+  /** Returns the inspector rows for what the replica has on disk besides its copies. */
+  readonly diskFields?: (disk: Partial<D>) => readonly Row[];
 }
 
-/** The presenters of all that takes part in a store. */
+/** A replica has room for one row per key. */
+const ROWS = 2;
+
+/** Creates the renderers for a store's replicas and clients. */
 function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
   stateStyles,
   messages,
   view,
-  keeps,
+  diskFields,
 }: StoreStyle<C, D, M>): Readonly<Record<string, NodeRenderer>> {
   const message = createMessageRenderer(messages);
-  const holdings = (disk: Partial<D>) => {
+  const contents = (disk: Partial<D>, buffered: readonly StoredRow[] = []) => {
     const copies = Object.entries(disk.copies ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1));
+    const rows = copies.map(([key, { value }]): StoredRow => ({ key, value: formatValue(value) }));
     return {
+      rows: [...rows, ...buffered].slice(0, ROWS),
       cells: copies.map(([key, { value, stamp }]): Cell => ({
         text: `${key} ${formatValue(value)}`,
         column: key,
-        epoch: colorOf(stamp),
+        epoch: valueColor(formatValue(value)),
         settled: true,
         title: `${key} = ${formatValue(value)}, written at ${stamp.by}`,
       })),
@@ -75,80 +78,87 @@ function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
           `${formatValue(value)} (${stamp.counter} ${stamp.by})`,
           rowHelp.key,
         ]),
-        ...(keeps?.(disk) ?? []),
+        ...(diskFields?.(disk) ?? []),
       ),
     };
   };
   return {
     [REPLICA]: createRenderer<C, D>({
       body: "database",
+      room: { rows: ROWS },
       stateStyles,
       logEvents,
       help,
       message,
-      view: (context) => ({ ...view?.(context), ...holdings(context) }),
-      down: holdings,
+      view(context) {
+        const own = view?.(context);
+        return { ...own, ...contents(context, own?.rows) };
+      },
+      down: (disk) => contents(disk),
     }),
     client: clientRenderer(message),
   };
 }
 
-function colorOf({ counter, by }: Tag): number {
-  return Math.abs(fingerprint(`${counter} ${by}`)) % 8;
+/** Gives a message the color of the value that it writes. */
+function colorOf({ value }: { readonly value?: unknown }) {
+  return value === undefined ? {} : { value: formatValue(value) };
+}
+
+/** Shows the writes that a replica has received but can't apply yet. */
+function holding(writes: readonly Pick<Operation, "key" | "value">[]): Partial<NodeView> {
+  const rows = writes.flatMap(({ key = "", value }) =>
+    value === undefined ? [] : [{ key, value: formatValue(value), pending: true }],
+  );
+  const what = writes.length === 1 ? (rows[0]?.value ?? "a read") : `${writes.length} updates`;
+  return writes.length === 0 ? {} : { rows, caption: `holding ${what}`, severity: "warning" };
 }
 
 // ── Strong and sequential ─────────────────────────────────────────────────────────────────────────────────────
 
 const sequencer = { role: "sequencer", tone: "leader", shape: "hexagon", isLeader: true } as const;
 
-const named = (who: NodeId, operation: Operation) => `${who} ${describeOperation(operation)}`;
-
 const orderStyle: StoreStyle<OrderContext, OrderDisk, Submit | Ordered | Delivered> = {
   stateStyles: {
-    settled: { ...replica, legend: "replica" },
-    waiting: { ...unsettled, legend: "replica that waits for a number" },
-    spreading: { ...replica, ring: "resend" },
+    idle: { ...replica, legend: "replica" },
+    waiting: { ...blocked, legend: "replica waiting for a number" },
+    replicating: { ...replica, ring: "resend" },
   },
   messages: {
     Submit: {
       glyph: "triangle",
       tone: "candidate",
-      label: (submit) => named(submit.client, submit.operation),
-      legend: "Submit: wants a number",
+      label: ({ operation }) => describeOperation(operation),
+      varies: ({ operation }) => colorOf(operation),
+      legend: "Submit: requests a number",
     },
     Ordered: {
       glyph: "square",
       tone: "leader",
       label({ entries: [first, ...more] }) {
-        const { index, client: who, operation } = first!;
-        return `${index}: ${named(who, operation)}${more.length === 0 ? "" : ` +${more.length}`}`;
+        const { index, operation } = first!;
+        return `#${index} ${describeOperation(operation)}${more.length === 0 ? "" : ` +${more.length}`}`;
       },
+      varies: ({ entries }) => colorOf(entries[0]!.operation),
       legend: "Ordered: a numbered operation",
     },
     Delivered: {
       glyph: "circle",
       tone: "follower",
-      label: ({ upTo }) => `up to ${upTo}`,
-      legend: "Delivered: up to this number",
+      label: ({ upTo }) => `ack #${upTo}`,
+      legend: "Delivered: an acknowledgment",
     },
   },
   view(context) {
     const { early, delivered, pending } = context;
-    const gap = early.filter(({ applied }) => !applied).length;
     return {
-      ...(isSequencer(context) ? sequencer : {}),
-      badge: {
-        text: String(delivered),
-        title: `has delivered everything up to number ${delivered}`,
-      },
-      ...(gap > 0
-        ? { caption: plural(gap, "{n} waits for its turn", "{n} wait for their turn") }
-        : pending !== null
-          ? { caption: `${pending} waits for a number` }
-          : {}),
+      ...(isSequencer(context) && { ...sequencer, caption: "sequencer" }),
+      badge: { text: `#${delivered}`, title: `has applied every operation up to #${delivered}` },
+      ...(pending !== null && { caption: "needs a number", severity: "warning" }),
+      ...holding(early.filter(({ applied }) => !applied).map(({ entry }) => entry.operation)),
     };
   },
-  keeps({ delivered = 0, log = [], last = 0 }) {
+  diskFields({ delivered = 0, log = [], last = 0 }) {
     const entries = log.map(({ index, operation }) => `${index}: ${describeOperation(operation)}`);
     return [
       ["delivered", delivered],
@@ -166,31 +176,24 @@ const orderStyle: StoreStyle<OrderContext, OrderDisk, Submit | Ordered | Deliver
 
 const causalStyle: StoreStyle<CausalContext, CausalDisk, CausalUpdate | Acknowledge> = {
   stateStyles: {
-    settled: { ...replica, legend: "replica" },
-    spreading: { ...unsettled, ring: "resend", legend: "replica whose write not everybody has" },
+    idle: { ...replica, legend: "replica" },
+    replicating: { ...replica, ring: "resend" },
   },
   messages: {
     CausalUpdate: {
       glyph: "triangle",
       tone: "candidate",
       label: ({ key, value }) => `${key} ${formatValue(value)}`,
-      legend: "a write, with its causes",
+      varies: colorOf,
+      legend: "a write, with its dependencies",
     },
-    Acknowledge: { glyph: "circle", tone: "follower", label: "has it", legend: "Acknowledge" },
+    Acknowledge: { glyph: "circle", tone: "follower", label: "ack", legend: "Acknowledge" },
   },
-  view({ seen, waiting }) {
-    const count = Object.values(seen).reduce((sum, value) => sum + value, 0);
-    const lacking = waiting.filter(({ applied }) => !applied).length;
-    return {
-      badge: { text: String(count), title: plural(count, "{n} write seen", "{n} writes seen") },
-      ...(lacking > 0
-        ? { caption: plural(lacking, "{n} waits for its causes", "{n} wait for their causes") }
-        : {}),
-    };
-  },
-  keeps({ seen = {}, outbox = [] }) {
+  view: ({ waiting }) =>
+    holding(waiting.filter(({ applied }) => !applied).map(({ update }) => update)),
+  diskFields({ seen = {}, outbox = [] }) {
     const writes = outbox.map(
-      ({ origin, number, key, value }) => `${origin}.${number} ${key} ${formatValue(value)}`,
+      ({ origin, number, key, value }) => `${origin}:${number} ${key} ${formatValue(value)}`,
     );
     return [
       ["seen", formatVector(seen)],
@@ -201,9 +204,9 @@ const causalStyle: StoreStyle<CausalContext, CausalDisk, CausalUpdate | Acknowle
 
 // ── Eventual and weak ─────────────────────────────────────────────────────────────────────────────────────────
 
-const gossipStyle: StoreStyle<GossipContext, StoreDisk, Update | Compare | Newer> = {
+const gossipStyle: StoreStyle<StoreContext, StoreDisk, Update | Compare | Newer> = {
   stateStyles: {
-    telling: { ...replica, legend: "replica" },
+    broadcasting: { ...replica, legend: "replica" },
     comparing: { ...replica, ring: "round" },
   },
   messages: {
@@ -211,35 +214,36 @@ const gossipStyle: StoreStyle<GossipContext, StoreDisk, Update | Compare | Newer
       glyph: "triangle",
       tone: "candidate",
       label: ({ key, copy }) => `${key} ${formatValue(copy.value)}`,
+      varies: ({ copy }) => colorOf(copy),
       legend: "Update: a write, sent once",
     },
     Compare: {
       glyph: "ring",
       tone: "leader",
       label: "compare",
-      legend: "Compare: all that a replica has",
+      legend: "Compare: a replica’s copies",
     },
     Newer: {
       glyph: "star",
       tone: "leader",
       label: ({ copies }) => `newer: ${Object.keys(copies).join(", ")}`,
-      legend: "Newer: what it lacked",
+      legend: "Newer: the copies that it was missing",
     },
   },
 };
 
 // ── All five ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-interface Shown {
+interface StoreView {
   readonly renderers: Readonly<Record<string, NodeRenderer>>;
   readonly legend: readonly LegendEntry[];
 }
 
-const ordered: Shown = {
+const ordered: StoreView = {
   renderers: renderersOf(orderStyle),
   legend: createLegend(
     [
-      { sequencer: { ...sequencer, legend: "sequencer: gives numbers" } },
+      { sequencer: { ...sequencer, legend: "sequencer: orders operations" } },
       orderStyle.stateStyles,
       { client },
     ],
@@ -249,7 +253,7 @@ const ordered: Shown = {
 const gossip = renderersOf(gossipStyle);
 const { Update } = gossipStyle.messages;
 
-export const styles: Readonly<Record<Store, Shown>> = {
+export const styles: Readonly<Record<Store, StoreView>> = {
   strong: ordered,
   sequential: ordered,
   causal: {

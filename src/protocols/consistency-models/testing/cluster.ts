@@ -1,13 +1,13 @@
-/** Three replicas of a store and a client at each, who ask by hand, for the tests of this protocol. n1 is the sequencer. */
+/** A test cluster of three replicas, each with a client that sends only scripted requests. n1 is the sequencer. */
 import { dataOperations, lesson, MILLISECOND, SECOND, type LessonScenario } from "#sdk";
 import { storeClient, type StoreClientConfig } from "../client.ts";
 import { consistency } from "../invariants.ts";
 import { rules } from "../text.ts";
-import { stores } from "../lesson.ts";
-import type { ReplicaConfig, Store } from "../store.ts";
+import { stores } from "../stores.ts";
+import type { ReplicaConfig, Store } from "../state.ts";
 import { REPLICA } from "../selectors.ts";
 
-/** Messages take 10 ms. */
+/** Creates the cluster for a store. Every message takes 10 ms. */
 export function clusterOf(store: Store): LessonScenario {
   const config: ReplicaConfig = {
     store,

@@ -1,16 +1,15 @@
-/** What a lesson on the five stores is made of: which machine keeps which store, its timers, the knob, the rules. */
+/** Maps each of the five stores to its machine, timers, renderers, and legend. */
 import { clientTimers } from "#sdk";
 import { causalReplica } from "./causal-machine.ts";
 import { gossipReplica } from "./gossip-machine.ts";
 import { orderedReplica } from "./ordered-machine.ts";
-import type { Store } from "./store.ts";
+import type { Store } from "./state.ts";
 import { styles } from "./view.ts";
 
-const ordered = { behavior: orderedReplica, timers: ["resend", ...clientTimers] };
+const ordered = { behavior: orderedReplica, timers: ["resend", "timeout", ...clientTimers] };
 const causal = { behavior: causalReplica, timers: ["resend", ...clientTimers] };
 const gossip = { behavior: gossipReplica, timers: ["round", ...clientTimers] };
 
-/** What a lesson with each store is made of. */
 export const stores = {
   strong: { ...ordered, ...styles.strong },
   sequential: { ...ordered, ...styles.sequential },

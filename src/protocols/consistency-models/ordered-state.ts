@@ -1,77 +1,66 @@
 /**
- * Total order broadcast by a fixed sequencer, as pure functions: it gives each operation a number, and every replica delivers them in the
- * order of numbers. Attiya & Welch (1994) build both stores on such a broadcast: ordering reads too makes it linearizable, answering
- * them at once makes it sequentially consistent.
+ * The state and pure functions for total order broadcast with a fixed sequencer. Attiya and Welch (1994) build two
+ * stores on such a broadcast: ordering reads too gives linearizability, and local reads give sequential consistency.
  */
 import { ruleOn, type Boot, type NodeId, type Received } from "#sdk";
 import type { Copies, Delivered, Entry, Ordered, Submit } from "./messages.ts";
 import {
-  answering,
-  EMPTY,
-  replyTo,
-  selfOf,
+  recordReply,
+  initialStoreContext,
   TOTAL_ORDER,
   type StoreContext,
   type StoreDisk,
-} from "./store.ts";
+} from "./state.ts";
 
-/** An entry that came before its turn. */
+/** An entry that arrived before its turn. */
 interface Early {
   readonly entry: Entry;
-  /** It has taken effect all the same. */
+  /** Whether it was applied anyway, because total order is off. */
   readonly applied: boolean;
 }
 
 export interface OrderDisk extends StoreDisk {
   /** All entries up to this number have been delivered here. */
   readonly delivered: number;
-  /** The sequencer's: the last number that it has given. */
+  /** The last number assigned. Only the sequencer uses it. */
   readonly last: number;
-  /** The sequencer's: by client, the last operation that has a number. */
+  /** Each client's last operation that got a number. Only the sequencer uses it. */
   readonly ordered: Readonly<Record<NodeId, number>>;
-  /** The sequencer's: entries that not everybody has delivered, the oldest first. */
+  /** The entries that some peer hasn't acknowledged, oldest first. Only the sequencer uses it. */
   readonly log: readonly Entry[];
 }
 
 export interface OrderContext extends OrderDisk, StoreContext {
-  /** By number. A crash forgets them; they come again. */
+  /** The buffered entries. A crash loses them, and the sequencer resends them. */
   readonly early: readonly Early[];
-  /** The sequencer's: up to where each other replica is known to have delivered. */
+  /** The last number that each peer acknowledged. Only the sequencer uses it. */
   readonly known: Readonly<Record<NodeId, number>>;
-  /** The client whose operation is to be ordered and has not been delivered here; null when none. */
+  /** The client whose operation was submitted but hasn't been delivered here, or null. */
   readonly pending: NodeId | null;
-  /** The sequencer's: the last number given when it looked for what to send again. Later entries may be on their way still. */
-  readonly looked: number;
-  /** What the last step delivered. */
+  /** The last number that existed at the sequencer's previous resend. Later entries may still be in flight. */
+  readonly resendUpTo: number;
+  /** The entries that the last step delivered. */
   readonly latest: readonly Entry[];
 }
 
-/** What a step changes of it. */
 type Change = Partial<OrderContext>;
 
-/** So many entries at most go again to one replica at a time. */
+/** The maximum number of entries to resend to one peer at a time. */
 const BATCH = 200;
 
 export function initialOrderContext(boot: Boot): OrderContext {
   return {
-    ...EMPTY,
+    ...initialStoreContext(boot),
     ...{ delivered: 0, last: 0, ordered: {}, log: [] },
-    ...(boot.disk as Partial<OrderDisk>),
-    ...selfOf(boot),
-    ...{ early: [], known: {}, pending: null, looked: 0, latest: [] },
+    ...{ early: [], known: {}, pending: null, resendUpTo: 0, latest: [] },
   };
-}
-
-export function orderOnDisk(context: OrderContext) {
-  const { copies, answered, delivered, last, ordered, log } = context;
-  return { copies, answered, delivered, last, ordered, log };
 }
 
 export function isSequencer({ id, config }: OrderContext): boolean {
   return id === config.sequencer;
 }
 
-/** The sequencer gives a number. It delivers what it orders at once, being in order with itself. */
+/** Assigns the next number to an operation, which the sequencer itself can deliver immediately. */
 export function order(
   context: OrderContext,
   origin: NodeId,
@@ -87,13 +76,13 @@ export function order(
   };
 }
 
-/** What some entries come to, one after the other, and whom they answer. */
+/** Applies entries in order, and records a reply for each one that this replica submitted. */
 function effectsOf(context: OrderContext, entries: readonly Entry[]): Change {
   let { copies, answered, pending } = context;
   for (const { index, origin, client, op, operation } of entries) {
     if (operation.f === "write") copies = written(copies, operation, index, origin);
     if (origin !== context.id) continue;
-    ({ answered } = answering({ copies, answered }, { from: client, op, operation }));
+    ({ answered } = recordReply({ copies, answered }, { from: client, op, operation }));
     if (pending === client) pending = null;
   }
   return { copies, answered, pending, latest: entries };
@@ -108,7 +97,7 @@ function written(
   return { ...copies, [key]: { value, stamp: { counter: index, by: origin } } };
 }
 
-/** Takes entries in, and delivers what is due: all that follow without a gap; or, without the order, those that are new at once. */
+/** Buffers entries and delivers all that follow without a gap. With total order off, it delivers every new entry. */
 export function receive(context: OrderContext, { entries }: Ordered): Change {
   let { early, delivered } = context;
   const due: Entry[] = [];
@@ -130,7 +119,7 @@ export function receive(context: OrderContext, { entries }: Ordered): Change {
   return { early, delivered, ...effectsOf(context, due) };
 }
 
-/** Numbers that are missing before an entry can be delivered. */
+/** Returns up to four numbers that have to arrive before entry `index` can be delivered. */
 export function missingBefore({ delivered, early }: OrderContext, index: number): number[] {
   const here = new Set(early.map(({ entry }) => entry.index));
   const missing: number[] = [];
@@ -139,28 +128,21 @@ export function missingBefore({ delivered, early }: OrderContext, index: number)
   return missing;
 }
 
-/** The answers to own clients among what has just been delivered. */
-export function repliesDue(context: OrderContext) {
-  return context.latest
-    .filter(({ origin }) => origin === context.id)
-    .map(({ client }) => replyTo(context, { from: client }));
-}
-
-/** The sequencer learns how far another replica has come; what all have delivered leaves the log. */
+/** Records a peer's acknowledgment and drops the entries that every peer has delivered. */
 export function learnDelivered(
   { known, log, peers }: OrderContext,
   { from, upTo }: Received<Delivered>,
 ): Change {
-  const learnt = { ...known, [from]: Math.max(known[from] ?? 0, upTo) };
-  const everybody = Math.min(...peers.map((peer) => learnt[peer] ?? 0));
-  return { known: learnt, log: log.filter(({ index }) => index > everybody) };
+  const updated = { ...known, [from]: Math.max(known[from] ?? 0, upTo) };
+  const acknowledged = Math.min(...peers.map((peer) => updated[peer] ?? 0));
+  return { known: updated, log: log.filter(({ index }) => index > acknowledged) };
 }
 
-/** What goes again, and to whom. */
-export function unacknowledged({ peers, log, known, looked }: OrderContext) {
+/** Returns the entries to resend, as one message per peer. */
+export function unacknowledged({ peers, log, known, resendUpTo }: OrderContext) {
   return peers.flatMap((to) => {
     const entries = log
-      .filter(({ index }) => index <= looked && index > (known[to] ?? 0))
+      .filter(({ index }) => index <= resendUpTo && index > (known[to] ?? 0))
       .slice(0, BATCH);
     const message: Ordered = { type: "Ordered", entries };
     return entries.length === 0 ? [] : [{ to, message }];

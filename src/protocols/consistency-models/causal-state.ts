@@ -1,6 +1,6 @@
 /**
- * Causal broadcast, as pure functions: a write bears what its origin had seen, by version vector, and takes effect after all of that
- * (Ahamad, Neiger, Burns, Kohli & Hutto 1995, figure 3; the delivery rule is that of Birman, Schiper & Stephenson 1991).
+ * The causal store's state and pure functions. Each write carries a version vector of its dependencies and is applied
+ * only after them (Ahamad et al. 1995, figure 3). The delivery rule is from Birman, Schiper, and Stephenson (1991).
  */
 import {
   advance,
@@ -15,63 +15,56 @@ import {
 } from "#sdk";
 import type { Acknowledge, CausalUpdate, Copies } from "./messages.ts";
 import {
-  answering,
+  recordReply,
   CAUSAL_DELIVERY,
-  EMPTY,
-  selfOf,
+  initialStoreContext,
   type StoreContext,
   type StoreDisk,
-} from "./store.ts";
+} from "./state.ts";
 
-/** An update whose causes are missing. */
+/** A buffered update whose dependencies are missing. */
 interface Waiting {
   readonly update: CausalUpdate;
-  /** It has taken effect all the same. */
+  /** Whether it was applied anyway, because causal delivery is off. */
   readonly applied: boolean;
 }
 
 export interface CausalDisk extends StoreDisk {
-  /** How many writes of each replica have taken effect here, its own among them: always all of its first ones. */
+  /** How many of each replica's writes have been applied here, with no gaps. It includes this replica's own. */
   readonly seen: VersionVector;
-  /** Own writes that not everybody has acknowledged, the oldest first. */
+  /** This replica's writes that some peer hasn't acknowledged, oldest first. */
   readonly outbox: readonly CausalUpdate[];
 }
 
 export interface CausalContext extends CausalDisk, StoreContext {
-  /** What each other replica is known to have seen. A crash forgets it; they send it again. */
+  /** The latest known version vector of each peer. It's rebuilt from acknowledgments after a crash. */
   readonly known: Readonly<Record<NodeId, VersionVector>>;
-  /** A crash forgets them; they come again. */
+  /** The buffered updates. A crash loses them, and their origins resend them. */
   readonly waiting: readonly Waiting[];
-  /** The number of its last write when it looked for what to send again. Later ones may be on their way still. */
-  readonly looked: number;
-  /** What the last step let take effect. */
+  /** The last write that existed at the previous resend. Later writes may still be in flight. */
+  readonly resendUpTo: number;
+  /** The updates that the last step applied. */
   readonly latest: readonly CausalUpdate[];
 }
 
-/** What a step changes of it. */
 type Change = Partial<CausalContext>;
 
-/** So many updates go again to one replica at a time. */
+/** The maximum number of updates to resend to one peer at a time. */
 const BURST = 24;
 
 export function initialCausalContext(boot: Boot): CausalContext {
-  return {
-    ...EMPTY,
-    ...{ seen: {}, outbox: [] },
-    ...(boot.disk as Partial<CausalDisk>),
-    ...selfOf(boot),
-    ...{ known: {}, waiting: [], looked: 0, latest: [] },
-  };
+  const empty = { seen: {}, outbox: [], known: {}, waiting: [], resendUpTo: 0, latest: [] };
+  return { ...initialStoreContext(boot), ...empty };
 }
 
-/** Writes here and now, and answers; the others hear of it afterwards. */
+/** Applies a client's write locally, records the reply, and queues the write for the peers. */
 export function writeCausally(context: CausalContext, request: Received<ClientRequest>): Change {
   const { id, seen, copies, outbox } = context;
   const { key = "", value = null } = request.operation;
   const number = (seen[id] ?? 0) + 1;
   const update: CausalUpdate = { type: "CausalUpdate", origin: id, number, saw: seen, key, value };
   return {
-    ...answering(context, request),
+    ...recordReply(context, request),
     copies: written(copies, update),
     seen: advance(seen, id, number),
     outbox: [...outbox, update],
@@ -82,14 +75,16 @@ function written(copies: Copies, { key, value, origin, number }: CausalUpdate): 
   return { ...copies, [key]: { value, stamp: { counter: number, by: origin } } };
 }
 
-/** How an update stands to what has been seen here: it has taken effect, may do so now, or lacks causes. */
+/** Classifies an update as already applied, ready to apply, or missing dependencies. */
 export function readiness(seen: VersionVector, { origin, number, saw }: CausalUpdate) {
   const has = seen[origin] ?? 0;
-  if (number <= has) return "copy";
+  if (number <= has) return "duplicate";
   return number === has + 1 && covers(seen, saw) ? "ready" : "early";
 }
 
-/** Takes an update in, and lets take effect what may: all whose causes are here; or, without causal delivery, this one at once. */
+/**
+ * Buffers an update and applies every buffered update that is ready. With causal delivery off, it's applied regardless.
+ */
 export function receiveCausal(context: CausalContext, update: CausalUpdate): Change {
   let { copies, seen, waiting } = context;
   const latest: CausalUpdate[] = [];
@@ -97,13 +92,13 @@ export function receiveCausal(context: CausalContext, update: CausalUpdate): Cha
     copies = written(copies, ready);
     latest.push(ready);
   };
-  const loose = !ruleOn(context, CAUSAL_DELIVERY) && readiness(seen, update) === "early";
+  const applyEarly = !ruleOn(context, CAUSAL_DELIVERY) && readiness(seen, update) === "early";
   const isHere = waiting.some(
     ({ update: { origin, number } }) => origin === update.origin && number === update.number,
   );
   if (!isHere) {
-    if (loose) apply(update);
-    waiting = [...waiting, { update, applied: loose }];
+    if (applyEarly) apply(update);
+    waiting = [...waiting, { update, applied: applyEarly }];
   }
   for (;;) {
     const next = waiting.find((entry) => readiness(seen, entry.update) === "ready");
@@ -112,36 +107,36 @@ export function receiveCausal(context: CausalContext, update: CausalUpdate): Cha
     waiting = waiting.filter((entry) => entry !== next);
     if (!next.applied) apply(next.update);
   }
-  // Its origin has seen its causes, too.
+  // The update also shows that its origin has applied all of its dependencies.
   const has = advance(update.saw, update.origin, update.number);
   return { copies, seen, waiting, latest, ...learn(context, { from: update.origin, seen: has }) };
 }
 
-/** The first few causes that are missing here: `n1.3`. */
+/** Returns the latest missing dependency from each replica, such as `n1:3` for the third write at n1. */
 export function missingCauses(
   seen: VersionVector,
   { origin, number, saw }: CausalUpdate,
 ): string[] {
   return Object.entries({ ...saw, [origin]: number - 1 })
     .filter(([source, count]) => (seen[source] ?? 0) < count)
-    .map(([source, count]) => `${source}.${count}`);
+    .map(([source, count]) => `${source}:${count}`);
 }
 
-/** Learns what another replica has seen; own writes that everybody has seen are done with. */
+/** Records a peer's version vector and drops the writes that every peer has acknowledged. */
 export function learn(
   { known, outbox, peers, id }: CausalContext,
   { from, seen }: Pick<Received<Acknowledge>, "from" | "seen">,
 ): Pick<CausalContext, "known" | "outbox"> {
-  const learnt = { ...known, [from]: join(known[from] ?? {}, seen) };
-  const everybody = Math.min(...peers.map((peer) => learnt[peer]?.[id] ?? 0));
-  return { known: learnt, outbox: outbox.filter(({ number }) => number > everybody) };
+  const updated = { ...known, [from]: join(known[from] ?? {}, seen) };
+  const acknowledged = Math.min(...peers.map((peer) => updated[peer]?.[id] ?? 0));
+  return { known: updated, outbox: outbox.filter(({ number }) => number > acknowledged) };
 }
 
-/** Own writes that are sent again, each to those that have not acknowledged it. */
-export function unacknowledged({ id, peers, outbox, known, looked }: CausalContext) {
+/** Returns the writes to resend, each addressed to a peer that hasn't acknowledged it. */
+export function unacknowledged({ id, peers, outbox, known, resendUpTo }: CausalContext) {
   return peers.flatMap((to) =>
     outbox
-      .filter(({ number }) => number <= looked && number > (known[to]?.[id] ?? 0))
+      .filter(({ number }) => number <= resendUpTo && number > (known[to]?.[id] ?? 0))
       .slice(0, BURST)
       .map((update) => ({ to, message: update })),
   );

@@ -1,4 +1,4 @@
-/** The five stores: their names, their rules, and what every replica of any of them keeps and answers. */
+/** The five stores' names and rules, and the state and reply logic that all replicas share. */
 import type {
   Boot,
   ClientReply,
@@ -11,41 +11,41 @@ import type {
 } from "#sdk";
 import type { Copies } from "./messages.ts";
 
-/** The knob that chooses the store, and its values from the strongest on. */
+/** The parameter that selects the store. Its values are listed from strongest to weakest. */
 export const STORE = "store";
 export const STORES = ["strong", "sequential", "causal", "eventual", "weak"] as const;
 export type Store = (typeof STORES)[number];
 
-/** Off: what the sequencer has numbered takes effect as it comes. Strong and sequential. */
+/** Without this rule, the strong and sequential stores apply entries in arrival order. */
 export const TOTAL_ORDER = "total-order";
-/** Off: a read is answered from the copy at hand, as in the sequential store. Strong. */
+/** Without this rule, the strong store reads the local copy, as the sequential store does. */
 export const ORDERED_READS = "ordered-reads";
-/** Off: a write takes effect as it comes, whether its causes are here or not. Causal. */
+/** Without this rule, the causal store applies writes in arrival order. */
 export const CAUSAL_DELIVERY = "causal-delivery";
-/** Off: a write that was lost on its way is never made up for. Eventual. */
+/** Without this rule, the eventual store never repairs a lost write. */
 export const ANTI_ENTROPY = "anti-entropy";
 
-/** A replica's parameters. Times are local µs. */
+/** A replica's configuration. Times are simulated µs on its clock. */
 export interface ReplicaConfig {
   readonly store: Store;
-  /** Who gives numbers. */
+  /** The replica that orders operations. */
   readonly sequencer: NodeId;
-  /** How long it waits for acknowledgements before it sends again. */
+  /** How long the replica waits for acknowledgments before it resends. */
   readonly resend: Micros;
-  /** A client that has not asked again for so long has given up. */
+  /** How long a client can be silent before the replica assumes that it gave up. */
   readonly timeout: Micros;
-  /** Pause between two rounds of anti-entropy. */
+  /** The range of the pause between two rounds of anti-entropy. */
   readonly roundLow: Micros;
   readonly roundHigh: Micros;
 }
 
-/** A client's last request that has been answered here, and the answer. */
+/** The last request from a client that this replica answered, with the reply. */
 interface Answered {
   readonly op: number;
   readonly reply: ClientReply;
 }
 
-/** What a crash leaves in place, in every store. */
+/** The state that survives a crash in every store. */
 export interface StoreDisk {
   readonly copies: Copies;
   readonly answered: Readonly<Record<NodeId, Answered>>;
@@ -60,12 +60,12 @@ export interface StoreContext extends StoreDisk {
 
 export const EMPTY: StoreDisk = { copies: {}, answered: {} };
 
-/** What a replica knows of itself as it wakes up. */
-export function selfOf({ id, peers, settings, config }: Boot): Omit<StoreContext, keyof StoreDisk> {
-  return { id, peers, config: config as ReplicaConfig, rules: settings.rules };
+/** Returns the context that a replica of any store starts with. */
+export function initialStoreContext({ id, peers, settings, config }: Boot): StoreContext {
+  return { ...EMPTY, id, peers, config: config as ReplicaConfig, rules: settings.rules };
 }
 
-/** The answer to an operation: a read's is the copy at hand. */
+/** Builds the reply to an operation. A read returns the local copy. */
 function answer(copies: Copies, op: number, { f, key = "" }: Operation): ClientReply {
   const reply = { type: "ClientReply", op, ok: true, leader: null } as const;
   return f === "read"
@@ -73,14 +73,14 @@ function answer(copies: Copies, op: number, { f, key = "" }: Operation): ClientR
     : { ...reply, value: null };
 }
 
-/** What a client asks, under its name. */
+/** A client's request, with its sender. */
 type IncomingRequest = Pick<Received<ClientRequest>, "from" | "op" | "operation">;
 
 /**
- * Answers a client, and remembers that it has: a request that comes again gets the same answer again.
- * @param about what else the answer says
+ * Builds the reply to a request and records it, so that a duplicate request gets the same reply. `about` adds details
+ * to it.
  */
-export function answering(
+export function recordReply(
   { answered, copies }: StoreDisk,
   { from, op, operation }: IncomingRequest,
   about?: ClientReply["about"],
@@ -89,16 +89,16 @@ export function answering(
   return { answered: { ...answered, [from]: { op, reply } } };
 }
 
-/** The answer that a client has been given last. */
-export function replyTo({ answered }: StoreDisk, { from }: Pick<IncomingRequest, "from">) {
-  return { to: from, message: answered[from]!.reply };
+/** Returns the latest reply that was recorded for a client. */
+export function lastReply({ answered }: StoreDisk, client: NodeId): ClientReply {
+  return answered[client]!.reply;
 }
 
-/** How a request stands to what its client has been answered. */
+/** Guards that compare a request with the last one that the replica answered for that client. */
 export const requestGuards = {
-  "older than answered": ({ answered }: StoreDisk, { from, op }: IncomingRequest) =>
+  "outdated request": ({ answered }: StoreDisk, { from, op }: IncomingRequest) =>
     op < (answered[from]?.op ?? 0),
-  "answered before": ({ answered }: StoreDisk, { from, op }: IncomingRequest) =>
+  "duplicate request": ({ answered }: StoreDisk, { from, op }: IncomingRequest) =>
     op === answered[from]?.op,
 };
 
