@@ -1,17 +1,21 @@
 import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
+/** Returns the requests of a client that writes each of the space-separated values to `key` and reads it back. */
+const writes = (key: string, values: string) =>
+  values.split(" ").flatMap((value) => [`write ${key} ${value}`, `read ${key}`]);
+
 export const lab: LabGuide = {
   about: {
-    five: "Each café has a bulletin board, and notes spread slowly between them. A card in your pocket lists the notes you’ve written and seen.",
+    five: "Each place in town has a bulletin board, and notes spread slowly between them. Your ticket says which notes you’ve written and seen.",
     student:
       "Clients send each request to a random server, and servers are only [eventually consistent](term:eventual-consistency). A session tracks what its client has read and written, so servers know when they’re behind.",
   },
   mainSetting: { rule: "read-your-writes" },
   traffic: workloadTraffic,
   requests: {
-    c1: ["write day {value}", "read day"],
-    c2: ["write cake {value}", "read cake"],
-    c3: ["write music {value}", "read music"],
+    c1: writes("day", "Today Later Never"),
+    c2: writes("cake", "Apple Peach Fudge"),
+    c3: writes("music", "Disco Blues Opera"),
   },
   window: 3 * SECOND,
   stuckAfter: 500 * MILLISECOND,
@@ -20,32 +24,38 @@ export const lab: LabGuide = {
     {
       down: "server",
       text: {
-        five: "If one café is closed, you can go read at another. But if only the closed café has a note you need, you have to wait.",
+        five: "If one place is closed, you can read the board at another. But if only the closed place has a note you need, you have to wait.",
         student:
           "A read moves on to another server, but a write sent to a crashed server times out. If a session needs a write that only that server has, its requests wait.",
+        expert:
+          "A session is available only if a reachable server can cover its vectors. Reads fail over, but writes don’t, because two servers could both apply one.",
       },
     },
     {
       fault: "network",
       text: {
-        five: "A waiter who’s missing a note you need has to phone another café. If the call can’t get through, the waiter can’t help you.",
+        five: "A clerk who’s missing a note you need has to call around. If the call can’t get through, the clerk can’t help you.",
         student:
           "A server that lacks a write that the session requires must fetch it first. If it can’t reach a server with that write, it doesn’t answer.",
+        expert:
+          "Session guarantees are available during a partition only to sticky clients. A session that crosses the partition blocks until its dependencies arrive.",
       },
     },
     {
       settings: { "read-your-writes": "off" },
       text: {
-        five: "The waiter doesn’t check for your own notes before showing you the board. The note you just wrote might be missing.",
+        five: "The clerk doesn’t check for your own notes before showing you the board. The note you just wrote might be missing.",
         student:
           "Without read your writes, a server answers even if it lacks the client’s own writes. A client can write a value and then read the old one.",
       },
     },
     {
       text: {
-        five: "The waiter checks your card. If the board is missing one of your notes, the waiter phones for it first.",
+        five: "The clerk checks your ticket. If the board is missing one of your notes, the clerk calls for it first.",
         student:
-          "Each request carries a [version vector](term:version-vector). A server that lacks the client’s own writes fetches them before it answers a read.",
+          "Each request carries a [version vector](term:version-vector), and a server that’s behind it catches up first. A read can still miss another client’s newest write.",
+        expert:
+          "A server runs a request only once its [version vector](term:version-vector) covers the session’s. That orders each session’s operations, but it doesn’t prevent stale reads across sessions.",
       },
     },
   ],
@@ -53,9 +63,9 @@ export const lab: LabGuide = {
     {
       done: "client",
       text: {
-        five: "Click c1 to pin up a note, then click again to look for it. Is it there?",
+        five: "Click Mia to pin up a note, then click again to look for it. Is it there?",
         student:
-          "Click c1 to write, then click it again to read. Does the server have to catch up first?",
+          "Click c1 to write, then click again to read. Does the server have to catch up first?",
       },
     },
     {
@@ -68,7 +78,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Turn the rule back on and click n1 to close that café. Who has to wait?",
+        five: "Turn the rule back on and close the Bakery. Who has to wait?",
         student: "Turn the rule back on and crash n1. Which requests have to wait?",
       },
     },

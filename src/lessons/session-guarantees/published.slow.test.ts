@@ -1,4 +1,4 @@
-/** What a session meets at servers drawn by lot, counted against the formulas; and what a judge of whole histories says of the guarantees. */
+/** Compares the measured anomaly rates with the formulas, and checks the guarantees with the offline checker. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { MINUTE, register, SECOND, type Micros } from "#sdk";
@@ -23,7 +23,7 @@ function played(text: string, until: Micros) {
 const counted = (lines: readonly string[], until: Micros) =>
   played([`scenario ${scenario.id}`, ...lines].join("\n"), until);
 
-/** Four standard deviations of a share that was measured so often. */
+/** Returns four standard deviations for a proportion with this many samples. */
 const tolerance = (share: number, times: number) => 4 * Math.sqrt((share * (1 - share)) / times);
 
 function expectShare(part: number, all: number, expected: number): void {
@@ -31,13 +31,13 @@ function expectShare(part: number, all: number, expected: number): void {
   expect(Math.abs(part / all - expected)).toBeLessThan(tolerance(expected, all));
 }
 
-/** A server that catches up for one session learns of the others' writes, too. So no session may ask for anything. */
+/** A server that catches up for one session also gets the other sessions' writes, so every rule must be off. */
 const WITHOUT = scenario.rules.map(({ id }) => `rule ${id} off`);
 
 test.each([
   ["3", 0.666667],
   ["5", 0.8],
-])("of %s servers, right after a write, all but one miss it", (servers, expected) => {
+])("with %s servers, (n − 1)/n of the reads right after a write miss it", (servers, expected) => {
   const { missed, reads } = counted(
     [...WITHOUT, "set spreading 60", `set servers ${servers}`],
     5 * MINUTE,
@@ -46,15 +46,15 @@ test.each([
   expectShare(missed, reads, expected);
 });
 
-test("with the guarantee none misses it", () => {
+test("with read your writes, no read misses the write", () => {
   const { missed, reads } = counted(["set spreading 60"], 5 * MINUTE);
   expect(reads).toBeGreaterThan(700);
   expect(missed).toBe(0);
 });
 
 test.each([
-  ["2-by-lot-3", 67],
-  ["2-by-lot-5", 79],
+  ["2-random-3", 67],
+  ["2-random-5", 79],
   ["3-none-missed", 0],
 ])("%s measures what its scene says", (name, percent) => {
   const text = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
@@ -62,10 +62,10 @@ test.each([
   expect(Math.round((100 * missed) / reads)).toBe(percent);
 });
 
-/** Operations by hand, one after the other. */
+/** The setup for scripted operations that run one at a time. */
 const SLOWLY = ["set workload off", "latency all 1ms", ...WITHOUT];
 
-test("one mean spreading time later a quarter misses it", () => {
+test("after one mean lag, a quarter of the reads miss the write", () => {
   const lines = Array.from({ length: 1_000 }, (_, i) => [
     `at ${2 * i + 1}s client c1 write day ${i}`,
     `at ${2 * i + 2}s client c1 read day`,
@@ -75,7 +75,7 @@ test("one mean spreading time later a quarter misses it", () => {
   expectShare(missed, reads, missing(3, 1));
 });
 
-test("of pairs of reads, two in nine go back while one server has the new value", () => {
+test("two in nine pairs of reads go backward while one server has the new value", () => {
   const lines = Array.from({ length: 4_000 }, (_, i) => `at ${i + 100}0ms client c2 read day`);
   const apart = ["at 0s cut n1-n2", "at 0s cut n1-n3", "at 10ms client c1 write day new via n1"];
   const run = play(scenario, [...SLOWLY, ...apart, ...lines].join("; "), 50);
@@ -84,11 +84,11 @@ test("of pairs of reads, two in nine go back while one server has the new value"
     .flatMap(({ type, node, data }) => (type === "return" && node === "c2" ? [data.value] : []));
   const back = values.filter((value, i) => value !== "new" && values[i - 1] === "new").length;
   expect(backwards(3)).toBeCloseTo(0.222222, 6);
-  // Each read but the first makes a pair with the one before.
+  // Every read except the first forms a pair with the previous one.
   expectShare(back, lines.length - 1, backwards(3));
 });
 
-test("a judge of whole histories finds every guarantee kept", () => {
+test("the offline checker confirms every guarantee", () => {
   for (let seed = 1; seed <= 5; seed++) {
     const end = 20 * SECOND;
     const steps = randomFaults(scenario, seed, end);
@@ -103,13 +103,13 @@ test("a judge of whole histories finds every guarantee kept", () => {
   }
 });
 
-test("a write from before a client’s crash is not its new session’s own", () => {
+test("a write from before a client’s crash doesn’t belong to its new session", () => {
   const write = ["set workload off", "set spreading 60", "at 1s client c1 write day Sunday via n1"];
   const read = ["at 1.2s crash c1", "at 1.3s restart c1", "at 1.4s client c1 read day via n2"];
   expect(counted([...write, ...read], 2 * SECOND).missed).toBe(0);
 });
 
-test("faster spreading takes effect at once", () => {
+test("a shorter lag takes effect immediately", () => {
   const write = [...SLOWLY, "set spreading 60", "at 1s client c1 write day Sunday via n1"];
   const read = ["at 2s set spreading 1", "at 7s client c1 read day via n2"];
   expect(counted([...write, ...read], 8 * SECOND)).toMatchObject({ reads: 1, missed: 0 });

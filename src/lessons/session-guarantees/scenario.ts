@@ -1,4 +1,4 @@
-/** Session guarantees: servers that get each other’s writes late, and clients that ask another one each time. */
+/** Servers that replicate lazily, and clients that send each request to a random server. */
 import {
   dataOperations,
   lesson,
@@ -11,8 +11,8 @@ import {
   integerRange,
   numberOf,
   scaleByWorkload,
+  staleReads,
   type Choices,
-  type NodeId,
   type Position,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -31,16 +31,20 @@ import {
   SERVER,
   sessionFault,
 } from "../../protocols/session-guarantees/invariants.ts";
-import { server, SPREADING } from "../../protocols/session-guarantees/server.ts";
+import { server, SPREADING } from "../../protocols/session-guarantees/machine.ts";
 import {
   sessionClient,
   type SessionClientConfig,
-} from "../../protocols/session-guarantees/session.ts";
+} from "../../protocols/session-guarantees/client.ts";
 import { legend, renderers } from "../../protocols/session-guarantees/view.ts";
 
-/** Which key each client writes. */
-const OWN: Readonly<Record<NodeId, string>> = { c1: "day", c2: "cake", c3: "music" };
-const KEYS = Object.values(OWN);
+/** The key that each client writes, and the values that it writes there. */
+const OWN = {
+  c1: { own: "day", values: "Mon Tue Wed Thu Fri Sat Sun".split(" ") },
+  c2: { own: "cake", values: "Lime Plum Nut Fig Pear Mint Rum Oat".split(" ") },
+  c3: { own: "music", values: "Pop Rap Jazz Folk Rock Soul Funk Ska".split(" ") },
+};
+const KEYS = Object.values(OWN).map(({ own: key }) => key);
 
 const TIMEOUT = 2_500 * MILLISECOND;
 const LONGEST_PAUSE = 500 * MILLISECOND;
@@ -48,22 +52,22 @@ const LONGEST_PAUSE = 500 * MILLISECOND;
 function variantOf({ servers }: Choices) {
   const count = Number(servers);
   const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  // On an arch, so that no way between two leads through a third.
+  // The servers sit on an arch, so that no link passes through a third server.
   const positionAt = (i: number): Position => {
     const along = i / (count - 1);
     return {
       x: 0.14 + 0.72 * along,
-      y: Math.round(100 * (0.48 - 0.22 * Math.sin(Math.PI * along))) / 100,
+      y: Math.round(100 * (0.36 - 0.2 * Math.sin(Math.PI * along))) / 100,
     };
   };
   return {
     nodes: [
       ...ids.map((id) => ({ id, kind: SERVER, behavior: server })),
-      ...Object.entries(OWN).map(([id, key]) => {
+      ...Object.entries(OWN).map(([id, writes]) => {
         const config: SessionClientConfig = {
           servers: SERVER,
           keys: KEYS,
-          own: key,
+          ...writes,
           thinkLow: 100 * MILLISECOND,
           thinkHigh: LONGEST_PAUSE,
           attempt: 900 * MILLISECOND,
@@ -82,9 +86,20 @@ function variantOf({ servers }: Choices) {
   };
 }
 
+/** Assigns space-separated display names to the servers, in order. */
+const serverNames = (names: string) =>
+  Object.fromEntries(names.split(" ").map((name, i) => [`n${i + 1}`, name]));
+
 export const scenario = lesson({
   id: "session-guarantees",
-  version: 2,
+  version: 3,
+  names: { ...serverNames("A B C D E F G H I"), c1: "Alice", c2: "Bob", c3: "Carol" },
+  childNames: {
+    ...serverNames("Bakery Library Diner School Market Gym Pool Zoo Bank"),
+    c1: "Mia",
+    c2: "Ben",
+    c3: "Zoe",
+  },
   ...variantOf({ servers: "3" }),
   variant: variantOf,
   links: serviceLinks([40 * MILLISECOND, 60 * MILLISECOND], [20 * MILLISECOND, 40 * MILLISECOND]),
@@ -120,7 +135,8 @@ export const scenario = lesson({
       blockedBy: sessionFault,
     }),
   ],
-  metrics: [own, vectors],
+  metrics: [own, vectors, staleReads],
+  dashboard: ["vectors"],
   operations: dataOperations,
   keys: KEYS,
   presets: definePresets(presetTexts, {
@@ -128,7 +144,7 @@ export const scenario = lesson({
     "only-copy": [
       "set spreading 60",
       "set workload off",
-      "at 200ms client c1 write day Sunday via n1",
+      "at 200ms client c1 write day Sun via n1",
       "at 500ms crash n1",
       "at 800ms client c1 read day via n2",
     ],

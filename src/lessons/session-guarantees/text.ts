@@ -1,7 +1,7 @@
 export const presetTexts = {
   "no-sessions": {
     label: "No sessions",
-    help: "All four guarantees are off, and writes spread slowly.",
+    help: "All four guarantees are off, and replication is slow.",
   },
   "only-copy": {
     label: "Crash the only copy",

@@ -1,14 +1,16 @@
-/** The four guarantees as a table: what of a session's past must be where it reads next, or where it writes next. */
+/**
+ * The four guarantees, as a table of which past operations a server must have before a session's next read or write.
+ */
 import { join, ruleOn, type Settings, type VersionVector } from "#sdk";
 
 type Access = "read" | "write";
 
 export interface Guarantee {
-  /** Its rule, its promise and its name. */
+  /** The ID of both the rule and the invariant. */
   readonly id: string;
-  /** What the session has done before. */
+  /** The kind of earlier operation that the server must have seen. */
   readonly past: Access;
-  /** What it does now. */
+  /** The kind of operation that has to wait for it. */
   readonly now: Access;
 }
 
@@ -23,15 +25,15 @@ export const MONOTONIC_WRITES: Guarantee = { id: "monotonic-writes", past: "writ
 
 const GUARANTEES = [READ_YOUR_WRITES, MONOTONIC_READS, WRITES_FOLLOW_READS, MONOTONIC_WRITES];
 
-/** What a session remembers: two version vectors. */
+/** A session's state, which is two version vectors. */
 export interface Session extends Pick<Settings, "rules"> {
-  /** Its read vector: what the servers had seen that have answered its reads. */
+  /** The read vector: the maximum of the vectors of the servers that answered the session's reads. */
   readonly read: VersionVector;
-  /** Its write vector: its own writes. */
+  /** The write vector: the session's own writes. */
   readonly write: VersionVector;
 }
 
-/** What a server must have seen to do this for the session. */
+/** Returns the vector that a server must cover before it runs an operation of type `now` for the session. */
 export function needs(session: Session, now: string): VersionVector {
   return GUARANTEES.filter((guarantee) => guarantee.now === now && ruleOn(session, guarantee.id))
     .map(({ past }) => session[past])

@@ -1,6 +1,7 @@
 /**
- * The four guarantees, judged by what clients were told and what servers hold, not by version vectors. A session must meet again what
- * it has met before, or something newer: where it reads, and wherever its writes are.
+ * Checks the four guarantees against the clients' results and the servers' copies, without relying on version vectors.
+ * Whatever a session has seen, or something newer, must be present wherever it reads and wherever its writes are
+ * stored.
  */
 import {
   compareTags,
@@ -29,7 +30,7 @@ import type { Server, ReplyDetails } from "./state.ts";
 export const SERVER = "server";
 const servers = nodeSelectors<Server>(SERVER);
 
-/** The newest write of a key that a session has made, or read, and the event by which it did. */
+/** The newest write of a key that a session has made or read, and the event in which it did. */
 interface SeenWrite {
   readonly stamp: Tag;
   readonly event: EventId;
@@ -38,20 +39,20 @@ type Past = Readonly<Record<string, SeenWrite>>;
 
 interface MonitorState {
   readonly past: Readonly<Record<NodeId, Past>>;
-  /** What each session asks now, and what it had met by then. */
+  /** Each session's current operation, and what the session had seen when it started. */
   readonly asked: Readonly<Record<NodeId, { readonly op: number; readonly past: Past }>>;
-  /** What the writer of a write had met before. */
+  /** For each write, what its session had seen before it. */
   readonly before: ReadonlyMap<string, { readonly client: NodeId; readonly past: Past }>;
 }
 
-/** So many writes are looked after. */
+/** The maximum number of writes to track. */
 const MAX_WRITES = 200;
 
 const nameOf = ({ counter, by }: Tag): string => `${counter} ${by}`;
 const isOlder = (stamp: Tag | null | undefined, than: SeenWrite | undefined): boolean =>
   than !== undefined && (!stamp || compareTags(stamp, than.stamp) < 0);
 
-/** The promise of one guarantee. */
+/** Creates the invariant for one guarantee. */
 export function invariantOf({ id, past, now }: Guarantee): Monitor {
   const { title, eli5, broken } = guaranteeTexts[id]!;
 
@@ -74,7 +75,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
     return { ...state, past: { ...state.past, [node]: next } };
   }
 
-  /** Whether a server has a write without what its writer had met before. */
+  /** Checks that a server has no write without what that write's session had seen. */
   function checkOperation(
     state: MonitorState,
     node: NodeId,
@@ -99,7 +100,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
     id,
     title,
     eli5,
-    source: "Terry and others 1994",
+    source: "Terry et al. 1994",
     assumes: [disksSurvive],
     start: () => ({ past: {}, asked: {}, before: new Map() }),
     on: {
@@ -114,7 +115,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
         log: {
           accepted(state, { client, op, stamp }, { node, id: event }, world) {
             const pending = state.asked[client];
-            // A write that its client has given up may still be done. Nobody promises when.
+            // A write can still be applied after its client gives up, and then no order is guaranteed.
             if (pending?.op !== op) return state;
             const writer = { client, past: pending.past };
             const before = withBoundedEntry(state.before, nameOf(stamp), writer, MAX_WRITES);

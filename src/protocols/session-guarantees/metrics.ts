@@ -1,4 +1,4 @@
-/** What a session meets: how often a read right after an own write misses it, and what sessions and servers have seen. */
+/** Measures how often a client misses its own write, and draws the sessions' and servers' version vectors. */
 import {
   compareTags,
   defineChecks,
@@ -23,14 +23,14 @@ import {
 } from "#sdk";
 import type { Session } from "./guarantees.ts";
 import { SERVER } from "./invariants.ts";
-import { SPREADING } from "./server.ts";
+import { SPREADING } from "./machine.ts";
 import type { Server, ReplyDetails } from "./state.ts";
 
-/** The share of reads at a random server that miss a write which one of `servers` has, so many mean spreading times later. */
+/** Returns the probability that a random read misses a write made at one of `servers`, `later` mean lags ago. */
 export const missing = (servers: number, later = 0): number =>
   ((servers - 1) / servers) * Math.exp(-later);
 
-/** The share of pairs of reads that see the new value first and the old one after it, while one of `servers` has the new one. */
+/** Returns the probability that two random reads go backward while one of `servers` has the new value. */
 export const backwards = (servers: number): number => (servers - 1) / servers ** 2;
 
 interface Last extends Pick<ReplyDetails, "stamp" | "seen"> {
@@ -40,10 +40,10 @@ interface Last extends Pick<ReplyDetails, "stamp" | "seen"> {
 
 interface Count {
   readonly last: Readonly<Record<NodeId, Last | undefined>>;
-  /** Reads that came right after an own write of the same key. */
+  /** The reads that came right after the same client wrote that key. */
   readonly reads: number;
   readonly missed: number;
-  /** Reads that came right after an own write and timed out. */
+  /** The reads that came right after the same client's write and timed out. */
   readonly failed: number;
   /** The newest write of each key that each session has read. */
   readonly newest: Readonly<Record<NodeId, Readonly<Record<string, Tag>>>>;
@@ -65,10 +65,10 @@ function formulaFault(world: World): string | null {
   return anyFault(world, { maxDelay: 250 * MILLISECOND });
 }
 
-const percent = (part: number): string => `${Math.round(100 * part)} %`;
+const percent = (part: number): string => `${Math.round(100 * part)}%`;
 const serversIn = (world: World): number => servers.all(world).length;
 
-/** Whether the server that was read did not have what was written just before. */
+/** Returns whether the server that answered a read lacked the preceding write. */
 const misses = ({ seen }: Last, { stamp }: Last): boolean =>
   stamp !== null && (seen[stamp.by] ?? 0) < stamp.counter;
 
@@ -127,7 +127,7 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
     },
   },
   read: ({ reads, missed, failed, backwards: back, fault }, world) => [
-    percentValue("missed", "reads miss one’s own write", missed, reads),
+    percentValue("missed", "reads miss their own write", missed, reads),
     computedValue(
       "expected",
       "without sessions",
@@ -135,10 +135,10 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
       fault ?? formulaFault(world),
       { unit: "%" },
     ),
-    errorCount("backwards", "reads went back", back),
+    errorCount("backwards", "reads went backward", back),
     ...(failed > 0
       ? [
-          percentValue("failed", "reads of one’s own write time out", failed, reads + failed, {
+          percentValue("failed", "reads after a write time out", failed, reads + failed, {
             tone: "bad",
           }),
         ]
@@ -152,9 +152,9 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
     const timeouts = failed > 0 ? `; ${failed} more timed out` : "";
     return {
       type: "table",
-      title: "Reads that miss one’s own write",
+      title: "Reads that miss their own write",
       rows: [
-        { label: "measured", cells: [{ text: percent(missed / reads), tone: "client" }] },
+        { label: "measured", cells: [{ text: percent(missed / reads) }] },
         ...(fault === null ? [formula] : []),
       ],
       below: `${missed} of ${reads} reads, n = ${serversIn(world)} servers${timeouts}`,
@@ -186,7 +186,7 @@ export const vectors = figureMetric("vectors", (world): Figure => {
     .map((node) => row(`${node.spec.id} has`, servers.contextOrDisk(node).seen ?? {}));
   return {
     type: "table",
-    title: "Number of the latest write from …",
+    title: "Latest write from each server",
     columns,
     rows: [...seen, ...sessions],
   };

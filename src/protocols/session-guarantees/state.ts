@@ -9,46 +9,46 @@ import {
   type VersionVector,
 } from "#sdk";
 import type { Copies } from "../consistency-models/messages.ts";
-import type { StoreDisk } from "../consistency-models/store.ts";
-import type { SessionRequest } from "./session.ts";
+import type { StoreDisk } from "../consistency-models/state.ts";
+import type { SessionRequest } from "./client.ts";
 
-/** Anti-entropy: “This is what I have seen. What do I lack?” */
+/** Starts anti-entropy by asking for the writes that the sender's version vector doesn't cover. */
 export interface Compare {
   readonly type: "Compare";
   readonly seen: VersionVector;
 }
-/** All that the other one lacks, at once: a server that has a write also has all that the write’s server had seen before it. */
+/** Carries all of the missing writes together, so a server never has a write without its predecessors. */
 export interface Missing {
   readonly type: "Missing";
   readonly seen: VersionVector;
   readonly copies: Copies;
 }
 
-/** What an answer says beside the value. */
+/** The details that a reply carries along with the value. */
 export interface ReplyDetails {
-  /** Who has answered. */
+  /** The server that replied. */
   readonly coordinator: NodeId;
-  /** The number of the write that was made or read; null: the key was never written. */
+  /** The stamp of the write that was made or read. It's null if the key was never written. */
   readonly stamp: Tag | null;
-  /** What the server had seen. */
+  /** The server's version vector. */
   readonly seen: VersionVector;
 }
 
 type IncomingRequest = Received<SessionRequest>;
 
 export interface ServerDisk extends StoreDisk {
-  /** All writes of each server up to this number are here, or newer ones in their place. */
+  /** The version vector. Each server's writes up to this number are here, unless they were overwritten. */
   readonly seen: VersionVector;
 }
 
 export interface Server extends ServerDisk, Pick<Settings, "parameters"> {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
-  /** Requests of sessions that have seen more. A crash forgets them; their clients ask again. */
+  /** The requests that are waiting for this server to catch up. A crash loses them, and their clients retry. */
   readonly waiting: readonly IncomingRequest[];
 }
 
-/** What somebody lacks who has seen so much; null when nothing. */
+/** Returns the writes that a server with the vector `theirs` is missing, or null if there are none. */
 export function missing({ copies, seen }: Server, theirs: VersionVector): Missing | null {
   if (covers(theirs, seen)) return null;
   const lacks = ({ by, counter }: Tag) => (theirs[by] ?? 0) < counter;
@@ -56,7 +56,7 @@ export function missing({ copies, seen }: Server, theirs: VersionVector): Missin
   return { type: "Missing", seen, copies: Object.fromEntries(newer) };
 }
 
-/** The copies that take the place of those here: of two writes the one with the higher number stays. */
+/** Returns the received copies that have higher stamps than the local ones. */
 export function newer({ copies }: Server, { copies: brought }: Missing): Copies {
   return Object.fromEntries(
     Object.entries(brought).filter(([key, { stamp }]) => {

@@ -16,9 +16,9 @@ import {
   WRITES_FOLLOW_READS,
 } from "./guarantees.ts";
 
-// What servers tell of themselves: to a child, cafés that each have a notice board; a session is a card in one’s pocket.
+// The child's text follows the lesson's story, in which servers are bulletin boards and a session is a ticket.
 
-const SOURCE = "Terry and others 1994";
+const SOURCE = "Terry et al. 1994";
 
 interface Accepted {
   readonly client: NodeId;
@@ -36,40 +36,38 @@ interface Behind {
 
 export const logEvents = {
   accepted: (node, { client, key, value, stamp }: Accepted) => ({
-    eli5: `${node} puts up a note for ${client}: “${key} ${formatValue(value)}”. It is number ${stamp.counter}.`,
-    expert: `${node} accepts ${key} = ${formatValue(value)} from ${client} as its write ${stamp.counter}, higher than all that it has seen.`,
+    eli5: `${node} pins up ${formatValue(value)} for ${client}, as note number ${stamp.counter}.`,
+    expert: `${node} accepts ${key} = ${formatValue(value)} from ${client} as write #${stamp.counter}, one higher than any that it has seen.`,
     source: SOURCE,
   }),
   behind: (node, { client, f, seen, needs }: Behind) => ({
-    eli5: `${node} looks at the card of ${client}. There are notes that ${node} does not have yet, so it phones the others first.`,
-    expert: `${node} has seen ${formatVector(seen)}, but the session of ${client} needs ${formatVector(needs)}. The ${f} waits.`,
+    eli5: `${node} checks ${client}’s ticket. It’s missing a note, so it calls the others first.`,
+    expert: `${node} has ${formatVector(seen)}, but ${client}’s session needs ${formatVector(needs)}, so the ${f} waits.`,
     source: SOURCE,
   }),
   learnt: (node, { from, keys }: { readonly from: NodeId; readonly keys: readonly string[] }) => ({
     eli5:
       keys.length === 0
-        ? `${node} hears from ${from} nothing that it needs.`
-        : `${node} copies from ${from} what is new: ${keys.join(", ")}.`,
+        ? `${node} hears from ${from}, but it already has newer notes.`
+        : `${node} gets the latest from ${from} about the ${keys.join(" and ")}.`,
     expert:
       keys.length === 0
-        ? `${node} learns from ${from} of writes that newer ones have replaced here.`
-        : `Anti-entropy: ${node} gets newer values of ${keys.join(", ")} from ${from}.`,
+        ? `${node} receives writes from ${from} that it has already overwritten.`
+        : `Through anti-entropy, ${node} gets newer values of ${keys.join(", ")} from ${from}.`,
     source: SOURCE,
     weight: "event",
   }),
   woke: (node, { seen }: { readonly seen: VersionVector }) => ({
-    eli5: `${node} opens again. Its board is as it was.`,
-    expert: `${node} restarts from disk and has seen ${formatVector(seen)}.`,
+    eli5: `${node} opens again, with the same notes on its board.`,
+    expert: `${node} restarts from disk with the version vector ${formatVector(seen)}.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-// The four guarantees in words, and how it is told that one was broken.
-
 interface Texts {
   readonly title: string;
   readonly eli5: string;
-  /** What `client` had met of `key` before, `server` lacks. */
+  /** Describes a violation: `server` lacks a value of `key` that `client` read or wrote earlier. */
   readonly broken: (
     client: NodeId,
     key: string,
@@ -79,82 +77,78 @@ interface Texts {
 
 export const guaranteeTexts: Readonly<Record<string, Texts>> = {
   "read-your-writes": {
-    title: "Read your writes: a session reads what it has written",
-    eli5: "You find your own note at every café.",
+    title: "Read your writes",
+    eli5: "You can find your own note on every board.",
     broken: (client, key, server) => ({
-      eli5: `${client} has put up a note about ${key}, but at ${server} it is not there.`,
-      expert: `${client} has written ${key}, but the answer from ${server} is older than that write.`,
+      eli5: `${client} pinned up a note about the ${key}, but ${server} doesn’t have it.`,
+      expert: `${client} wrote ${key}, but ${server} returned an older value.`,
     }),
   },
   "monotonic-reads": {
-    title: "Monotonic reads: a session never goes back to an older value",
-    eli5: "After you have seen a note, you never see an older one.",
+    title: "Monotonic reads",
+    eli5: "Once you’ve seen a note, you never see an older one.",
     broken: (client, key, server) => ({
-      eli5: `${client} has seen a newer note about ${key} than the one at ${server}.`,
-      expert: `${client} has read a newer value of ${key} than ${server} returns now.`,
+      eli5: `${client} already saw a newer note about the ${key} than the one at ${server}.`,
+      expert: `${server} returned an older value of ${key} than ${client} had already read.`,
     }),
   },
   "writes-follow-reads": {
-    title: "Writes follow reads: a write is nowhere without what its writer had read",
-    eli5: "An answer hangs only where the question hangs, too.",
+    title: "Writes follow reads",
+    eli5: "An answer goes up only on boards that have the question.",
     broken: (client, key, server) => ({
-      eli5: `The note of ${client} hangs at ${server}, but the note about ${key} that it answers does not.`,
-      expert: `${server} has a write of ${client}, but not the value of ${key} that ${client} had read before.`,
+      eli5: `${server} has ${client}’s note, but not the note about the ${key} that it answers.`,
+      expert: `${server} has ${client}’s write, but not the value of ${key} that ${client} read before it.`,
     }),
   },
   "monotonic-writes": {
-    title: "Monotonic writes: a session’s writes stay in order everywhere",
-    eli5: "The second note comes after the first one, on every board.",
+    title: "Monotonic writes",
+    eli5: "Your second note comes after your first one on every board.",
     broken: (client, key, server) => ({
-      eli5: `${server} has the later note of ${client} without the earlier one about ${key}.`,
-      expert: `${server} has a write of ${client}, but not the write of ${key} that ${client} had made before.`,
+      eli5: `${server} has ${client}’s second note, but not the first one about the ${key}.`,
+      expert: `${server} has ${client}’s write, but not ${client}’s earlier write of ${key}.`,
     }),
   },
 };
-
-// What each guarantee is for, and what history knows it by.
-
-const source = "Terry and others 1994";
 
 export const rules: readonly Rule[] = [
   {
     id: READ_YOUR_WRITES.id,
     label: "read your writes",
-    eli5: "Where you look, your own notes hang already. Without it you may look for your note and not find it.",
+    eli5: "A board has to have your own notes before you look at it. Without this rule, your note might be missing.",
     expert:
-      "A read needs a server that covers the session’s write vector. Off: any server answers, also one that lacks the session’s own writes.",
-    source,
+      "A server answers a read only if it covers the session’s write vector. Without this rule, a client can miss its own writes.",
+    source: SOURCE,
     realWorld:
-      "MediaWiki keeps it: after an edit it remembers in the session how far the primary was, and reads only from a replica that has caught up (ChronologyProtector). Rails sends a session’s reads to the primary for two seconds after a write, which helps only while replicas are no further behind.",
+      "After an edit, MediaWiki saves the primary’s position in the session and reads only from a replica that has reached it (ChronologyProtector). Rails sends a session’s reads to the primary for two seconds after a write, which works only if the lag is shorter than that.",
   },
   {
     id: MONOTONIC_READS.id,
     label: "monotonic reads",
-    eli5: "What you have seen once you see everywhere. Without it a note may be gone at the next café.",
+    eli5: "Once you’ve seen a note, you see it everywhere. Without this rule, it might be missing from the next board.",
     expert:
-      "A read needs a server that covers the session’s read vector. Off: a later read may return an older value.",
-    source,
+      "A server answers a read only if it covers the session’s read vector. Without this rule, a later read can return an older value.",
+    source: SOURCE,
     realWorld:
-      "ZooKeeper keeps it: a server refuses a client that has seen a later transaction than the server has, and logs that the “client must try another server”.",
+      "A ZooKeeper server refuses a client that has seen a later transaction than it has, and logs that the “client must try another server.”",
   },
   {
     id: WRITES_FOLLOW_READS.id,
     label: "writes follow reads",
-    eli5: "Your answer hangs only where the question hangs, too. Without it others read an answer to nothing.",
+    eli5: "Your answer goes up only next to its question. Without this rule, your friends might see just the answer.",
     expert:
-      "A write needs a server that covers the session’s read vector. Off: others may see the write without what its writer had read before.",
-    source,
+      "A server accepts a write only if it covers the session’s read vector. Without this rule, other clients can see the write without the data that it was based on.",
+    source: SOURCE,
     realWorld:
-      "MongoDB’s sessions keep all four guarantees only with the read concern and the write concern “majority” (its documentation).",
+      "According to MongoDB’s documentation, its sessions provide all four guarantees only if both the read concern and the write concern are “majority.”",
   },
   {
     id: MONOTONIC_WRITES.id,
     label: "monotonic writes",
-    eli5: "Your second note comes after your first one, on every board. Without it the first one may win.",
+    eli5: "Your second note comes after your first one on every board. Without this rule, the first one might win.",
     expert:
-      "A write needs a server that covers the session’s write vector. Off: it may get a lower number than the session’s earlier write, and lose to it.",
-    source,
+      "A server accepts a write only if it covers the session’s write vector. Without this rule, a write can get a lower number than the session’s previous write and lose to it.",
+    source: SOURCE,
     realWorld:
-      "Azure Cosmos DB keeps it within a session, and sessions are its default. Web servers behind a load balancer must hand the session token on themselves (its documentation).",
+      "Azure Cosmos DB guarantees this within a session, which is its default consistency level. Its documentation says that web servers behind a load balancer have to pass the session token along themselves.",
   },
 ];

@@ -1,10 +1,12 @@
-/** How servers, clients and their messages show. */
+/** How servers, clients, and their messages look. */
 import {
   clientRenderer,
   clientStyle,
   formatValue,
   formatVector,
   inMemory,
+  join,
+  valueColor,
   createLegend,
   createMessageRenderer,
   onDisk,
@@ -12,8 +14,12 @@ import {
   type Cell,
   type ClientReply,
   type MessageStyles,
+  type NodeRenderer,
   type StateStyle,
+  type StoredRow,
+  type VersionVector,
 } from "#sdk";
+import { needs, type Session } from "./guarantees.ts";
 import { logEvents } from "./text.ts";
 import { SERVER } from "./invariants.ts";
 import type { Compare, Missing, Server, ServerDisk } from "./state.ts";
@@ -24,7 +30,7 @@ const stateStyles = {
     role: "behind",
     tone: "candidate",
     shape: "dashed",
-    legend: "server that lets a session wait",
+    legend: "server that is catching up",
   },
 } satisfies Record<string, StateStyle>;
 
@@ -32,8 +38,8 @@ const messages: MessageStyles<ClientReply | Compare | Missing> = {
   Compare: {
     glyph: "triangle",
     tone: "follower",
-    label: "what is new?",
-    legend: "asks what it lacks",
+    label: "what’s new?",
+    legend: "asks for missing writes",
   },
   Missing: {
     glyph: "square",
@@ -42,53 +48,86 @@ const messages: MessageStyles<ClientReply | Compare | Missing> = {
       Object.entries(copies)
         .map(([key, { value }]) => `${key} ${formatValue(value)}`)
         .join(", ") || "nothing newer",
-    legend: "what the other one lacked",
+    varies({ copies }) {
+      const [first] = Object.values(copies);
+      return first ? { value: formatValue(first.value) } : {};
+    },
+    legend: "the missing writes",
   },
 };
 
-function holdings({ copies = {}, seen = {} }: Partial<ServerDisk>) {
-  const keys = Object.entries(copies).toSorted(([a], [b]) => (a < b ? -1 : 1));
+/** Formats the highest entry of a vector, as in `n1 #2`. A plus sign means that there are more. */
+function summarize(vector: VersionVector): string {
+  const entries = Object.entries(vector).toSorted(([, a], [, b]) => b - a);
+  const [id, counter] = entries[0]!;
+  return `${id} #${counter}${entries.length > 1 ? " +" : ""}`;
+}
+
+function contents({ copies = {}, seen = {} }: Partial<ServerDisk>) {
+  const stored = Object.entries(copies)
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, copy]) => {
+      const value = formatValue(copy.value);
+      const { counter, by } = copy.stamp;
+      return { key, value, counter, title: `${key} = ${value}, write #${counter} at ${by}` };
+    });
   return {
-    cells: keys.map(([key, { value, stamp }]): Cell => ({
-      // Several keys leave no room for the numbers, and the stage drops values that do not fit.
-      ...(keys.length > 1
-        ? { text: key, value: formatValue(value) }
-        : { text: `${key} ${formatValue(value)} (${stamp.counter})` }),
+    rows: stored.map(({ key, value, counter, title }): StoredRow => {
+      // A row is too narrow for both the key and the write's number, so only a lone key shows its number.
+      return { key, value, title, ...(stored.length === 1 && { text: `${value} #${counter}` }) };
+    }),
+    cells: stored.map(({ key, value, counter, title }): Cell => ({
+      text: `${key} ${value} (${counter})`,
       column: key,
-      epoch: stamp.counter,
+      epoch: valueColor(value),
       settled: true,
-      title: `${key} = ${formatValue(value)}, write ${stamp.counter} of ${stamp.by}`,
+      title,
     })),
     fields: onDisk(
       { seen: formatVector(seen) },
-      ...keys.map(([key, { value }]) => ({ [key]: formatValue(value) })),
+      ...stored.map(({ key, value }) => ({ [key]: value })),
     ),
   };
 }
 
 const message = createMessageRenderer(messages);
+const standardClient = clientRenderer(message);
+
+/** A standard client that also holds a ticket, which says what a server must have before it serves the session. */
+const client: NodeRenderer = {
+  ...standardClient,
+  room: { tickets: true },
+  view(state, node) {
+    const session = (state as { readonly context: Session }).context;
+    const needed = join(needs(session, "read"), needs(session, "write"));
+    const tickets = Object.keys(needed).length > 0 ? [{ text: summarize(needed) }] : [];
+    return { ...standardClient.view(state, node), tickets };
+  },
+};
 
 export const legend = createLegend([stateStyles, { client: clientStyle }], messages);
 
 export const renderers = {
   [SERVER]: createRenderer<Server, ServerDisk>({
     body: "database",
+    room: { rows: 3 },
     stateStyles,
     logEvents,
     help: {
-      seen: "Its version vector: up to which number it has the writes of each server.",
-      waiting: "Clients whose sessions have seen more than this server.",
+      seen: "Its version vector: the latest write that it has from each server.",
+      waiting: "The clients whose sessions need writes that this server doesn’t have yet.",
     },
     message,
-    view: ({ waiting, ...disk }) => {
-      const { cells, fields } = holdings(disk);
+    view({ waiting, ...disk }) {
+      const { fields, ...stored } = contents(disk);
       const names = waiting.map(({ from }) => from).join(", ");
       return {
-        cells,
+        ...stored,
+        ...(waiting.length > 0 && { caption: "catching up", severity: "warning" }),
         fields: [...fields, ...inMemory({ waiting: names || null })],
       };
     },
-    down: holdings,
+    down: contents,
   }),
-  client: clientRenderer(message),
+  client,
 };

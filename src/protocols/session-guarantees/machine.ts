@@ -14,9 +14,9 @@ import {
   type Received,
   type BootEvent,
 } from "#sdk";
-import { answering, EMPTY, replyTo, requestGuards } from "../consistency-models/store.ts";
+import { recordReply, EMPTY, lastReply, requestGuards } from "../consistency-models/state.ts";
 import type { logEvents } from "./text.ts";
-import type { SessionRequest } from "./session.ts";
+import type { SessionRequest } from "./client.ts";
 import {
   missing,
   newer,
@@ -26,7 +26,7 @@ import {
   type ReplyDetails,
 } from "./state.ts";
 
-/** The knob that says how long a write takes to reach another server, on average, in s. */
+/** The parameter for the mean time that a write takes to reach another server, in seconds. */
 export const SPREADING = "spreading";
 
 /** A client has given up on a request after this long, in local µs. */
@@ -50,12 +50,12 @@ const { machine, action, restartTimer, applySettings } = protocol<
   durable: ["copies", "seen", "answered"],
   guards: {
     ...requestGuards,
-    "somebody waits": ({ waiting }) => waiting.length > 0,
-    "nobody waits": ({ waiting }) => waiting.length === 0,
-    "has seen less": ({ seen }, request: SessionRequest) => !covers(seen, request.needs),
+    "has waiting requests": ({ waiting }) => waiting.length > 0,
+    "no waiting requests": ({ waiting }) => waiting.length === 0,
+    "behind the session": ({ seen }, request: SessionRequest) => !covers(seen, request.needs),
   },
   delays: {
-    // Without memory: so the share of servers that lack a write falls as exp(−t / mean).
+    // The interval is memoryless, so the fraction of servers that lack a write falls as exp(−t / mean).
     nextRound: ({ parameters }, random) =>
       Math.round(exponential(random) * Number(parameters[SPREADING]) * SECOND) + MILLISECOND,
     askAgain: () => 500 * MILLISECOND,
@@ -102,13 +102,13 @@ const serve = action((node) => {
     }
     const { copies, seen } = node.context;
     const details: ReplyDetails = { coordinator: id, stamp: copies[key]?.stamp ?? null, seen };
-    node.assign(answering(node.context, request, { ...details }));
+    node.assign(recordReply(node.context, request, { ...details }));
   }
-  for (const request of ready) node.send(request.from, replyTo(node.context, request).message);
+  for (const request of ready) node.send(request.from, lastReply(node.context, request.from));
 });
 
 const repeatAnswer = action((node, request: Received<SessionRequest>) =>
-  node.reply(replyTo(node.context, request).message),
+  node.reply(lastReply(node.context, request.from)),
 );
 
 const logBehind = action((node, { from, operation, needs }: Received<SessionRequest>) =>
@@ -139,9 +139,9 @@ export const server = machine({
   on: {
     settings: { actions: applySettings({ [SPREADING]: ["nextRound"] }) },
     ClientRequest: [
-      { guard: "older than answered" },
-      { guard: "answered before", actions: repeatAnswer },
-      { guard: "has seen less", actions: [logBehind, enqueue, compare] },
+      { guard: "outdated request" },
+      { guard: "duplicate request", actions: repeatAnswer },
+      { guard: "behind the session", actions: [logBehind, enqueue, compare] },
       { actions: [enqueue, serve] },
     ],
     Compare: { actions: sendMissing },
@@ -149,9 +149,9 @@ export const server = machine({
   },
   after: { nextRound: { actions: [compare, restartTimer("nextRound")] } },
   states: {
-    serving: { always: { guard: "somebody waits", target: "catchingUp" } },
+    serving: { always: { guard: "has waiting requests", target: "catchingUp" } },
     catchingUp: {
-      always: { guard: "nobody waits", target: "serving" },
+      always: { guard: "no waiting requests", target: "serving" },
       after: { askAgain: { actions: [dropAbandoned, compare, restartTimer("askAgain")] } },
     },
   },

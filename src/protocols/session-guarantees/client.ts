@@ -1,7 +1,7 @@
 /**
- * A client that roams: each operation goes to a server drawn by lot, as behind a load balancer. It keeps a session, in memory: a crash
- * ends it. A read that nobody answers goes to the next server. A write does not, for two servers would do it twice.
- * After a timeout, it avoids the servers that didn't answer until that kind of operation has succeeded again.
+ * A client that sends each operation to a random server, as if through a load balancer. Its session is in memory, so a
+ * crash ends it. It retries a read at the next server, but not a write, which two servers could both apply. After a
+ * timeout, it avoids the servers that didn't answer until that kind of operation succeeds again.
  */
 import {
   advance,
@@ -16,18 +16,21 @@ import {
   type VersionVector,
   type ClientContext,
 } from "#sdk";
+import { wordAt } from "../consistency-models/words.ts";
 import { needs, type Session } from "./guarantees.ts";
 import type { ReplyDetails } from "./state.ts";
 
 export interface SessionClientConfig extends ClientConfig {
   readonly keys: readonly string[];
-  /** The key that it writes; it reads all. */
+  /** The only key that the client writes on its own. It reads all of them. */
   readonly own: string;
+  /** The values that it writes to that key. */
+  readonly values: readonly string[];
 }
 
-/** What a session asks of a server. */
+/** A request that carries its session's requirement. */
 export interface SessionRequest extends ClientRequest {
-  /** What the server must have seen before it does this. */
+  /** The vector that the server must cover before it runs the operation. */
   readonly needs: VersionVector;
 }
 
@@ -55,7 +58,7 @@ function afterTimeout(client: ClientContext & Routing): Routing {
   };
 }
 
-/** `config` of its node is {@link SessionClientConfig}. After each write of its workload it looks whether it is there. */
+/** A client that reads back each of its writes. The node's `config` must be a {@link SessionClientConfig}. */
 export const sessionClient = defineClient<SessionClientConfig, Session & Routing>({
   initialState: ({ settings: { rules } }) => ({
     rules,
@@ -64,10 +67,11 @@ export const sessionClient = defineClient<SessionClientConfig, Session & Routing
     unserved: [],
     avoided: [],
   }),
-  nextOperation({ id, op, operation, config: { keys, own } }, random) {
+  nextOperation({ id, op, operation, config: { keys, own, values } }, random) {
     if (operation?.f === "write") return { f: "read", key: operation.key! };
     const next = nextDataOperation({ type: "data", keys, reads: 0.5 }, random, op + 1, id);
-    return next.f === "write" ? { ...next, key: own } : next;
+    // A read follows every write, so at most every second operation needs a new value.
+    return next.f === "write" ? { ...next, key: own, value: wordAt(op >> 1, values) } : next;
   },
   firstTarget: ({ servers, avoided }, _, random): NodeId =>
     pick(
