@@ -1,4 +1,4 @@
-/** What the expert text says that an update costs, counted: messages between replicas, when nothing is lost. */
+/** Checks the reference's message counts per update, when nothing is lost. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -8,7 +8,7 @@ import { scenario } from "./scenario.ts";
 
 const N = scenario.nodes.filter(({ kind }) => kind === "replica").length;
 
-/** Messages by their names, after these lines. */
+/** Runs a script and counts the messages between replicas by type. */
 function messages(seed: number, ...lines: readonly string[]): Map<string, number> {
   const text = ["scenario crdt", `seed ${seed}`, "set workload off", ...lines].join("\n");
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
@@ -24,14 +24,14 @@ function messages(seed: number, ...lines: readonly string[]): Map<string, number
 
 const ADD = "at 1s client c1 add cart milk";
 
-test("operation-based: n − 1 messages and as many acknowledgements", () => {
+test("operation-based: n − 1 messages and as many acknowledgments", () => {
   for (let seed = 1; seed <= 20; seed++) {
     const counts = messages(seed, "set spread op-based", ADD);
     expect(Object.fromEntries(counts)).toEqual({ Downstream: N - 1, Acknowledge: N - 1 });
   }
 });
 
-test("state-based: everybody who is not known to have it is sent everything, and every State is acknowledged", () => {
+test("state-based: each peer that may be behind gets the whole state and acknowledges it", () => {
   for (let seed = 1; seed <= 20; seed++) {
     const counts = messages(seed, "set spread state-based", ADD);
     expect(counts.get("State"), `seed ${seed}`).toBeGreaterThanOrEqual(N - 1);
@@ -40,7 +40,7 @@ test("state-based: everybody who is not known to have it is sent everything, and
   }
 });
 
-test("state-based, a burst of updates shares its messages", () => {
+test("state-based: a burst of updates shares its messages", () => {
   const burst = Array.from(
     { length: 6 },
     (_, i) => `at ${1_000 + 50 * i}ms client c1 add cart x${i}`,

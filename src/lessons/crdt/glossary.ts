@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     term: "conflict-free replicated data type",
     also: ["CRDT"],
     about: TOPIC,
-    eli5: "A thing written so cleverly that everybody may change their own copy, and the copies still become one.",
+    eli5: "A clever way to take notes, so that everyone can change their own copy and the copies still end up matching.",
     expert:
-      "An abstract type whose replicas are updated without coordination and converge by construction: merges form a semilattice, or concurrent operations commute (Shapiro et al. 2011).",
+      "A data type whose replicas are updated without coordination and converge by construction: merges form a semilattice, or concurrent operations commute (Shapiro et al. 2011).",
     related: ["strong-eventual-consistency", "state-based", "operation-based"],
   },
   {
@@ -18,9 +18,9 @@ export const terms: readonly Term[] = [
     term: "strong eventual consistency",
     also: ["strong convergence"],
     about: TOPIC,
-    eli5: "Who has heard of the same changes shows the same, at once, no matter in which order they came.",
+    eli5: "Notebooks that got the same changes say the same thing, whatever the order.",
     expert:
-      "Eventual delivery of all updates, and replicas that have delivered the same set of updates are in equivalent states: no rollback, no consensus. Stronger than eventual consistency, which allows them to differ for a while.",
+      "Every update is eventually delivered, and replicas that have delivered the same updates are in equivalent states, without rollback or consensus. Plain eventual consistency lets such replicas differ for a while.",
     related: ["eventual-consistency", "crdt"],
   },
   {
@@ -28,9 +28,9 @@ export const terms: readonly Term[] = [
     term: "state-based",
     also: ["CvRDT"],
     about: TOPIC,
-    eli5: "Send a copy of the whole notebook; the one who gets it writes in what they lack.",
+    eli5: "Mail a copy of your whole page, and your friend copies whatever is new.",
     expert:
-      "Replicas send their payload, and receivers take the least upper bound of both. Lost, doubled and overtaken messages do no harm; a payload grows with what it holds.",
+      "Replicas send their whole state, and receivers take the least upper bound. Lost, duplicated, and reordered messages are harmless, but messages grow with the state.",
     related: ["operation-based", "semilattice", "crdt"],
   },
   {
@@ -38,9 +38,9 @@ export const terms: readonly Term[] = [
     term: "operation-based",
     also: ["op-based", "CmRDT"],
     about: TOPIC,
-    eli5: "Send a postcard for each change; the one who gets it makes the same change.",
+    eli5: "Mail a card for each change, and your friend makes the same change.",
     expert:
-      "An update is prepared at its source and takes effect at every replica. Effects of concurrent operations commute; the messages must come exactly once, causes first.",
+      "An update is prepared at its source and applied at every replica. Concurrent operations must commute, and each one must be delivered exactly once, in causal order.",
     related: ["state-based", "causal-delivery", "crdt"],
   },
   {
@@ -48,18 +48,18 @@ export const terms: readonly Term[] = [
     term: "semilattice",
     also: ["least upper bound", "join"],
     about: TOPIC,
-    eli5: "Putting two pages together: the same whichever lies on top, and doing it twice adds nothing.",
+    eli5: "A way to combine two pages so that it doesn’t matter which comes first, or if you do it twice.",
     expert:
-      "A partial order in which any two states have a least upper bound. Taking it is commutative, associative and idempotent; updates only move upwards.",
+      "A partial order in which any two states have a least upper bound. Taking it is commutative, associative, and idempotent. In a CRDT, updates only move the state up.",
     related: ["state-based", "idempotent"],
   },
   {
     id: "causal-delivery",
     term: "causal delivery",
     about: TOPIC,
-    eli5: "Nobody acts on an answer before they have heard the question.",
+    eli5: "No one acts on an answer before hearing the question.",
     expert:
-      "A message is delivered after all messages that its sender had delivered, or sent, before sending it (Birman, Schiper and Stephenson 1991). Here by version vectors.",
+      "A message is delivered only after every message that its sender had already sent or delivered (Birman, Schiper, and Stephenson 1991). Version vectors can enforce this.",
     related: ["operation-based", "version-vector"],
   },
   {
@@ -69,7 +69,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "A sticker with a number and the friend’s name. No two in the world are alike.",
     expert:
-      "An identifier that no other update can bear, such as a replica’s name and its count. A remove names the tags it has observed, and so spares adds it has not.",
+      "An identifier that no other update can have, such as a replica’s name plus a counter. A remove lists the tags that it has observed, so it spares concurrent adds.",
     related: ["add-wins", "tombstone"],
   },
   {
@@ -77,18 +77,18 @@ export const terms: readonly Term[] = [
     term: "add wins",
     also: ["observed remove"],
     about: TOPIC,
-    eli5: "Crossing out takes away what you saw on the list, and nothing that you could not see.",
+    eli5: "You can cross out only what you’ve seen on the list.",
     expert:
-      "The semantics of the observed-remove set: an element is in it if some add of it was not seen by any remove. Of a concurrent add and remove, the add stands.",
+      "The semantics of the observed-remove set: an element is present if it has an add that no remove observed. An add therefore beats a concurrent remove.",
     related: ["unique-tag", "concurrent"],
   },
   {
     id: "tombstone",
     term: "tombstone",
     about: TOPIC,
-    eli5: "What was crossed out can still be seen under the line, so that nobody writes it in again by mistake.",
+    eli5: "Something crossed out but not erased, so that no one writes it back in by mistake.",
     expert:
-      "The record that something was removed. Without it, a payload of earlier that still holds the element cannot be told from one that adds it. Dropping it safely takes knowledge of what all replicas have seen.",
+      "A record that something was removed. Without it, an old state that still has the element looks like a new add. It’s safe to drop only after every replica has seen it.",
     related: ["unique-tag"],
   },
 ];

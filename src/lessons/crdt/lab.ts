@@ -1,15 +1,16 @@
 import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
+import { NOTHING_TO_REMOVE } from "../../protocols/crdt/state.ts";
 
 export const lab: LabGuide = {
   about: {
-    five: "Some friends plan a party, each in their own notebook. Nobody has to ask before writing, because the pages can always be put together later.",
+    five: "The animals keep the party plans, each in their own notebook. No one has to ask before writing, because the pages can always be put together later.",
     student:
       "The replicas accept updates without coordinating. The data is a [CRDT](term:crdt), so replicas that have applied the same updates have the same value, whatever the order.",
   },
   mainSetting: { parameter: "spread" },
   traffic: workloadTraffic,
   requests: { "*": ["add cart jam", "read cart", "remove cart jam"] },
-  validRejections: ["there is nothing to take away"],
+  validRejections: [NOTHING_TO_REMOVE],
   window: 3 * SECOND,
   stuckAfter: 500 * MILLISECOND,
   metrics: [
@@ -20,9 +21,11 @@ export const lab: LabGuide = {
     {
       down: "replica",
       text: {
-        five: "A sleeping friend can’t write anything down. The others keep going and share the news after the nap.",
+        five: "A sleeping animal can’t write anything down. The others keep going and share the news after the nap.",
         student:
           "Each client uses only its own replica, so a crash affects only that client. After a restart, the replica loads its disk and receives the updates it missed.",
+        expert:
+          "An update is durable only on its origin’s disk until it’s replicated. With operation-based replication, only the origin resends it, so it can stall until that replica restarts.",
       },
     },
     {
@@ -31,21 +34,27 @@ export const lab: LabGuide = {
         five: "When it snows, no mail gets through. Everyone keeps writing, and they put their pages together when the snow melts.",
         student:
           "A replica never waits for another one, so a client needs only the link to its own replica. Replicas that can’t exchange updates diverge, then merge when they reconnect.",
+        expert:
+          "Every replica stays available. [Strong eventual consistency](term:strong-eventual-consistency) still holds, because it constrains only replicas that have applied the same updates.",
       },
     },
     {
       settings: { spread: "state-based" },
       text: {
-        five: "The friends mail copies of their whole page. Getting the same page twice is fine. They can’t cross out something that isn’t on their page.",
+        five: "The animals mail copies of their whole page. Getting the same page twice is fine. They can’t cross out something that isn’t on their page.",
         student:
           "With [state-based](term:state-based) replication, replicas periodically send their whole state. Merging is idempotent, so duplicates are harmless. A replica refuses to remove an item that it doesn’t have.",
+        expert:
+          "States form a [semilattice](term:semilattice), and a merge takes the least upper bound, so gossip needs no ordering or deduplication. Removing an absent element is rejected at the source.",
       },
     },
     {
       text: {
-        five: "The friends mail a card for every change, and they send it again until they hear that it arrived. They can’t cross out something that isn’t on their page.",
+        five: "The animals mail a card for every change, and they send it again until they hear that it arrived. They can’t cross out something that isn’t on their page.",
         student:
           "With [operation-based](term:operation-based) replication, a replica sends each update to its peers and retransmits it until it’s acknowledged. It refuses to remove an item that it doesn’t have.",
+        expert:
+          "Concurrent operations commute, so convergence needs only exactly-once [causal delivery](term:causal-delivery). Removing an absent element is rejected at the source.",
       },
     },
   ],
@@ -53,7 +62,7 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around n1 and c1. Do the notebooks still match?",
+        five: "Draw a wall around Owl and Mia. Do the notebooks still match?",
         student:
           "Draw a line that separates n1 and c1 from the rest. Do any requests fail? Do the replicas agree?",
       },
@@ -61,7 +70,7 @@ export const lab: LabGuide = {
     {
       done: "client",
       text: {
-        five: "Click c1 to put jam on the shopping list. Who can see it?",
+        five: "Click Mia to put jam on the shopping list. Who can see it?",
         student: "Click c1 to add jam to the cart. Which replicas show it?",
       },
     },
@@ -75,7 +84,7 @@ export const lab: LabGuide = {
     {
       done: "set spread state-based",
       text: {
-        five: "Switch to State-based. What do the friends mail now?",
+        five: "Switch to State-based. What do the animals mail now?",
         student:
           "Switch to State-based and partition again. How do the replicas catch up without retransmitting operations?",
       },

@@ -6,7 +6,7 @@ import { contextOrDisk, replicasOf, valuesHeld } from "../../protocols/crdt/sele
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-/** How long trouble lasts. */
+/** How long faults are injected. */
 const FAULT_DURATION = 12 * SECOND;
 
 const valuesOf = (id: string) =>
@@ -21,7 +21,7 @@ testLesson(scenario, {
     object: OBJECTS[seed % OBJECTS.length]!,
     [SPREAD]: WAYS[(seed >> 3) % WAYS.length]!,
   }),
-  // Sometimes updates spread in one way and then in the other.
+  // Some seeds switch the kind of replication during the run.
   interventions: (seed) =>
     [1, 2, 3].slice(seed % 4).map((i): TimedIntervention => ({
       at: (i * FAULT_DURATION) / 4,

@@ -1,4 +1,4 @@
-/** What replicated types do not promise, in runs that show it. */
+/** Runs that show what CRDTs don't guarantee. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -17,7 +17,7 @@ function played(lines: readonly string[], seconds: number): Run {
 
 const QUIET = ["seed 1", "set workload off", `at 1s ${ISOLATE_REPLICAS}`];
 
-/** Both words are typed at once at the same place, one letter a second. */
+/** Types two words concurrently at the same position, one letter per second, and returns the merged text. */
 function typed(first: string, second: string, position: (i: number) => string): string {
   const lines = first
     .split("")
@@ -29,18 +29,18 @@ function typed(first: string, second: string, position: (i: number) => string): 
   return valuesHeld(run.world.node("n3"))["story"]!;
 }
 
-test("what is typed forwards in a row stays in a row; typed backwards, two words get mixed", () => {
+test("words that are typed forward stay whole, but words that are typed backward interleave", () => {
   expect(typed("abc", "xyz", (i) => `@${i}`)).toBe("xyzabc");
   expect(typed("cba", "zyx", () => "@0")).toBe("xaybzc");
 });
 
-test("the preset shows just that", () => {
+test("the preset shows the interleaving", () => {
   const preset = scenario.presets.find(({ id }) => id === "type-backwards")!;
   const run = played("opens" in preset ? preset.opens : [], 14);
   expect(valuesHeld(run.world.node("n1"))["story"]).toBe("xaybzc");
 });
 
-test("one cake is sold twice: the stock falls below zero, and nobody had promised otherwise", () => {
+test("selling one cake twice violates an invariant that isn't guaranteed", () => {
   const sales = ["at 2s client c1 decrement stock", "at 2s client c2 decrement stock"];
   const run = played(
     [
@@ -58,7 +58,7 @@ test("one cake is sold twice: the stock falls below zero, and nobody had promise
   expect(scenario.monitors[i]!.guaranteed!(run.world.settings)).toBe(false);
 });
 
-test("of two titles that were both “done” one is lost, and a reading says so", () => {
+test("the metric counts a write that loses to a concurrent one", () => {
   const titles = ["at 2s client c1 assign title red", "at 2s client c2 assign title blue"];
   const lost = (run: Run) =>
     scenario.metrics

@@ -1,9 +1,9 @@
-/** What goes wrong between replicas, or at once on several, from now on, as lines of script. */
+/** Presets for concurrent updates and for faults between replicas. */
 import { definePresets, soon, type World } from "#sdk";
 import { replicasOf, valuesHeld } from "../../protocols/crdt/selectors.ts";
 import { presetTexts } from "./text.ts";
 
-/** Everybody alone with their own replica. */
+/** Isolates each replica with its own client. */
 export const ISOLATE_REPLICAS = "partition n1 c1 | n2 c2 | n3 c3";
 
 /** Like {@link ISOLATE_REPLICAS}, for any number of replicas. */
@@ -13,12 +13,12 @@ function isolateAll(world: World): string {
     .join(" | ")}`;
 }
 
-/** Clients rest, all can talk, and everybody looks at this object. */
+/** Heals the network, stops the workload, and selects an object. */
 function quiet(object: string): readonly string[] {
   return ["heal", "set workload off", `set object ${object}`];
 }
 
-/** Milk is everywhere; then, apart, n1 takes it out while n2 puts it in once more. */
+/** Milk reaches every replica. Then, during a partition, n1 removes it while n2 adds it again. */
 function addAgainstRemove(world: World): readonly string[] {
   return [
     ...quiet("cart"),
@@ -30,7 +30,7 @@ function addAgainstRemove(world: World): readonly string[] {
   ];
 }
 
-/** Two put tea in without knowing of each other, and one takes out again what it sees. */
+/** Two clients add tea concurrently, and one of them removes it. */
 function twoAddsOneRemove(world: World): readonly string[] {
   return [
     ...quiet("cart"),
@@ -42,7 +42,7 @@ function twoAddsOneRemove(world: World): readonly string[] {
   ];
 }
 
-/** A word is typed; then, apart, two change it in two places. */
+/** One client types a word, and then two clients edit it during a partition. */
 function typeAtOnce(world: World): readonly string[] {
   const before = valuesHeld(world.node("n1"))["story"]!.length;
   return [
@@ -55,8 +55,8 @@ function typeAtOnce(world: World): readonly string[] {
   ];
 }
 
-/** n2 hears of an increment, but its acknowledgement is lost, and n1 sends it once more. */
-function lostAcknowledgement(world: World): readonly string[] {
+/** n2 applies an increment, but its acknowledgment is lost, so n1 resends it. */
+function lostAcknowledgment(world: World): readonly string[] {
   return [
     ...quiet("likes"),
     "set spread op-based",
@@ -66,7 +66,7 @@ function lostAcknowledgement(world: World): readonly string[] {
   ];
 }
 
-/** n3 hears that egg is out before it hears that egg was ever in. */
+/** n3 receives the removal of an egg before the add. */
 function effectBeforeCause(world: World): readonly string[] {
   return [
     ...quiet("cart"),
@@ -94,6 +94,6 @@ export const faultPresets = definePresets(presetTexts, {
     ]),
     "at 7s heal",
   ],
-  "lost-acknowledgement": lostAcknowledgement,
+  "lost-acknowledgement": lostAcknowledgment,
   "effect-before-cause": effectBeforeCause,
 });

@@ -1,4 +1,4 @@
-/** Conflict-free replicated data types: replicas with a client beside each, and a set, a text, two counters and a register that they share. */
+/** Replicas that share a set, a text, two counters, and a register. Each replica has its own client. */
 import {
   assuming,
   convergence,
@@ -15,6 +15,7 @@ import {
   groupFault,
   integerRange,
   numberOf,
+  type Micros,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -70,20 +71,41 @@ const nodesOf = (replicas: readonly NodeId[]): NodeSpec[] => [
   })),
 ];
 
-const [local, between] = [uniformMs(15, 30), uniformMs(200, 400)];
-
-/** Whether the replica is the one at the client’s hand. */
+/** Returns whether a client uses this replica. */
 function isHome(client: NodeSpec, replica: NodeSpec): boolean {
   return (client.config as Partial<CrdtClientConfig>).home === replica.id;
 }
+
+/** Returns links on which a message between replicas takes `delay` simulated µs, give or take a third. */
+function linksWith(delay: Micros) {
+  const spread = Math.round(delay / 3);
+  const latency = { type: "uniform", low: delay - spread, high: delay + spread } as const;
+  return (from: NodeSpec, to: NodeSpec) => {
+    if (from.kind === to.kind) return from.kind === "client" ? null : { latency };
+    return isHome(from, to) || isHome(to, from) ? { latency: uniformMs(15, 30) } : null;
+  };
+}
+
+/** Assigns space-separated display names to the nodes whose IDs start with `prefix`, in order. */
+const named = (prefix: string, names: string) =>
+  Object.fromEntries(names.split(" ").map((name, i) => [`${prefix}${i + 1}`, name]));
 
 const LAYOUT_OF_THREE: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.27, y: 0.24 },
   n2: { x: 0.73, y: 0.24 },
   n3: { x: 0.5, y: 0.72 },
-  c1: { x: 0.12, y: 0.56 },
-  c2: { x: 0.88, y: 0.56 },
+  c1: { x: 0.07, y: 0.4 },
+  c2: { x: 0.93, y: 0.4 },
   c3: { x: 0.74, y: 0.82 },
+};
+
+const PORTRAIT_OF_THREE: Readonly<Record<NodeId, Position>> = {
+  n1: { x: 0.3, y: 0.12 },
+  n2: { x: 0.12, y: 0.5 },
+  n3: { x: 0.3, y: 0.88 },
+  c1: { x: 0.7, y: 0.12 },
+  c2: { x: 0.7, y: 0.5 },
+  c3: { x: 0.7, y: 0.88 },
 };
 
 function layoutOf(replicas: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
@@ -95,11 +117,13 @@ function layoutOf(replicas: readonly NodeId[]): Readonly<Record<NodeId, Position
   };
 }
 
-function variantOf({ servers = "3" }: Choices) {
+function variantOf({ servers = "3", delay = "300ms" }: Choices) {
   const replicas = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
   return {
     nodes: nodesOf(replicas),
+    links: linksWith(numberOf(delay)),
     layout: layoutOf(replicas),
+    portrait: replicas.length === 3 ? PORTRAIT_OF_THREE : layoutOf(replicas),
     renderers: crdtRenderers({ schema, replicas }),
   };
 }
@@ -113,13 +137,23 @@ const eventualConvergence = convergence({
 
 export const scenario = lesson({
   id: "crdt",
+  version: 2,
   ...variantOf({}),
   variant: variantOf,
-  links(from, to) {
-    if (from.kind === to.kind) return from.kind === "client" ? null : { latency: between };
-    return isHome(from, to) || isHome(to, from) ? { latency: local } : null;
+  names: {
+    ...named("n", "A B C D E F G H I"),
+    ...named("c", "Alice Bob Carol Dave Erin Frank Grace Henry Iris"),
   },
-  // Operations first: each message is one that can be followed, and both rules matter.
+  childNames: {
+    ...named("n", "Owl Fox Bear Duck Frog Deer Mole Wolf Hare"),
+    ...named("c", "Mia Ben Zoe Leo Ava Sam Lily Max Ruby"),
+    increment: "add to",
+    decrement: "take from",
+    assign: "pick",
+    partition: "snow",
+  },
+  dashboard: ["copies"],
+  // Operation-based is the default, because its messages are easy to follow and both rules apply.
   parameters: [
     objectParameter(schema),
     { ...spreadParameter, values: spreadParameter.values.toReversed() },
@@ -132,9 +166,20 @@ export const scenario = lesson({
       range: integerRange(3, 9),
       atStart: true,
     },
+    {
+      id: "delay",
+      label: "Delay between replicas",
+      help: "How long a message between replicas takes on average.",
+      values: ["300ms", "60ms", "600ms"].map((value) => ({
+        value,
+        label: value.replace("ms", " ms"),
+      })),
+      range: { min: "30ms", max: "600ms" },
+      atStart: true,
+    },
   ],
   rules,
-  // A replica that has lost its disk numbers its updates from 1 again, as others that are known.
+  // A wiped replica numbers its updates from 1 again, so its peers mistake them for duplicates.
   monitors: [
     ...[
       invariants.strongConvergence,

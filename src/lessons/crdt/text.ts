@@ -1,37 +1,37 @@
-/** What the presets’ buttons say, by their ids. */
+/** The text of the presets' buttons, by ID. */
 export const presetTexts = {
   apart: {
     label: "Isolate every replica",
     key: "S",
-    help: "Each client is alone with its own replica. All of them go on working.",
+    help: "Each client can reach only its own replica, and every replica keeps working.",
   },
   "add-against-remove": {
     label: "Concurrent add and remove",
     key: "A",
-    help: "n1 takes milk out of the cart while n2, apart, puts it in once more.",
+    help: "During a partition, n1 removes milk from the cart while n2 adds it again.",
   },
   "two-adds-one-remove": {
     label: "Two adds, one remove",
     key: "D",
-    help: "n1 and n2 put tea in, apart; n1 takes its own out again. Without unique tags both go.",
+    help: "During a partition, n1 and n2 add tea, and n1 removes its own. Without unique tags, both are removed.",
   },
   "type-at-once": {
     label: "Concurrent typing",
     key: "T",
-    help: "The word “cat”, and two who change it at once, apart.",
+    help: "Two clients edit the word “cat” during a partition.",
   },
   "type-backwards": {
     label: "Type backward",
-    help: "Apart, one types “abc” and the other “xyz” at the same place, each from the last letter to the first. The two get mixed.",
+    help: "During a partition, two clients type “abc” and “xyz” at the same position, last letter first. The words get interleaved.",
   },
   "lost-acknowledgement": {
     label: "Drop an acknowledgment",
     key: "L",
-    help: "An increment reaches n2, its acknowledgement is lost, and n1 sends a copy.",
+    help: "An increment reaches n2, but its acknowledgment is lost, so n1 resends it.",
   },
   "effect-before-cause": {
     label: "Effect before cause",
     key: "W",
-    help: "The removal of an egg reaches n3 before the egg does. It has to wait.",
+    help: "The removal of an egg reaches n3 before the add does, so it has to wait.",
   },
 };

@@ -4,7 +4,7 @@ import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
-test("once a disk has been wiped nothing is promised, and the verdict says so", () => {
+test("after a disk is wiped, the verdict says that nothing is guaranteed", () => {
   const text = `scenario ${scenario.id}
     seed 4878
     at 15.907517s set object story

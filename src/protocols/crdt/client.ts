@@ -1,6 +1,6 @@
 /**
- * Somebody who uses the replica at hand, and no other. A request is sent once: repeated, an increment would be two, and at another replica
- * anything would. When nobody answers in time, it may have been done or not.
+ * A client that uses only its own replica. It sends each request once, because a retry at another replica would be a
+ * second update. After a timeout, the outcome is unknown.
  */
 import { defineClient, type ClientConfig, type Micros, type NodeId } from "#sdk";
 import { randomOperation, type Schema } from "./objects.ts";
@@ -9,26 +9,26 @@ import { REPLICA } from "./selectors.ts";
 
 export interface CrdtClientConfig extends ClientConfig {
   readonly schema: Schema;
-  /** The replica at hand. */
+  /** The client's replica. */
   readonly home: NodeId;
-  /** The objects that its workload is about, where the knob `object` chooses none. */
+  /** The objects that the workload uses if the `object` parameter doesn't select one. */
   readonly keys: readonly string[];
-  /** Share of reads in the workload, 0 to 1. */
+  /** The fraction of automatic requests that are reads, from 0 to 1. */
   readonly reads: number;
 }
 
-/** What a client is to be told: its replica, its objects, and its times in local µs. */
+/** Completes a client's configuration. Times are simulated µs on its clock. */
 export function clientConfig({
   timeout,
   ...rest
 }: Pick<CrdtClientConfig, "schema" | "home" | "keys" | "reads" | "thinkLow" | "thinkHigh"> & {
   readonly timeout: Micros;
 }): CrdtClientConfig {
-  // An attempt that lasts longer than patience is the only one; replicas never send elsewhere.
+  // An attempt outlasts the timeout, so the client never retries.
   return { ...rest, servers: REPLICA, timeout, attempt: 2 * timeout, retry: timeout };
 }
 
-/** A client of replicas. `config` of its node is {@link CrdtClientConfig}. */
+/** A client of one replica. The node's `config` must be a {@link CrdtClientConfig}. */
 export const crdtClient = defineClient<CrdtClientConfig, object>({
   initialState: () => ({}),
   servers: ({ home }) => [home],

@@ -9,8 +9,8 @@ import { replicasOn } from "./testing/replicas.ts";
 
 test.each([
   ["merges", STATE_BASED, ["likes", "stock"]],
-  ["keeps no count", OP_BASED, ["title", "cart", "note"]],
-])("an operation that takes effect twice hurts nobody who %s", (_, spread, keys) => {
+  ["has no counters", OP_BASED, ["title", "cart", "note"]],
+])("a duplicate is harmless to a replica that %s", (_, spread, keys) => {
   const scenario = replicasOn(keys);
   for (let seed = 1; seed <= 25; seed++) {
     const run = new Run(scenario, {

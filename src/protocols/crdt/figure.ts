@@ -1,4 +1,4 @@
-/** What the copies of an object hold, in columns that belong together: entries of a counter, tags of a set, letters of a text. */
+/** A table that lines up the replicas' copies of an object by counter entry, tag, or letter. */
 import {
   figureMetric,
   type LWWRegister,
@@ -13,10 +13,10 @@ import { OBJECT } from "./state.ts";
 import { countedBy, formatTag } from "./view.ts";
 import { contextOrDisk, replicasOf, schemaOf } from "./selectors.ts";
 
-/** What one copy holds, by columns. */
+/** One copy's cells, by column. */
 type Held = ReadonlyMap<string, TableCell>;
 
-/** The object that is chosen, as each replica has it: a row for each, and what is removed struck through. */
+/** Draws the selected object with one row per replica. Removed items are struck through. */
 export const copies = figureMetric("copies", (world) => {
   const key = world.settings.parameters[OBJECT];
   const nodes = replicasOf(world);
@@ -35,7 +35,7 @@ export const copies = figureMetric("copies", (world) => {
         : [...heldIn(schema, all, key, positions).keys()];
   return {
     type: "table",
-    title: `What each copy of “${key}” holds`,
+    title: `Each replica’s copy of “${key}”`,
     ...(counts ? { columns: columns.map((id) => `by ${id}`) } : {}),
     ...(type === "lww-register" ? { columns } : {}),
     rows: nodes.map(({ spec }, i) => {

@@ -1,7 +1,6 @@
 /**
- * What must hold of replicated objects. What was asked for is known from the trace (each update is noted where it is made, with all that
- * its source had seen), and what a replica must answer follows from the set of updates that it has seen alone, whatever the order
- * and the way in which they came (Burckhardt et al. 2014).
+ * The invariants of replicated objects. The trace records each update with its dependencies. A replica's values must
+ * follow from the set of updates that it has applied, whatever their order (Burckhardt et al. 2014).
  */
 import {
   covers,
@@ -27,7 +26,7 @@ import { changedReplica, contextOrDisk, replicasOf, schemaOf, valuesHeld } from 
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
-/** What every replica has seen. */
+/** Returns the updates that every replica has applied. */
 function seenByAll(world: World): VersionVector {
   const [first = {}, ...rest] = replicasOf(world).map((node) => contextOrDisk(node).seen ?? {});
   return Object.fromEntries(
@@ -42,7 +41,7 @@ function isIn(seen: VersionVector, { origin, number }: Pick<Update, "origin" | "
   return (seen[origin] ?? 0) >= number;
 }
 
-/** An update as it was made, and the event that tells so. */
+/** An update, with the event that logged it. */
 interface Made extends Update {
   readonly event: EventId;
 }
@@ -50,7 +49,7 @@ interface Made extends Update {
 const typeIn = (world: World, { key }: Update): ObjectType | undefined =>
   schemaOf(replicasOf(world)[0]!)[key];
 
-/** Judges a replica whenever what it holds has changed. */
+/** Runs a check on a replica whenever its state changes. */
 const onChange =
   <M>(check: (state: M, node: NodeState, world: World, event: EventId) => M | Violation) =>
   (state: M, step: StepView, world: World): M | Violation => {
@@ -67,14 +66,14 @@ interface Shown {
   readonly event: EventId;
 }
 
-/** What was shown by the first replica to have seen exactly these updates. */
+/** For each set of updates, the values at the first replica that applied exactly that set. */
 type Answers = ReadonlyMap<string, Shown>;
 
 function keyOf(seen: VersionVector): string {
   return JSON.stringify(Object.entries(seen).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Replicas that have seen the same updates answer the same, at whatever time and in whatever order they saw them. */
+/** Replicas that have applied the same updates have the same values, regardless of time and order. */
 export const strongConvergence = defineInvariant<Answers>({
   ...invariantInfo.strongConvergence,
   start: () => new Map(),
@@ -90,7 +89,7 @@ export const strongConvergence = defineInvariant<Answers>({
       return object === undefined ? shown : difference(first, now, object);
     }
     const all = seenByAll(world);
-    // Nobody will be again where everybody has left.
+    // Forget the sets that every replica has moved past.
     const left = [...shown].filter(
       ([entryKey, entry]) => entryKey === keyOf(all) || !covers(all, entry.seen),
     );
@@ -123,12 +122,12 @@ function hasSameTarget(update: Update, of: Update): boolean {
   return update.key === of.key && operationOf(update).element === operationOf(of).element;
 }
 
-/** Whether an update made by somebody who had seen `add` leaves nothing to say for it: a remove, or another add in its place. */
+/** Returns whether `update` observed `add` and replaces it, as a remove or another add of the same element. */
 function supersedes(update: Update, add: Update): boolean {
   return hasSameTarget(update, add) && update !== add && isIn(update.saw, add);
 }
 
-/** What nobody needs any more to know who is in: adds that something has superseded which everybody has seen, and removes without adds. */
+/** Drops the adds that are superseded at every replica, and the removes that no longer matter. */
 function pruneUpdates(made: readonly Made[], all: VersionVector): readonly Made[] {
   const settled = made.filter((update) => isIn(all, update));
   const adds = made.filter(
@@ -143,7 +142,7 @@ function pruneUpdates(made: readonly Made[], all: VersionVector): readonly Made[
   return [...adds, ...removes];
 }
 
-/** An element is in the set exactly if somebody has added it whom no remove has seen. */
+/** An element is in the set if and only if it has an add that no remove observed. */
 export const addWins = defineInvariant<readonly Made[]>({
   ...invariantInfo.addWins,
   start: () => [],
@@ -192,9 +191,9 @@ function checkSetMembership(node: NodeState, made: readonly Made[]): Violation |
 // ── Counting ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 interface Counted {
-  /** What everybody has seen, added up, by object. */
+  /** The sum of the updates that every replica has applied, by object. */
   readonly settled: ReadonlyMap<string, number>;
-  /** What somebody has not. */
+  /** The updates that some replica hasn't applied. */
   readonly made: readonly Made[];
 }
 
@@ -249,8 +248,7 @@ function miscounted(node: NodeState, { settled, made }: Counted): Violation | nu
 // ── Never below zero ──────────────────────────────────────────────────────────────────────────────────────────
 
 /**
- * A counter that goes up and down never falls below zero. No replicated type promises it: each replica sells what it still sees, and asks
- * nobody (Bailis et al. 2014: such an invariant needs coordination).
+ * A PN-counter never falls below zero. No CRDT guarantees this, because it requires coordination (Bailis et al. 2014).
  */
 export const neverBelowZero = defineInvariant<null>({
   ...invariantInfo.neverBelowZero,
@@ -268,7 +266,7 @@ export const neverBelowZero = defineInvariant<null>({
 
 // ── Causes first ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A replica that has seen an update has seen all that its source had seen when it made it. */
+/** A replica that has applied an update has also applied all of its dependencies. */
 export const causalDelivery = defineInvariant<readonly Made[]>({
   ...invariantInfo.causalDelivery,
   start: () => [],

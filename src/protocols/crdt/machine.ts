@@ -1,27 +1,26 @@
 /**
- * A replica of conflict-free replicated objects (Shapiro et al. 2011). It does at once what its client asks, asking nobody, and spreads
- * it afterwards, in one of two ways that the knob `spread` chooses also while it runs.
+ * A replica of conflict-free replicated data types (Shapiro et al. 2011). It applies a client's update immediately,
+ * without coordination, and then replicates it in the way that the `spread` parameter selects.
  *
- * **State-based**: while somebody is not known to have all that it has, it sends everything that it holds to one of those, drawn by
- * lot, every round of gossip. The receiver merges and says what it has seen by now. Nothing is hurt by what is lost, doubled or late.
- * **Operation-based**: the update goes to everybody at once, and again to those that have not acknowledged it. It takes effect
- * once, and after all that its source had seen when it made it: causal delivery, by version vectors (Birman et al. 1991).
+ * State-based: in each gossip round, it sends its whole state to a random peer that may be behind. The peer merges it
+ * and acknowledges what it has. Lost, duplicated, and late messages are harmless.
  *
- * In both ways the payloads hold the first so many updates of each replica, and with each its causes; that is why one may take
- * over from the other. All that is told to anybody is on disk before.
+ * Operation-based: it broadcasts the update and resends it until it's acknowledged. Each peer applies it once, after
+ * its dependencies (causal delivery with version vectors, Birman et al. 1991).
+ *
+ * Either way, a replica holds a causally closed set of updates, so the parameter can change during a run.
  */
 import {
   between,
   covers,
   drawAgain,
-  listProtocol,
   pick,
+  protocol,
+  ruleOn,
+  type BootEvent,
   type ClientReply,
   type ClientRequest,
   type Received,
-  type BootEvent,
-  type StepInput,
-  type VersionVector,
 } from "#sdk";
 import {
   nameOf,
@@ -31,193 +30,167 @@ import {
   type State,
   type Update,
 } from "./messages.ts";
-import type { logEvents } from "./text.ts";
 import { valueOf } from "./objects.ts";
 import * as state from "./state.ts";
-import { isOpBased, isSpreading, deliveryStatus, type ReplicaContext } from "./state.ts";
+import { deliveryStatus, isOpBased, isSpreading, type ReplicaContext } from "./state.ts";
+import type { logEvents } from "./text.ts";
 
-const hasStatus =
-  (as: ReturnType<typeof deliveryStatus>) =>
-  (replica: ReplicaContext, { update }: Downstream) =>
-    deliveryStatus(replica, update) === as;
+const isDuplicate = (replica: ReplicaContext, { update }: Downstream) =>
+  deliveryStatus(replica, update) === "duplicate";
 
-const builder = listProtocol<
-  ReplicaContext,
+const { machine, action } = protocol<
+  ReplicaMessage | ClientRequest | ClientReply,
   typeof logEvents,
-  ReplicaMessage | ClientRequest | ClientReply
+  ReplicaContext
 >()({
+  initialContext: state.initialContext,
+  durable: ["payloads", "seen", "outbox", "answered"],
   guards: {
-    "older than answered": ({ answered }, { from, op }: Received<ClientRequest>) =>
+    "outdated request": ({ answered }, { from, op }: Received<ClientRequest>) =>
       op < (answered[from]?.op ?? 0),
-    "answered before": ({ answered }, { from, op }: Received<ClientRequest>) =>
+    "duplicate request": ({ answered }, { from, op }: Received<ClientRequest>) =>
       op === answered[from]?.op,
-    "an update that can be": (replica, { operation }: ClientRequest) =>
+    "is a valid update": (replica, { operation }: ClientRequest) =>
       "update" in state.decide(replica, operation),
-    "a query": (replica, { operation }: ClientRequest) =>
-      "value" in state.decide(replica, operation),
-    "brings news": ({ seen }, message: State) => !covers(seen, message.seen),
-    "dedupe: has taken effect": (replica, message: Downstream) =>
-      replica.rules[state.DEDUPE_OPS] !== false && hasStatus("copy")(replica, message),
-    "has taken effect": hasStatus("copy"),
-    "lacks causes": hasStatus("early"),
-    "causes are here": (replica) => state.nextReady(replica) !== undefined,
+    "has new updates": ({ seen }, message: State) => !covers(seen, message.seen),
+    "duplicate to ignore": (replica, message: Downstream) =>
+      ruleOn(replica, state.DEDUPE_OPS) && isDuplicate(replica, message),
+    "already applied": isDuplicate,
+    "missing dependencies": (replica, { update }: Downstream) =>
+      deliveryStatus(replica, update) === "early",
+    "an update is ready": (replica) => state.nextReady(replica) !== undefined,
     "set to op-based": isOpBased,
     "set to state-based": (replica) => !isOpBased(replica),
-    "somebody lacks something": isSpreading,
-    "everybody has it": (replica) => !isSpreading(replica),
+    "a peer may be behind": isSpreading,
+    "all peers up to date": (replica) => !isSpreading(replica),
   },
   delays: {
     gossip: ({ config }, random) => between(random, config.gossipLow, config.gossipHigh),
     resend: ({ config }) => config.resend,
   },
 });
-const { assign, log, send, sendEach } = builder;
 
-// ── What is done ──────────────────────────────────────────────────────────────────────────────────────────────
-
-const persist = builder.persist(state.durablePart);
-const serve = [assign(state.serve), persist];
-
-/** After it has been served. */
-const reply = builder.reply(
-  ({ answered }, { from }: Received<ClientRequest>) => answered[from]!.reply,
-);
-
-const downstream = (to: string, update: Update) => ({
-  to,
-  message: { type: "Downstream", update } as const,
-});
-
-/** After it has been made; operation-based only. */
-const toEverybody = sendEach((replica) =>
-  isOpBased(replica) ? replica.peers.map((to) => downstream(to, replica.outbox.at(-1)!)) : [],
-);
-
-const acknowledgement = (to: string, seen: VersionVector) => ({
-  to,
-  message: { type: "Acknowledge", seen } as const,
-});
-const acknowledge = send(({ seen }, { from }: Received<State | Downstream>) =>
-  acknowledgement(from, seen),
-);
-
-const learn = [
-  assign((replica, { from, seen }: Received<State | Acknowledge>) =>
-    state.learn(replica, from, seen),
-  ),
-  persist,
-];
-const receive = assign((replica, { update }: Downstream) => state.receive(replica, update));
-
-/** To one of those that lack something, by lot. */
-const gossip = send((replica, { random }: StepInput) => ({
-  to: pick(drawAgain(random, 1), state.behind(replica)),
-  message: { type: "State", payloads: replica.payloads, seen: replica.seen },
-}));
-
-// ── Notes ─────────────────────────────────────────────────────────────────────────────────────────────────────
-
-const logData = ({ config, payloads }: ReplicaContext, update: Update) => {
+/** Returns the log data for an update, with its object's current value. */
+function logData({ config, payloads }: ReplicaContext, update: Update) {
   const { origin, key, asked } = update;
   const value = valueOf(config.schema, payloads, key);
   return { origin, key, asked, value, update: nameOf(update) };
-};
+}
 
-const logDuplicate = (as: "copy" | "again") =>
-  log(as, (replica, { update }: Downstream) => logData(replica, update));
+const logRestart = action((node, { input }: BootEvent) => {
+  if ("seen" in input.disk) node.log("woke", { seen: node.context.seen });
+});
 
-// ── The chart ─────────────────────────────────────────────────────────────────────────────────────────────────
+const serve = action((node, request: Received<ClientRequest>) => {
+  node.assign(state.serve(node.context, request));
+  node.persist();
+});
 
-/** A replica. `config` of its node is `ReplicaConfig`. */
-export const replicaNode = builder.machine({
+const reply = action((node, { from }: Received<ClientRequest>) =>
+  node.reply(node.context.answered[from]!.reply),
+);
+
+/** Logs the update that was just made, and broadcasts it if replication is operation-based. */
+const publish = action((node) => {
+  const update = node.context.outbox.at(-1)!;
+  node.log("updated", { ...update, ...logData(node.context, update) });
+  if (isOpBased(node.context))
+    for (const to of node.context.peers) node.send(to, { type: "Downstream", update });
+});
+
+const acknowledge = action((node) => node.reply({ type: "Acknowledge", seen: node.context.seen }));
+
+const recordPeerVector = action((node, { from, seen }: Received<State | Acknowledge>) => {
+  node.assign(state.learn(node.context, from, seen));
+  node.persist();
+});
+
+const merge = action((node, message: Received<State>) => {
+  const news = Object.entries(message.seen)
+    .map(([origin, count]) => ({ origin, count: count - (node.context.seen[origin] ?? 0) }))
+    .filter(({ count }) => count > 0);
+  node.log("merged", { from: message.from, news });
+  node.assign(state.merge(node.context, message));
+  node.assign(state.learn(node.context, message.from, message.seen));
+  node.persist();
+});
+
+const gossip = action((node) => {
+  const { payloads, seen } = node.context;
+  const to = pick(drawAgain(node.random, 1), state.behind(node.context));
+  node.send(to, { type: "State", payloads, seen });
+});
+
+const logDuplicate = action((node, { update }: Downstream) =>
+  node.log("copy", logData(node.context, update)),
+);
+
+const applyAgain = action((node, { update }: Downstream) => {
+  node.assign({ payloads: state.takeEffect(node.context, update).payloads });
+  node.persist();
+  node.log("again", logData(node.context, update));
+});
+
+const logEarly = action((node, { update }: Downstream) => {
+  const missing = state.causesMissing(node.context, update).map(nameOf);
+  node.log("early", { ...logData(node.context, update), missing });
+});
+
+/** Buffers an update. This can also trim the outbox, which is safe for a crash to undo. */
+const buffer = action((node, { update }: Downstream) =>
+  node.assign(state.receive(node.context, update), { persist: false }),
+);
+
+const deliver = action((node) => {
+  const update = state.nextReady(node.context)!;
+  node.assign(state.deliver(node.context, update));
+  node.persist();
+  node.log("delivered", logData(node.context, update));
+  node.send(update.origin, { type: "Acknowledge", seen: node.context.seen });
+});
+
+const resend = action((node) => {
+  const due = state.unacknowledged(node.context);
+  node.log("sent-again", {
+    to: [...new Set(due.map(({ to }) => to))],
+    updates: [...new Set(due.map(({ update }) => nameOf(update)))],
+  });
+  for (const { to, update } of due) node.send(to, { type: "Downstream", update });
+});
+
+/** A replica. The node's `config` must be a `ReplicaConfig`. */
+export const replicaNode = machine({
   id: "replica",
-  context: ({ input }) => state.initialContext(input),
-  entry: log("woke", (_, { input }: BootEvent) => {
-    const { seen } = input.disk as Partial<state.ReplicaDisk>;
-    return seen === undefined ? null : { seen };
-  }),
+  entry: logRestart,
   initial: "stateBased",
   on: {
     ClientRequest: [
-      { guard: "older than answered" },
-      { guard: "answered before", actions: reply },
-      {
-        guard: "an update that can be",
-        actions: [
-          ...serve,
-          log("updated", (replica) => {
-            const update = replica.outbox.at(-1)!;
-            return { ...update, ...logData(replica, update) };
-          }),
-          toEverybody,
-          reply,
-        ],
-      },
-      { guard: "a query", actions: [...serve, reply] },
-      { actions: [...serve, reply] },
+      { guard: "outdated request" },
+      { guard: "duplicate request", actions: reply },
+      { guard: "is a valid update", actions: [serve, publish, reply] },
+      { actions: [serve, reply] },
     ],
     State: [
-      {
-        guard: "brings news",
-        actions: [
-          log("merged", ({ seen }, message) => ({
-            from: message.from,
-            news: Object.entries(message.seen)
-              .map(([origin, count]) => ({ origin, count: count - (seen[origin] ?? 0) }))
-              .filter(({ count }) => count > 0),
-          })),
-          assign(state.merge),
-          ...learn,
-          acknowledge,
-        ],
-      },
-      { actions: [...learn, acknowledge] },
+      { guard: "has new updates", actions: [merge, acknowledge] },
+      { actions: [recordPeerVector, acknowledge] },
     ],
     Downstream: [
-      { guard: "dedupe: has taken effect", actions: [logDuplicate("copy"), acknowledge] },
-      {
-        guard: "has taken effect",
-        actions: [
-          assign((replica, { update }: Downstream) => {
-            const { payloads } = state.takeEffect(replica, update);
-            return { payloads };
-          }),
-          persist,
-          logDuplicate("again"),
-          acknowledge,
-        ],
-      },
-      {
-        guard: "lacks causes",
-        actions: [
-          log("early", (replica, { update }: Downstream) => ({
-            ...logData(replica, update),
-            missing: state.causesMissing(replica, update).map(nameOf),
-          })),
-          receive,
-        ],
-      },
-      { actions: receive },
+      { guard: "duplicate to ignore", actions: [logDuplicate, acknowledge] },
+      { guard: "already applied", actions: [applyAgain, acknowledge] },
+      { guard: "missing dependencies", actions: [logEarly, buffer] },
+      { actions: buffer },
     ],
-    Acknowledge: { actions: learn },
+    Acknowledge: { actions: recordPeerVector },
   },
-  always: {
-    guard: "causes are here",
-    actions: [
-      assign(state.deliver),
-      persist,
-      log("delivered", (replica) => logData(replica, replica.latest!)),
-      send(({ latest, seen }) => acknowledgement(latest!.origin, seen)),
-    ],
-  },
+  always: { guard: "an update is ready", actions: deliver },
   states: {
     stateBased: {
       always: { guard: "set to op-based", target: "opBased" },
       initial: "settled",
       states: {
-        settled: { always: { guard: "somebody lacks something", target: "spreading" } },
+        settled: { always: { guard: "a peer may be behind", target: "spreading" } },
         spreading: {
-          always: { guard: "everybody has it", target: "settled" },
+          always: { guard: "all peers up to date", target: "settled" },
           after: { gossip: { target: "spreading", reenter: true, actions: gossip } },
         },
       },
@@ -226,27 +199,10 @@ export const replicaNode = builder.machine({
       always: { guard: "set to state-based", target: "stateBased" },
       initial: "settled",
       states: {
-        settled: { always: { guard: "somebody lacks something", target: "spreading" } },
+        settled: { always: { guard: "a peer may be behind", target: "spreading" } },
         spreading: {
-          always: { guard: "everybody has it", target: "settled" },
-          after: {
-            resend: {
-              target: "spreading",
-              reenter: true,
-              actions: [
-                log("sent-again", (replica) => {
-                  const gone = state.unacknowledged(replica);
-                  return {
-                    to: [...new Set(gone.map(({ to }) => to))],
-                    updates: [...new Set(gone.map(({ update }) => nameOf(update)))],
-                  };
-                }),
-                sendEach((replica) =>
-                  state.unacknowledged(replica).map(({ to, update }) => downstream(to, update)),
-                ),
-              ],
-            },
-          },
+          always: { guard: "all peers up to date", target: "settled" },
+          after: { resend: { target: "spreading", reenter: true, actions: resend } },
         },
       },
     },

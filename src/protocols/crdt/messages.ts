@@ -1,36 +1,36 @@
-/** What replicas say to each other. In the literature's words: payloads are merged, operations take effect. */
+/** The messages between replicas. The paper calls an object's state its payload. */
 import type { NodeId, VersionVector } from "#sdk";
 import type { Payloads } from "./objects.ts";
 
-/** An update as it left its source. */
+/** An update, as its origin prepared it. */
 export interface Update {
   readonly origin: NodeId;
-  /** It is the origin's first, second, … */
+  /** The update's position among its origin's updates, starting at 1. */
   readonly number: number;
   readonly key: string;
-  /** What was asked for, for people: `add milk`. */
+  /** The client's request in readable form, such as `add cart milk`. */
   readonly asked: string;
-  /** What its source had seen when it made it: its causes. */
+  /** The update's dependencies: everything that its origin had applied. */
   readonly saw: VersionVector;
-  /** What takes effect. */
+  /** The prepared operation that every replica applies. */
   readonly operation: unknown;
 }
 
-/** State-based: all that the sender holds. */
+/** Carries the sender's whole state, in state-based replication. */
 export interface State {
   readonly type: "State";
   readonly payloads: Payloads;
-  /** The updates that are in it: how many of each replica. */
+  /** How many of each replica's updates the state contains. */
   readonly seen: VersionVector;
 }
 
-/** Operation-based: one update, from its source. */
+/** Carries one update from its origin, in operation-based replication. */
 export interface Downstream {
   readonly type: "Downstream";
   readonly update: Update;
 }
 
-/** What the sender has seen by now. */
+/** Reports the updates that the sender has applied. */
 export interface Acknowledge {
   readonly type: "Acknowledge";
   readonly seen: VersionVector;
@@ -38,7 +38,7 @@ export interface Acknowledge {
 
 export type ReplicaMessage = State | Downstream | Acknowledge;
 
-/** An update's name: `n1.3`. */
+/** Returns an update's name, such as `n1:3`. */
 export function nameOf({ origin, number }: Pick<Update, "origin" | "number">): string {
-  return `${origin}.${number}`;
+  return `${origin}:${number}`;
 }

@@ -8,7 +8,7 @@ import { replicas } from "./testing/replicas.ts";
 
 const scenario: LessonScenario = { ...replicas, metrics: [agreement, load] };
 
-/** What the meters read after so many seconds of such a script, by name. */
+/** Returns the metric values after running a script for `seconds`, by ID. */
 function metricValues(
   seconds: number,
   ...lines: readonly string[]
@@ -30,7 +30,7 @@ const APART = [
   "at 2s client c2 add cart tea",
 ];
 
-test("replicas that hold the same are alike, and those that do not are not", () => {
+test("only replicas with equal values count as agreeing", () => {
   expect(metricValues(1, ...APART)["alike"]).toBe(3);
   expect(metricValues(3, ...APART)["alike"]).toBe(1);
   expect(metricValues(6, ...APART, "at 4s heal")["alike"]).toBe(3);
@@ -39,7 +39,7 @@ test("replicas that hold the same are alike, and those that do not are not", () 
   ).toBe(2);
 });
 
-test("an update takes until the last replica has seen it", () => {
+test("an update's delay ends when the last replica applies it", () => {
   expect(metricValues(3, ...APART)["everywhere"]).toBeNull();
   // Links take 10 ms.
   expect(
@@ -48,7 +48,7 @@ test("an update takes until the last replica has seen it", () => {
   expect(metricValues(6, ...APART, "at 4s heal")["everywhere"]).toBeGreaterThan(2_000);
 });
 
-test("what is sent counts for the way in which it was spread", () => {
+test("traffic is counted separately for each kind of replication", () => {
   const add = (name: string) => `client c1 add cart ${name}`;
   const lines = [
     "set spread op-based",
@@ -61,6 +61,6 @@ test("what is sent counts for the way in which it was spread", () => {
   expect(early["state-based"]).toBeNull();
   const late = metricValues(14, ...lines);
   expect(late["op-based"]).toBe(early["op-based"]);
-  // A payload bears everything, a single operation does not.
+  // A state message carries everything, but an operation carries only itself.
   expect(late["state-based"]).toBeGreaterThan(late["op-based"]!);
 });

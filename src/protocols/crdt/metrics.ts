@@ -1,10 +1,11 @@
-/** What replicated objects come to, in numbers: how far replicas are apart, how long news takes, and what it weighs. */
+/** Measures agreement between replicas, replication delay, lost writes, and message size. */
 import {
   compareTags,
   defineChecks,
   jsonLength,
   metricValue,
   durationValue,
+  valueColor,
   type LWWWrite,
   type Micros,
   type World,
@@ -26,17 +27,17 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 // ── Agreement ─────────────────────────────────────────────────────────────────────────────────────────────────
 
 interface Agreement {
-  /** How many replicas show the same as most others do. */
+  /** The size of the largest group of replicas with equal values. */
   readonly alike: number;
-  /** Updates that not everybody has seen, and when they were made. */
+  /** The updates that some replica hasn't applied, and when they were made. */
   readonly under: readonly (Pick<Update, "origin" | "number"> & { readonly at: Micros })[];
-  /** How long the last ones took until everybody had seen them. */
+  /** How long recent updates took to reach every replica. */
   readonly took: readonly Micros[];
-  /** When an update last reached everybody. */
+  /** When an update last finished reaching every replica. */
   readonly arrivedAt: Micros | null;
 }
 
-/** So many updates count. */
+/** The number of recent updates to measure. */
 const LATEST = 20;
 
 function largestAgreeingGroup(world: World): number {
@@ -48,7 +49,7 @@ function largestAgreeingGroup(world: World): number {
   return Math.max(...counts.values());
 }
 
-/** How many replicas show the same, and how long an update takes until everybody has it (the median of the last ones). */
+/** Measures how many replicas agree, and the median time for an update to reach all of them. */
 export const agreement = defineMetric<Agreement>({
   id: "agreement",
   start: (world) => ({ alike: largestAgreeingGroup(world), under: [], took: [], arrivedAt: null }),
@@ -80,11 +81,11 @@ export const agreement = defineMetric<Agreement>({
     const waited = world.time - (under[0]?.at ?? world.time);
     const isStuck = median !== undefined && waited > 2 * median;
     return [
-      metricValue("alike", `of ${length} replicas alike`, alike, {
+      metricValue("alike", `of ${length} replicas agree`, alike, {
         kind: "current",
         tone: alike === length ? "good" : "plain",
       }),
-      durationValue("everywhere", "until all have it", isStuck ? waited : (median ?? null), {
+      durationValue("everywhere", "to reach every replica", isStuck ? waited : (median ?? null), {
         kind: "latency",
         measuredAt: isStuck ? world.time : arrivedAt,
       }),
@@ -103,7 +104,7 @@ function saw(later: Update, earlier: Update): boolean {
   return (later.saw[earlier.origin] ?? 0) >= earlier.number;
 }
 
-/** Of two assignments that did not know of each other, the one that is dropped. */
+/** Returns the loser of two concurrent assignments, or null if they aren't concurrent. */
 function loserOf(a: Update, b: Update): Update | null {
   if (a === b || a.key !== b.key || saw(a, b) || saw(b, a)) return null;
   const stamp = (update: Update) => (update.operation as LWWWrite).stamp;
@@ -115,7 +116,7 @@ interface Losses {
   readonly count: number;
 }
 
-/** Assignments to registers that were answered “done” and that a concurrent one has displaced. */
+/** Counts and lists the acknowledged assignments that lost to a concurrent one. */
 export const lostWrites = defineMetric<Losses>({
   id: "lost-writes",
   start: () => ({ assigned: [], count: 0 }),
@@ -145,19 +146,38 @@ export const lostWrites = defineMetric<Losses>({
   read: ({ count }) => [
     metricValue("lost-writes", "writes lost", count, { tone: count > 0 ? "bad" : "plain" }),
   ],
+  figure: ({ assigned }) => ({
+    type: "table",
+    title: "Latest acknowledged writes",
+    rows: assigned.slice(-3).map(({ update, lost }) => {
+      const { value, stamp } = update.operation as LWWWrite;
+      return {
+        label: `(${stamp.counter}, ${stamp.by})`,
+        cells: [
+          {
+            text: value,
+            ...(lost
+              ? ({ tone: "traitor", state: "gone" } as const)
+              : { epoch: valueColor(value) }),
+          },
+        ],
+        ...(lost && { note: "lost" }),
+      };
+    }),
+  }),
 });
 
 // ── Weight ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 interface Load {
   readonly updates: number;
-  /** Characters of JSON between replicas. */
+  /** The characters of JSON sent between replicas. */
   readonly sent: number;
 }
 
 const NO_LOAD: Load = { updates: 0, sent: 0 };
 
-/** What replicas send to each other for each update, in either way of spreading. */
+/** Measures the traffic per update for each kind of replication. */
 export const load = defineMetric<Readonly<Record<string, Load>>>({
   id: "load",
   start: () => ({}),
@@ -178,6 +198,6 @@ export const load = defineMetric<Readonly<Record<string, Load>>>({
     [OP_BASED, STATE_BASED].map((way) => {
       const { updates, sent } = state[way] ?? NO_LOAD;
       const perUpdate = updates === 0 ? null : Math.round(sent / updates);
-      return metricValue(way, `characters an update, ${way}`, perUpdate);
+      return metricValue(way, `characters per update, ${way}`, perUpdate);
     }),
 });

@@ -19,7 +19,7 @@ const schema: Schema = {
   note: "rga",
 };
 
-describe("what clients may ask", () => {
+describe("client operations", () => {
   test.each([
     ["likes", "increment", undefined],
     ["stock", "decrement", undefined],
@@ -47,7 +47,7 @@ describe("what clients may ask", () => {
     expect(updateOf(schema, { f, key, value })).toHaveProperty("reason");
   });
 
-  test("the workload thinks of what may be asked, of all types", () => {
+  test("the workload generates valid updates for every type", () => {
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom(...Object.keys(schema)), (random, key) => {
         const generated = randomUpdate(schema, [key], random);
@@ -58,7 +58,7 @@ describe("what clients may ask", () => {
   });
 });
 
-test("what is typed at a place stands there, and without a place at the end", () => {
+test("a letter is inserted at its position, or at the end by default", () => {
   const type = typeOf(schema, "note");
   let payloads: Payloads = {};
   for (const value of ["a", "b", "x@1", "y@0"]) {
@@ -70,7 +70,7 @@ test("what is typed at a place stands there, and without a place at the end", ()
   expect(valueOf(schema, payloads, "note")).toBe("yaxb");
 });
 
-test("merging what is no news keeps what is there", () => {
+test("merging an older state changes nothing", () => {
   const payloads: Payloads = {
     likes: { n1: 2 },
     title: { value: "a", stamp: { counter: 1, by: "n1" } },

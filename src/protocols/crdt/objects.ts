@@ -1,4 +1,4 @@
-/** The objects that replicas share: of which type each is, what clients may ask of it, and how it reads. */
+/** The objects that replicas share, with each type's operations and queries. */
 import {
   pnCounterValue,
   between,
@@ -29,19 +29,19 @@ export type ObjectType = "g-counter" | "pn-counter" | "lww-register" | "or-set" 
 /** The type of each object, by its key. */
 export type Schema = Readonly<Record<string, ObjectType>>;
 
-/** A type whose payload, updates and operations are nobody's business but its own. */
+/** A replicated type whose state and operations are opaque. */
 type AnyType = ReplicatedType<unknown, unknown, unknown>;
 
 interface Kind {
   readonly type: AnyType;
-  /** What clients may ask of it besides `read`; the workload does so as often as it is named. */
+  /** The type's update operations. The workload picks one at random, so a repeated name is more likely. */
   readonly updates: readonly string[];
-  /** The update that an operation asks for; null where it is none of this type, or makes no sense. */
+  /** Converts a client's operation to an update. Returns null if it isn't valid for this type. */
   read(operation: Operation): unknown;
-  /** What a query answers: a number, a list of elements, a text. */
+  /** Returns the result of a read: a number, a list of elements, or a string. */
   query(payload: unknown): unknown;
-  /** An argument for the workload. */
-  think?(random: RandomValue): string;
+  /** Picks an argument for the workload. */
+  randomValue?(random: RandomValue): string;
 }
 
 function kind<S, U, O>(
@@ -58,10 +58,11 @@ function kind<S, U, O>(
   };
 }
 
-/** Letters of the workload. A text shows who had which idea of where. */
+/** The values that the workload uses. */
 const LETTERS = ["a", "e", "i", "l", "n", "o", "r", "s", "t"];
+const TITLES = ["Disco", "Picnic", "Luau", "Brunch", "Gala", "Fiesta"];
 const ELEMENTS = ["egg", "milk", "tea"];
-/** So far into a text the workload reaches. */
+/** The last position that the workload edits in a text. */
 const MAX_TEXT_POSITION = 6;
 
 const KINDS: Readonly<Record<ObjectType, Kind>> = {
@@ -79,17 +80,17 @@ const KINDS: Readonly<Record<ObjectType, Kind>> = {
     updates: ["assign"],
     read: ({ f, value }) => (f === "assign" ? word(value) : null),
     query: (register) => (register as LWWRegister)?.value ?? "",
-    think: (random) => `v${between(random, 1, 99)}`,
+    randomValue: (random) => pick(random, TITLES),
   }),
   "or-set": kind(orSet, {
-    // What is not there cannot be removed: adds come more often, so that something happens.
+    // Adds are more frequent, because removing a missing element does nothing.
     updates: ["add", "add", "remove"],
     read({ f, value }) {
       const element = word(value);
       return (f === "add" || f === "remove") && element !== null ? { f, element } : null;
     },
     query: (set) => orSetElements(set as ORSet),
-    think: (random) => pick(random, ELEMENTS),
+    randomValue: (random) => pick(random, ELEMENTS),
   }),
   rga: kind(rga, {
     updates: ["insert", "delete"],
@@ -105,7 +106,7 @@ const KINDS: Readonly<Record<ObjectType, Kind>> = {
       return f === "delete" && Number.isInteger(at) && at > 0 ? { f, place: at } : null;
     },
     query: (text) => rgaText(text as RGA),
-    think: (random) =>
+    randomValue: (random) =>
       `${pick(random, LETTERS)}@${between(drawAgain(random, 1), 0, MAX_TEXT_POSITION)}`,
   }),
 };
@@ -114,7 +115,7 @@ function word(value: unknown): string | null {
   return typeof value === "string" && value !== "" ? value : null;
 }
 
-/** What replicas hold, by key. What is missing is as at the beginning. */
+/** The state of each object, by key. A missing key has its initial state. */
 export type Payloads = Readonly<Record<string, unknown>>;
 
 export function typeOf(schema: Schema, key: string): AnyType {
@@ -125,7 +126,7 @@ export function payloadOf(schema: Schema, payloads: Payloads, key: string): unkn
   return Object.hasOwn(payloads, key) ? payloads[key] : typeOf(schema, key).initial;
 }
 
-/** What a replica answers to a query of each object, as texts that are equal where the answers are. */
+/** Returns each object's value as a string, for comparing replicas. */
 export function valuesOf(schema: Schema, payloads: Payloads): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.keys(schema).map((key) => [key, valueOf(schema, payloads, key)]),
@@ -137,7 +138,7 @@ export function valueOf(schema: Schema, payloads: Payloads, key: string): string
   return Array.isArray(answer) ? answer.join(" ") : String(answer as string | number);
 }
 
-/** What a replica answers to a query of an object: a number, a list of elements, a text. */
+/** Returns the result of reading an object: a number, a list of elements, or a string. */
 export function answerOf(schema: Schema, payloads: Payloads, key: string): unknown {
   return KINDS[schema[key]!].query(payloadOf(schema, payloads, key));
 }
@@ -152,7 +153,7 @@ export function mergePayloads(schema: Schema, a: Payloads, b: Payloads): Payload
   return merged;
 }
 
-/** What an operation asks of its object; or why it asks nothing that could be done. */
+/** Returns the update that an operation requests, or the reason that it's invalid. */
 export function updateOf(
   schema: Schema,
   operation: Operation,
@@ -163,7 +164,7 @@ export function updateOf(
   return update === null ? { reason: "the object has no such update" } : { update };
 }
 
-/** An update that somebody might think of. */
+/** Returns a random update for the workload. */
 export function randomUpdate(
   schema: Schema,
   keys: readonly string[],
@@ -174,10 +175,10 @@ export function randomUpdate(
   const f = pick(drawAgain(random, 2), kind.updates);
   if (f === "delete")
     return { f, key, value: String(between(drawAgain(random, 3), 1, MAX_TEXT_POSITION)) };
-  return kind.think ? { f, key, value: kind.think(drawAgain(random, 3)) } : { f, key };
+  return kind.randomValue ? { f, key, value: kind.randomValue(drawAgain(random, 3)) } : { f, key };
 }
 
-/** A read or an update of the workload. @param reads share of reads, 0 to 1 */
+/** Returns a random read or update. `reads` is the fraction of reads, from 0 to 1. */
 export function randomOperation(
   schema: Schema,
   keys: readonly string[],

@@ -1,10 +1,10 @@
-/** What hands may ask of replicated data types. */
+/** The operations that the user can send. */
 import type { OperationSpec } from "#sdk";
 
-/** For a text, the value of an insert is a letter and the place after which it is put (`a@2`; at the end without), of a delete a place. */
+/** An insert's value is a letter with an optional position to insert after (`a@2`). A delete's value is a position. */
 export const crdtOperations: readonly OperationSpec[] = [
-  { f: "increment", label: "count up", arguments: ["key"] },
-  { f: "decrement", label: "count down", arguments: ["key"] },
+  { f: "increment", label: "increment", arguments: ["key"] },
+  { f: "decrement", label: "decrement", arguments: ["key"] },
   { f: "assign", label: "assign", arguments: ["key", "value"] },
   { f: "add", label: "add", arguments: ["key", "value"] },
   { f: "remove", label: "remove", arguments: ["key", "value"] },

@@ -1,4 +1,4 @@
-/** What onlookers (judges, meters, set-ups) may see of a replica. */
+/** Reads replicas' state for invariants, metrics, and presets. */
 import { nodeSelectors, type NodeState, type StepView } from "#sdk";
 import { valuesOf, type Schema } from "./objects.ts";
 import type { ReplicaConfig, ReplicaContext, ReplicaDisk } from "./state.ts";
@@ -13,12 +13,12 @@ export function schemaOf(node: NodeState): Schema {
   return (node.spec.config as ReplicaConfig).schema;
 }
 
-/** What a replica answers to a query of each object, also as judged while it is down. */
+/** Returns the value of each object at a replica, even while it's down. */
 export function valuesHeld(node: NodeState): Readonly<Record<string, string>> {
   return valuesOf(schemaOf(node), contextOrDisk(node).payloads ?? {});
 }
 
-/** The replica that this step has changed what it holds of; null when none. */
+/** Returns the replica whose state this step changed, or null. */
 export function changedReplica(step: StepView): NodeState | null {
   const [now, then] = [replicas.getContext(step.node), replicas.contextBefore(step)];
   return now !== null && (now.seen !== then?.seen || now.payloads !== then.payloads)

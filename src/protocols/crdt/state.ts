@@ -1,4 +1,4 @@
-/** What a replica knows, and the pure functions that move it. */
+/** A replica's state, and the pure functions that update it. */
 import {
   advance,
   covers,
@@ -7,7 +7,6 @@ import {
   type Boot,
   type ClientReply,
   type ClientRequest,
-  type Disk,
   type Micros,
   type NodeId,
   type Operation,
@@ -26,28 +25,28 @@ import {
   type Schema,
 } from "./objects.ts";
 
-/** A replica's parameters. Times are local µs. */
+/** A replica's configuration. Times are simulated µs on its clock. */
 export interface ReplicaConfig {
   readonly schema: Schema;
-  /** Pause between two rounds of gossip, state-based. */
+  /** The range of the pause between two rounds of state-based gossip. */
   readonly gossipLow: Micros;
   readonly gossipHigh: Micros;
-  /** How long it waits for acknowledgements, operation-based, before it sends again. */
+  /** How long the replica waits for acknowledgments before it resends an operation. */
   readonly resend: Micros;
 }
 
-/** A client's last request and what came of it. */
+/** The last request from a client, with its reply. */
 interface Answered {
   readonly op: number;
   readonly reply: ClientReply;
 }
 
-/** What a crash leaves in place. */
+/** The state that survives a crash. */
 export interface ReplicaDisk {
   readonly payloads: Payloads;
-  /** How many updates of each replica are in the payloads, its own among them. They are always all of its first ones. */
+  /** How many of each replica's updates the payloads contain, with no gaps. It includes this replica's own. */
   readonly seen: VersionVector;
-  /** Own updates that not everybody has acknowledged, the oldest first. */
+  /** This replica's updates that some peer hasn't acknowledged, oldest first. */
   readonly outbox: readonly Update[];
   readonly answered: Readonly<Record<NodeId, Answered>>;
 }
@@ -56,60 +55,54 @@ export interface ReplicaContext extends ReplicaDisk, Settings {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
   readonly config: ReplicaConfig;
-  /** What each other replica is known to have seen. A crash forgets it; they say it again. */
+  /** The latest known version vector of each peer. It's rebuilt from acknowledgments after a crash. */
   readonly known: Readonly<Record<NodeId, VersionVector>>;
-  /** Updates whose causes are missing. A crash forgets them; they come again. */
+  /** The buffered updates whose dependencies are missing. A crash loses them, and their origins resend them. */
   readonly waiting: readonly Update[];
-  /** The last update of another replica that took effect, operation-based; null before the first. */
-  readonly latest: Update | null;
 }
 
-/** Off: an add's tag does not bear its replica's name, so that concurrent adds may draw the same one. */
+/** Without this rule, a tag omits its replica's name, so concurrent adds can get the same tag. */
 export const UNIQUE_TAGS = "unique-tags";
-/** Off: an operation that has taken effect takes effect again when a copy of it comes. */
+/** Without this rule, a duplicate operation is applied again. */
 export const DEDUPE_OPS = "dedupe-ops";
-/** The knob, where there is one, that chooses the object which clients work on and replicas show. Its values are keys. */
+/** The optional parameter that selects the object that clients use and replicas show. Its values are keys. */
 export const OBJECT = "object";
-/** The knob that chooses how updates spread, and its values. */
+/** The parameter that selects how updates are replicated, and its values. */
 export const SPREAD = "spread";
 export const STATE_BASED = "state-based";
 export const OP_BASED = "op-based";
 
-/** So many updates go again to one replica at a time. */
+/** The reason for rejecting the removal of something that the replica doesn't have. */
+export const NOTHING_TO_REMOVE = "there is nothing to remove";
+
+/** The maximum number of updates to resend to one peer at a time. */
 const BURST = 6;
-/** So many updates may wait for their causes; what is beyond comes again. */
+/** The maximum number of buffered updates. Any others are dropped and resent later. */
 const MAX_BUFFERED = 32;
 
 const EMPTY: ReplicaDisk = { payloads: {}, seen: {}, outbox: [], answered: {} };
 
-/** A replica as it wakes up with what its disk holds. */
-export function initialContext({ id, peers, disk, settings, config }: Boot): ReplicaContext {
+/** Returns a replica's context before its disk is restored. */
+export function initialContext({ id, peers, settings, config }: Boot): ReplicaContext {
   return {
     ...EMPTY,
-    ...(disk as Partial<ReplicaDisk>),
     ...{ id, peers, config: config as ReplicaConfig },
     ...{ rules: settings.rules, parameters: settings.parameters },
     known: {},
     waiting: [],
-    latest: null,
   };
-}
-
-/** What is written down. */
-export function durablePart({ payloads, seen, outbox, answered }: ReplicaContext): Disk {
-  return { payloads, seen, outbox, answered } satisfies ReplicaDisk;
 }
 
 // ── Requests ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** What a request comes to here and now. */
-type Verdict =
+/** The result of a request: an update to apply, a value to return, or a reason to reject it. */
+type Decision =
   | { readonly update: Update }
   | { readonly value: unknown }
   | { readonly reason: string };
 
-/** Decided at the source alone: nobody else is asked. */
-export function decide(context: ReplicaContext, operation: Operation): Verdict {
+/** Decides what a request does, using only the local state. */
+export function decide(context: ReplicaContext, operation: Operation): Decision {
   const { id, seen, payloads, rules, config } = context;
   const { schema } = config;
   const { f, key = "" } = operation;
@@ -119,13 +112,13 @@ export function decide(context: ReplicaContext, operation: Operation): Verdict {
   const named = f !== "add" || rules[UNIQUE_TAGS] !== false;
   const payload = payloadOf(schema, payloads, key);
   const prepared = typeOf(schema, key).prepare(payload, wanted.update, named ? id : "");
-  if (prepared === null) return { reason: "there is nothing to take away" };
+  if (prepared === null) return { reason: NOTHING_TO_REMOVE };
   const number = (seen[id] ?? 0) + 1;
   const asked = describeOperation(operation);
   return { update: { origin: id, number, key, asked, saw: seen, operation: prepared } };
 }
 
-/** Does what a client asks for, and remembers that it has. */
+/** Runs a client's request and records the reply. */
 export function serve(
   context: ReplicaContext,
   { from, op, operation }: Received<ClientRequest>,
@@ -154,21 +147,21 @@ export function takeEffect({ payloads, seen, config }: ReplicaContext, update: U
   return { payloads: { ...payloads, [key]: payload }, seen: advance(seen, origin, number) };
 }
 
-/** How an update stands to what this replica has seen: a copy of one that is in it, ready, or one whose causes are missing. */
+/** Classifies an update as already applied, ready to apply, or missing dependencies. */
 export function deliveryStatus({ seen }: ReplicaContext, { origin, number, saw }: Update) {
   const has = seen[origin] ?? 0;
-  if (number <= has) return "copy";
+  if (number <= has) return "duplicate";
   return number === has + 1 && covers(seen, saw) ? "ready" : "early";
 }
 
-/** What an update's source had seen and this replica has not: the last of each origin. */
+/** Returns an update's latest missing dependency from each replica. */
 export function causesMissing({ seen }: ReplicaContext, { origin, number, saw }: Update) {
   return Object.entries({ ...saw, [origin]: number - 1 })
     .filter(([source, count]) => (seen[source] ?? 0) < count)
     .map(([source, count]) => ({ origin: source, number: count }));
 }
 
-/** Takes an update in that may have to wait for its causes. */
+/** Buffers an update until its dependencies are applied. */
 export function receive(context: ReplicaContext, update: Update): Partial<ReplicaContext> {
   const { waiting } = context;
   const isHere = waiting.some((other) => nameOf(other) === nameOf(update));
@@ -178,22 +171,22 @@ export function receive(context: ReplicaContext, update: Update): Partial<Replic
   };
 }
 
-/** The update that is to take effect next; undefined when all that wait lack causes. */
+/** Returns a buffered update whose dependencies have all been applied, if there is one. */
 export function nextReady(context: ReplicaContext): Update | undefined {
   return context.waiting.find((update) => deliveryStatus(context, update) === "ready");
 }
 
-export function deliver(context: ReplicaContext): Partial<ReplicaContext> {
-  const update = nextReady(context)!;
+/** Applies a buffered update and removes it from the buffer. */
+export function deliver(context: ReplicaContext, update: Update): Partial<ReplicaContext> {
   const after = takeEffect(context, update);
-  return { ...after, waiting: without(context.waiting, after.seen), latest: update };
+  return { ...after, waiting: without(context.waiting, after.seen) };
 }
 
 function without(waiting: readonly Update[], seen: VersionVector): readonly Update[] {
   return waiting.filter(({ origin, number }) => number > (seen[origin] ?? 0));
 }
 
-/** Own updates that go again, each to those that have not acknowledged it. */
+/** Returns the updates to resend, each addressed to a peer that hasn't acknowledged it. */
 export function unacknowledged({
   id,
   peers,
@@ -219,26 +212,26 @@ export function merge(context: ReplicaContext, state: State): Partial<ReplicaCon
   };
 }
 
-/** Replicas that are not known to have seen all that this one has. */
+/** Returns the peers that may be missing one of this replica's updates. */
 export function behind({ peers, known, seen }: ReplicaContext): readonly NodeId[] {
   return peers.filter((peer) => !covers(known[peer] ?? {}, seen));
 }
 
 // ── Both ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Learns what another replica has seen; own updates that everybody has are done with. */
+/** Records a peer's version vector and drops the updates that every peer has acknowledged. */
 export function learn(
   { known, outbox, peers, id }: ReplicaContext,
   from: NodeId,
   seen: VersionVector,
 ): Pick<ReplicaContext, "known" | "outbox"> {
-  const learnt = { ...known, [from]: join(known[from] ?? {}, seen) };
-  const everybody = Math.min(...peers.map((peer) => learnt[peer]?.[id] ?? 0));
-  const left = outbox.filter(({ number }) => number > everybody);
-  return { known: learnt, outbox: left.length === outbox.length ? outbox : left };
+  const updated = { ...known, [from]: join(known[from] ?? {}, seen) };
+  const acknowledged = Math.min(...peers.map((peer) => updated[peer]?.[id] ?? 0));
+  const left = outbox.filter(({ number }) => number > acknowledged);
+  return { known: updated, outbox: left.length === outbox.length ? outbox : left };
 }
 
-/** Whether somebody is not known to have what is to be spread. */
+/** Returns whether the replica still has something to send to a peer. */
 export function isSpreading(context: ReplicaContext): boolean {
   return isOpBased(context) ? context.outbox.length > 0 : behind(context).length > 0;
 }

@@ -13,15 +13,15 @@ import type { Update } from "./messages.ts";
 import { DEDUPE_OPS, OBJECT, OP_BASED, SPREAD, STATE_BASED, UNIQUE_TAGS } from "./state.ts";
 import type { ObjectType, Schema } from "./objects.ts";
 
-// Each note of a replica as a sentence: to a child (friends who each have a notebook of their own and write in it whenever they like, also when no post comes), and to an expert with the source.
+// The child's text follows the lesson's story, in which animals keep notebooks and mail each other their pages.
 
-/** An update by name, and what its object says afterwards. */
+/** An update's name, and its object's value afterward. */
 interface UpdateData extends Pick<Update, "origin" | "key" | "asked"> {
   readonly update: string;
   readonly value: string;
 }
 
-/** By origin, how many of its updates a payload brings. */
+/** A merge. `news` counts the new updates from each replica. */
 interface Merged {
   readonly from: NodeId;
   readonly news: readonly { readonly origin: NodeId; readonly count: number }[];
@@ -32,20 +32,20 @@ interface SentAgain {
   readonly updates: readonly string[];
 }
 
-/** `cart = milk tea`; what is empty shows as such. */
-const shown = ({ key, value }: UpdateData) => `${key} = ${value === "" ? "nothing" : value}`;
+/** Formats an object's value, as in `cart = milk tea`. */
+const formatResult = ({ key, value }: UpdateData) => `${key} = ${value === "" ? "nothing" : value}`;
 
 export const logEvents = {
   updated: (node, data: UpdateData & Update) => ({
     label: data.asked,
-    eli5: `${node} writes “${data.asked}” into its own notebook, and asks nobody. There it says ${shown(data)} now.`,
-    expert: `${node} does ${data.asked} as ${data.update} at the source, without coordination: ${shown(data)}.`,
-    source: "Shapiro et al. 2011: updates at the source, without synchronisation",
+    eli5: `${node} changes its own notebook without asking anyone. Now it says ${formatResult(data)}.`,
+    expert: `${node} applies “${data.asked}” locally as update ${data.update}, so ${formatResult(data)}.`,
+    source: "Shapiro et al. 2011: updates at the source, without synchronization",
   }),
   delivered: (node, data: UpdateData) => ({
-    label: `${data.update} takes effect`,
-    eli5: `${node} hears from ${data.origin} of “${data.asked}” and does the same. There it says ${shown(data)} now.`,
-    expert: `${data.update} (${data.asked}) takes effect at ${node}, its causes first: ${shown(data)}.`,
+    label: `applies ${data.update}`,
+    eli5: `${node} gets a card from ${data.origin} and makes the same change. Now its notebook says ${formatResult(data)}.`,
+    expert: `${node} applies update ${data.update} (${data.asked}) after its dependencies, so ${formatResult(data)}.`,
     source: "Shapiro et al. 2011: operation-based objects",
   }),
   merged(node, { from, news }: Merged) {
@@ -53,79 +53,74 @@ export const logEvents = {
     const by = news.map((entry) => `${entry.origin} +${entry.count}`).join(", ");
     return {
       label: "merges",
-      eli5: `${node} lays the notebook of ${from} beside its own and copies what it lacks: ${plural(count, "{n} change", "{n} changes")}.`,
-      expert: `${node} merges the payload of ${from}, with ${plural(count, "{n} update", "{n} updates")} that it had not seen (${by}): the join of both.`,
+      eli5: `${node} compares ${from}’s page with its own and copies ${plural(count, "{n} change", "{n} changes")}.`,
+      expert: `${node} merges ${from}’s state, which has ${plural(count, "{n} new update", "{n} new updates")} (${by}).`,
       source: "Shapiro et al. 2011: state-based objects, monotonic semilattice",
     };
   },
-  copy: (node, { update, asked, origin }: UpdateData) => ({
-    label: `knows ${update}`,
-    eli5: `${node} has done “${asked}” of ${origin} already and does it no second time.`,
-    expert: `${update} has taken effect at ${node}: a copy, and only acknowledged.`,
+  copy: (node, { update, origin }: UpdateData) => ({
+    label: `ignores duplicate ${update}`,
+    eli5: `${node} already got this card from ${origin}, so it doesn’t make the change twice.`,
+    expert: `${node} has already applied update ${update}, so it only acknowledges the duplicate.`,
     source: "Shapiro et al. 2011: operation-based objects are delivered exactly once",
     weight: "detail",
   }),
   again: (node, data: UpdateData) => ({
-    label: `${data.update} a second time`,
-    eli5: `${node} hears once more of “${data.asked}” of ${data.origin}, and does it once more! There it says ${shown(data)} now.`,
-    expert: `A copy of ${data.update} (${data.asked}) takes effect at ${node} again: ${shown(data)}.`,
+    label: `applies ${data.update} again`,
+    eli5: `${node} gets the same card from ${data.origin} and makes the change again! Now its notebook says ${formatResult(data)}.`,
+    expert: `${node} applies a duplicate of update ${data.update} (${data.asked}), so ${formatResult(data)}.`,
     source: "Shapiro et al. 2011: operation-based objects are delivered exactly once",
     weight: "turn",
   }),
-  early: (
-    node,
-    { update, asked, origin, missing }: UpdateData & { readonly missing: string[] },
-  ) => ({
-    label: `${update} waits`,
-    eli5: `${node} hears of “${asked}” of ${origin}, but something that came before is missing. It waits for that.`,
-    expert: `${update} waits at ${node} for its causes ${missing.join(", ")}.`,
+  early: (node, { update, origin, missing }: UpdateData & { readonly missing: string[] }) => ({
+    label: `holds ${update}`,
+    eli5: `${node} gets a card from ${origin} too soon, so it waits for the one that came before.`,
+    expert: `${node} holds back update ${update}, because it depends on ${missing.join(", ")}.`,
     source: "Birman et al. 1991, CBCAST",
   }),
   "sent-again": (node, { to, updates }: SentAgain) => ({
-    label: "sends again",
-    eli5: `${node} has not heard that its news came to ${to.join(", ")}, and writes again.`,
-    expert: `${node} has no acknowledgement from ${to.join(", ")} and sends ${updates.join(", ")} again.`,
+    label: "resends",
+    eli5: `${node} hasn’t heard back from ${to.join(", ")}, so it mails the news again.`,
+    expert: `${node} has no acknowledgment from ${to.join(", ")}, so it resends ${updates.join(", ")}.`,
     source: "Shapiro et al. 2011: operation-based objects need reliable broadcast",
   }),
   woke: (node, { seen }: { readonly seen: VersionVector }) => ({
-    label: "wakes up",
-    eli5: `${node} wakes up and opens its notebook. All is still in it.`,
-    expert: `${node} restarts from disk, having seen ${formatVector(seen)}.`,
-    source: "Shapiro et al. 2011: a process may crash and recover, its memory intact",
+    label: "restarts",
+    eli5: `${node} wakes up and opens its notebook. Everything is still there.`,
+    expert: `${node} restarts from disk with the version vector ${formatVector(seen)}.`,
+    source: "Shapiro et al. 2011: a process can crash and recover with its state intact",
   }),
 } satisfies LogEvents;
-
-// What each promise is called, and what is said when it is broken.
 
 export const invariantInfo = {
   strongConvergence: {
     id: "strong-convergence",
     title: "Strong convergence",
-    eli5: "Who has heard of the same changes shows the same, no matter in which order.",
+    eli5: "Notebooks that got the same changes say the same thing, whatever the order.",
     source: "Shapiro et al. 2011, Strong Eventual Consistency",
   },
   addWins: {
     id: "add-wins",
     title: "Add wins",
-    eli5: "What somebody has put in stays until somebody who saw it there takes it out.",
+    eli5: "Something stays on the list until someone who saw it there crosses it out.",
     source: "Shapiro et al. 2011, specification 15; Bieniusa et al. 2012",
   },
   countedOnce: {
     id: "counted-once",
     title: "Every update counts once",
-    eli5: "A counter shows how often people have counted: nothing is lost, nothing counts twice.",
+    eli5: "Every like counts, and no like counts twice.",
     source: "Shapiro et al. 2011, specifications 5 to 7; Burckhardt et al. 2014",
   },
   neverBelowZero: {
     id: "never-below-zero",
     title: "Never below zero",
-    eli5: "Nobody sells what has been sold already.",
+    eli5: "No one gives away a cake that’s already gone.",
     source: "Bailis et al. 2014: invariants that need coordination",
   },
   causalDelivery: {
     id: "causal-delivery",
     title: "Causal delivery",
-    eli5: "Nobody hears an answer before the question.",
+    eli5: "No one hears an answer before its question.",
     source: "Birman et al. 1991; Shapiro et al. 2011: operation-based objects",
   },
 };
@@ -141,9 +136,9 @@ export const verdicts = {
     seen: string,
   ) => ({
     eli5: isSame
-      ? `${second} showed ${object} = “${was}” and now shows “${is}”, although it has heard of nothing new.`
-      : `${first} and ${second} have heard of the same changes, and yet one shows ${object} = “${was}” and the other “${is}”.`,
-    expert: `Having seen the updates ${seen}, ${first} answers ${object} = “${was}” and ${second} answers “${is}”.`,
+      ? `${second} showed ${object} = “${was}” and now shows “${is}”, even though it got nothing new.`
+      : `${first} and ${second} got the same changes, but one says “${was}” and the other says “${is}.”`,
+    expert: `With the same updates applied (${seen}), ${first} had ${object} = “${was},” but ${second} has “${is}.”`,
   }),
   addLost: (
     add: { origin: string; asked: string },
@@ -152,20 +147,20 @@ export const verdicts = {
     id: string,
     update: string,
   ) => ({
-    eli5: `${add.origin} has put ${element} into ${key}, and nobody who saw it there has taken it out. Yet it is gone at ${id}.`,
-    expert: `${id} lacks ${element} in ${key}, although it has seen ${update} (${add.asked}) and no remove that had seen ${update}.`,
+    eli5: `${add.origin} put ${element} on the list, and no one who saw it crossed it out. But ${id} doesn’t have it.`,
+    expert: `${id}’s ${key} is missing ${element}, even though no remove observed update ${update} (${add.asked}).`,
   }),
   removeLost: (key: string, element: string, id: string) => ({
-    eli5: `All that was ever put into ${key} of ${element} was taken out again, and yet ${id} shows it.`,
-    expert: `${id} has ${element} in ${key}, although every add of it that ${id} has seen was seen by a remove that ${id} has seen too.`,
+    eli5: `Every ${element} was crossed out, but ${id} still has it on the list.`,
+    expert: `${id}’s ${key} contains ${element}, even though ${id} has applied a remove for every add of it.`,
   }),
   miscounted: (id: string, key: string, value: string, sum: number, seen: string) => ({
-    eli5: `${id} shows ${key} = ${value}, but what people have counted comes to ${sum}.`,
-    expert: `${id} answers ${key} = ${value}; the updates that it has seen, ${seen}, come to ${sum}.`,
+    eli5: `${id} shows ${key} = ${value}, but it should be ${sum}.`,
+    expert: `${id} has ${key} = ${value}, but its updates (${seen}) add up to ${sum}.`,
   }),
   belowZero: (id: string, key: string, value: string) => ({
-    eli5: `${id} shows ${key} = ${value}: more was taken than was there.`,
-    expert: `${id} answers ${key} = ${value}. Each decrement was done where it was asked for, and nobody else was asked.`,
+    eli5: `${id} shows ${key} = ${value}. The animals gave away more than they had.`,
+    expert: `${id} has ${key} = ${value}, because replicas accept decrements without coordinating.`,
   }),
   effectBeforeCause: (
     id: string,
@@ -174,60 +169,56 @@ export const verdicts = {
     seen: string,
     causes: string,
   ) => ({
-    eli5: `${id} has heard of ${early.asked} of ${early.origin}, but not of all that ${early.origin} had heard of before.`,
-    expert: `${update} has taken effect at ${id}, which has seen ${seen}; its causes are ${causes}.`,
+    eli5: `${id} got ${early.origin}’s news, but not the news that came before it.`,
+    expert: `${id} applied update ${update}, which depends on ${causes}, but it has only ${seen}.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** Help for the inspector's rows, by name. */
 export const help = {
-  "known of others": "What each other replica has said that it has seen.",
-  waiting: "Operations whose causes are missing.",
-  seen: "How many updates of each replica it has.",
-  "not acknowledged": "Its own updates that not everybody has acknowledged.",
+  "peer vectors": "The updates that each other replica has acknowledged.",
+  waiting: "The buffered operations whose dependencies are missing.",
+  seen: "How many of each replica’s updates this one has applied.",
+  "not acknowledged": "This replica’s updates that some replica hasn’t acknowledged yet.",
 };
 
-/** For rows that their name does not identify. */
+/** Help for rows whose names vary. */
 export const rowHelp = {
-  key: "The payload: what merging needs, and more than what is shown.",
+  key: "The object’s full state, including the metadata that merging needs.",
 };
-
-// What each rule is for, and what history knows it by.
 
 export const rules: readonly Rule[] = [
   {
     id: UNIQUE_TAGS,
     label: "unique tags",
-    eli5: "Whatever is put into the set bears a tag that nobody else can draw. Without it, two friends put milk on the list with the same tag, and who crosses out one crosses out both.",
+    eli5: "Everything on the list gets a one-of-a-kind sticker. Without this rule, two stickers can match, and crossing out one crosses out both.",
     expert:
-      "An add’s tag is a number and the replica’s name. Off: the number alone, so that concurrent adds of an element may draw one tag, and a remove that has seen the one takes the other too.",
+      "An add’s tag combines a counter with the replica’s name. Without the name, concurrent adds can get the same tag, and a remove that saw only one of them deletes both.",
     source: "Shapiro et al. 2011, specification 15 (§3.3.5)",
     realWorld:
-      "Amazon’s cart kept no tags: merging its versions lost no add, but deleted items could come back (Dynamo 2007, §4.4). Riak’s sets (2.0) note who added an element, and that one’s count; Redis Active-Active keeps its own marks for the same. Two clients of Yrs, a port of Yjs, that share an id corrupt their document beyond repair (its documentation).",
+      "Amazon’s cart had no tags, so merging never lost an add, but deleted items could come back (Dynamo 2007, §4.4). Riak 2.0 sets record who added each element, with a counter, and Redis Active-Active keeps similar metadata. The documentation of Yrs, a port of Yjs, warns that two clients with the same ID corrupt their document permanently.",
   },
   {
     id: DEDUPE_OPS,
-    label: "dedupe operations",
-    eli5: "News that comes twice is done once. Without it, who is told twice counts twice.",
+    label: "deduplicate operations",
+    eli5: "A card that comes twice counts only once. Without this rule, one like can turn into two.",
     expert:
-      "An operation that has taken effect is recognised by its origin and number, and only acknowledged. Off: every copy takes effect; those of a set, a register or a text come to the same, an increment does not.",
+      "A replica recognizes a duplicate operation by its origin and number, and only acknowledges it. Without this rule, it applies every copy, which is harmless for sets, registers, and text but not for counters.",
     source: "Shapiro et al. 2011: operation-based objects are delivered exactly once",
     realWorld:
-      "Cassandra’s counters, from 0.8 (2011), logged increments: replaying the log could count twice. Since 2.1 (2014) the sum is logged, which may be replayed. Automerge knows each change by its hash and drops copies; updates of Yjs are idempotent. A client of Riak that repeats an unanswered increment may still count twice.",
+      "Starting in 0.8 (2011), Cassandra’s counters logged increments, so replaying the log could count one twice. Since 2.1 (2014), they log the sum instead. Automerge drops duplicate changes by hash, and Yjs updates are idempotent. A Riak client that retries an unanswered increment can still count twice.",
   },
 ];
 
-// What a learner may set, and what that does.
-
-/** What is said of each type where one is chosen. */
+/** The label and help for each data type. */
 const TYPES: Readonly<Record<ObjectType, Required<Pick<ParameterValue, "label" | "help">>>> = {
   "g-counter": {
     label: "Grow-only counter",
-    help: "G-counter: everybody counts its own, and the sum is shown.",
+    help: "G-counter: each replica increments its own entry, and the value is the sum.",
   },
   "pn-counter": {
     label: "Up/down counter",
-    help: "PN-counter: two counters that grow, and their difference is shown.",
+    help: "PN-counter: the difference between two grow-only counters.",
   },
   "lww-register": {
     label: "Register",
@@ -235,20 +226,20 @@ const TYPES: Readonly<Record<ObjectType, Required<Pick<ParameterValue, "label" |
   },
   "or-set": {
     label: "Set",
-    help: "OR-set: add and remove; an add of which a remove did not know wins.",
+    help: "OR-set: a set in which an add wins over a concurrent remove.",
   },
   rga: {
     label: "Text",
-    help: "RGA: letters, each put behind another one; deleted ones leave a tombstone.",
+    help: "RGA: each letter is inserted after another, and deleted letters leave tombstones.",
   },
 };
 
-/** The choice of the object that clients work on, in the order of the schema. */
+/** Creates the parameter that selects an object, with values in the schema's order. */
 export function objectParameter(schema: Schema): Parameter {
   return {
     id: OBJECT,
     label: "Data type",
-    help: "The object that clients work on and replicas show; the others stay as they are.",
+    help: "The object that clients use and replicas show. The other objects keep their values.",
     values: Object.entries(schema).map(([value, type]) => ({ value, ...TYPES[type] })),
   };
 }
@@ -261,12 +252,12 @@ export const spreadParameter: Parameter = {
     {
       value: STATE_BASED,
       label: "State-based",
-      help: "All that they hold, now and then; the receiver merges.",
+      help: "Replicas periodically send their whole state, and the receiver merges it.",
     },
     {
       value: OP_BASED,
       label: "Operation-based",
-      help: "Each operation, at once; it takes effect once, after its causes.",
+      help: "Replicas send each operation immediately. It’s applied once, after its dependencies.",
     },
   ],
 };

@@ -1,4 +1,6 @@
-/** Golden transcripts of replicated objects, as text that is reviewed like code; `npx vitest run <path> --update` writes them anew. */
+/**
+ * Golden transcripts of replicated objects. A change in behavior shows up as a diff, and `--update` rewrites the files.
+ */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { replicas } from "./testing/replicas.ts";
@@ -52,7 +54,7 @@ test.each<[string, readonly string[], number]>([
     1,
   ],
   [
-    "two type at once",
+    "concurrent typing",
     [
       OPERATIONS,
       "at 0.1s client c1 insert note a",
@@ -105,7 +107,7 @@ test.each<[string, readonly string[], number]>([
     4,
   ],
   [
-    "what is down is still written down",
+    "a crashed replica keeps its disk",
     [
       OPERATIONS,
       "at 0.1s client c1 add cart tea",

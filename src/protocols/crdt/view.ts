@@ -1,7 +1,8 @@
-/** How replicas and what goes between them show: each replica shows the selected object, with each part in the color of the replica that made it. */
+/** How replicas and their messages look. A replica shows the selected object's state, with its value below. */
 import {
   clientRenderer,
   clientStyle,
+  formatValue,
   formatVector,
   inMemory,
   createLegend,
@@ -10,44 +11,45 @@ import {
   onDisk,
   plural,
   createRenderer,
-  type Badge,
+  orSetElements,
   type Cell,
   type GCounter,
   type LWWRegister,
   type MessageStyles,
   type NodeId,
   type NodeRenderer,
+  type NodeView,
   type ORSet,
   type PNCounter,
   type RGA,
   type StateStyle,
+  type StoredRow,
   type Tag,
 } from "#sdk";
 import { help, logEvents, rowHelp } from "./text.ts";
 import { nameOf, type ReplicaMessage } from "./messages.ts";
 import { payloadOf, valueOf, type Payloads, type Schema } from "./objects.ts";
-import { behind, isOpBased, OBJECT, type ReplicaContext, type ReplicaDisk } from "./state.ts";
+import { NOTHING_TO_REMOVE, OBJECT, type ReplicaContext, type ReplicaDisk } from "./state.ts";
 import { REPLICA } from "./selectors.ts";
 
-/** What a replica needs no words for, and one that is down cannot tell. */
+/** What the renderers need to know about the scenario, even while a replica is down. */
 export interface ViewConfig {
   /** The objects. */
   readonly schema: Schema;
-  /** The replicas, in the order of their colours. */
+  /** The replicas, in the order of their colors. */
   readonly replicas: readonly NodeId[];
 }
 
 const settled: StateStyle = {
-  role: "settled",
+  role: "in sync",
   tone: "follower",
   shape: "circle",
-  legend: "replica that knows everybody to have what it has",
+  legend: "replica",
 };
 const spreading: StateStyle = {
-  role: "spreading",
-  tone: "candidate",
-  shape: "dashed",
-  legend: "replica with news for somebody",
+  role: "replicating",
+  tone: "follower",
+  shape: "circle",
 };
 
 const stateStyles = {
@@ -62,7 +64,7 @@ const messagesOf = (schema: Schema): MessageStyles<ReplicaMessage> => ({
     glyph: "square",
     tone: "leader",
     label: ({ payloads }) => contentsOf(schema, payloads),
-    legend: "State: all that a replica holds",
+    legend: "State: a replica’s whole state",
     varies: ({ seen, payloads }) => ({
       fields: [
         { name: "seen", value: formatVector(seen) },
@@ -82,27 +84,28 @@ const messagesOf = (schema: Schema): MessageStyles<ReplicaMessage> => ({
       fields: [
         { name: "update", value: nameOf(update) },
         { name: update.key, value: JSON.stringify(update.operation) },
-        { name: "causes", value: formatVector(update.saw) },
+        { name: "dependencies", value: formatVector(update.saw) },
       ],
     }),
   },
   Acknowledge: {
     glyph: "circle",
     tone: "follower",
-    label: ({ seen }) => `has ${formatVector(seen)}`,
+    label: "ack",
     legend: "Acknowledge",
     varies: ({ seen }) => ({ fields: [{ name: "seen", value: formatVector(seen) }] }),
   },
 });
 
-export const crdtLegend = createLegend([stateStyles, { clientLook: clientStyle }], messagesOf({}));
+export const crdtLegend = createLegend([stateStyles, { client: clientStyle }], messagesOf({}));
 
-/** The presenters of all that takes part. */
-export function crdtRenderers(cast: ViewConfig): Readonly<Record<string, NodeRenderer>> {
-  const { schema } = cast;
+/** Creates the renderers for replicas and clients. */
+export function crdtRenderers(config: ViewConfig): Readonly<Record<string, NodeRenderer>> {
+  const { schema } = config;
   const message = createMessageRenderer(messagesOf(schema));
   const replica = createRenderer<ReplicaContext, ReplicaDisk>({
     body: "database",
+    room: { rows: ROWS },
     stateStyles,
     logEvents,
     help,
@@ -110,18 +113,19 @@ export function crdtRenderers(cast: ViewConfig): Readonly<Record<string, NodeRen
     view(context) {
       const { payloads, parameters, known, waiting, peers } = context;
       const chosen = parameters[OBJECT];
-      const caption =
-        missing(context) ??
-        (chosen === undefined ? null : textOfValue(schema, payloads, chosen)) ??
-        newsFor(context);
+      const held = plural(waiting.length, "holding {n} update", "holding {n} updates");
       return {
-        badge: badgeOf(context),
-        ...(caption === null ? {} : { caption }),
-        cells: chosen === undefined ? cellsOfAll(cast, context) : cellsOf(cast, payloads, chosen),
+        ...(chosen !== undefined && statusOf(schema, payloads, chosen)),
+        ...(waiting.length > 0 && { caption: held, severity: "warning" }),
+        rows: fit(
+          chosen === undefined ? rowsOfAll(schema, payloads) : rowsOf(schema, payloads, chosen),
+        ),
+        cells:
+          chosen === undefined ? cellsOfAll(config, context) : cellsOf(config, payloads, chosen),
         fields: [
           ...fieldsOf(schema, context),
           ...inMemory({
-            "known of others": peers
+            "peer vectors": peers
               .map((peer) => `${peer}: ${formatVector(known[peer] ?? {})}`)
               .join("; "),
             waiting: waiting.map(nameOf).join(" ") || "none",
@@ -130,52 +134,114 @@ export function crdtRenderers(cast: ViewConfig): Readonly<Record<string, NodeRen
       };
     },
     down: (disk) => ({
-      badge: badgeOf(disk),
-      cells: cellsOfAll(cast, disk),
+      rows: fit(rowsOfAll(schema, disk.payloads ?? {})),
+      cells: cellsOfAll(config, disk),
       fields: fieldsOf(schema, disk),
     }),
   });
-  return { [REPLICA]: replica, client: clientRenderer(message) };
+  return { [REPLICA]: replica, client: { ...clientRenderer(message), answer } };
 }
 
-/** How many updates it has seen. */
-function badgeOf({ seen = {} }: Partial<ReplicaDisk>): Badge {
-  const count = Object.values(seen).reduce((sum, value) => sum + value, 0);
-  return { text: String(count), title: plural(count, "{n} update seen", "{n} updates seen") };
+/** Words an update's result. Removing something that isn't there is a valid answer, not a failure. */
+const answer: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, data }) => {
+  const { f, key = "" } = operation;
+  if (data?.["reason"] === NOTHING_TO_REMOVE)
+    return { service: "served", text: `Nothing to ${f}`, note: undefined };
+  if (outcome !== "ok") return {};
+  const value = formatValue(operation.value);
+  const texts: Readonly<Record<string, string>> = {
+    increment: `+1 ${key}`,
+    decrement: `−1 ${key}`,
+    assign: `Saved ${value}`,
+    add: `Added ${value}`,
+    remove: `Removed ${value}`,
+    insert: `Typed ${value.replace(/@\d+$/, "")}`,
+    delete: "Deleted a letter",
+  };
+  const text = texts[f];
+  return text === undefined ? {} : { text, note: undefined };
+};
+
+/** A replica has room for this many rows. */
+const ROWS = 3;
+
+/** Replaces the rows that don't fit with a count. */
+function fit(rows: readonly StoredRow[]): readonly StoredRow[] {
+  if (rows.length <= ROWS) return rows;
+  const more = { value: "more", text: `+${rows.length - ROWS + 1} more`, pending: true };
+  return [...rows.slice(0, ROWS - 1), more];
 }
 
-/** How many updates wait here. */
-function missing({ waiting }: ReplicaContext): string | null {
-  return waiting.length === 0
-    ? null
-    : plural(waiting.length, "{n} waits for its causes", "{n} wait for their causes");
+/** Returns a set's rows: one per tag, including tombstones, or one per element if the tags don't fit. */
+function setRows(set: ORSet): readonly StoredRow[] {
+  const byTag = set.flatMap(({ element: value, tags, removed }): StoredRow[] => [
+    ...removed.map((tag) => ({
+      value,
+      text: `† ${value} ${formatTag(tag)}`,
+      pending: true,
+      title: "A tombstone: this tag was removed.",
+    })),
+    ...tags.map((tag) => ({ value, text: `${value} ${formatTag(tag)}` })),
+  ]);
+  return byTag.length <= ROWS ? byTag : orSetElements(set).map((value) => ({ value }));
 }
 
-/** The replicas that are not known to have it all. */
-function newsFor(context: ReplicaContext): string | null {
-  const { peers, known, outbox, id } = context;
-  const who = isOpBased(context)
-    ? peers.filter((peer) => outbox.some(({ number }) => number > (known[peer]?.[id] ?? 0)))
-    : behind(context);
-  return who.length === 0 ? null : `news for ${who.join(", ")}`;
-}
-
-/** An object’s value as a line, where its cells do not say it by themselves. */
-function textOfValue(schema: Schema, payloads: Payloads, key: string): string | null {
-  const value = valueOf(schema, payloads, key);
+/** Returns the rows that show an object's state inside a replica. */
+function rowsOf(schema: Schema, payloads: Payloads, key: string): readonly StoredRow[] {
+  const payload = payloadOf(schema, payloads, key);
   switch (schema[key]!) {
-    case "rga":
-      return value === "" ? "no text yet" : `“${value}”`;
     case "g-counter":
     case "pn-counter":
-      return `${key} = ${value.replace("-", "−")}`;
+      // An entry's color comes from its replica's number, which is the same in every copy.
+      return cellsOf({ schema, replicas: [] }, payloads, key).map(({ text, column = "" }) => ({
+        value: column.replaceAll(/\D/g, ""),
+        text: text.replace("=", " = "),
+      }));
     case "or-set":
+      return setRows(payload as ORSet);
     case "lww-register":
-      return value === "" ? `${key}: nothing in it` : null;
+    case "rga": {
+      const value = valueOf(schema, payloads, key);
+      return value === "" ? [] : [{ value }];
+    }
   }
 }
 
-/** The contents of one object, each part in the colour of the replica from which it comes. */
+/** Returns the rows for when no object is selected. A lone object is shown in full. */
+function rowsOfAll(schema: Schema, payloads: Payloads): readonly StoredRow[] {
+  const keys = Object.keys(payloads);
+  if (keys.length === 1) return rowsOf(schema, payloads, keys[0]!);
+  return keys.map((key) => ({ key, value: valueOf(schema, payloads, key) || "empty" }));
+}
+
+/** Returns the status line for an object, which says what a read would return. */
+function statusOf(
+  schema: Schema,
+  payloads: Payloads,
+  key: string,
+): Pick<NodeView, "caption" | "severity" | "badge"> {
+  const value = valueOf(schema, payloads, key);
+  if (value === "") return { caption: `${key}: empty` };
+  switch (schema[key]!) {
+    case "rga":
+      return { caption: `“${value}”` };
+    case "g-counter":
+    case "pn-counter":
+      return {
+        caption: `${key} = ${value.replace("-", "−")}`,
+        badge: { text: value.replace("-", "−"), title: "the sum of the entries" },
+        severity: Number(value) < 0 ? "bad" : "plain",
+      };
+    case "or-set":
+      return { caption: `${key}: ${value.replaceAll(" ", ", ")}` };
+    case "lww-register": {
+      const { stamp } = payloadOf(schema, payloads, key) as NonNullable<LWWRegister>;
+      return { caption: `timestamp (${stamp.counter}, ${stamp.by})` };
+    }
+  }
+}
+
+/** Returns an object's cells, each in the color of the replica that created it. */
 function cellsOf({ schema, replicas }: ViewConfig, payloads: Payloads, key: string): Cell[] {
   const payload = payloadOf(schema, payloads, key);
   const cell = (text: string, column: string, by: string, title: string): Cell => {
@@ -199,7 +265,7 @@ function cellsOf({ schema, replicas }: ViewConfig, payloads: Payloads, key: stri
       const register = payload as LWWRegister;
       if (register === null) return [];
       const { value, stamp } = register;
-      return [cell(`${key}=${value}`, key, stamp.by, `${value}, stamp ${formatTag(stamp)}`)];
+      return [cell(`${key}=${value}`, key, stamp.by, `${value}, timestamp ${formatTag(stamp)}`)];
     }
     case "or-set":
       return (payload as ORSet)
@@ -215,11 +281,11 @@ function cellsOf({ schema, replicas }: ViewConfig, payloads: Payloads, key: stri
   }
 }
 
-/** All objects: where one alone holds anything its contents, else a value for each that does. */
-function cellsOfAll(cast: ViewConfig, { payloads = {} }: Partial<ReplicaDisk>): Cell[] {
-  const { schema } = cast;
+/** Returns one cell for each nonempty object, or the contents of the only one. */
+function cellsOfAll(config: ViewConfig, { payloads = {} }: Partial<ReplicaDisk>): Cell[] {
+  const { schema } = config;
   const keys = Object.keys(schema).filter((key) => Object.hasOwn(payloads, key));
-  if (keys.length === 1) return cellsOf(cast, payloads, keys[0]!);
+  if (keys.length === 1) return cellsOf(config, payloads, keys[0]!);
   return keys.map((key) => {
     const value = valueOf(schema, payloads, key);
     const shown = value === "" ? "∅" : value;
@@ -228,16 +294,16 @@ function cellsOfAll(cast: ViewConfig, { payloads = {} }: Partial<ReplicaDisk>): 
   });
 }
 
-/** What a replica has counted: `+2−1`, and only what it has. */
+/** Formats one replica's entry of a PN-counter, as in `+2−1`. */
 export function countedBy({ up, down }: PNCounter, id: NodeId): string {
   const [plus, minus] = [up[id] ?? 0, down[id] ?? 0];
   return `${plus > 0 ? `+${plus}` : ""}${minus > 0 ? `−${minus}` : ""}` || "0";
 }
 
-/** What a copy on its way says of the only object that it holds; of several it would be too long. */
+/** Returns the label of a `State` message. It lists the contents only if there is a single object. */
 function contentsOf(schema: Schema, payloads: Payloads): string {
   const [key, ...more] = Object.keys(payloads);
-  if (key === undefined || more.length > 0 || !Object.hasOwn(schema, key)) return "all I hold";
+  if (key === undefined || more.length > 0 || !Object.hasOwn(schema, key)) return "full state";
   const payload = payloadOf(schema, payloads, key);
   switch (schema[key]!) {
     case "g-counter":
@@ -256,12 +322,12 @@ function contentsOf(schema: Schema, payloads: Payloads): string {
   }
 }
 
-/** `n1.3`; of a tag that does not say whose it is, the number alone. */
+/** Formats a tag, as in `n1:3`. A tag without a replica is just its number. */
 export function formatTag({ counter, by }: Tag): string {
-  return by === "" ? String(counter) : `${by}.${counter}`;
+  return by === "" ? String(counter) : `${by}:${counter}`;
 }
 
-/** All that an object’s payload holds, tombstones (†) too. */
+/** Formats an object's full state, marking tombstones with †. */
 function formatPayload(schema: Schema, payloads: Payloads, key: string): string {
   const payload = payloadOf(schema, payloads, key);
   switch (schema[key]!) {

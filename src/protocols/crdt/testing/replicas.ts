@@ -45,7 +45,7 @@ const client = (home: string, keys: readonly string[]) =>
     timeout: SECOND,
   });
 
-/** @param keys what the clients' workload is about */
+/** Creates the test scenario. `keys` lists the objects that the clients' workload uses. */
 export function replicasOn(keys: readonly string[]): LessonScenario {
   return lesson({
     id: "replicas",
