@@ -38,7 +38,7 @@ export const lab: LabGuide = {
         student:
           "A server that lacks a write that the session requires must fetch it first. If it can’t reach a server with that write, it doesn’t answer.",
         expert:
-          "Session guarantees are available during a partition only to sticky clients. A session that crosses the partition blocks until its dependencies arrive.",
+          "A session stays available on the side of the partition that has its dependencies. Anywhere else, its requests block until those writes arrive.",
       },
     },
     {
