@@ -1,4 +1,4 @@
-/** What the expert text says that a write costs and a crash may lose, counted and measured. */
+/** Measures the costs that the reference states for writes and failovers. */
 import { expect, test } from "vitest";
 import { MILLISECOND, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -6,7 +6,7 @@ import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
-/** One-way delays, least and most, in ms, and the interval of batches, as in `scenario.ts`. */
+/** The minimum and maximum one-way delays and the batch interval from `scenario.ts`, in ms. */
 const CLIENT = [60, 100] as const;
 const SERVER = [120, 200] as const;
 const SHIP = 600;
@@ -16,7 +16,7 @@ function play(seed: number, ...lines: string[]): Run {
   return new Run(scenario, parseScript(text.join("\n"), scriptSchemaOf(scenario)));
 }
 
-function reading(run: Run, id: string): number | null | undefined {
+function metric(run: Run, id: string): number | null | undefined {
   return run.world.metrics
     .flatMap((state, i) => scenario.metrics[i]!.read(state, run.world))
     .find((value) => value.id === id)?.value;
@@ -28,16 +28,16 @@ test.each([
   ["synchronous", 1],
 ])(
   "a write under %s replication: six messages, and %d round trips between servers",
-  (way, trips) => {
+  (mode, trips) => {
     for (let seed = 1; seed <= 20; seed++) {
-      const run = play(seed, `set replication ${way}`, "at 1.1s client c1 write x milk");
+      const run = play(seed, `set replication ${mode}`, "at 1.1s client c1 write x milk");
       run.seek(3 * SECOND);
       const events = run.events(1, run.trace.last).filter(({ time }) => time > SECOND);
       const sent = events.filter(
         (event) => event.type === "send" && !["Ping", "Pong"].includes(event.data.message.type),
       );
       expect(sent, `seed ${seed}`).toHaveLength(6);
-      const latency = reading(run, `write-${way}`)!;
+      const latency = metric(run, `write-${mode}`)!;
       expect(latency).toBeGreaterThanOrEqual(2 * CLIENT[0] + 2 * trips * SERVER[0]);
       expect(latency).toBeLessThanOrEqual(2 * CLIENT[1] + 2 * trips * SERVER[1] + 1);
     }
@@ -45,12 +45,12 @@ test.each([
 );
 
 test("waiting for the slower of two backups takes longer than for the faster", () => {
-  const total = (way: string): number => {
+  const total = (mode: string): number => {
     let sum = 0;
     for (let seed = 1; seed <= 20; seed++) {
-      const run = play(seed, `set replication ${way}`, "at 1.1s client c1 write x milk");
+      const run = play(seed, `set replication ${mode}`, "at 1.1s client c1 write x milk");
       run.seek(3 * SECOND);
-      sum += reading(run, `write-${way}`)!;
+      sum += metric(run, `write-${mode}`)!;
     }
     return sum;
   };
@@ -58,7 +58,7 @@ test("waiting for the slower of two backups takes longer than for the faster", (
   expect(total("synchronous")).toBeGreaterThan(total("semi-synchronous"));
 });
 
-test("a crash loses no more than a batch’s interval of what was acknowledged asynchronously", () => {
+test("an asynchronous crash loses at most one batch interval of writes", () => {
   let lost = 0;
   for (let seed = 1; seed <= 20; seed++) {
     const crash = 4 + seed / 20;
@@ -69,18 +69,18 @@ test("a crash loses no more than a batch’s interval of what was acknowledged a
       `at ${crash}s crash n1`,
     );
     run.seek(9 * SECOND);
-    const rpo = reading(run, "rpo")!;
+    const rpo = metric(run, "rpo")!;
     expect(rpo, `seed ${seed}`).toBeLessThanOrEqual(SHIP + CLIENT[1]);
     if (rpo > 0) lost++;
   }
   expect(lost).toBeGreaterThan(2);
 });
 
-test("a failover takes as long as the silence that begins it, and no longer than a client’s patience more", () => {
+test("a failover takes the detection timeout plus at most one client timeout", () => {
   for (let seed = 1; seed <= 20; seed++) {
     const run = play(seed, "set workload on", "at 4s crash n1");
     run.seek(12 * SECOND);
-    const rto = reading(run, "rto")! * MILLISECOND;
+    const rto = metric(run, "rto")! * MILLISECOND;
     expect(rto, `seed ${seed}`).toBeGreaterThan(SECOND);
     expect(rto, `seed ${seed}`).toBeLessThan(1.6 * SECOND + 5 * SECOND);
   }

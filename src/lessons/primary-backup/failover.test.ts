@@ -1,4 +1,4 @@
-/** What happens to an old primary, and what is said of it and of the time until service is back. */
+/** Tests how an old primary steps down, and how lost writes and recovery time are reported. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -13,7 +13,7 @@ function played(seconds: number, ...lines: readonly string[]): Run {
   return run;
 }
 
-/** Only the operator cannot reach n1: n2 becomes primary and sends n1 its log. */
+/** Cuts only the operator off from n1, so n2 becomes the primary and sends n1 its log. */
 const CUT_FROM_OPERATOR = ["seed 6", "set replication asynchronous", "at 1.5s cut op-n1"];
 
 test("a primary steps down at the first update of a newer epoch", () => {
@@ -23,7 +23,7 @@ test("a primary steps down at the first update of a newer epoch", () => {
   expect(lost, "no write is acknowledged by the old primary and lost").not.toContain("violated");
 });
 
-test("service is back when the new primary answers, be it a read", () => {
+test("a read from the new primary ends the outage", () => {
   const run = played(12, "seed 1", "at 2s crash n1", "at 6s client c1 read x");
   const rto = run.world.metrics
     .flatMap((state, i) => scenario.metrics[i]!.read(state, run.world))
@@ -34,7 +34,7 @@ test("service is back when the new primary answers, be it a read", () => {
 
 const MONITOR_INDEX = scenario.monitors.findIndex(({ id }) => id === "no-lost-write");
 
-test("a promise that was broken stays broken when the replication is changed", () => {
+test("a violation stays reported after the replication mode changes", () => {
   const lose = ["seed 1", "rule wait-for-backup off", "at 2s cut n1-n2", "at 2s cut n1-n3"];
   const run = played(
     12,
@@ -47,7 +47,7 @@ test("a promise that was broken stays broken when the replication is changed", (
   expect(run.world.results[MONITOR_INDEX]?.verdict).toBe("violated");
 });
 
-test("nothing is promised once a disk has been wiped", () => {
+test("nothing is guaranteed after a disk is wiped", () => {
   const run = played(
     12,
     "seed 1",

@@ -1,4 +1,4 @@
-/** The words of primary–backup replication, in English. */
+/** Glossary terms for primary-backup replication. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Primary and backups";
@@ -6,10 +6,10 @@ const TOPIC = "Primary and backups";
 export const terms: readonly Term[] = [
   {
     id: "primary-backup",
-    term: "primary–backup replication",
-    also: ["active–passive replication", "passive replication"],
+    term: "primary-backup replication",
+    also: ["active-passive replication", "passive replication"],
     about: TOPIC,
-    eli5: "One writes, the others copy.",
+    eli5: "One friend keeps score, and the others copy it.",
     expert:
       "One server executes requests and sends the resulting updates to its backups, one of which takes over when it fails (Alsberg and Day 1976).",
     related: ["primary", "backup", "replicated-state-machine"],
@@ -19,26 +19,26 @@ export const terms: readonly Term[] = [
     term: "backup",
     also: ["standby", "secondary"],
     about: TOPIC,
-    eli5: "A copyist, who can take the pen.",
-    expert: "A server that follows the primary’s log and can be promoted. It answers no clients.",
+    eli5: "A helper who copies the score and is ready to take over.",
+    expert: "A server that copies the primary’s log and can be promoted to replace it.",
     related: ["primary", "failover"],
   },
   {
     id: "operator",
     term: "operator",
     about: TOPIC,
-    eli5: "The caretaker, who calls everybody and gives somebody else the pen.",
+    eli5: "The coach, who checks on everyone and picks a new scorekeeper.",
     expert:
-      "The one who decides that a primary is replaced, and by which server: a human, or a program such as Orchestrator or Patroni.",
+      "The person or program, such as Orchestrator or Patroni, that decides when to replace a primary and picks its successor.",
     related: ["failover", "heartbeat"],
   },
   {
     id: "failover",
     term: "failover",
     about: TOPIC,
-    eli5: "Somebody else gets the pen.",
+    eli5: "A helper takes over as the scorekeeper.",
     expert:
-      "Making a backup primary: detect the silence, keep the old primary from doing harm, choose a log, promote, tell clients.",
+      "Replacing a failed primary: detect the failure, fence the old primary, promote the most complete backup, and redirect the clients. Also called a view change.",
     related: ["operator", "epoch", "rto"],
   },
   {
@@ -46,9 +46,9 @@ export const terms: readonly Term[] = [
     term: "epoch",
     also: ["generation"],
     about: TOPIC,
-    eli5: "A writer’s time. Each has a colour of its own.",
+    eli5: "The scorekeeper’s number. Each new scorekeeper gets a bigger one.",
     expert:
-      "The number of a primary’s reign. A server that has promised an epoch obeys no older one. Raft says term, Viewstamped Replication view, MySQL nothing.",
+      "A number that increases with each new primary, so that servers can reject messages from an old one. Raft calls it a term, and Viewstamped Replication calls it a view.",
     related: ["term", "failover"],
   },
   {
@@ -56,9 +56,9 @@ export const terms: readonly Term[] = [
     term: "asynchronous replication",
     also: ["1-safe"],
     about: TOPIC,
-    eli5: "Say “done” at once, let the others copy later.",
+    eli5: "Say “Got it!” right away, and let the helpers copy later.",
     expert:
-      "The primary acknowledges a write before any backup has it. A failover may lose what was acknowledged.",
+      "The primary acknowledges a write before any backup has it, so a failover can lose acknowledged writes.",
     related: ["replication-lag", "rpo", "semi-synchronous-replication"],
   },
   {
@@ -66,26 +66,26 @@ export const terms: readonly Term[] = [
     term: "semi-synchronous replication",
     also: ["2-safe"],
     about: TOPIC,
-    eli5: "Say “done” when one copyist has it, too.",
+    eli5: "Say “Got it!” after one helper has copied the score.",
     expert:
-      "The primary acknowledges a write when one backup, or some number of them, has it on disk; which one does not matter.",
+      "The primary acknowledges a write once any one backup, or a set number of them, has it on disk.",
     related: ["synchronous-replication", "majority"],
   },
   {
     id: "synchronous-replication",
     term: "synchronous replication",
     about: TOPIC,
-    eli5: "Say “done” when everybody has it.",
+    eli5: "Say “Got it!” after all the helpers have copied the score.",
     expert:
-      "The primary acknowledges a write when every backup has it. Nothing is lost while one copy survives, and nothing is written while one is away.",
+      "The primary acknowledges a write once every backup has it. No write is lost as long as one copy survives, but one unreachable backup blocks all writes.",
     related: ["semi-synchronous-replication", "availability"],
   },
   {
     id: "replication-lag",
     term: "replication lag",
     about: TOPIC,
-    eli5: "How far the copyists are behind.",
-    expert: "The writes, or the time, by which a backup’s log is behind the primary’s.",
+    eli5: "How far behind the helpers are.",
+    expert: "How far a backup’s log trails the primary’s, measured in writes or in time.",
     related: ["asynchronous-replication", "rpo"],
   },
   {
@@ -93,9 +93,9 @@ export const terms: readonly Term[] = [
     term: "recovery point",
     also: ["RPO", "recovery point objective"],
     about: TOPIC,
-    eli5: "How many of the last lines are gone.",
+    eli5: "How many of the newest goals get lost.",
     expert:
-      "How far back before a failure the state lies to which a system recovers: the span of acknowledged writes that are lost. As an objective, how much one is willing to lose.",
+      "How much recent data a failure destroys, measured in time. The objective (RPO) is the most that you’re willing to lose.",
     related: ["rto", "replication-lag"],
   },
   {
@@ -103,9 +103,9 @@ export const terms: readonly Term[] = [
     term: "recovery time",
     also: ["RTO", "recovery time objective"],
     about: TOPIC,
-    eli5: "How long nobody could have anything written.",
+    eli5: "How long the game has no scorekeeper.",
     expert:
-      "The time from a failure until the service is up again; here until a write is acknowledged. As an objective, how long one is willing to wait.",
+      "The time from a failure until the service responds again. The objective (RTO) is the longest outage that you’re willing to accept.",
     related: ["rpo", "failover"],
   },
 ];

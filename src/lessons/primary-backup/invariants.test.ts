@@ -1,4 +1,4 @@
-/** What is promised while the knobs are turned, and what is lost where nothing is promised. */
+/** Tests that the guarantees survive mode changes, and that the unsafe modes really lose writes. */
 import { expect, test } from "vitest";
 import { SECOND, type Settings } from "#sdk";
 import { seedCount } from "../../../tools/vite/test-tiers.ts";
@@ -10,7 +10,7 @@ import { scenario } from "./scenario.ts";
 
 const SEEDS = seedCount(200);
 const FAULT_DURATION = 9 * SECOND;
-const WAYS = scenario.parameters[0]!.values.map(({ value }) => value);
+const MODES = scenario.parameters[0]!.values.map(({ value }) => value);
 
 function faulty(
   seed: number,
@@ -23,11 +23,11 @@ function faulty(
   return new Run(scenario, { ...emptyScript(scenario.id, seed), parameters, steps });
 }
 
-test(`turning the knob in the midst of it breaks no promise in ${SEEDS} seeds`, () => {
+test(`changing the mode during faults violates no guarantee in ${SEEDS} seeds`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const settingChanges = Array.from({ length: 8 }, (_, i): TimedIntervention => ({
       at: Math.round((FAULT_DURATION * (i + 1)) / 9),
-      what: { type: "set", parameter: "replication", value: WAYS[(seed + i) % 3]! },
+      what: { type: "set", parameter: "replication", value: MODES[(seed + i) % 3]! },
     }));
     expect(
       violatedInvariant(faulty(seed, {}, settingChanges), FAULT_DURATION),

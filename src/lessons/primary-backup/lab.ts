@@ -1,14 +1,17 @@
-import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "One friend keeps the hockey score, and helpers copy it. If the scorekeeper goes home, the referee picks a helper to take over.",
+    five: "One animal keeps the hockey score, and helpers copy it. If the scorekeeper falls asleep, the coach picks a helper to take over.",
     student:
-      "The [primary](term:primary) handles writes and copies its log to the backups. If it stops responding, the operator, op, can promote a backup in a [failover](term:failover).",
+      "The [primary](term:primary) handles writes and copies its log to the backups. If it stops responding, the operator can promote a backup in a [failover](term:failover).",
   },
   mainSetting: { parameter: "replication" },
   traffic: workloadTraffic,
-  requests: writeThenRead("x"),
+  requests: {
+    c1: ["write x 0-3", "read x", "write x 0-4", "read x"],
+    c2: ["write x 0-5", "read x", "write x 0-6", "read x"],
+  },
   window: 3 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [{ type: "latency" }, { type: "count", events: ["took-over"], label: "failovers" }],
@@ -16,7 +19,7 @@ export const lab: LabGuide = {
     {
       down: "operator",
       text: {
-        five: "The referee is asleep. The scorekeeper doesn’t need the referee, but nobody can pick a new scorekeeper.",
+        five: "The coach is asleep. The scorekeeper doesn’t need the coach, but nobody can pick a new scorekeeper.",
         student:
           "The operator isn’t involved in reads or writes. While it’s down, though, nothing can replace a failed primary.",
       },
@@ -25,7 +28,7 @@ export const lab: LabGuide = {
       settings: { failover: "by-hand" },
       down: "server",
       text: {
-        five: "The referee won’t pick a new scorekeeper until someone asks. Right-click a caller to send that request.",
+        five: "The coach won’t pick a new scorekeeper until someone asks. Right-click a kid to send that request.",
         student:
           "Failover is manual, so the operator only raises an alarm if the primary is unreachable. Right-click a client and send a failover request to promote a backup.",
       },
@@ -65,14 +68,14 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "The referee only picks a new scorekeeper when the old one stops answering. If the scorekeeper just can’t reach the helpers or you, you have to wait.",
+        five: "The coach only picks a new scorekeeper when the old one stops answering. If the scorekeeper just can’t reach the helpers or you, you have to wait.",
         student:
           "The operator replaces a primary only when its own pings go unanswered. If the primary still answers them but can’t reach its backups or a client, those requests keep failing.",
       },
     },
     {
       text: {
-        five: "The scorekeeper waits for one helper before saying “Got it!” The referee needs most of the friends to pick a new scorekeeper.",
+        five: "The scorekeeper waits for one helper before saying “Got it!” The coach needs most of the animals to pick a new scorekeeper.",
         student:
           "With [semi-synchronous replication](term:semi-synchronous-replication), a write needs the primary and, by default, one backup. A failover then needs all servers but one, so at least one of them has every acknowledged write.",
       },
@@ -89,7 +92,7 @@ export const lab: LabGuide = {
     {
       done: "set replication synchronous",
       text: {
-        five: "Switch to Sync while one friend is asleep. Do goals still get counted?",
+        five: "Switch to Sync while one animal is asleep. Do goals still get counted?",
         student: "Switch to Sync while one server is down. Do writes still succeed?",
       },
     },
@@ -103,7 +106,7 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around the scorekeeper and c1, wait, then use “Heal all.” Which goals get crossed out?",
+        five: "Draw a line around the scorekeeper and c1, wait, then use “Heal all.” Which goals get erased?",
         student:
           "Separate the primary and c1 from the rest, wait for the failover, then heal. Which acknowledged writes are lost?",
       },

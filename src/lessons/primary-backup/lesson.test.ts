@@ -4,14 +4,14 @@ import { logOf, presentPrimary, SERVER } from "../../protocols/primary-backup/se
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-/** Shorter trouble than elsewhere: an epoch ends and another begins within a few seconds. */
+/** Shorter than the default, because a failover takes only a few seconds. */
 const FAULT_DURATION = 9 * SECOND;
-const WAYS = scenario.parameters[0]!.values.map(({ value }) => value);
+const MODES = scenario.parameters[0]!.values.map(({ value }) => value);
 
 testLesson(scenario, {
   lasts: FAULT_DURATION,
   settings: (seed) => ({
-    replication: WAYS[seed % 3]!,
+    replication: MODES[seed % 3]!,
     failover: seed % 4 === 0 ? "by-hand" : "automatic",
     silence: seed % 5 === 0 ? "carry-on" : "wait",
   }),
@@ -29,6 +29,6 @@ testLesson(scenario, {
         (event) =>
           event.type === "return" && event.time > FAULT_DURATION && event.data.outcome === "ok",
       );
-    expect(late.length, `seed ${seed}: answers after trouble`).toBeGreaterThan(0);
+    expect(late.length, `seed ${seed}: answers after the faults`).toBeGreaterThan(0);
   },
 });

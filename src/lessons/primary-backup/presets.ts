@@ -1,13 +1,13 @@
-/** What goes wrong around the present primary, as lines of script. */
+/** Builds the preset scripts, which target whichever server is currently the primary. */
 import { formatDuration, MILLISECOND, type NodeId, type World } from "#sdk";
 import { presentPrimary, SERVER } from "../../protocols/primary-backup/selectors.ts";
 
-/** The server that clients should ask, if one knows that it is the one. */
+/** Returns the current primary, or null if there is none. */
 export function primaryIn(world: World): NodeId | null {
   return presentPrimary(world)?.id ?? null;
 }
 
-/** The other servers that are up. */
+/** Returns the backups that are running. */
 export function backupsIn(world: World): readonly NodeId[] {
   const primary = primaryIn(world);
   return world.nodes
@@ -15,19 +15,19 @@ export function backupsIn(world: World): readonly NodeId[] {
     .map(({ spec }) => spec.id);
 }
 
-/** A value that nobody has written yet. */
+/** Returns a score that no client has written yet. */
 export function nextValue(world: World): string {
-  return `w${world.counters.calls + 1}`;
+  return `${world.counters.calls + 1}-0`;
 }
 
-/** Whether a client waits for nothing. */
+/** Whether a client has no request in progress. */
 export function isIdle(world: World, client: NodeId): boolean {
   return world.node(client).calls.length === 0;
 }
 
 /**
- * c1 writes, and the primary crashes when an asynchronous answer is there and the next batch of updates has not left. A request and its
- * answer take 120 to 200 ms; batches leave 600 ms apart, and the write begins just after one.
+ * Has c1 write just after a batch ships, and crashes the primary before the next one. An asynchronous write takes
+ * 120 to 200 ms and batches are 600 ms apart, so the write is acknowledged but not replicated.
  */
 export function crashAfterTheAnswer(world: World): readonly string[] {
   const primary = primaryIn(world);

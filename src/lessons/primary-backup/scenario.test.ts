@@ -1,4 +1,4 @@
-/** What the presets are for, and what the texts say of them, under many seeds and from the midst of a busy run. */
+/** Tests that each preset does what its help says, across many seeds. */
 import { describe, expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -13,12 +13,12 @@ const BEGIN = 6 * SECOND;
 
 function act(run: Run, preset: string): void {
   const chosen = scenario.presets.find(({ id }) => id === preset)!;
-  if ("opens" in chosen) throw new Error("a trouble, not a set-up");
+  if ("opens" in chosen) throw new Error("expected a preset that applies to the current run");
   const lines = chosen.script(run.world).join("\n");
   for (const action of parseActions(lines, schema, run.time)) run.intervene(action);
 }
 
-/** A run that has gone on for 6 s, then presets 1.5 s apart, then so many seconds more. */
+/** Runs for 6 s, applies the presets 1.5 s apart, and then runs for `seconds` more. */
 function after(presets: readonly string[], seed: number, seconds: number, ...settings: string[]) {
   const text = [`scenario ${scenario.id}`, `seed ${seed}`, ...settings].join("\n");
   const run = new Run(scenario, parseScript(text, schema));
@@ -37,17 +37,17 @@ function lost(run: Run): boolean {
 }
 
 describe.each(SEEDS)("under seed %d", (seed) => {
-  test("a crash right after the answer loses it under asynchronous replication, and only there", () => {
-    const quiet = (way: string) =>
-      after(["crash-after-answer"], seed, 6, `set replication ${way}`, "set workload off");
+  test("a crash right after the acknowledgment loses the write only in asynchronous mode", () => {
+    const quiet = (mode: string) =>
+      after(["crash-after-answer"], seed, 6, `set replication ${mode}`, "set workload off");
     expect(lost(quiet("asynchronous"))).toBe(true);
     expect(lost(quiet("semi-synchronous"))).toBe(false);
     expect(lost(quiet("synchronous"))).toBe(false);
   });
 
-  test("a backup that is down stops a primary that waits for all, and nobody else", () => {
-    const written = (way: string) => {
-      const run = after(["backup-down"], seed, 6, `set replication ${way}`);
+  test("a crashed backup blocks writes only in synchronous mode", () => {
+    const written = (mode: string) => {
+      const run = after(["backup-down"], seed, 6, `set replication ${mode}`);
       const log = logOf(run.world.node(presentPrimary(run.world)!.id));
       const events = run.events(1, run.trace.last);
       const done = events.filter(
@@ -64,11 +64,11 @@ describe.each(SEEDS)("under seed %d", (seed) => {
     expect(written("asynchronous").done).toBeGreaterThan(0);
   });
 
-  test("one that lags is not promoted, if logs are compared", () => {
+  test("a lagging backup isn’t promoted when logs are compared", () => {
     expect(lost(after(["lagging-backup", "crash-primary"], seed, 6))).toBe(false);
   });
 
-  test("a primary that is cut off acknowledges nothing that is lost, if it waits", () => {
+  test("an isolated primary loses no acknowledged write if it waits for a backup", () => {
     const run = after(["isolate-primary"], seed, 6);
     expect(lost(run)).toBe(false);
     expect(presentPrimary(run.world)!.epoch).toBe(2);
@@ -76,7 +76,7 @@ describe.each(SEEDS)("under seed %d", (seed) => {
   });
 });
 
-test("promoting the first to answer is wrong in some seeds, and right in others", () => {
+test("promoting the first server to reply loses writes in only some seeds", () => {
   const outcomes = SEEDS.map((seed) =>
     lost(after(["lagging-backup", "crash-primary"], seed, 6, "rule longest-log off")),
   );

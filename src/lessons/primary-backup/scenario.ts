@@ -1,6 +1,7 @@
-/** Primary and backups: servers with a copy of the log each, an operator who decides which one is primary, two clients. */
+/** A primary and its backups, an operator that runs failovers, and two clients. */
 import {
   availability,
+  staleReads,
   nodeGroup,
   ifFound,
   isolate,
@@ -19,6 +20,7 @@ import {
   type NodeSpec,
   type Position,
   type Choices,
+  type LessonScenario,
 } from "#sdk";
 import {
   caller,
@@ -61,13 +63,38 @@ const client: CallerConfig = {
 };
 
 const THREE_SERVERS: Readonly<Record<NodeId, Position>> = {
-  n1: { x: 0.5, y: 0.16 },
-  n2: { x: 0.2, y: 0.56 },
-  n3: { x: 0.8, y: 0.56 },
-  op: { x: 0.5, y: 0.84 },
-  c1: { x: 0.1, y: 0.16 },
-  c2: { x: 0.9, y: 0.16 },
+  n1: { x: 0.32, y: 0.3 },
+  n2: { x: 0.68, y: 0.2 },
+  n3: { x: 0.45, y: 0.8 },
+  op: { x: 0.8, y: 0.8 },
+  c1: { x: 0.08, y: 0.4 },
+  c2: { x: 0.93, y: 0.35 },
 };
+
+const PORTRAIT: Readonly<Record<NodeId, Position>> = {
+  c1: { x: 0.12, y: 0.14 },
+  n1: { x: 0.5, y: 0.18 },
+  c2: { x: 0.88, y: 0.14 },
+  n3: { x: 0.14, y: 0.76 },
+  op: { x: 0.5, y: 0.88 },
+  n2: { x: 0.86, y: 0.76 },
+};
+
+/** Returns links on which a message between servers takes `delay` simulated µs, give or take a quarter. */
+function linksWith(delay: number): LessonScenario["links"] {
+  const spread = Math.round(delay / 4);
+  return (from, to) => {
+    const kinds = [from.kind, to.kind];
+    if (kinds.every((kind) => kind === "client")) return null;
+    if (kinds.includes("client")) return { latency: uniformMs(60, 100), order: "any" };
+    // Logs are shipped over a connection that preserves order.
+    if (kinds.includes(OPERATOR)) return { latency: uniformMs(80, 120), order: "fifo" };
+    return {
+      latency: { type: "uniform", low: delay - spread, high: delay + spread },
+      order: "fifo",
+    };
+  };
+}
 
 const progress = clientsServed({
   // A failover takes less than one client timeout, and the client may then have to try every server.
@@ -77,7 +104,7 @@ const progress = clientsServed({
   served: ({ outcome, operation }) => outcome === "ok" || operation.f === "failover",
 });
 
-function clusterOf({ servers }: Choices) {
+function clusterOf({ servers, delay = "160ms" }: Choices) {
   const ids = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
   const nodes: NodeSpec[] = [
     ...nodeGroup(ids, { kind: SERVER, behavior: server, config: serving }),
@@ -88,7 +115,13 @@ function clusterOf({ servers }: Choices) {
     ids.length === 3
       ? THREE_SERVERS
       : { ...THREE_SERVERS, ...circleLayout(ids, { rx: 0.3, ry: 0.32 }), op: { x: 0.9, y: 0.84 } };
-  return { nodes, layout, metrics: [recovery, availability("client", layout), writeLatency] };
+  return {
+    nodes,
+    layout,
+    portrait: ids.length === 3 ? PORTRAIT : layout,
+    links: linksWith(numberOf(delay)),
+    metrics: [recovery, availability("client", layout), writeLatency, staleReads],
+  };
 }
 
 const presets = definePresets(presetTexts, {
@@ -110,23 +143,40 @@ const presets = definePresets(presetTexts, {
 
 export const scenario = lesson({
   id: "primary-backup",
-  version: 2,
+  version: 3,
   ...clusterOf({ servers: "3" }),
   variant: clusterOf,
   validateSettings: ({ parameters: { servers, acks } }) =>
     numberOf(acks) < numberOf(servers)
       ? null
       : `${servers} servers don’t have ${acks} backups: wait for at most ${numberOf(servers) - 1}, or add servers`,
-  links: (from, to) => {
-    const kinds = [from.kind, to.kind];
-    if (kinds.every((kind) => kind === "client")) return null;
-    const [low, high] = kinds.includes("client")
-      ? [60, 100]
-      : kinds.includes(OPERATOR)
-        ? [80, 120]
-        : [120, 200];
-    // A log is copied over a connection that keeps order.
-    return { latency: uniformMs(low, high), order: kinds.includes("client") ? "any" : "fifo" };
+  names: {
+    c1: "Alice",
+    c2: "Bob",
+    op: "Operator",
+    n1: "A",
+    n2: "B",
+    n3: "C",
+    n4: "D",
+    n5: "E",
+    n6: "F",
+    n7: "G",
+    n8: "H",
+    n9: "I",
+  },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    op: "Coach",
+    n1: "Owl",
+    n2: "Fox",
+    n3: "Bear",
+    n4: "Duck",
+    n5: "Frog",
+    n6: "Cat",
+    n7: "Dog",
+    n8: "Pig",
+    n9: "Hen",
   },
   parameters,
   rules,

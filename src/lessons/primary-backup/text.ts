@@ -2,53 +2,49 @@
 import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { LONGEST_LOG, WAIT_FOR_BACKUP } from "../../protocols/primary-backup/state.ts";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: WAIT_FOR_BACKUP,
     label: "wait for backup",
-    eli5: "Say “done” when a copyist has the line, too. Who says it before and then falls ill takes the line along.",
+    eli5: "Don’t say “Got it!” until a helper has copied the score. Otherwise, the goal can get lost.",
     expert:
-      "The primary acknowledges a write when as many backups have it on disk as the knob says. Off: it acknowledges at once and ships later, whatever the knob says; what has not been shipped when it crashes is lost.",
+      "The primary acknowledges a write only after the required number of backups have it on disk. With this rule off, it acknowledges immediately in every mode, and a failover loses whatever it hasn’t shipped.",
     source: "Alsberg & Day 1976; Polyzois 1992 (1-safe, 2-safe)",
     realWorld:
-      "GitHub, 21 October 2018: 43 seconds without a link, and replicas at the other coast were promoted that lacked the last seconds of writes; putting the two together took 24 hours and 11 minutes. MySQL’s semi-synchronous source stops waiting after 10 seconds unless told otherwise (rpl_semi_sync_source_timeout).",
+      "On October 21, 2018, a 43-second partition made GitHub promote replicas that lacked the last few seconds of writes. Recovery took 24 hours and 11 minutes. By default, a semi-synchronous MySQL source stops waiting after 10 seconds (rpl_semi_sync_source_timeout).",
   },
   {
     id: LONGEST_LOG,
     label: "longest log",
-    eli5: "Before somebody gets the pen, compare the books: who has most writes on. Who gives it to the quickest loses lines that another has.",
+    eli5: "Give the crown to the helper with the most scores. The fastest helper might have missed a goal.",
     expert:
-      "Of the servers that have promised the new epoch the operator promotes the one that has followed the newest epoch, and of these the longest log. Off: the first that answers. Semi-synchronous replication promises that some backup has the write, not which.",
+      "The operator promotes the sealed server that synced in the newest epoch, breaking ties by log length. With this rule off, it promotes the first to reply, which might not be the backup that has the write.",
     source: "Oki & Liskov 1988, view change",
     realWorld:
-      "Viewstamped Replication takes the log of the latest view, and there the longest (Liskov & Cowling 2012 §4.2). Redis Sentinel prefers a replica by its configured priority and looks at the replication offset only among equals.",
+      "Viewstamped Replication picks the longest log from the latest view (Liskov and Cowling 2012, §4.2). Redis Sentinel ranks replicas by their configured priority and uses the replication offset only to break ties.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "replication",
     label: "Replication",
-    help: "When the primary says “done”: how many of its backups must have the write by then.",
+    help: "How many backups must have a write before the primary acknowledges it.",
     values: [
       {
         value: "semi-synchronous",
         label: "Semi-sync",
-        help: "The fastest backup has the write on disk, or as many as you set.",
+        help: "The primary waits for one backup, or as many as you choose.",
       },
       {
         value: "asynchronous",
         label: "Async",
-        help: "At once. Updates leave in batches, every 0.6 s.",
+        help: "The primary doesn’t wait. It ships updates in batches every 0.6 s.",
       },
       {
         value: "synchronous",
         label: "Sync",
-        help: "All backups have it. While one is down nothing can be written.",
+        help: "The primary waits for every backup, so one crash blocks all writes.",
       },
     ],
   },
@@ -60,29 +56,29 @@ export const parameters: readonly Parameter[] = [
       {
         value: "automatic",
         label: "Automatic",
-        help: "It promotes a backup by itself.",
+        help: "The operator promotes a backup on its own.",
       },
       {
         value: "by-hand",
         label: "Manual",
-        help: "It rings the bell and waits until a client calls: “client c1 failover”.",
+        help: "The operator raises an alarm and waits for a client to request a failover.",
       },
     ],
   },
   {
     id: "silence",
     label: "If backups are unreachable",
-    help: "What the primary does when the backups that it waits for have been silent for 2 s.",
+    help: "What the primary does after waiting 2 s for its backups.",
     values: [
       {
         value: "wait",
         label: "Wait",
-        help: "It waits as long as it takes, and its clients with it.",
+        help: "The primary and its clients wait indefinitely.",
       },
       {
         value: "carry-on",
         label: "Continue alone after 2 s",
-        help: "It answers by itself, as if it were asynchronous, until a backup has caught up. Then nothing is promised.",
+        help: "The primary becomes asynchronous until the backups catch up, so a failover can lose writes.",
       },
     ],
   },
@@ -105,33 +101,45 @@ export const parameters: readonly Parameter[] = [
     atStart: true,
     excludeFromSearch: true,
   },
+  {
+    id: "delay",
+    label: "Delay between servers",
+    help: "The average time that a message takes from one server to another.",
+    values: ["160ms", "20ms", "240ms"].map((value) => ({
+      value,
+      label: value.replace("ms", " ms"),
+    })),
+    range: { min: "10ms", max: "240ms" },
+    atStart: true,
+    excludeFromSearch: true,
+  },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset's button. */
 export const presetTexts = {
   "crash-primary": {
     label: "Crash the primary",
     key: "K",
-    help: "The present primary crashes.",
+    help: "Crashes the current primary.",
   },
   "crash-after-answer": {
     label: "Crash after acknowledging",
     key: "A",
-    help: "c1 writes. The primary crashes when an asynchronous answer is there and the update has not left yet.",
+    help: "c1 writes, and the primary crashes before it ships its next batch.",
   },
   "backup-down": {
     label: "Crash a backup",
     key: "D",
-    help: "One of the backups crashes. Who waits for all of them waits now.",
+    help: "Crashes one backup, which blocks writes in Sync mode.",
   },
   "lagging-backup": {
     label: "Lagging backup",
     key: "L",
-    help: "The primary's updates reach one of its backups no more. Both are up.",
+    help: "Drops the primary’s updates to one backup. Both servers keep running.",
   },
   "isolate-primary": {
     label: "Isolate the primary",
     key: "I",
-    help: "The primary keeps c1 and loses everybody else. It is alive and does not know.",
+    help: "Partitions the primary and c1 from the other nodes.",
   },
 };

@@ -1,4 +1,4 @@
-/** A client of a primary and its backups: reads and writes at the primary, and calls the operator when a hand has it ask for a failover. */
+/** A client that sends reads and writes to the primary, and manual failover requests to the operator. */
 import {
   dataOperations,
   defineClient,
@@ -13,23 +13,28 @@ export interface CallerConfig extends ClientConfig {
 }
 
 interface ClientState {
-  /** Whom to call for a failover. */
+  /** The node that handles failover requests. */
   readonly operator: string;
 }
 
-/** A client. `config` of its node is {@link CallerConfig}. */
+/** A client. Its node's `config` is a {@link CallerConfig}. */
 export const caller = defineClient<CallerConfig, ClientState>({
   initialState: ({ members }) => ({ operator: members["operator"]?.[0] ?? "" }),
-  nextOperation: ({ config: { workload }, op, id }, random) =>
-    nextDataOperation(workload, random, op + 1, id),
-  // A client that has called the operator last asks a server again, which knows who is primary.
+  nextOperation({ config: { workload }, op, id }, random) {
+    const operation = nextDataOperation(workload, random, op + 1, id);
+    // Values are game scores. The request number and the client's number make each one unique.
+    return operation.f === "write"
+      ? { ...operation, value: `${op + 1}-${id.slice(1)}` }
+      : operation;
+  },
+  // After a failover request, the client goes back to a server, which can redirect it to the primary.
   firstTarget: ({ operator, servers, target }, { f }) =>
     f === "failover" ? operator : target === operator ? (servers[0] ?? target) : target,
   selectableServers: (f, members) => members[f === "failover" ? "operator" : "server"] ?? [],
 });
 
-/** What clients may be asked to do by hand. */
+/** The operations that the user can give a client. */
 export const replicationOperations: readonly OperationSpec[] = [
   ...dataOperations,
-  { f: "failover", label: "call the operator: fail over", arguments: [] },
+  { f: "failover", label: "request a failover", arguments: [] },
 ];

@@ -1,6 +1,6 @@
 /**
- * What primary–backup replication promises: that no acknowledged write is lost when a backup takes over, and that there is one
- * primary at a time (Budhiraja et al. 1993, Pb1), which the epochs bring about.
+ * The guarantees of primary-backup replication: a failover loses no acknowledged write, and each epoch has one
+ * primary (a weaker form of Pb1 in Budhiraja et al. 1993).
  */
 import {
   assuming,
@@ -21,9 +21,9 @@ import { invariantInfo, verdicts } from "./text.ts";
 import type { Epoch } from "./messages.ts";
 import { isKept, logOf, newPrimary, SERVER, type Present } from "./selectors.ts";
 
-// ── What clients were told ────────────────────────────────────────────────────────────────────────────────────
+// ── Acknowledged writes ─── ────────────────────────────────────────────────────────────────────────────────────
 
-/** A write that its client was told is done. */
+/** A write whose client received an acknowledgment. */
 export interface Acknowledged {
   readonly client: NodeId;
   readonly op: number;
@@ -32,19 +32,19 @@ export interface Acknowledged {
   /** Its `return` event. */
   readonly event: EventId;
   readonly at: number;
-  /** It was answered under settings that promise to keep it. */
+  /** True if the settings at the time guaranteed that the write would survive. */
   readonly kept: boolean;
 }
 
-/** Acknowledged writes, and which the present primary lacks. */
+/** Tracks acknowledged writes and which of them the current primary lacks. */
 export interface Acknowledgements {
   /** The primary of the highest epoch so far. */
   readonly present: Present | null;
-  /** The answers that servers have sent under settings that promise to keep the write, as `client op`. */
+  /** The replies, as `client op`, that were sent under settings that guarantee durability. */
   readonly guaranteed: ReadonlySet<string>;
   /** Every acknowledged write that isn't lost. Like the log, this list is never trimmed. */
   readonly writes: readonly Acknowledged[];
-  /** What this step has found to be lost. It is no longer among the others. */
+  /** The writes that this step found to be lost. They're no longer in `writes`. */
   readonly lost: readonly Acknowledged[];
 }
 
@@ -63,8 +63,8 @@ function nameOf({ client, op }: Pick<Acknowledged, "client" | "op">): string {
 }
 
 /**
- * Acknowledged writes after a step. A write is lost when the primary of the newest epoch lacks it: when it takes over, or, for an older
- * one that still answers, when the client is told.
+ * Updates the acknowledged writes after a step. A write is lost if the newest primary lacks it, either when that
+ * primary takes over or when an older primary acknowledges the write.
  */
 export function afterStep(
   before: Acknowledgements,
@@ -101,7 +101,7 @@ export function afterStep(
   return next;
 }
 
-/** Sets those apart which the present primary lacks. */
+/** Moves the writes that the current primary lacks to `lost`. */
 function checked(state: Acknowledgements, world: World): Acknowledgements {
   const { present, writes } = state;
   if (present === null) return state;

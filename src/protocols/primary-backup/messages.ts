@@ -1,18 +1,17 @@
 /**
- * The messages of primary–backup replication. An update travels from the primary to its backups, as Alsberg and Day have it
- * (1976); how a failover is decided they leave to error recovery, and here an operator does it, as in installations of MySQL
- * and PostgreSQL.
+ * The messages of primary-backup replication. Updates follow Alsberg and Day (1976), who leave failover open. Here
+ * an operator runs it, as in typical MySQL and PostgreSQL deployments.
  */
 import type { ClientReply, ClientRequest, NodeId } from "#sdk";
 
-/** Counts the primaries: each failover begins another. The first is 1. */
+/** Numbers the primaries, starting at 1. Each failover starts a new epoch. */
 export type Epoch = number;
 
-/** A write, in the place that its primary gave it. */
+/** A write in the log. */
 export interface Entry {
   /** The epoch in which a primary accepted it. */
   readonly epoch: Epoch;
-  /** Whose request it was, and its number: by these a repeated request is known. */
+  /** The client and its request number, which together identify a retry. */
   readonly client: NodeId;
   readonly op: number;
   readonly key: string;
@@ -20,8 +19,8 @@ export interface Entry {
 }
 
 /**
- * “Write these behind the first `previous` entries.” With `previous` 0 it is the primary's whole log, by which a backup
- * joins the epoch; whatever else that backup had is gone.
+ * Tells a backup to store `entries` after the first `previous` ones. If `previous` is 0, this is the whole log, and
+ * a backup that's joining the epoch replaces its own log with it.
  */
 export interface Update {
   readonly type: "Update";
@@ -30,20 +29,20 @@ export interface Update {
   readonly entries: readonly Entry[];
 }
 
-/** “In this epoch I hold so many of your entries.” -1: none yet, and the whole log is needed. */
+/** Reports how many entries a backup holds. A `length` of -1 asks for the whole log. */
 export interface UpdateAck {
   readonly type: "UpdateAck";
   readonly epoch: Epoch;
   readonly length: number;
 }
 
-/** “I have promised to take no updates of your epoch any more: there is a newer one.” */
+/** Rejects an update because the backup has seen this newer epoch. */
 export interface Refused {
   readonly type: "Refused";
   readonly epoch: Epoch;
 }
 
-/** The operator: “Are you there? This is who is primary.” */
+/** The operator's health check, which also names the current primary. */
 export interface Ping {
   readonly type: "Ping";
   readonly epoch: Epoch;
@@ -53,17 +52,17 @@ export interface Ping {
 export interface Pong {
   readonly type: "Pong";
   readonly epoch: Epoch;
-  /** Whether it is that epoch's primary. */
+  /** Whether the sender is that epoch's primary. */
   readonly primary: boolean;
 }
 
-/** The operator begins an epoch: “Take no more updates of an older one, and tell me what you have.” */
+/** Starts an epoch. The receiver must reject updates from older epochs and report its log. */
 export interface Seal {
   readonly type: "Seal";
   readonly epoch: Epoch;
 }
 
-/** “Promised. My log is that of this epoch's primary up to here.” */
+/** Confirms a `Seal` and reports the sender's log. */
 export interface Sealed extends LogPosition {
   readonly type: "Sealed";
   readonly epoch: Epoch;
@@ -71,12 +70,12 @@ export interface Sealed extends LogPosition {
 
 /** How complete a log is. */
 export interface LogPosition {
-  /** The last epoch in which it has followed a primary. */
+  /** The latest epoch in which the log was synced with a primary. */
   readonly synced: Epoch;
   readonly length: number;
 }
 
-/** The operator has chosen. */
+/** Announces the new primary. */
 export interface Promote {
   readonly type: "Promote";
   readonly epoch: Epoch;

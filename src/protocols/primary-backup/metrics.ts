@@ -1,6 +1,6 @@
 /**
- * What a failover costs, as operators count it: acknowledged writes that are lost (the recovery point, RPO) and the time until
- * the new primary has answered a client (the recovery time, RTO); and what waiting for backups costs when nothing is broken.
+ * Measures the cost of a failover in lost writes (the recovery point) and downtime (the recovery time), and the
+ * latency cost of waiting for backups.
  */
 import { defineChecks, errorCount, durationValue, type Micros } from "#sdk";
 import { afterStep, NOTHING_YET, type Acknowledgements } from "./invariants.ts";
@@ -12,15 +12,15 @@ const { defineMetric } = defineChecks();
 interface Recovery {
   readonly acknowledgements: Acknowledgements;
   readonly lost: number;
-  /** When the present primary went down; null while it has not. */
+  /** When the current primary went down, or null if it's up. */
   readonly failed: Micros | null;
-  /** When a client was last told that a write is done. */
-  readonly told: Micros;
-  /** Since when a failover that is not over yet has kept clients waiting. */
+  /** When a write was last acknowledged. */
+  readonly lastAcknowledged: Micros;
+  /** When the outage of the failover in progress began. */
   readonly since: Micros | null;
   readonly rpo: Micros | null;
   readonly rto: Micros | null;
-  /** Kept here, so that the memory changes while somebody waits, and the page sees that. */
+  /** The current time. Storing it changes the state during an outage, so the page rereads the metric. */
   readonly now: Micros;
 }
 
@@ -30,7 +30,7 @@ export const recovery = defineMetric<Recovery>({
     acknowledgements: NOTHING_YET,
     lost: 0,
     failed: null,
-    told: 0,
+    lastAcknowledged: 0,
     since: null,
     rpo: null,
     rto: null,
@@ -45,9 +45,9 @@ export const recovery = defineMetric<Recovery>({
     const acknowledgements = afterStep(next.acknowledgements, step, world);
     if (acknowledgements !== next.acknowledgements) next = { ...next, acknowledgements };
     const { lost, present: now } = acknowledgements;
-    // Also the first primary begins; nothing has failed by then.
+    // The first primary doesn't count as a failover.
     if (now !== present && present !== null) {
-      const failure = next.failed ?? next.told;
+      const failure = next.failed ?? next.lastAcknowledged;
       next = { ...next, failed: null, since: failure, rpo: 0 };
     }
     if (lost.length > 0) {
@@ -65,7 +65,7 @@ export const recovery = defineMetric<Recovery>({
       // The primary came back without a failover, so that outage isn't part of the next one.
       if (next.failed !== null && event.data.began > next.failed && answer?.peer === now?.id)
         next = { ...next, failed: null };
-      if (event.data.operation.f === "write") next = { ...next, told: event.time };
+      if (event.data.operation.f === "write") next = { ...next, lastAcknowledged: event.time };
       if (next.since !== null && answer?.peer === now?.id)
         next = { ...next, since: null, rto: event.time - next.since };
     }
@@ -75,11 +75,11 @@ export const recovery = defineMetric<Recovery>({
   read({ lost, rpo, rto, since, now }) {
     const waiting = since === null ? null : now - since;
     return [
-      errorCount("lost-writes", "acknowledged and lost", lost),
-      durationValue("rpo", "RPO, last failover", rpo, {
+      errorCount("lost-writes", "acknowledged writes lost", lost),
+      durationValue("rpo", "last failover: data lost (RPO)", rpo, {
         tone: rpo === null ? "plain" : rpo > 0 ? "bad" : "good",
       }),
-      durationValue("rto", "RTO, last failover", waiting ?? rto, {
+      durationValue("rto", "last failover: downtime (RTO)", waiting ?? rto, {
         tone: waiting === null ? "plain" : "bad",
       }),
     ];
@@ -88,7 +88,7 @@ export const recovery = defineMetric<Recovery>({
 
 // ── What waiting costs ────────────────────────────────────────────────────────────────────────────────────────
 
-/** A median is over so many of the last writes. */
+/** How many recent writes the median covers. */
 const SAMPLE = 5;
 
 /** The latest writes under one replication mode. A write that timed out counts with the time that its client waited. */

@@ -1,44 +1,35 @@
 /**
- * The operator: pings the servers, and when the primary has been silent for too long, or a client calls, makes another one primary.
- * It begins a new epoch: the servers it reaches promise to take no more updates of older ones and say what they have. Two of three
- * are enough: whatever was acknowledged by a primary and a backup is at one of them. Of those it promotes the one whose log is the
- * most complete: the one that has followed the newest epoch, and of these the longest.
+ * The operator pings the servers and runs a failover when the primary times out or a client requests one. It starts a
+ * new epoch and seals the servers, which makes them reject updates from older epochs and report their logs. Two of
+ * three replies are enough, because a write that reached the primary and one backup is on at least one of them. It then
+ * promotes the server that synced in the newest epoch, breaking ties by log length.
  *
- * It is the only one to count epochs, and keeps them on disk; so two primaries never share one. While it is down nobody fails over, and
- * everything else goes on. Several operators that have to agree are another lesson.
+ * Only the operator assigns epochs, and it keeps them on disk, so no two primaries share one. While it's down, the
+ * servers keep working, but there can be no failover.
  */
 import {
-  listProtocol,
-  type ClientReply,
+  protocol,
+  type ProtocolNode,
   type ClientRequest,
   type Micros,
   type NodeId,
   type Received,
   type Settings,
 } from "#sdk";
-import type {
-  Epoch,
-  Ping,
-  Pong,
-  Promote,
-  Seal,
-  Sealed,
-  LogPosition,
-  ReplicationMessage,
-} from "./messages.ts";
+import type { Epoch, Pong, Sealed, LogPosition, ReplicationMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { failoverQuorum, LONGEST_LOG } from "./state.ts";
 
 /** Times are local µs. */
 export interface OperatorConfig {
-  /** Who is primary at the very beginning. */
+  /** The initial primary. */
   readonly first: NodeId;
   readonly ping: Micros;
-  /** So long the primary may be silent. */
+  /** How long the primary can be silent before the operator suspects it. */
   readonly suspicion: Micros;
 }
 
-/** A client that has called for a failover. */
+/** A client that requested a failover. */
 interface Caller {
   readonly client: NodeId;
   readonly op: number;
@@ -48,16 +39,16 @@ export interface OperatorContext extends Settings {
   readonly id: NodeId;
   readonly servers: readonly NodeId[];
   readonly config: OperatorConfig;
-  /** The epoch that it has begun last. On disk. */
+  /** The latest epoch that the operator started. */
   readonly epoch: Epoch;
-  /** Whom it has made that epoch's primary; null as long as it has not chosen. On disk. */
+  /** That epoch's primary, or null until the operator chooses one. */
   readonly primary: NodeId | null;
-  /** Who was primary before. */
+  /** The previous primary. */
   readonly former: NodeId | null;
-  /** Who has promised this epoch, in the order of their answers. */
+  /** The servers that are sealed for this epoch, in the order that they replied. */
   readonly sealed: Readonly<Record<NodeId, LogPosition>>;
   readonly callers: readonly Caller[];
-  /** The last call of each client that it has answered: a repeated one is the same. */
+  /** Each client's last completed failover request, for recognizing retries. */
   readonly served: Readonly<Record<NodeId, number>>;
 }
 
@@ -66,7 +57,7 @@ export function isMoreComplete(a: LogPosition, b: LogPosition): boolean {
   return a.synced > b.synced || (a.synced === b.synced && a.length > b.length);
 }
 
-/** Whom to promote of those who have promised: the most complete log, and of equals one that was not primary before. */
+/** Picks the sealed server with the most complete log. In a tie, it avoids the previous primary. */
 export function choose({
   sealed,
   former,
@@ -79,18 +70,36 @@ export function choose({
   return rest.reduce((best, id) => (isMoreComplete(sealed[id]!, sealed[best]!) ? id : best), first);
 }
 
-const builder = listProtocol<OperatorContext, typeof logEvents, ReplicationMessage>()({
+const { machine, action, restartTimer } = protocol<
+  ReplicationMessage,
+  typeof logEvents,
+  OperatorContext
+>()({
+  initialContext: ({ id, members, config, settings }) => ({
+    id,
+    servers: members["server"] ?? [],
+    config: config as OperatorConfig,
+    parameters: settings.parameters,
+    rules: settings.rules,
+    epoch: 1,
+    primary: (config as OperatorConfig).first,
+    former: null,
+    sealed: {},
+    callers: [],
+    served: {},
+  }),
+  durable: ["epoch", "primary"],
   guards: {
     "has not chosen": ({ primary }) => primary === null,
-    "acts by itself": ({ parameters }) => parameters["failover"] !== "by-hand",
-    "is the primary's": (operator, { from, epoch, primary }: Received<Pong>) =>
+    "failover is automatic": ({ parameters }) => parameters["failover"] !== "by-hand",
+    "is from the primary": (operator, { from, epoch, primary }: Received<Pong>) =>
       primary && from === operator.primary && epoch === operator.epoch,
-    "promises this epoch": (operator, { from, epoch }: Received<Sealed>) =>
+    "is a new reply for this epoch": (operator, { from, epoch }: Received<Sealed>) =>
       epoch === operator.epoch && !(from in operator.sealed),
-    "a quorum has promised": ({ sealed, servers, parameters }) =>
+    "a quorum is sealed": ({ sealed, servers, parameters }) =>
       Object.keys(sealed).length >= failoverQuorum(parameters, servers.length),
-    "is no call": (_, { operation }: ClientRequest) => operation.f !== "failover",
-    "has been done": ({ served }, { from, op }: Received<ClientRequest>) =>
+    "is a read or write": (_, { operation }: ClientRequest) => operation.f !== "failover",
+    "is already done": ({ served }, { from, op }: Received<ClientRequest>) =>
       served[from] !== undefined && served[from] >= op,
   },
   delays: {
@@ -98,175 +107,148 @@ const builder = listProtocol<OperatorContext, typeof logEvents, ReplicationMessa
     suspicion: ({ config }) => config.suspicion,
   },
 });
-const { broadcast, assign, log, restart, send, sendEach } = builder;
 
-const persist = builder.persist(({ epoch, primary }) => ({ epoch, primary }));
+type Operator = ProtocolNode<ReplicationMessage, typeof logEvents, OperatorContext>;
 
-const ping = broadcast(({ servers, epoch, primary }) => ({
-  to: servers,
-  message: { type: "Ping", epoch, primary: primary ?? "" } satisfies Ping,
-}));
-const promote = broadcast(({ servers, epoch, primary }) => ({
-  to: servers,
-  message: { type: "Promote", epoch, primary: primary ?? "" } satisfies Promote,
-}));
-const sealOthers = broadcast(({ servers, sealed, epoch }) => ({
-  to: servers.filter((id) => !(id in sealed)),
-  message: { type: "Seal", epoch } satisfies Seal,
-}));
-
-function replyTo(to: NodeId, op: number, ok: boolean, details: Partial<ClientReply>) {
-  const message: ClientReply = {
-    type: "ClientReply",
-    op,
-    ok,
-    value: null,
-    leader: null,
-    ...details,
-  };
-  return { to, message };
+function currentPrimary({ context: { epoch, primary } }: Operator) {
+  return { epoch, primary: primary ?? "" };
 }
 
-/** Requests that begin no failover. */
-const others = [
-  {
-    guard: "is no call",
-    actions: send(({ primary }, { from, op }: Received<ClientRequest>) =>
-      replyTo(from, op, false, { leader: primary }),
-    ),
-  },
-  {
-    guard: "has been done",
-    actions: send(({ primary }, { from, op }: Received<ClientRequest>) =>
-      replyTo(from, op, true, { value: primary }),
-    ),
-  },
-] as const;
-const queueCall = assign(({ callers }, { from, op }: Received<ClientRequest>) => ({
-  callers: [...callers.filter(({ client }) => client !== from), { client: from, op }],
-}));
+function confirmFailover(node: Operator, client: NodeId, op: number): void {
+  node.send(client, {
+    type: "ClientReply",
+    op,
+    ok: true,
+    value: node.context.primary,
+    leader: null,
+  });
+}
 
-const atWork = {
-  guard: "is the primary's",
+const ping = action((node) =>
+  node.send(node.context.servers, { type: "Ping", ...currentPrimary(node) }),
+);
+
+const promote = action((node) =>
+  node.send(node.context.servers, { type: "Promote", ...currentPrimary(node) }),
+);
+
+const beginEpoch = action((node) => {
+  const { primary, former, servers } = node.context;
+  const epoch = node.context.epoch + 1;
+  node.assign({ epoch, former: primary ?? former, primary: null, sealed: {} });
+  node.log("epoch-begun", { epoch, servers });
+});
+
+const sealRemaining = action((node) => {
+  const { servers, sealed, epoch } = node.context;
+  node.send(
+    servers.filter((id) => !(id in sealed)),
+    { type: "Seal", epoch },
+  );
+});
+
+const recordSealed = action((node, { from, synced, length }: Received<Sealed>) =>
+  node.assign({ sealed: { ...node.context.sealed, [from]: { synced, length } } }),
+);
+
+const choosePrimary = action((node) => {
+  const { epoch, sealed, rules } = node.context;
+  const primary = choose(node.context);
+  node.assign({ primary });
+  node.log("chose", {
+    epoch,
+    primary,
+    length: sealed[primary]?.length ?? 0,
+    answered: Object.keys(sealed),
+    longest: rules[LONGEST_LOG] !== false,
+  });
+});
+
+const finishFailover = action((node) => {
+  const { callers, served } = node.context;
+  node.log("at-work", currentPrimary(node));
+  for (const { client, op } of callers) confirmFailover(node, client, op);
+  node.assign({
+    callers: [],
+    served: { ...served, ...Object.fromEntries(callers.map(({ client, op }) => [client, op])) },
+  });
+});
+
+const redirect = action((node, { op }: ClientRequest) =>
+  node.reply({ type: "ClientReply", op, ok: false, value: null, leader: node.context.primary }),
+);
+
+const confirmAgain = action((node, { from, op }: Received<ClientRequest>) =>
+  confirmFailover(node, from, op),
+);
+
+const queueRequest = action((node, { from, op }: Received<ClientRequest>) => {
+  const others = node.context.callers.filter(({ client }) => client !== from);
+  node.assign({ callers: [...others, { client: from, op }] });
+});
+
+const logRequest = action((node, { from }: Received<ClientRequest>) =>
+  node.log("called", { client: from, primary: node.context.primary ?? "" }),
+);
+
+/** The transitions for requests that don't start a failover. */
+const otherRequests = [
+  { guard: "is a read or write", actions: redirect },
+  { guard: "is already done", actions: confirmAgain },
+] as const;
+
+const primaryResponds = {
+  guard: "is from the primary",
   target: "watching",
-  actions: [
-    log("at-work", ({ epoch, primary }) => ({ epoch, primary: primary ?? "" })),
-    sendEach(({ callers, primary }) =>
-      callers.map(({ client, op }) => replyTo(client, op, true, { value: primary })),
-    ),
-    assign(({ callers, served }) => ({
-      callers: [],
-      served: { ...served, ...Object.fromEntries(callers.map(({ client, op }) => [client, op])) },
-    })),
-  ],
+  actions: finishFailover,
 } as const;
 
 const failOver = {
-  guard: "acts by itself",
+  guard: "failover is automatic",
   target: "sealing",
-  actions: log("suspects", ({ primary, epoch }) => ({ primary: primary ?? "", epoch })),
+  actions: action((node) => node.log("suspects", currentPrimary(node))),
 } as const;
+
 const suspicion = [
   failOver,
-  {
-    target: "alarmed",
-    actions: log("alarm", ({ primary, epoch }) => ({ primary: primary ?? "", epoch })),
-  },
+  { target: "alarmed", actions: action((node) => node.log("alarm", currentPrimary(node))) },
 ] as const;
 
-/** The operator. `config` of its node is {@link OperatorConfig}. */
-export const operator = builder.machine({
+/** The operator. Its node's `config` is an {@link OperatorConfig}. */
+export const operator = machine({
   id: "operator",
-  context: ({ input }) => {
-    const config = input.config as OperatorConfig;
-    const disk = input.disk as Pick<Partial<OperatorContext>, "epoch" | "primary">;
-    return {
-      id: input.id,
-      servers: input.members["server"] ?? [],
-      config,
-      parameters: input.settings.parameters,
-      rules: input.settings.rules,
-      epoch: disk.epoch ?? 1,
-      primary: disk.primary === undefined ? config.first : disk.primary,
-      former: null,
-      sealed: {},
-      callers: [],
-      served: {},
-    };
-  },
   initial: "starting",
   on: {
-    ClientRequest: [
-      ...others,
-      {
-        target: ".sealing",
-        actions: [
-          queueCall,
-          log("called", ({ primary }, { from }) => ({
-            client: from,
-            primary: primary ?? "",
-          })),
-        ],
-      },
-    ],
+    ClientRequest: [...otherRequests, { target: ".sealing", actions: [queueRequest, logRequest] }],
   },
   states: {
     starting: {
-      entry: persist,
+      entry: action((node) => node.persist()),
       always: [{ guard: "has not chosen", target: "sealing" }, { target: "watching" }],
     },
     watching: {
       entry: ping,
-      on: { Pong: { guard: "is the primary's", actions: restart("suspicion") } },
-      after: { pingInterval: { actions: [ping, restart("pingInterval")] }, suspicion },
+      on: { Pong: { guard: "is from the primary", actions: restartTimer("suspicion") } },
+      after: { pingInterval: { actions: [ping, restartTimer("pingInterval")] }, suspicion },
     },
-    /** It has seen that the primary is silent, and waits for a human's word. */
+    /** The primary has timed out, and the operator is waiting for a manual failover request. */
     alarmed: {
-      on: { Pong: atWork },
-      after: { pingInterval: [failOver, { actions: [ping, restart("pingInterval")] }] },
+      on: { Pong: primaryResponds },
+      after: { pingInterval: [failOver, { actions: [ping, restartTimer("pingInterval")] }] },
     },
     sealing: {
-      entry: [
-        assign(({ epoch, primary, former }) => ({
-          epoch: epoch + 1,
-          former: primary ?? former,
-          primary: null,
-          sealed: {},
-        })),
-        persist,
-        log("epoch-begun", ({ epoch, servers }) => ({ epoch, servers })),
-        sealOthers,
-      ],
-      always: {
-        guard: "a quorum has promised",
-        target: "promoting",
-        actions: [
-          assign((operator) => ({ primary: choose(operator) })),
-          persist,
-          log("chose", ({ epoch, primary, sealed, rules }) => ({
-            epoch,
-            primary: primary ?? "",
-            length: sealed[primary ?? ""]?.length ?? 0,
-            answered: Object.keys(sealed),
-            longest: rules[LONGEST_LOG] !== false,
-          })),
-        ],
-      },
+      entry: [beginEpoch, sealRemaining],
+      always: { guard: "a quorum is sealed", target: "promoting", actions: choosePrimary },
       on: {
-        Sealed: {
-          guard: "promises this epoch",
-          actions: assign(({ sealed }, { from, synced, length }) => ({
-            sealed: { ...sealed, [from]: { synced, length } },
-          })),
-        },
-        ClientRequest: [...others, { actions: queueCall }],
+        Sealed: { guard: "is a new reply for this epoch", actions: recordSealed },
+        ClientRequest: [...otherRequests, { actions: queueRequest }],
       },
-      after: { pingInterval: { actions: [sealOthers, restart("pingInterval")] } },
+      after: { pingInterval: { actions: [sealRemaining, restartTimer("pingInterval")] } },
     },
     promoting: {
       entry: promote,
-      on: { Pong: atWork, ClientRequest: [...others, { actions: queueCall }] },
-      after: { pingInterval: { actions: [promote, restart("pingInterval")] }, suspicion },
+      on: { Pong: primaryResponds, ClientRequest: [...otherRequests, { actions: queueRequest }] },
+      after: { pingInterval: { actions: [promote, restartTimer("pingInterval")] }, suspicion },
     },
   },
 });

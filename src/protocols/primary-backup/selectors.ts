@@ -1,4 +1,4 @@
-/** Servers and their operator as an onlooker sees them: for what is checked and measured, and for set-ups that begin at a present state. */
+/** Reads the servers' state from the world, for invariants, metrics, and presets. */
 import {
   nodeSelectors,
   type NodeId,
@@ -15,21 +15,21 @@ export const OPERATOR = "operator";
 
 const servers = nodeSelectors<ServerContext, ServerDisk>(SERVER);
 
-/** A running server's state; null for others and while it is down. */
+/** Returns a running server's context, or null for any other node. */
 export const serverIn = servers.getContext;
 
-/** A server's log, also while it is down. */
+/** Returns a server's log, even while it's down. */
 export function logOf(node: NodeState): readonly Entry[] {
   return servers.contextOrDisk(node).log ?? [];
 }
 
-/** The primary of the highest epoch that any server has had one in, up or down. */
+/** A primary and its epoch. */
 export interface Present {
   readonly id: NodeId;
   readonly epoch: Epoch;
 }
 
-/** A step's server, if it has become a primary by it, or has started as one. */
+/** Returns the server that became a primary, or booted as one, in this step. */
 export function newPrimary(step: StepView): Present | null {
   const server = serverIn(step.node);
   if (!server || !isPrimary(server)) return null;
@@ -39,7 +39,7 @@ export function newPrimary(step: StepView): Present | null {
     : { id: server.id, epoch: server.epoch };
 }
 
-/** Who is primary of the newest epoch, as far as servers that are up know of themselves; null when nobody is. */
+/** Returns the running primary with the highest epoch, or null if there is none. */
 export function presentPrimary(world: World): Present | null {
   return world.nodes.reduce<Present | null>((best, node) => {
     const server = serverIn(node);
@@ -49,7 +49,7 @@ export function presentPrimary(world: World): Present | null {
   }, null);
 }
 
-/** Whether a write that is acknowledged under such settings is meant to survive the loss of its primary. */
+/** Whether these settings guarantee that an acknowledged write survives the loss of the primary. */
 export function isKept({ parameters }: Settings): boolean {
   return backupsRequested(parameters, 2) > 0 && parameters["silence"] !== "carry-on";
 }

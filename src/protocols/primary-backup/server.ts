@@ -1,15 +1,13 @@
 /**
- * Primary–backup replication, a server (Alsberg & Day 1976; Budhiraja, Marzullo, Schneider & Toueg 1993). One of the servers is
- * primary: clients ask it alone, it gives each write its place in a log, and its backups copy that log. When it is gone one of
- * them takes its place. When the primary may say “done” is the whole question: at once (asynchronous), when one backup has the
- * write on disk (semi-synchronous), or when all have (synchronous).
+ * A server in primary-backup replication (Alsberg and Day 1976; Budhiraja, Marzullo, Schneider, and Toueg 1993). The
+ * primary handles all requests and appends each write to a log, which the backups copy. It acknowledges a write
+ * immediately (asynchronous), once one backup has it on disk (semi-synchronous), or once all do (synchronous).
  *
- * This variant: each primary has an epoch, given by the operator. A server that has promised an epoch takes no updates of an
- * older one, so an old primary that is still alive finds no backup any more. A backup joins an epoch with the primary's whole log and
- * gives up what it had beside that; from then on it holds a beginning of it. Updates that nobody waits for leave in batches,
- * as a log is shipped; what is waited for leaves at once.
+ * In this variant, the operator gives each primary an epoch. A server rejects updates from older epochs, so a replaced
+ * primary can't reach a backup. A backup joins an epoch by replacing its log with the primary's, and from then on it
+ * holds a prefix of that log. Updates ship in batches, unless a client is waiting for them.
  */
-import { listProtocol, type ClientRequest, type Received } from "#sdk";
+import { protocol, type ClientRequest, type ProtocolNode, type Received } from "#sdk";
 import type {
   Ping,
   Promote,
@@ -29,7 +27,13 @@ import {
   type Shipment,
 } from "./state.ts";
 
-const builder = listProtocol<ServerContext, typeof logEvents, ReplicationMessage>()({
+const { machine, action, applySettings, restartTimer } = protocol<
+  ReplicationMessage,
+  typeof logEvents,
+  ServerContext
+>()({
+  initialContext: state.startServer,
+  durable: ["epoch", "primary", "synced", "log"],
   guards: {
     "is primary": isPrimary,
     "is primary of this epoch": (server, { epoch }: Update) =>
@@ -37,240 +41,196 @@ const builder = listProtocol<ServerContext, typeof logEvents, ReplicationMessage
     "is not primary": (server) => !isPrimary(server),
     "knows no primary": ({ primary }) => primary === null,
     "knows a primary": ({ primary }) => primary !== null,
-    "follows nobody's log yet": ({ synced, epoch }) => synced !== epoch,
-    "follows a log": (server) =>
+    "hasn't synced yet": ({ synced, epoch }) => synced !== epoch,
+    "has synced": (server) =>
       server.synced === server.epoch && server.primary !== null && !isPrimary(server),
-    "somebody waits": ({ waiting }) => waiting.length > 0,
-    "nobody waits": ({ waiting }) => waiting.length === 0,
+    "a client is waiting": ({ waiting }) => waiting.length > 0,
+    "no client is waiting": ({ waiting }) => waiting.length === 0,
     "is a new write": (server, request: Received<ClientRequest>) =>
       state.isNewWrite(server, request.from, request),
     "is read or write": (_, { operation: { f } }: ClientRequest) => f === "read" || f === "write",
-    "is of an older epoch": (server, { epoch }: Update) => epoch < server.epoch,
-    "is of a newer epoch": (server, { epoch }: Seal | Refused) => epoch > server.epoch,
-    "brings news of the primary": (server, { epoch }: Ping | Promote) =>
+    "is from an older epoch": (server, { epoch }: Update) => epoch < server.epoch,
+    "is from a newer epoch": (server, { epoch }: Seal | Refused) => epoch > server.epoch,
+    "names a new primary": (server, { epoch }: Ping | Promote) =>
       epoch > server.epoch || (epoch === server.epoch && server.primary === null),
-    "asks for its promise again": (server, { epoch }: Seal) =>
+    "is a repeated seal": (server, { epoch }: Seal) =>
       epoch === server.epoch && server.primary === null,
     "joins an epoch": ({ synced }, { epoch, previous }: Update) => synced < epoch && previous === 0,
     "acknowledges this epoch": (server, { epoch }: UpdateAck) =>
       epoch === server.epoch && isPrimary(server),
-    "may answer alone": ({ parameters }) => parameters["silence"] === "carry-on",
+    "can continue alone": ({ parameters }) => parameters["silence"] === "carry-on",
   },
   delays: {
     shipInterval: ({ config }) => config.ship,
     fallback: ({ config }) => config.fallback,
   },
 });
-const { assign, log, reply, restart, sendEach } = builder;
 
-const persist = builder.persist(state.serverDisk);
-const ship = (which: (server: ServerContext) => readonly Shipment[]) =>
-  sendEach((server) => which(server).map(({ to, update }) => ({ to, message: update })));
+type Server = ProtocolNode<ReplicationMessage, typeof logEvents, ServerContext>;
 
-const accept = assign((server, request: Received<ClientRequest>) =>
-  state.accept(server, request.from, request),
+function ship(node: Server, shipments: readonly Shipment[]): void {
+  for (const { to, update } of shipments) node.send(to, update);
+}
+
+/** Replies to every client whose request is on enough backups. */
+function answerClients(node: Server): void {
+  for (const waiting of answerable(node.context))
+    node.send(waiting.client, state.answerFor(node.context, waiting));
+  node.assign(state.withoutAnswered(node.context));
+}
+
+/** Logs that a primary is stepping down. Call it before the server adopts the newer epoch. */
+function logDeposed(node: Server, newer: number, by: string): void {
+  if (isPrimary(node.context)) node.log("deposed", { epoch: node.context.epoch, newer, by });
+}
+
+const takeOver = action((node) => {
+  const { epoch, log, restarted } = node.context;
+  if (epoch > 1 || log.length > 0 || restarted)
+    node.log("took-over", { epoch, length: log.length });
+  ship(node, state.wholeLog(node.context));
+});
+
+const appendWrite = action((node, request: Received<ClientRequest>) => {
+  node.assign(state.accept(node.context, request.from, request));
+  const waits = backupsWaitedFor(node.context);
+  const { alone } = node.context;
+  node.log("wrote", { client: request.from, key: request.operation.key ?? "", waits, alone });
+  // An update ships immediately if a client is waiting for it. Otherwise, it goes in the next batch.
+  if (waits > 0) {
+    ship(node, state.freshShipments(node.context));
+    node.assign(state.shipped(node.context, false));
+  }
+  answerClients(node);
+});
+
+const acceptReadOrRetry = action((node, request: Received<ClientRequest>) => {
+  node.assign(state.accept(node.context, request.from, request));
+  answerClients(node);
+});
+
+const redirect = action((node, { op, operation }: ClientRequest) => {
+  const { operator, primary } = node.context;
+  const leader = operation.f === "failover" ? operator : primary;
+  node.reply({ type: "ClientReply", op, ok: false, value: null, leader });
+});
+
+const recordAck = action((node, { from, length }: Received<UpdateAck>) => {
+  node.assign(state.acknowledged(node.context, from, length));
+  const clients = answerable(node.context).map(({ client }) => client);
+  if (clients.length > 0)
+    node.log("answers", { clients, by: from, waits: backupsWaitedFor(node.context) });
+  answerClients(node);
+});
+
+const shipBatch = action((node) => {
+  ship(node, state.shipments(node.context));
+  node.assign(state.shipped(node.context, true));
+  node.restartTimer("shipInterval");
+});
+
+const continueAlone = action((node) => {
+  node.assign({ alone: true });
+  node.log("answers-alone", { clients: node.context.waiting.map(({ client }) => client) });
+  answerClients(node);
+});
+
+const stepDown = action((node, { epoch, from }: Received<Refused>) => {
+  logDeposed(node, epoch, from);
+  node.assign(state.sealedAt(epoch));
+});
+
+const rejectUpdate = action((node, { from, epoch }: Received<Update>) => {
+  const newer = node.context.epoch;
+  node.reply({ type: "Refused", epoch: newer });
+  node.log("refused-update", { from, epoch, newer });
+});
+
+const storeUpdate = action((node, update: Received<Update>) => {
+  const { epoch, from } = update;
+  logDeposed(node, epoch, from);
+  if (node.context.primary !== from || node.context.epoch !== epoch)
+    node.assign(state.follow(node.context, epoch, from));
+  node.assign(state.write(node.context, update));
+  node.reply({ type: "UpdateAck", epoch, length: state.heldOf(node.context) });
+});
+
+const logJoined = action((node) => {
+  const { primary, epoch, log, dropped } = node.context;
+  node.log("joined", { primary: primary ?? "", epoch, length: log.length, dropped });
+});
+
+const seal = action((node, { epoch }: Seal) => {
+  node.log("sealed", { epoch, was: isPrimary(node.context), ...state.logPosition(node.context) });
+  node.assign(state.sealedAt(epoch));
+});
+
+const sendSealed = action((node, { epoch }: Seal) =>
+  node.reply({ type: "Sealed", epoch, ...state.logPosition(node.context) }),
 );
-const answer = [
-  sendEach((server) =>
-    answerable(server).map((waiting) => ({
-      to: waiting.client,
-      message: state.answerFor(server, waiting),
-    })),
-  ),
-  assign(state.withoutAnswered),
-];
-const redirectToPrimary = reply((server, { op, operation }: ClientRequest) => ({
-  type: "ClientReply",
-  op,
-  ok: false,
-  value: null,
-  leader: operation.f === "failover" ? server.operator : server.primary,
-}));
 
-const sealEpoch = assign((_, { epoch }: Seal | Refused) => state.sealedAt(epoch));
-const sendSealed = reply((server, { epoch }: Seal) => ({
-  ...{ type: "Sealed", epoch, ...state.logPosition(server) },
-}));
+const followPrimary = action((node, { epoch, primary, from }: Received<Ping | Promote>) => {
+  logDeposed(node, epoch, from);
+  node.assign(state.follow(node.context, epoch, primary));
+});
 
-/** Comes before it follows, while it still is a primary. */
-const logReplaced = log("deposed", (server, { from, epoch }: Received<Ping | Promote | Update>) =>
-  isPrimary(server) ? { epoch: server.epoch, newer: epoch, by: from } : null,
+const sendPong = action((node) =>
+  node.reply({ type: "Pong", epoch: node.context.epoch, primary: isPrimary(node.context) }),
 );
 
-/** What a backup writes, and acknowledges. */
-const copy = [
-  logReplaced,
-  assign((server, { epoch, from }: Received<Update>) =>
-    server.primary === from && server.epoch === epoch ? {} : state.follow(server, epoch, from),
-  ),
-  assign((server, update: Received<Update>) => state.write(server, update)),
-  persist,
-  reply((server, { epoch }: Update) => ({
-    ...{ type: "UpdateAck", epoch, length: state.heldOf(server) },
-  })),
-];
-
-const sendPong = reply((server) => ({
-  ...{ type: "Pong", epoch: server.epoch, primary: isPrimary(server) },
-}));
 const learnPrimary = [
-  {
-    guard: "brings news of the primary",
-    actions: [
-      logReplaced,
-      assign((server, { epoch, primary }: Ping | Promote) => state.follow(server, epoch, primary)),
-      persist,
-      sendPong,
-    ],
-  },
+  { guard: "names a new primary", actions: [followPrimary, sendPong] },
   { actions: sendPong },
 ] as const;
 
-/** A server. `config` of its node is {@link import("./state.ts").ServerConfig}. */
-export const server = builder.machine({
+/** A server. Its node's `config` is a {@link import("./state.ts").ServerConfig}. */
+export const server = machine({
   id: "server",
-  context: ({ input }) => state.startServer(input),
   initial: "starting",
   on: {
-    settings: { actions: [...builder.applySettings(), ...answer] },
-    ClientRequest: { actions: redirectToPrimary },
+    settings: { actions: [...applySettings(), action(answerClients)] },
+    ClientRequest: { actions: redirect },
     Update: [
-      {
-        guard: "is of an older epoch",
-        actions: [
-          reply(({ epoch }) => ({ type: "Refused", epoch })),
-          log("refused-update", (server, { from, epoch }) => ({
-            from,
-            epoch,
-            newer: server.epoch,
-          })),
-        ],
-      },
-      // One epoch has one primary.
+      { guard: "is from an older epoch", actions: rejectUpdate },
+      // An epoch has only one primary, so a primary ignores updates from its own epoch.
       { guard: "is primary of this epoch" },
-      {
-        guard: "joins an epoch",
-        actions: [
-          ...copy,
-          log("joined", ({ primary, epoch, log, dropped }) => ({
-            primary: primary ?? "",
-            epoch,
-            length: log.length,
-            dropped,
-          })),
-        ],
-      },
-      { actions: copy },
+      { guard: "joins an epoch", actions: [storeUpdate, logJoined] },
+      { actions: storeUpdate },
     ],
     Seal: [
-      {
-        guard: "is of a newer epoch",
-        actions: [
-          log("sealed", (server, { epoch }: Seal) => ({
-            epoch,
-            was: isPrimary(server),
-            ...state.logPosition(server),
-          })),
-          sealEpoch,
-          persist,
-          sendSealed,
-        ],
-      },
-      { guard: "asks for its promise again", actions: sendSealed },
+      { guard: "is from a newer epoch", actions: [seal, sendSealed] },
+      { guard: "is a repeated seal", actions: sendSealed },
     ],
     Ping: learnPrimary,
     Promote: learnPrimary,
   },
   states: {
     starting: {
-      entry: persist,
+      entry: action((node) => node.persist()),
       always: [{ guard: "is primary", target: "primary" }, { target: "backup" }],
     },
     primary: {
       initial: "serving",
-      entry: [
-        log("took-over", ({ epoch, log, restarted }) =>
-          epoch === 1 && log.length === 0 && !restarted ? null : { epoch, length: log.length },
-        ),
-        ship(state.wholeLog),
-      ],
+      entry: takeOver,
       always: { guard: "is not primary", target: "backup" },
       on: {
         ClientRequest: [
-          {
-            guard: "is a new write",
-            actions: [
-              accept,
-              persist,
-              log("wrote", (server, { from, operation }) => ({
-                client: from,
-                key: operation.key ?? "",
-                waits: backupsWaitedFor(server),
-                alone: server.alone,
-              })),
-              // Updates that somebody waits for leave at once, the others with the next interval.
-              ship((server) => (backupsWaitedFor(server) > 0 ? state.freshShipments(server) : [])),
-              assign((server) =>
-                backupsWaitedFor(server) > 0 ? state.shipped(server, false) : {},
-              ),
-              ...answer,
-            ],
-          },
-          { guard: "is read or write", actions: [accept, ...answer] },
-          { actions: redirectToPrimary },
+          { guard: "is a new write", actions: appendWrite },
+          { guard: "is read or write", actions: acceptReadOrRetry },
+          { actions: redirect },
         ],
-        UpdateAck: {
-          guard: "acknowledges this epoch",
-          actions: [
-            assign((server, { from, length }) => state.acknowledged(server, from, length)),
-            log("answers", (server, { from }) => {
-              const clients = answerable(server).map(({ client }) => client);
-              return clients.length === 0
-                ? null
-                : { clients, by: from, waits: backupsWaitedFor(server) };
-            }),
-            ...answer,
-          ],
-        },
-        Refused: {
-          guard: "is of a newer epoch",
-          actions: [
-            log("deposed", ({ epoch }, { epoch: newer, from }) => ({
-              epoch,
-              newer,
-              by: from,
-            })),
-            sealEpoch,
-            persist,
-          ],
-        },
+        UpdateAck: { guard: "acknowledges this epoch", actions: recordAck },
+        Refused: { guard: "is from a newer epoch", actions: stepDown },
       },
-      after: {
-        shipInterval: {
-          actions: [
-            ship(state.shipments),
-            assign((server) => state.shipped(server, true)),
-            restart("shipInterval"),
-          ],
-        },
-      },
+      after: { shipInterval: { actions: shipBatch } },
       states: {
-        serving: { always: { guard: "somebody waits", target: "waiting" } },
+        serving: { always: { guard: "a client is waiting", target: "waiting" } },
         waiting: {
-          always: { guard: "nobody waits", target: "serving" },
+          always: { guard: "no client is waiting", target: "serving" },
           after: {
             fallback: [
-              {
-                guard: "may answer alone",
-                actions: [
-                  assign(() => ({ alone: true })),
-                  log("answers-alone", ({ waiting }) => ({
-                    clients: waiting.map(({ client }) => client),
-                  })),
-                  ...answer,
-                ],
-              },
-              { actions: restart("fallback") },
+              { guard: "can continue alone", actions: continueAlone },
+              { actions: restartTimer("fallback") },
             ],
           },
         },
@@ -283,18 +243,18 @@ export const server = builder.machine({
         following: {
           always: [
             { guard: "knows no primary", target: "sealed" },
-            { guard: "follows nobody's log yet", target: "behind" },
+            { guard: "hasn't synced yet", target: "behind" },
           ],
         },
         behind: {
           always: [
             { guard: "knows no primary", target: "sealed" },
-            { guard: "follows a log", target: "following" },
+            { guard: "has synced", target: "following" },
           ],
         },
         sealed: {
           always: [
-            { guard: "follows a log", target: "following" },
+            { guard: "has synced", target: "following" },
             { guard: "knows a primary", target: "behind" },
           ],
         },

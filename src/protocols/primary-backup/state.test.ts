@@ -1,4 +1,4 @@
-/** Logs, progress and the choice of a primary: the pure parts, in examples and under random order. */
+/** Tests the pure functions for logs, replication progress, and choosing a primary. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Entry, LogPosition, Update } from "./messages.ts";
@@ -49,7 +49,7 @@ function request(context: ServerContext, op: number, f = "write"): ServerContext
 }
 
 describe("a backup", () => {
-  test("holds a beginning of its primary’s log, in whatever order and how often updates come", () => {
+  test("holds a prefix of its primary’s log despite reordered and duplicate updates", () => {
     const whole = entries(8);
     const update = fc
       .tuple(fc.integer({ min: 0, max: 8 }), fc.integer({ min: 0, max: 8 }))
@@ -70,7 +70,7 @@ describe("a backup", () => {
     );
   });
 
-  test("joins an epoch with the whole log alone, and says what it gave up", () => {
+  test("joins an epoch only with the whole log, and counts what it discarded", () => {
     const old = serverOf("n2", { log: [...entries(2), entry(9)], synced: 1 });
     const behind = { ...old, ...follow(old, 2, "n3") };
     expect(heldOf(behind)).toBe(-1);
@@ -100,7 +100,7 @@ describe("a primary", () => {
     expect(seen).toEqual(safe);
   });
 
-  test("writes a repeated request once, and answers it when the first is safe", () => {
+  test("applies a retried write once, and acknowledges it when it’s replicated", () => {
     let primary = request(request(serverOf("n1"), 1), 1);
     expect(primary.log).toHaveLength(1);
     primary = { ...primary, waiting: [] };
@@ -110,7 +110,7 @@ describe("a primary", () => {
     expect(answerable(primary)).toHaveLength(1);
   });
 
-  test("a read waits for what it has seen", () => {
+  test("delays a read until the writes that it saw are replicated", () => {
     let primary = request(request(serverOf("n1"), 1), 2, "read");
     expect(answerable(primary)).toEqual([]);
     primary = { ...primary, ...acknowledged(primary, "n2", 1) };
@@ -119,7 +119,7 @@ describe("a primary", () => {
     expect(valueOf(primary.log, "y")).toBe(null);
   });
 
-  test("sends again what has not been acknowledged for a whole tick", () => {
+  test("resends entries that go unacknowledged for a whole interval", () => {
     let primary = request(serverOf("n1"), 1);
     const tick = () => {
       const out = shipments(primary).map(({ to, update }) => `${to} ${update.previous}`);
@@ -132,7 +132,7 @@ describe("a primary", () => {
     expect(tick()).toEqual(["n3 0"]);
   });
 
-  test("that answers alone waits again when enough backups have caught up", () => {
+  test("stops continuing alone once enough backups catch up", () => {
     let primary = serverOf("n1", { log: entries(2), alone: true });
     expect(safeLength(primary)).toBe(2);
     primary = { ...primary, ...acknowledged(primary, "n2", 1) };
@@ -148,7 +148,7 @@ describe("the operator", () => {
     length: fc.integer({ min: 0, max: 4 }),
   });
 
-  test("chooses a log that no other is more complete than", () => {
+  test("chooses the most complete log", () => {
     fc.assert(
       fc.property(
         fc.dictionary(fc.constantFrom("n1", "n2", "n3"), logPosition, { minKeys: 1 }),
@@ -168,7 +168,7 @@ describe("the operator", () => {
     );
   });
 
-  test("takes the first to answer where the rule is off", () => {
+  test("chooses the first server to reply when the rule is off", () => {
     const sealed = { n3: { synced: 1, length: 0 }, n2: { synced: 1, length: 5 } };
     expect(choose({ sealed, former: "n1", rules: { "longest-log": false } })).toBe("n3");
     expect(choose({ sealed, former: "n1", rules: {} })).toBe("n2");

@@ -1,43 +1,42 @@
-/** What a server knows, and the pure functions that move it. */
+/** A server's context and the pure functions that update it. */
 import {
   majority,
   numberOf,
   type Boot,
   type ClientReply,
   type ClientRequest,
-  type Disk,
   type Micros,
   type NodeId,
   type Settings,
 } from "#sdk";
 import type { Epoch, Entry, LogPosition, Update } from "./messages.ts";
 
-/** Off: the primary answers before any backup has the write. */
+/** With this rule off, the primary acknowledges a write before any backup has it. */
 export const WAIT_FOR_BACKUP = "wait-for-backup";
-/** Off: whichever backup answers the operator first is promoted. */
+/** With this rule off, the operator promotes the first backup that replies. */
 export const LONGEST_LOG = "longest-log";
 
 /** A server's parameters. Times are local µs. */
 export interface ServerConfig {
-  /** Who is primary at the very beginning. */
+  /** The initial primary. */
   readonly first: NodeId;
-  /** How often updates leave that nobody waits for, and what was lost is sent again. */
+  /** How often the primary ships a batch of updates and resends lost ones. */
   readonly ship: Micros;
-  /** How long the primary waits for backups before it answers alone, where the knob `silence` lets it. */
+  /** How long the primary waits for backups before it continues alone, if `silence` allows that. */
   readonly fallback: Micros;
 }
 
-/** How far a backup is, as the primary knows it; all lengths of its log. */
+/** What the primary knows about one backup. Each field is a log length. */
 export interface Progress {
-  /** What it has acknowledged; -1 before it has joined the epoch. */
+  /** How much the backup has acknowledged, or -1 before it joins the epoch. */
   readonly acked: number;
-  /** What has been sent to it. */
+  /** How much the primary has sent. */
   readonly sent: number;
-  /** What had been sent at the last `ship`: if that is not acknowledged by the next, it is sent again. */
+  /** How much had been sent at the last batch. Anything still unacknowledged at the next one is resent. */
   readonly mark: number;
 }
 
-/** A client that is to be answered once enough backups hold the log up to `length`. */
+/** A request that gets its reply once enough backups hold the first `length` entries. */
 export interface Waiting {
   readonly client: NodeId;
   readonly op: number;
@@ -51,26 +50,26 @@ export interface ServerContext extends Settings {
   readonly peers: readonly NodeId[];
   readonly operator: NodeId;
   readonly config: ServerConfig;
-  /** The highest epoch that it has heard of; older ones it obeys no more. On disk. */
+  /** The highest epoch that the server has seen. It rejects older ones. */
   readonly epoch: Epoch;
-  /** Who is that epoch's primary; null as long as it does not know. On disk. */
+  /** That epoch's primary, or null if it's unknown. */
   readonly primary: NodeId | null;
-  /** The last epoch whose primary's log this is, up to its length. On disk. */
+  /** The latest epoch in which this log was a prefix of the primary's. */
   readonly synced: Epoch;
-  /** On disk. */
+
   readonly log: readonly Entry[];
-  /** Of each backup, while it is primary. */
+  /** Each backup's progress. Only a primary tracks it. */
   readonly progress: Readonly<Record<NodeId, Progress>>;
   readonly waiting: readonly Waiting[];
-  /** It has waited long enough and answers without its backups until one has caught up. */
+  /** True if the primary timed out on its backups and is acknowledging writes without them. */
   readonly alone: boolean;
-  /** How many entries of its own it gave up when it last joined an epoch. */
+  /** How many entries the server discarded to join this epoch. Its next append resets this. */
   readonly dropped: number;
-  /** It has started with something on its disk: after a crash. */
+  /** True if the server booted from an existing disk. */
   readonly restarted: boolean;
 }
 
-/** What a step changes of it. */
+/** An update to the context. */
 type Change = Partial<ServerContext>;
 
 /** What a server's disk holds. */
@@ -81,7 +80,7 @@ export interface ServerDisk {
   readonly log?: readonly Entry[];
 }
 
-/** The server as it starts, for the first time or again. */
+/** Returns a server's context at boot. */
 export function startServer(boot: Boot): ServerContext {
   const config = boot.config as ServerConfig;
   const disk = boot.disk as ServerDisk;
@@ -105,11 +104,7 @@ export function startServer(boot: Boot): ServerContext {
   return { ...context, ...(isPrimary(context) ? lead(context) : {}) };
 }
 
-export function serverDisk({ epoch, primary, synced, log }: ServerContext): Disk {
-  return { epoch, primary, synced, log } satisfies ServerDisk;
-}
-
-/** It is the primary of the highest epoch that it has heard of. */
+/** Whether the server is the primary of the highest epoch that it has seen. */
 export function isPrimary({ id, primary }: ServerContext): boolean {
   return primary === id;
 }
@@ -118,9 +113,9 @@ export function logPosition({ synced, log }: Pick<ServerContext, "synced" | "log
   return { synced, length: log.length };
 }
 
-// ── What is waited for ────────────────────────────────────────────────────────────────────────────────────────
+// ── Waiting for backups ───────────────────────────────────────────────────────────────────────────────────────
 
-/** How many backups must hold a write before it is acknowledged, by the knob `replication`. */
+/** Returns how many backups the `replication` setting requires for each write. */
 export function backupsRequested(
   parameters: Readonly<Record<string, string>>,
   backups: number,
@@ -147,24 +142,24 @@ export function failoverQuorum(parameters: Settings["parameters"], servers: numb
   return Math.max(majority(servers), servers - semiSyncAcks(parameters));
 }
 
-/** How many it waits for as things are. */
+/** Returns how many backups the primary currently waits for. */
 export function backupsWaitedFor({ parameters, rules, peers, alone }: ServerContext): number {
   return alone || rules[WAIT_FOR_BACKUP] === false ? 0 : backupsRequested(parameters, peers.length);
 }
 
-/** How much of the log so many backups hold, as far as the primary knows. */
+/** Returns the length of the prefix that `count` backups have acknowledged. */
 function heldBy({ progress, peers, log }: ServerContext, count: number): number {
   if (count === 0) return log.length;
   const acked = peers.map((peer) => progress[peer]?.acked ?? -1).toSorted((a, b) => b - a);
   return acked[count - 1] ?? -1;
 }
 
-/** How much of the log enough backups hold. */
+/** Returns the length of the prefix that enough backups hold. */
 export function safeLength(context: ServerContext): number {
   return heldBy(context, backupsWaitedFor(context));
 }
 
-/** Who can be answered now. */
+/** Returns the requests that can be answered now. */
 export function answerable(context: ServerContext): readonly Waiting[] {
   const safe = safeLength(context);
   return context.waiting.filter(({ length }) => length <= safe);
@@ -177,18 +172,18 @@ export function withoutAnswered(context: ServerContext): Change {
     : { waiting: context.waiting.filter((waiting) => !done.includes(waiting)) };
 }
 
-/** What a client that waited is told. A read sees the log as it was when it was asked. */
+/** Returns the reply to a waiting request. A read sees the log as it was when the read arrived. */
 export function answerFor(context: ServerContext, { op, length, reads }: Waiting): ClientReply {
   const value = reads === null ? null : valueOf(context.log.slice(0, length), reads);
   return { type: "ClientReply", op, ok: true, value, leader: context.id };
 }
 
-/** What a key holds after these writes; null when none is of it. */
+/** Returns a key's latest value, or null if it was never written. */
 export function valueOf(log: readonly Entry[], key: string): unknown {
   return log.findLast((entry) => entry.key === key)?.value ?? null;
 }
 
-/** Enough backups for what the knob asks hold the whole log: waiting for them makes sense again. */
+/** Whether enough backups hold the whole log for the primary to start waiting for them again. */
 export function backupsHaveCaughtUp(context: ServerContext): boolean {
   const requested = backupsRequested(context.parameters, context.peers.length);
   return heldBy(context, requested) >= context.log.length;
@@ -196,7 +191,7 @@ export function backupsHaveCaughtUp(context: ServerContext): boolean {
 
 // ── The primary ───────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A primary that begins: it does not know what its backups have. */
+/** Returns the state of a new primary, which doesn't know yet what its backups hold. */
 export function lead({ peers, log, epoch }: ServerContext): Change {
   const begun: Progress = { acked: -1, sent: log.length, mark: -1 };
   return {
@@ -207,7 +202,7 @@ export function lead({ peers, log, epoch }: ServerContext): Change {
   };
 }
 
-/** Takes a request in: a write at the log's end, unless it is there already. */
+/** Queues a request for its reply. A write is appended to the log, unless it's a retry. */
 export function accept(
   context: ServerContext,
   client: NodeId,
@@ -238,7 +233,7 @@ export function isNewWrite(
   );
 }
 
-/** From where on a backup is to be sent the log at a tick: anew what it has had a whole tick to acknowledge. */
+/** Returns where a backup's next batch starts. Entries that went unacknowledged for an interval are resent. */
 function shipFrom({ acked, sent, mark }: Progress): number {
   return acked < mark || acked < 0 ? Math.max(0, acked) : sent;
 }
@@ -252,7 +247,7 @@ function shipment({ epoch, log }: ServerContext, to: NodeId, previous: number): 
   return { to, update: { type: "Update", epoch, previous, entries: log.slice(previous) } };
 }
 
-/** What a tick sends: what is new, and what seems to be lost. */
+/** Returns the next batch: new entries and any that seem to be lost. */
 export function shipments(context: ServerContext): readonly Shipment[] {
   return context.peers.flatMap((to) => {
     const progress = context.progress[to]!;
@@ -261,7 +256,7 @@ export function shipments(context: ServerContext): readonly Shipment[] {
   });
 }
 
-/** What goes out at once: what has not been sent to anybody yet. */
+/** Returns the entries that haven't been sent yet. */
 export function freshShipments(context: ServerContext): readonly Shipment[] {
   return context.peers.flatMap((to) => {
     const { sent } = context.progress[to]!;
@@ -269,12 +264,12 @@ export function freshShipments(context: ServerContext): readonly Shipment[] {
   });
 }
 
-/** The whole log, by which the backups join the epoch. */
+/** Returns the whole log for each backup, which needs it to join the epoch. */
 export function wholeLog(context: ServerContext): readonly Shipment[] {
   return context.peers.map((to) => shipment(context, to, 0));
 }
 
-/** @param tick whether a `ship` interval has ended. */
+/** Records that the log was sent. `tick` is true for a periodic batch. */
 export function shipped(context: ServerContext, tick: boolean): Change {
   const { length } = context.log;
   return {
@@ -299,20 +294,20 @@ export function acknowledged(context: ServerContext, peer: NodeId, length: numbe
 
 // ── A backup ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Nobody's primary and nobody's backup in this epoch, until it hears who leads it. */
+/** Returns the state of a server that's sealed for an epoch but doesn't know its primary yet. */
 export function sealedAt(epoch: Epoch): Change {
   return { epoch, primary: null, progress: {}, waiting: [], alone: false };
 }
 
-/** Learns who leads an epoch. */
+/** Records an epoch's primary. */
 export function follow(context: ServerContext, epoch: Epoch, primary: NodeId): Change {
   const next = { ...context, ...sealedAt(epoch), primary };
   return primary === context.id ? { ...next, ...lead(next) } : next;
 }
 
 /**
- * A backup after an update of its primary. Joining an epoch takes the whole log; afterwards entries are written at their places,
- * which the one primary of an epoch fills once and for all, so that copies and late arrivals change nothing.
+ * Applies an update to a backup. Joining an epoch takes the whole log. After that, each index is written only once,
+ * so duplicate and late updates change nothing.
  */
 export function write(context: ServerContext, { epoch, previous, entries }: Update): Change {
   const { log, synced } = context;
@@ -323,10 +318,10 @@ export function write(context: ServerContext, { epoch, previous, entries }: Upda
   }
   const end = previous + entries.length;
   if (previous > log.length || end <= log.length) return {};
-  return { log: [...log.slice(0, previous), ...entries] };
+  return { log: [...log.slice(0, previous), ...entries], dropped: 0 };
 }
 
-/** How many entries two logs begin with in common. */
+/** Returns the length of the prefix that two logs share. */
 function commonLength(a: readonly Entry[], b: readonly Entry[]): number {
   const same = (x: Entry, y: Entry): boolean =>
     x.epoch === y.epoch && x.client === y.client && x.op === y.op;
@@ -334,7 +329,7 @@ function commonLength(a: readonly Entry[], b: readonly Entry[]): number {
   return parted < 0 ? a.length : parted;
 }
 
-/** How much of its primary's log a backup holds. */
+/** Returns how much of its primary's log a backup holds, or -1 if it hasn't joined the epoch. */
 export function heldOf({ epoch, synced, log }: ServerContext): number {
   return synced === epoch ? log.length : -1;
 }

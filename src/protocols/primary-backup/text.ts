@@ -2,7 +2,7 @@
 import { formatValue, plural, type LogEvents, type Narration, type NodeId } from "#sdk";
 import type { Epoch, LogPosition } from "./messages.ts";
 
-// Each note of primary–backup replication as a sentence: to a child (a writer, two copyists, a caretaker), and to an expert with its source.
+// The child's text follows the lesson's story: a scorekeeper, helpers with notebooks, and a coach.
 
 const ALSBERG = "Alsberg & Day 1976";
 const GRAY = "Gray & Reuter 1993 §12.6";
@@ -11,7 +11,7 @@ interface InEpoch {
   readonly epoch: Epoch;
 }
 
-/** `waits`: for how many backups. */
+/** A new write. `waits` is the number of backups that it needs. */
 interface Wrote {
   readonly client: NodeId;
   readonly key: string;
@@ -19,19 +19,19 @@ interface Wrote {
   readonly alone: boolean;
 }
 
-/** Clients that are answered now. */
+/** The clients that get a reply. */
 interface Answered {
   readonly clients: readonly NodeId[];
 }
 
-/** The lengths of the log that it follows now, and of what it has given up for it. */
+/** `length` is the size of the new log, and `dropped` is the number of entries that were discarded. */
 interface Joined extends InEpoch {
   readonly primary: NodeId;
   readonly length: number;
   readonly dropped: number;
 }
 
-/** An epoch that is over, and the one that has taken its place. */
+/** An old epoch and the one that replaced it. */
 interface Outdated extends InEpoch {
   readonly newer: Epoch;
 }
@@ -40,30 +40,30 @@ interface OfPrimary extends InEpoch {
   readonly primary: NodeId;
 }
 
-/** `longest`: whether logs were compared. */
+/** The operator's choice. `longest` says whether it compared the logs. */
 interface Chose extends OfPrimary {
   readonly length: number;
   readonly answered: readonly NodeId[];
   readonly longest: boolean;
 }
 
-/** What the primary does with a new write. */
+/** Describes what the primary does with a new write. */
 function waitingFor(n: NodeId, { client, key, waits }: Wrote): Pick<Narration, "eli5" | "expert"> {
   switch (waits) {
     case 0:
       return {
-        eli5: `${n} writes down what ${client} wants and says “done” at once. The copyists get it later.`,
-        expert: `${n} wrote ${key} to its log and acknowledges it to ${client}; no backup has it yet.`,
+        eli5: `${n} writes down ${client}’s score and says “Got it!” right away. The helpers will copy it later.`,
+        expert: `${n} logs the write to ${key} and acknowledges it to ${client} before any backup has it.`,
       };
     case 1:
       return {
-        eli5: `${n} writes down what ${client} wants and waits until one copyist has it, too.`,
-        expert: `${n} wrote ${key} to its log and waits for one backup before it answers ${client}.`,
+        eli5: `${n} writes down ${client}’s score and waits for one helper to copy it.`,
+        expert: `${n} logs the write to ${key} and waits for one backup before replying to ${client}.`,
       };
     default:
       return {
-        eli5: `${n} writes down what ${client} wants and waits until all copyists have it, too.`,
-        expert: `${n} wrote ${key} to its log and waits for every backup before it answers ${client}.`,
+        eli5: `${n} writes down ${client}’s score and waits for ${waits} helpers to copy it.`,
+        expert: `${n} logs the write to ${key} and waits for ${waits} backups before replying to ${client}.`,
       };
   }
 }
@@ -77,27 +77,27 @@ export const logEvents = {
     n,
     { clients, by, waits }: Answered & { readonly by: NodeId; readonly waits: number },
   ) => ({
-    eli5: `${by} has copied it, too. Now ${n} says “done” to ${clients.join(", ")}.`,
-    expert: `With the acknowledgement of ${by} enough backups hold the write: ${n} answers ${clients.join(", ")}.`,
+    eli5: `${by} copied the score, so ${n} can answer ${clients.join(", ")}.`,
+    expert: `${by} acknowledges the update. Enough backups have it now, so ${n} replies to ${clients.join(", ")}.`,
     source: waits === 1 ? "MySQL manual, semisynchronous replication" : GRAY,
   }),
   "answers-alone": (n, { clients }: Answered) => ({
-    eli5: `${n} has waited long enough for its copyists and says “done” to ${clients.join(", ")} by itself.`,
-    expert: `${n} timed out on its backups, answers ${clients.join(", ")}, and is asynchronous until one has caught up.`,
+    eli5: `${n} is tired of waiting for the helpers and answers ${clients.join(", ")} anyway.`,
+    expert: `${n} stops waiting for its backups and replies to ${clients.join(", ")}. It’s asynchronous until they catch up.`,
     source: "MySQL manual, rpl_semi_sync_source_timeout",
     weight: "turn",
   }),
   joined: (n, { primary, epoch, length, dropped }: Joined) =>
     dropped > 0
       ? {
-          eli5: `${n} copies the whole book of ${primary}. What it had written itself and the other lacks is torn out.`,
-          expert: `${n} joined epoch ${epoch} with the log of ${primary} and gave up ${plural(dropped, "{n} entry", "{n} entries")} of its own.`,
+          eli5: `${n} copies ${primary}’s notebook and erases the scores that aren’t in it.`,
+          expert: `${n} joins epoch ${epoch} with ${primary}’s log and discards ${plural(dropped, "{n} entry", "{n} entries")} of its own.`,
           source: ALSBERG,
           weight: "turn",
         }
       : {
-          eli5: `${n} copies from ${primary} now.`,
-          expert: `${n} joined epoch ${epoch} with the log of ${primary}: ${plural(length, "{n} entry", "{n} entries")}.`,
+          eli5: `${n} is ${primary}’s helper now.`,
+          expert: `${n} joins epoch ${epoch} with ${primary}’s log, which has ${plural(length, "{n} entry", "{n} entries")}.`,
           weight: "detail",
         },
   sealed: (
@@ -105,84 +105,82 @@ export const logEvents = {
     { epoch, was, synced, length }: InEpoch & LogPosition & { readonly was: boolean },
   ) => ({
     eli5: was
-      ? `${n} hears that a new time begins, and lays down the pen.`
-      : `${n} promises: it copies nothing more from the old writer. It says how far its book goes.`,
-    expert: `${n} promised epoch ${epoch} and reports its log: ${plural(length, "{n} entry", "{n} entries")}, last synced in epoch ${synced}.`,
+      ? `${n} hears that it’s time for a new scorekeeper and takes off the crown.`
+      : `${n} stops copying the old scorekeeper and counts the scores in the notebook.`,
+    expert: `${n} is sealed for epoch ${epoch} and reports ${plural(length, "{n} entry", "{n} entries")}, last synced in epoch ${synced}.`,
     source: "Oki & Liskov 1988, view change",
   }),
   "took-over": (n, { epoch, length }: InEpoch & { readonly length: number }) => ({
-    eli5: `${n} holds the pen now, with colour number ${epoch}. Everybody copies its book from the first line.`,
-    expert: `${n} is primary of epoch ${epoch} with ${plural(length, "{n} entry", "{n} entries")} and sends its log to the backups.`,
+    eli5: `${n} is scorekeeper number ${epoch} now. The helpers will copy ${n}’s notebook.`,
+    expert: `${n} is the primary for epoch ${epoch} and sends its log (${plural(length, "{n} entry", "{n} entries")}) to the backups.`,
     source: ALSBERG,
     weight: "turn",
   }),
   "refused-update": (n, { from, epoch, newer }: Outdated & { readonly from: NodeId }) => ({
-    eli5: `${n} refuses the lines of ${from}: that colour is no longer in use.`,
-    expert: `${n} refused an update of epoch ${epoch} by ${from}: it has promised epoch ${newer}.`,
+    eli5: `${n} won’t copy from ${from}, who isn’t the scorekeeper anymore.`,
+    expert: `${n} rejects ${from}’s update from epoch ${epoch} because it’s already in epoch ${newer}.`,
     source: "Oki & Liskov 1988, viewstamps",
     weight: "turn",
   }),
   deposed: (n, { epoch, newer, by }: Outdated & { readonly by: NodeId }) => ({
-    eli5: `${n} learns from ${by} that somebody else holds the pen, and lays its own down.`,
-    expert: `${n}, primary of epoch ${epoch}, learned from ${by} of epoch ${newer} and stepped down.`,
+    eli5: `${n} hears from ${by} that there’s a new scorekeeper and takes off the crown.`,
+    expert: `${n}, the primary for epoch ${epoch}, learns about epoch ${newer} from ${by} and steps down.`,
     source: "Oki & Liskov 1988, viewstamps",
     weight: "turn",
   }),
 
   // The operator.
   suspects: (n, { primary, epoch }: OfPrimary) => ({
-    eli5: `${n} has not heard ${primary} for too long and looks for another writer.`,
-    expert: `${n} timed out on the primary ${primary} of epoch ${epoch} and begins a failover.`,
+    eli5: `${primary} isn’t answering, so ${n} looks for a new scorekeeper.`,
+    expert: `${n} suspects ${primary}, the primary for epoch ${epoch}, and starts a failover.`,
     source: "Budhiraja et al. 1993, failover",
     weight: "turn",
   }),
   alarm: (n, { primary, epoch }: OfPrimary) => ({
-    eli5: `${n} has not heard ${primary} for too long. It rings the bell and waits for your word.`,
-    expert: `${n} timed out on the primary ${primary} of epoch ${epoch}; failover is by hand, so it waits for a call.`,
+    eli5: `${primary} isn’t answering. ${n} blows the whistle and waits for you to decide.`,
+    expert: `${n} suspects ${primary}, the primary for epoch ${epoch}, and waits for a manual failover request.`,
     source: "PostgreSQL manual, failover",
     weight: "turn",
   }),
   called: (n, { client, primary }: { readonly client: NodeId; readonly primary: NodeId }) => ({
-    eli5: `${client} calls ${n}: somebody else shall hold the pen.`,
+    eli5: `${client} asks ${n} to pick a new scorekeeper.`,
     expert: `${client} asks ${n} for a failover from ${primary}.`,
     source: "PostgreSQL manual, failover",
     weight: "turn",
   }),
   "epoch-begun": (n, { epoch, servers }: InEpoch & { readonly servers: readonly NodeId[] }) => ({
-    eli5: `${n} takes colour number ${epoch} and asks everybody: promise me, and say how far your book goes.`,
-    expert: `${n} begins epoch ${epoch} and seals ${servers.join(", ")}: no more updates of older epochs.`,
+    eli5: `${n} needs scorekeeper number ${epoch} and asks, “How many scores do you have?”`,
+    expert: `${n} starts epoch ${epoch} and tells ${servers.join(", ")} to reject updates from older epochs.`,
     source: "Oki & Liskov 1988, view change",
   }),
   chose: (n, { primary, length, answered, longest }: Chose) => ({
     eli5: longest
-      ? `Of those who answered ${primary} has the fullest book. ${n} gives it the pen.`
-      : `${primary} was the quickest to answer. ${n} gives it the pen without comparing the books.`,
+      ? `${n} compares the notebooks and gives ${primary} the crown.`
+      : `${primary} answered first, so ${n} hands over the crown without checking the notebooks.`,
     expert: longest
-      ? `${n} heard ${answered.join(", ")} and promotes ${primary}, whose log is the most complete: ${plural(length, "{n} entry", "{n} entries")}.`
-      : `${n} heard ${answered.join(", ")} and promotes ${primary}, the first to answer, with ${plural(length, "{n} entry", "{n} entries")}.`,
+      ? `${n} compares ${answered.join(", ")} and promotes ${primary}, which has the most complete log (${plural(length, "{n} entry", "{n} entries")}).`
+      : `${n} promotes ${primary} (${plural(length, "{n} entry", "{n} entries")}) because it replied first.`,
     source: "Oki & Liskov 1988, view change",
     weight: "turn",
   }),
   "at-work": (n, { epoch, primary }: OfPrimary) => ({
-    eli5: `${n} hears ${primary}: the pen is in good hands.`,
-    expert: `${n} heard ${primary} as primary of epoch ${epoch}: the failover is done.`,
+    eli5: `${n} hears ${primary} keeping score. All is well.`,
+    expert: `${n} confirms that ${primary} is the primary for epoch ${epoch}.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
-
-// What each promise is called, and what is said when it is broken.
 
 export const invariantInfo = {
   noAcknowledgedWriteLost: {
     id: "no-lost-write",
     title: "No acknowledged write is lost",
-    eli5: "What somebody was told is done stays done, also when another server takes over.",
+    eli5: "Once you hear “Got it!” your goal counts, even if there’s a new scorekeeper.",
     source: "Alsberg & Day 1976; Gray & Reuter 1993 §12.6",
   },
   onePrimary: {
     id: "one-primary",
-    title: "One primary in an epoch",
-    eli5: "No two servers ever take the same number for their time in charge.",
+    title: "One primary per epoch",
+    eli5: "Two scorekeepers never get the same number.",
     source: "Budhiraja et al. 1993, Pb1",
   },
 };
@@ -194,27 +192,28 @@ export const verdicts = {
     value: unknown,
     present: { id: string; epoch: number },
   ) => ({
-    eli5: `${client} was told that ${key} = ${formatValue(value)} is done, and ${present.id}, who is primary now, has never heard of it.`,
-    expert: `${client}'s write ${key} = ${formatValue(value)} was acknowledged, and the log of ${present.id}, primary of epoch ${present.epoch}, lacks it.`,
+    eli5: `${client} heard “Got it!” for ${formatValue(value)}, but it isn’t in the notebook of the new scorekeeper, ${present.id}.`,
+    expert: `${client}’s write ${key} = ${formatValue(value)} was acknowledged, but ${present.id}, the primary for epoch ${present.epoch}, doesn’t have it.`,
   }),
   twoPrimaries: (other: string, id: string, epoch: number) => ({
-    eli5: `${other} and ${id} are both in charge under the number ${epoch}.`,
+    eli5: `${other} and ${id} both think they’re scorekeeper number ${epoch}.`,
     expert: `Epoch ${epoch} has two primaries: ${other} and ${id}.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for each inspector row. */
 export const help = {
-  epoch: "The newest epoch that it has heard of. It takes no updates of an older one.",
-  primary: "Who is primary of that epoch.",
-  synced: "The last epoch whose primary’s log this is.",
-  waiting: "Clients that are answered once enough backups have the write.",
-  promised: "Who has promised this epoch, how long its log is, and whose log it was last.",
-  callers: "Clients that have called for a failover and wait for it.",
+  epoch: "The newest epoch that this server has seen. It rejects updates from older ones.",
+  primary: "That epoch’s primary.",
+  synced: "The latest epoch in which this log was synced with the primary’s.",
+  waiting: "The requests that are waiting for backups.",
+  sealed:
+    "The servers that are sealed for this epoch, with each log’s length and last synced epoch.",
+  requests: "The clients that are waiting for a failover that they requested.",
 };
 
 export const operatorHelp = {
   ...help,
-  epoch: "The epoch that it has begun last; none is begun twice.",
-  primary: "Whom it has made that epoch’s primary.",
+  epoch: "The latest epoch that the operator started. It never reuses one.",
+  primary: "The server that the operator chose as that epoch’s primary.",
 };

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts: what primary–backup replication says and does in a few set pieces, as text that is reviewed like code. A change of
- * behaviour shows as a diff of these files; `npx vitest run <path> --update` writes them anew.
+ * Golden transcripts of primary-backup replication. A change in behavior shows up as a diff, and `npx vitest run
+ * <path> --update` rewrites them.
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
@@ -8,14 +8,14 @@ import { replicationCluster } from "./testing/cluster.ts";
 
 const cluster = replicationCluster();
 
-/** c1 asks at 1 s; messages take 10 ms: at 1.01 the primary has it, at 1.02 the backups, at 1.03 their acknowledgements are back. */
+/** Messages take 10 ms, so the write reaches the primary at 1.01 s and the backups at 1.02 s. */
 const WRITE = "at 1s client c1 write x 1";
 
 test.each<[string, readonly string[], number]>([
-  ["one backup is waited for", [WRITE, "at 1.1s client c2 read x"], 1.3],
-  ["all backups are waited for", ["set replication synchronous", WRITE], 1.3],
-  ["nobody is waited for", ["set replication asynchronous", WRITE], 1.5],
-  ["a backup is asked and sends elsewhere", ["at 900ms crash n1", WRITE, "at 3s restart n1"], 3.6],
+  ["the primary waits for one backup", [WRITE, "at 1.1s client c2 read x"], 1.3],
+  ["the primary waits for all backups", ["set replication synchronous", WRITE], 1.3],
+  ["the primary waits for no backup", ["set replication asynchronous", WRITE], 1.5],
+  ["a backup redirects a client", ["at 900ms crash n1", WRITE, "at 3s restart n1"], 3.6],
   [
     "an acknowledged write is lost",
     ["set replication asynchronous", WRITE, "at 1.04s crash n1", "at 3.5s restart n1"],
@@ -33,7 +33,7 @@ test.each<[string, readonly string[], number]>([
     2.9,
   ],
   [
-    "a primary tires of waiting",
+    "a primary continues alone",
     ["set silence carry-on", "at 900ms cut n1-n2", "at 900ms cut n1-n3", WRITE, "at 2.2s heal"],
     2.9,
   ],
@@ -43,12 +43,12 @@ test.each<[string, readonly string[], number]>([
     3.2,
   ],
   [
-    "failover by hand",
+    "manual failover",
     ["set failover by-hand", "at 500ms crash n1", "at 2s client c2 failover"],
     2.4,
   ],
   [
-    "the operator crashes in between",
+    "the operator crashes during a failover",
     ["at 500ms crash n1", "at 1.435s crash op", "at 2s restart op"],
     2.5,
   ],

@@ -1,4 +1,4 @@
-/** How servers, their operator and their messages show: logs as cells in the colour of the epoch in which a write was accepted. */
+/** Draws the servers, the operator, and their messages. Each server shows the end of its log. */
 import {
   clientRenderer,
   formatValue,
@@ -18,6 +18,7 @@ import {
   type NodeRenderer,
   type NodeView,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import { help, logEvents, operatorHelp } from "./text.ts";
 import type { Entry, Epoch, ReplicationMessage } from "./messages.ts";
@@ -39,22 +40,24 @@ const messages: MessageStyles<ReplicationMessage> = {
     tone: "leader",
     label: ({ previous, epoch, entries }) =>
       previous === 0 && entries.length !== 1
-        ? `epoch ${epoch}: the whole log`
+        ? `epoch ${epoch}: full log`
         : entries.length === 1
           ? `Update: ${formatValue(entries[0]!.value)}`
           : plural(entries.length, "Update, {n} write", "Update, {n} writes"),
+    varies: ({ entries }) =>
+      entries.length === 1 ? { value: formatValue(entries[0]!.value) } : {},
     legend: "Update",
   },
   UpdateAck: {
     glyph: "circle",
     tone: "follower",
-    label: ({ length }) => (length < 0 ? "needs the whole log" : `has ${length}`),
-    legend: "has so many",
+    label: ({ length }) => (length < 0 ? "needs full log" : `has ${length}`),
+    legend: "acknowledgment",
   },
   Refused: {
     glyph: "cross",
     tone: "follower",
-    label: ({ epoch }) => `refused: epoch ${epoch} has begun`,
+    label: ({ epoch }) => `refused: now in epoch ${epoch}`,
     legend: "refused",
   },
   Seal: {
@@ -63,7 +66,7 @@ const messages: MessageStyles<ReplicationMessage> = {
     label: ({ epoch }) => `Seal, epoch ${epoch}`,
     legend: "Seal",
   },
-  Sealed: { glyph: "ring", tone: "follower", label: ({ length }) => `promised; has ${length}` },
+  Sealed: { glyph: "ring", tone: "follower", label: ({ length }) => `sealed, has ${length}` },
   Promote: {
     glyph: "star",
     tone: "leader",
@@ -84,14 +87,14 @@ function viewMessage(message: Message): MessageView {
 
 // ── Servers ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** How many entries of a log are shown. */
+/** How many log entries the state table lists. */
 const SHOWN = 10;
 
 function epochBadge(epoch: Epoch): Badge {
   return { text: `e${epoch}`, epoch, title: `epoch ${epoch}` };
 }
 
-/** @param safe how many entries enough backups hold. */
+/** Returns a log's cells. Enough backups hold the first `safe` entries. */
 function cellsOf(log: readonly Entry[], safe: number): Cell[] {
   const first = Math.max(0, log.length - SHOWN);
   return log.slice(first).map(({ epoch, client, key, value }, i): Cell => {
@@ -107,6 +110,20 @@ function cellsOf(log: readonly Entry[], safe: number): Cell[] {
   });
 }
 
+/** How many log entries fit in a server's body. */
+const ROWS = 3;
+
+/** Returns the end of a log. Entries after the first `safe` are still waiting for backups. */
+function rowsOf(log: readonly Entry[], safe: number): StoredRow[] {
+  const first = Math.max(0, log.length - ROWS);
+  return log.slice(first).map(({ key, value, epoch }, i) => ({
+    key,
+    value: formatValue(value),
+    pending: first + i >= safe,
+    title: `Log entry ${first + i + 1}, from epoch ${epoch}`,
+  }));
+}
+
 const primary = { role: "primary", tone: "leader", shape: "hexagon", isLeader: true } as const;
 const backup = { role: "backup", tone: "follower", shape: "circle" } as const;
 
@@ -119,48 +136,55 @@ const serverStyles = {
   "backup.following": backup,
   "backup.behind": backup,
   "backup.sealed": {
-    role: "promised",
+    role: "sealed",
     tone: "candidate",
     shape: "dashed",
-    legend: "promised, knows no primary",
+    legend: "sealed, waiting for a primary",
   },
 } satisfies Record<string, StateStyle>;
 
 function durableFields({ epoch = 1, primary: leader = null, synced = 1, log = [] }: ServerDisk) {
   return onDisk({
     epoch,
-    primary: leader ?? "not known",
+    primary: leader ?? "unknown",
     synced: `epoch ${synced}`,
     log: plural(log.length, "{n} write", "{n} writes"),
   });
 }
 
-function serverCaption(server: ServerContext, stateName: string): Pick<NodeView, "caption"> {
+function serverCaption(
+  server: ServerContext,
+  stateName: string,
+): Pick<NodeView, "caption" | "severity"> {
+  const writes = (count: number) => plural(count, "{n} write", "{n} writes");
   switch (stateName) {
     case "primary.serving":
-      return server.alone ? { caption: "answers alone" } : {};
-    case "primary.waiting": {
-      const clients = [...new Set(server.waiting.map(({ client }) => client))].join(" ");
+      return server.alone
+        ? { caption: "continuing alone", severity: "warning" }
+        : { caption: `primary, ${writes(server.log.length)}` };
+    case "primary.waiting":
       return {
-        caption: `${clients} waits for ${plural(backupsWaitedFor(server), "{n} backup", "{n} backups")}`,
+        caption: `needs ${plural(backupsWaitedFor(server), "{n} backup", "{n} backups")}`,
+        severity: "warning",
       };
-    }
     case "backup.behind":
-      return { caption: `waits for the log of ${server.primary ?? ""}` };
+      return { caption: `syncing with ${server.primary ?? ""}` };
     case "backup.sealed":
-      return { caption: `epoch ${server.epoch}: who is primary?` };
+      return { caption: `sealed, ${writes(server.log.length)}` };
     default:
-      return { caption: plural(server.log.length, "{n} write", "{n} writes") };
+      return server.dropped > 0
+        ? { caption: `erased ${writes(server.dropped)}`, severity: "warning" }
+        : { caption: `backup, ${writes(server.log.length)}` };
   }
 }
 
-/** How much of a primary's log each backup has. */
+/** Returns the inspector rows that show each backup's progress. */
 function progressFields({ peers, progress }: ServerContext): Field[] {
   return peers.flatMap((peer) => {
     const acked = progress[peer]?.acked ?? -1;
     return inMemory([
       peer,
-      acked < 0 ? "not known" : plural(acked, "{n} write", "{n} writes"),
+      acked < 0 ? "unknown" : plural(acked, "{n} write", "{n} writes"),
       `How much of the log ${peer} has acknowledged.`,
     ]);
   });
@@ -168,6 +192,7 @@ function progressFields({ peers, progress }: ServerContext): Field[] {
 
 const serverRenderer = createRenderer<ServerContext, ServerDisk>({
   body: "database",
+  room: { rows: ROWS },
   stateStyles: serverStyles,
   logEvents,
   help,
@@ -175,17 +200,19 @@ const serverRenderer = createRenderer<ServerContext, ServerDisk>({
   view: (server, stateName) => ({
     ...serverCaption(server, stateName),
     badge: epochBadge(server.epoch),
+    rows: rowsOf(server.log, server.waiting.length > 0 ? safeLength(server) : server.log.length),
     cells: cellsOf(server.log, isPrimary(server) ? safeLength(server) : server.log.length),
     fields: [
       ...durableFields(server),
       ...(isPrimary(server) ? progressFields(server) : []),
       ...inMemory({
-        waiting: server.waiting.map(({ client, op }) => `${client}:${op}`).join("  ") || "nobody",
+        waiting: server.waiting.map(({ client, op }) => `${client}:${op}`).join("  ") || "none",
       }),
     ],
   }),
   down: (disk) => ({
     badge: epochBadge(disk.epoch ?? 1),
+    rows: rowsOf(disk.log ?? [], Infinity),
     cells: cellsOf(disk.log ?? [], disk.log?.length ?? 0),
     fields: durableFields(disk),
   }),
@@ -203,19 +230,16 @@ const operatorStyles = {
   promoting: { ...busy, ring: "suspicion" },
 } satisfies Record<string, StateStyle>;
 
-function operatorCaption(
-  { primary, sealed, servers, epoch }: OperatorContext,
-  stateName: string,
-): string {
+function operatorCaption({ primary, sealed, servers }: OperatorContext, stateName: string): string {
   switch (stateName) {
     case "alarmed":
-      return `${primary ?? ""} is silent: fail over?`;
+      return `${primary ?? ""} timed out`;
     case "sealing":
-      return `epoch ${epoch}: ${Object.keys(sealed).length} of ${servers.length} promised`;
+      return `${Object.keys(sealed).length} of ${servers.length} sealed`;
     case "promoting":
-      return `promotes ${primary ?? ""}`;
+      return `promoting ${primary ?? ""}`;
     default:
-      return `watches ${primary ?? ""}`;
+      return `watching ${primary ?? ""}`;
   }
 }
 
@@ -227,7 +251,8 @@ function operatorHoldings({ epoch = 1, primary: chosen = null }: Partial<Operato
 }
 
 const operatorRenderer = createRenderer<OperatorContext, OperatorContext>({
-  body: "user",
+  body: "server",
+  room: {},
   stateStyles: operatorStyles,
   logEvents,
   help: operatorHelp,
@@ -244,8 +269,8 @@ const operatorRenderer = createRenderer<OperatorContext, OperatorContext>({
       fields: [
         ...fields,
         ...inMemory({
-          promised: sealedRows.join("; ") || "nobody",
-          callers: operator.callers.map(({ client }) => client).join(" ") || "nobody",
+          sealed: sealedRows.join("; ") || "none",
+          requests: operator.callers.map(({ client }) => client).join(" ") || "none",
         }),
       ],
     };
@@ -262,5 +287,5 @@ export const replicationRenderers: Readonly<Record<string, NodeRenderer>> = {
 export const replicationLegend = createLegend([serverStyles, operatorStyles], {
   ...messages,
   ClientRequest: { glyph: "diamond", tone: "client", label: "", legend: "read, write" },
-  Failover: { glyph: "triangle", tone: "client", label: "", legend: "call for a failover" },
+  Failover: { glyph: "triangle", tone: "client", label: "", legend: "failover request" },
 });

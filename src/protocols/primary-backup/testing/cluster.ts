@@ -1,4 +1,4 @@
-/** Three servers, their operator and two clients that ask by hand, for the tests of this protocol. */
+/** A test cluster of three servers, an operator, and two clients that send only scripted requests. */
 import {
   lesson,
   MILLISECOND,
@@ -28,7 +28,7 @@ const silent: CallerConfig = {
   retry: 0.2 * SECOND,
 };
 
-/** @param latency of every link; 10 ms where it is left out */
+/** Builds the cluster with the given latency on every link (10 ms by default). */
 export function replicationCluster(
   latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
 ): LessonScenario {
