@@ -28,7 +28,7 @@ import {
   type CallerConfig,
 } from "../../protocols/primary-backup/client.ts";
 import { replicationInvariants } from "../../protocols/primary-backup/invariants.ts";
-import { recovery, writeLatency } from "../../protocols/primary-backup/metrics.ts";
+import { primaries, recovery, writeLatency } from "../../protocols/primary-backup/metrics.ts";
 import { operator, type OperatorConfig } from "../../protocols/primary-backup/operator.ts";
 import { progressFault } from "../../protocols/primary-backup/progress.ts";
 import { server } from "../../protocols/primary-backup/server.ts";
@@ -120,7 +120,7 @@ function clusterOf({ servers, delay = "160ms" }: Choices) {
     layout,
     portrait: ids.length === 3 ? PORTRAIT : layout,
     links: linksWith(numberOf(delay)),
-    metrics: [recovery, availability("client", layout), writeLatency, staleReads],
+    metrics: [recovery, availability("client", layout), writeLatency, staleReads, primaries],
   };
 }
 

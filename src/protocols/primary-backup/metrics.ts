@@ -2,10 +2,26 @@
  * Measures the cost of a failover in lost writes (the recovery point) and downtime (the recovery time), and the
  * latency cost of waiting for backups.
  */
-import { defineChecks, errorCount, durationValue, type Micros } from "#sdk";
+import { defineChecks, errorCount, durationValue, metricValue, type Micros } from "#sdk";
 import { afterStep, NOTHING_YET, type Acknowledgements } from "./invariants.ts";
+import { serverIn } from "./selectors.ts";
+import { isPrimary } from "./state.ts";
 
 const { defineMetric } = defineChecks();
+
+/** Counts the running servers that act as the primary. More than one is a split brain. */
+export const primaries = defineMetric<number>({
+  id: "primaries",
+  start: () => 0,
+  step: (_, __, world) =>
+    world.nodes.map(serverIn).filter((server) => server && isPrimary(server)).length,
+  read: (count) => [
+    metricValue("primaries", "acting primaries", count, {
+      kind: "current",
+      tone: count === 1 ? "plain" : "bad",
+    }),
+  ],
+});
 
 // ── Recovery ──────────────────────────────────────────────────────────────────────────────────────────────────
 
