@@ -1,4 +1,4 @@
-/** The words of split brain and fencing that only this lesson brings, in English. */
+/** Glossary terms for split brain and fencing. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Primary and backups";
@@ -9,18 +9,18 @@ export const terms: readonly Term[] = [
     term: "fencing",
     also: ["I/O fencing", "STONITH"],
     about: TOPIC,
-    eli5: "Seeing to it that an old captain’s orders do nothing.",
+    eli5: "Making sure that the old scorekeeper can’t change the score.",
     expert:
-      "Making a deposed or failed server unable to have effects: the resource refuses it, its path to the resource is taken away, or its power.",
+      "Preventing a replaced or failed server from having any effect, by rejecting its requests, blocking its access, or cutting its power.",
     related: ["fencing-token", "split-brain", "shared-disk"],
   },
   {
     id: "fencing-token",
     term: "fencing token",
     about: TOPIC,
-    eli5: "The number on the hat, at which the helmsman looks.",
+    eli5: "The scorekeeper’s number, which Grandpa checks on every note.",
     expert:
-      "A number that grows with each holder of an office and travels with its requests; the resource refuses a lower one than it has seen (Kleppmann 2016; Chubby’s sequencer, Burrows 2006).",
+      "A number that increases with each new primary or lock holder and accompanies its requests. The resource rejects any number below the highest that it has seen (Kleppmann 2016; Chubby’s sequencers, Burrows 2006).",
     related: ["epoch", "lease"],
   },
   {
@@ -28,9 +28,9 @@ export const terms: readonly Term[] = [
     term: "shared disk",
     also: ["shared storage"],
     about: TOPIC,
-    eli5: "The ship’s book, which all could write into.",
+    eli5: "One scorebook that everyone uses.",
     expert:
-      "Storage that several servers are wired to. A file system on it is mounted by one at a time, or needs a protocol of its own.",
+      "Storage that’s attached to several servers. Unless its file system is built for sharing, only one server at a time can safely mount it.",
     related: ["fencing", "primary"],
   },
 ];

@@ -22,7 +22,7 @@ test("nine servers that are split 3-3-3 can't replace their primary", () => {
   expect(progress(split).reason).toContain("5 of the 9 votes");
 });
 
-test("a wiped disk loses acknowledged writes at once", () => {
+test("a wiped disk loses acknowledged writes immediately", () => {
   const run = play(
     scenario,
     "at 3s set workload off; at 6s crash disk; at 7s restart disk wiped",

@@ -1,14 +1,17 @@
-import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Several friends can keep score at a hockey game, but only one should do it at a time. That friend sends each score to Grandpa, who writes it down.",
+    five: "Several animals can keep score at a hockey game, but only one should do it at a time. That animal sends each score to Grandpa, who writes it down.",
     student:
       "The servers share a disk, and only the [primary](term:primary) should write to it. If a standby takes over while the old primary is still running, you have [split brain](term:split-brain).",
   },
   mainSetting: { rule: "fencing" },
   traffic: workloadTraffic,
-  requests: writeThenRead("x"),
+  requests: {
+    c1: ["write x 0-3", "read x", "write x 0-4", "read x"],
+    c2: ["write x 0-5", "read x", "write x 0-6", "read x"],
+  },
   window: 4 * SECOND,
   stuckAfter: 1.5 * SECOND,
   metrics: [
@@ -27,7 +30,7 @@ export const lab: LabGuide = {
     {
       settings: { fencing: "off" },
       text: {
-        five: "Grandpa writes down whatever anyone sends him. If two friends both think they’re keeping score, they can write over each other.",
+        five: "Grandpa writes down whatever anyone sends him. If two animals both think they’re keeping score, they can write over each other.",
         student:
           "The disk accepts writes from any server. An old primary that doesn’t know it’s been replaced can overwrite data that the new primary has acknowledged.",
       },
@@ -35,7 +38,7 @@ export const lab: LabGuide = {
     {
       settings: { majority: "off" },
       text: {
-        five: "Any friend who can’t hear the scorekeeper takes over without asking. Two friends can pick the same number, and then Grandpa can’t tell them apart.",
+        five: "Any animal who can’t hear the scorekeeper takes over without asking. Two animals can pick the same number, and then Grandpa can’t tell them apart.",
         student:
           "A standby that hears no heartbeat takes over without a vote. Two servers can pick the same [epoch](term:epoch), and then fencing can’t tell them apart.",
       },
@@ -43,14 +46,14 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "It takes most of the friends to pick a new scorekeeper, who gets a higher number. After that, Grandpa says “Too late!” to the old one.",
+        five: "It takes most of the animals to pick a new scorekeeper, who gets a higher number. After that, Grandpa says “Too late!” to the old one.",
         student:
           "A standby needs a majority of the votes and access to the disk to take over. The old primary may still be running, so the disk rejects its older epoch. That’s called [fencing](term:fencing). Cutting only a client off from the primary causes no failover.",
       },
     },
     {
       text: {
-        five: "The scorekeeper keeps calling, “I’m here!” If the calls stop, it takes most of the friends to pick a new one.",
+        five: "The scorekeeper keeps calling, “I’m here!” If the calls stop, it takes most of the animals to pick a new one.",
         student:
           "The primary sends [heartbeats](term:heartbeat). If they stop, a standby needs a majority of the votes to take over, and requests wait until it has claimed the disk.",
       },
@@ -60,14 +63,14 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Cut both lines from n1 to the other two friends. How many friends think they’re keeping score?",
+        five: "Cut both lines from n1 to the other two animals. How many animals think they’re keeping score?",
         student: "Cut n1’s links to n2 and n3. How does n1 find out that it’s been replaced?",
       },
     },
     {
       done: "rule fencing off",
       text: {
-        five: "Use “Heal all,” turn off fencing, and cut the scorekeeper off from both friends again. Who stops the old scorekeeper?",
+        five: "Use “Heal all,” turn off fencing, and cut the scorekeeper off from both animals again. Who stops the old scorekeeper?",
         student:
           "Use “Heal all,” turn off fencing, and cut the primary off from both standbys again. How many primaries are there?",
       },

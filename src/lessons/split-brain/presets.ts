@@ -1,28 +1,30 @@
-/** What goes wrong around the present primary, as lines of script. */
+/** Builds the preset scripts, which target whichever server is currently the primary. */
 import { afterMs, ifFound, nodeSelectors, type NodeId, type World } from "#sdk";
-import { believers, SERVER } from "../../protocols/fenced-failover/selectors.ts";
+import { actingPrimaries, SERVER } from "../../protocols/fenced-failover/selectors.ts";
 
 export const serversIn = nodeSelectors(SERVER).names;
 
-/** The primary of the newest epoch; null while nobody believes to be one. */
+/** Returns the primary with the highest epoch, or null if there is none. */
 export function primaryIn(world: World): NodeId | null {
-  return believers(world)[0]?.id ?? null;
+  return actingPrimaries(world)[0]?.id ?? null;
 }
 
-/** A client's write of a value that nobody has written yet, unless it waits for an answer. */
+/** Returns a script line that writes a new score, or nothing if the client is busy. */
 function writeBy(world: World, client: NodeId, key: string): readonly string[] {
   return world.node(client).calls.length === 0
-    ? [`client ${client} write ${key} ${key}${world.counters.calls + 1}`]
+    ? [`client ${client} write ${key} ${world.counters.calls + 1}-0`]
     : [];
 }
 
-/** The primary and c1 lose the other servers and c2. All of them reach the disk. */
+/** Separates the primary and c1 from the other servers and c2. Every server still reaches the disk. */
 export const cutOff = ifFound(primaryIn, (primary, world) => {
   const others = serversIn(world).filter((id) => id !== primary);
   return [`partition ${primary} c1 | ${others.join(" ")} c2`];
 });
 
-/** No server hears another; the clients stay with one standby each. All servers reach the disk. */
+/**
+ * Isolates the servers from each other and leaves each client with one standby. Every server still reaches the disk.
+ */
 export function isolateAll(world: World): readonly string[] {
   const primary = primaryIn(world) ?? "n1";
   const standbys = serversIn(world).filter((id) => id !== primary);
@@ -31,7 +33,7 @@ export function isolateAll(world: World): readonly string[] {
   return [`partition ${primary} | ${sides.map((side) => side.join(" ")).join(" | ")}`];
 }
 
-/** The primary stands still for four seconds; c1 has asked it for something by then. */
+/** Pauses the primary for four seconds while it has a request from c1. */
 export const pausePrimary = ifFound(primaryIn, (primary, world) => [
   `pause ${primary}`,
   ...writeBy(world, "c1", "x"),

@@ -1,4 +1,7 @@
-/** Split brain and fencing: servers, one disk that all of them are wired to, two clients. Who is primary is a belief; what the disk takes is a fact. */
+/**
+ * Servers that share one disk, and two clients. Several servers can act as the primary, but the disk decides whose
+ * writes count.
+ */
 import {
   availability,
   dataOperations,
@@ -24,7 +27,7 @@ import {
 } from "../../protocols/fenced-failover/client.ts";
 import { disk, type DiskConfig } from "../../protocols/fenced-failover/disk.ts";
 import { failoverInvariants } from "../../protocols/fenced-failover/invariants.ts";
-import { primaries, rejections } from "../../protocols/fenced-failover/metrics.ts";
+import { failovers, primaries, rejections } from "../../protocols/fenced-failover/metrics.ts";
 import { progressFault } from "../../protocols/fenced-failover/progress.ts";
 import { server } from "../../protocols/fenced-failover/server.ts";
 import { minElectionTimeout, type ServerConfig } from "../../protocols/fenced-failover/state.ts";
@@ -56,12 +59,21 @@ const client: FailoverClientConfig = {
 };
 
 const THREE_SERVERS: Readonly<Record<NodeId, Position>> = {
-  n1: { x: 0.5, y: 0.14 },
-  n2: { x: 0.2, y: 0.5 },
-  n3: { x: 0.8, y: 0.5 },
-  disk: { x: 0.5, y: 0.76 },
-  c1: { x: 0.1, y: 0.16 },
-  c2: { x: 0.9, y: 0.16 },
+  n1: { x: 0.28, y: 0.28 },
+  n2: { x: 0.68, y: 0.18 },
+  n3: { x: 0.78, y: 0.78 },
+  disk: { x: 0.4, y: 0.78 },
+  c1: { x: 0.08, y: 0.5 },
+  c2: { x: 0.93, y: 0.35 },
+};
+
+const PORTRAIT: Readonly<Record<NodeId, Position>> = {
+  c1: { x: 0.12, y: 0.08 },
+  c2: { x: 0.7, y: 0.08 },
+  n1: { x: 0.16, y: 0.42 },
+  n2: { x: 0.84, y: 0.42 },
+  disk: { x: 0.3, y: 0.84 },
+  n3: { x: 0.84, y: 0.84 },
 };
 
 const progress = clientsServed({
@@ -90,7 +102,12 @@ function clusterOf({ servers }: Choices) {
           c1: c1!,
           c2: c2!,
         };
-  return { nodes, layout, metrics: [primaries, rejections, availability("client", layout)] };
+  return {
+    nodes,
+    layout,
+    portrait: ids.length === 3 ? PORTRAIT : layout,
+    metrics: [primaries, rejections, availability("client", layout), failovers],
+  };
 }
 
 const presets = definePresets(presetTexts, {
@@ -108,7 +125,7 @@ const presets = definePresets(presetTexts, {
 
 export const scenario = lesson({
   id: "split-brain",
-  version: 2,
+  version: 3,
   ...clusterOf({ servers: "3" }),
   variant: clusterOf,
   links: (from, to) => {
@@ -118,9 +135,37 @@ export const scenario = lesson({
     const [low, high] = clients === 1 ? [50, 90] : kinds.includes(DISK) ? [60, 100] : [80, 140];
     return {
       latency: uniformMs(low, high),
-      // What goes to a disk and comes back keeps its order.
+      // Links to the disk preserve order.
       order: kinds.includes(DISK) ? "fifo" : "any",
     };
+  },
+  names: {
+    c1: "Alice",
+    c2: "Bob",
+    disk: "Disk",
+    n1: "A",
+    n2: "B",
+    n3: "C",
+    n4: "D",
+    n5: "E",
+    n6: "F",
+    n7: "G",
+    n8: "H",
+    n9: "I",
+  },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    disk: "Grandpa",
+    n1: "Owl",
+    n2: "Fox",
+    n3: "Bear",
+    n4: "Duck",
+    n5: "Frog",
+    n6: "Cat",
+    n7: "Dog",
+    n8: "Pig",
+    n9: "Hen",
   },
   parameters,
   rules,

@@ -3,50 +3,46 @@ import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk
 import { FENCING } from "../../protocols/fenced-failover/disk.ts";
 import { MAJORITY } from "../../protocols/fenced-failover/state.ts";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: MAJORITY,
     label: "majority",
-    eli5: "Before an officer takes the next hat, more than half must say “I hear no drum either, take it”. Who asks nobody may take the same number as another.",
+    eli5: "More than half of the animals have to agree on a new scorekeeper. Otherwise, two of them could take the same number.",
     expert:
-      "A server claims the disk only with the votes of a majority, each of which is given once in an epoch and not while a primary is heard. Off: a server that hears no heartbeat takes the next epoch by itself; two may take the same, and the disk cannot tell them apart.",
+      "A server claims the disk only after a majority votes for it. Each server votes once per epoch, and never while it hears a primary. With this rule off, two servers can take the same epoch, and the disk can’t tell them apart.",
     source: "Davidson, Garcia-Molina & Skeen 1985; Gifford 1979",
     realWorld:
-      "Elasticsearch left it to its administrators up to version 6: discovery.zen.minimum_master_nodes had to be set to more than half by hand, and did not help where partitions overlapped (issue 2488, 2012). Redis Sentinel needs a majority of its sentinels for a failover, however few have to agree that the primary is down.",
+      "Through version 6, Elasticsearch required administrators to set discovery.zen.minimum_master_nodes to a majority, and even that didn’t cover overlapping partitions (issue 2488, 2012). Redis Sentinel always needs a majority of its sentinels to authorize a failover.",
   },
   {
     id: FENCING,
     label: "fencing",
-    eli5: "The helmsman looks at the number on the hat and does nothing for a lower one than he has seen. Otherwise a captain who has slept writes over what the new one has written.",
+    eli5: "Grandpa checks the number on every note and ignores old scorekeepers. Otherwise, they could write over the new score.",
     expert:
-      "Each request to the disk bears its primary’s epoch as a token; the disk refuses tokens lower than the highest that has claimed it. Off: a deposed primary that was paused or cut off still changes the disk, with block numbers from before.",
+      "Every disk request carries its primary’s epoch as a token, and the disk rejects tokens below the highest one that it has seen. With this rule off, a replaced primary can still overwrite blocks.",
     source: "Burrows 2006 §2.4, sequencers; Kleppmann 2016, fencing tokens",
     realWorld:
-      "GitHub, 2 February 2010: the standby of a pair of file servers was to kill the primary before it took over, and did not kill it quickly enough: a split-brain pair, slow to clean up. Pacemaker has fencing on and stops what has no quorum unless told otherwise (stonith-enabled, no-quorum-policy); GFS mounts nothing without it.",
+      "On February 2, 2010, a GitHub standby file server didn’t kill its primary quickly enough before taking over, and the resulting split brain was slow to clean up. By default, Pacemaker enables fencing and stops resources that lose quorum (stonith-enabled, no-quorum-policy). GFS won’t mount without fencing.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "silence",
     range: { min: "500ms", max: "10s" },
     label: "Failover timeout",
-    help: "How long a standby hears no heartbeat before it wants to take over, and by chance up to twice that. Heartbeats come every 0.4 s.",
+    help: "The minimum time that a standby waits for a heartbeat before it tries to take over. It randomly waits up to twice as long. Heartbeats are 0.4 s apart.",
     values: [
       { value: "1200ms", label: "1.2 s" },
       {
         value: "600ms",
         label: "0.6 s",
-        help: "Back in service sooner, and deceived more often.",
+        help: "Faster failovers, but more false alarms.",
       },
       {
         value: "3s",
         label: "3 s",
-        help: "Rarely deceived, and longer without a primary.",
+        help: "Fewer false alarms, but longer outages.",
       },
     ],
   },
@@ -62,36 +58,36 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset's button. */
 export const presetTexts = {
   "crash-primary": {
     label: "Crash the primary",
     key: "K",
-    help: "The primary crashes. Nobody can tell that from the next three.",
+    help: "Crashes the primary. To the standbys, this looks just like a pause or a partition.",
   },
   nap: {
     label: "Pause the primary",
     key: "N",
-    help: "The primary stands still for four seconds, with a request of c1 on its desk. When it wakes it goes on where it was.",
+    help: "Pauses the primary for four seconds while it has a request from c1. It then resumes where it left off.",
   },
   "cut-off": {
     label: "Cut off the primary",
     key: "O",
-    help: "The primary keeps c1 and the disk, and loses the other servers and c2.",
+    help: "Separates the primary and c1 from the other servers and c2. Every server still reaches the disk.",
   },
   "one-cut": {
     label: "Cut one link",
     key: "U",
-    help: "One link between the primary and one other server is cut. Any other server hears both.",
+    help: "Cuts the link between the primary and one standby.",
   },
   "each-alone": {
     label: "Isolate every server",
     key: "A",
-    help: "The servers no longer hear each other; c1 and c2 stay with one standby each. All reach the disk.",
+    help: "Isolates the servers from each other and leaves c1 and c2 with one standby each. Every server still reaches the disk.",
   },
   "disk-away": {
     label: "Primary loses the disk",
     key: "D",
-    help: "The primary loses the disk. The others hear it very well.",
+    help: "Cuts the primary off from the disk. The standbys still hear its heartbeats.",
   },
 };

@@ -1,4 +1,4 @@
-/** What the shared client says of an operation that nobody has done until its patience ended. */
+/** Tests how the shared client reports an operation that times out. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,7 +7,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { failoverCluster } from "./testing/cluster.ts";
 
 const cluster = failoverCluster();
-/** Without their disk the primary resigns as soon as it has something to do, and nobody follows it. */
+/** With no disk, the primary resigns at its first request, and no server can replace it. */
 const NO_PRIMARY = [
   ...["n1", "n2", "n3"].map((id) => `at 100ms cut ${id}-disk`),
   "at 200ms client c2 write y 1",

@@ -5,9 +5,14 @@ export interface FailoverClientConfig extends ClientConfig {
   readonly workload: DataWorkload;
 }
 
-/** A client. `config` of its node is {@link FailoverClientConfig}. */
+/** A client. Its node's `config` is a {@link FailoverClientConfig}. */
 export const failoverClient = defineClient<FailoverClientConfig, Record<never, never>>({
   initialState: () => ({}),
-  nextOperation: ({ config: { workload }, op, id }, random) =>
-    nextDataOperation(workload, random, op + 1, id),
+  nextOperation({ config: { workload }, op, id }, random) {
+    const operation = nextDataOperation(workload, random, op + 1, id);
+    // Values are game scores. The request number and the client's number make each one unique.
+    return operation.f === "write"
+      ? { ...operation, value: `${op + 1}-${id.slice(1)}` }
+      : operation;
+  },
 });

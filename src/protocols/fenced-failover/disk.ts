@@ -1,22 +1,14 @@
 /**
- * A disk that several servers are wired to. It serves one request after another, and keeps the highest epoch that has claimed it. A
- * request of a lower epoch is refused: the primary of that epoch is shut out, whatever it believes. That is fencing at the resource, as
- * Chubby's sequencers (Burrows 2006) and SCSI-3 persistent reservations have it. It compares numbers and nothing else: of two
- * servers with the same epoch it takes both for the primary.
+ * A disk that several servers share. It serves one request at a time, remembers the highest epoch that it has seen,
+ * and rejects requests from lower ones. This is fencing at the resource, as with Chubby's sequencers (Burrows 2006)
+ * and SCSI-3 persistent reservations. The disk compares only epochs, so it accepts two servers that have the same
+ * one.
  */
-import { listProtocol, type Disk, type Micros, type NodeId, type Received } from "#sdk";
-import type {
-  Blocks,
-  DiskAnswer,
-  DiskRequest,
-  Entry,
-  Epoch,
-  Fenced,
-  FailoverMessage,
-} from "./messages.ts";
+import { protocol, type Micros, type NodeId, type Received } from "#sdk";
+import type { Blocks, DiskAnswer, DiskRequest, Entry, Epoch, FailoverMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
-/** Off: requests of any epoch are served. */
+/** With this rule off, the disk serves requests from any epoch. */
 export const FENCING = "fencing";
 
 export interface DiskConfig {
@@ -32,17 +24,17 @@ export interface Queued {
 export interface DiskContext {
   readonly config: DiskConfig;
   readonly rules: Readonly<Record<string, boolean>>;
-  /** The highest epoch that has claimed it. Survives, as the blocks do. */
+  /** The highest epoch that has claimed the disk. */
   readonly highest: Epoch;
   readonly blocks: Blocks;
-  /** Blocks in which something else had stood. For onlookers; survives, too. */
+  /** The blocks that were overwritten. Only the view uses this. */
   readonly overwritten: readonly number[];
-  /** Requests that wait their turn; gone after a crash. */
+  /** The requests that are waiting. A crash loses them. */
   readonly queue: readonly Queued[];
 }
 
-/** More than these do not wait; a node that asks again will be heard later. */
-const QUEUE = 32;
+/** The disk drops requests beyond this many, and their senders retry. */
+const MAX_QUEUE_LENGTH = 32;
 
 export function isFenced({ rules, highest }: DiskContext, { epoch }: DiskRequest): boolean {
   return rules[FENCING] !== false && epoch < highest;
@@ -58,7 +50,7 @@ function isSame(a: Entry, b: Entry): boolean {
   return a.client === b.client && a.op === b.op && a.writer === b.writer && a.epoch === b.epoch;
 }
 
-/** What stands in the block of a write and is something else; null when nothing does. */
+/** Returns the entry that a write would overwrite, or null if there is none. */
 export function conflictingEntry({ blocks }: DiskContext, queued: Queued): Entry | null {
   const entry = entryOf(queued);
   const { request } = queued;
@@ -67,7 +59,7 @@ export function conflictingEntry({ blocks }: DiskContext, queued: Queued): Entry
   return there === null || isSame(there, entry) ? null : there;
 }
 
-/** The disk after a request that it serves. */
+/** Returns the disk's state after it serves a request. */
 export function served(context: DiskContext, queued: Queued): Partial<DiskContext> {
   const { request } = queued;
   const highest = Math.max(context.highest, request.epoch);
@@ -82,12 +74,12 @@ export function served(context: DiskContext, queued: Queued): Partial<DiskContex
     : { highest, blocks, overwritten: [...context.overwritten, request.block] };
 }
 
-/** What a key holds by these blocks; null when none is of it. */
+/** Returns a key's latest value, or null if it was never written. */
 export function valueOf(blocks: Blocks, key: string): unknown {
   return blocks.findLast((entry) => entry?.key === key)?.value ?? null;
 }
 
-/** What the asker is told, once it has been served. */
+/** Returns the reply to a request that the disk has served. */
 export function answerTo(context: DiskContext, { request }: Queued): DiskAnswer {
   const { epoch } = request;
   switch (request.type) {
@@ -102,111 +94,68 @@ export function answerTo(context: DiskContext, { request }: Queued): DiskAnswer 
   }
 }
 
-const first = ({ queue }: DiskContext): Queued => queue[0]!;
-
-const { machine, assign, log, send, persist } = listProtocol<
-  DiskContext,
-  typeof logEvents,
-  FailoverMessage
->()({
+const { machine, action } = protocol<FailoverMessage, typeof logEvents, DiskContext>()({
+  initialContext: ({ config, settings }) => ({
+    config: config as DiskConfig,
+    rules: settings.rules,
+    highest: 0,
+    blocks: [],
+    overwritten: [],
+    queue: [],
+  }),
+  durable: ["highest", "blocks", "overwritten"],
   guards: {
-    "something to do": ({ queue }) => queue.length > 0,
-    "fencing: of an older epoch": (disk) => isFenced(disk, first(disk).request),
+    "has requests": ({ queue }) => queue.length > 0,
+    "is from an older epoch": (disk) => isFenced(disk, disk.queue[0]!.request),
   },
   delays: { access: ({ config }) => config.access },
 });
 
-const enqueue = {
-  actions: assign((disk, received: Received<DiskRequest>) => {
-    const { from, now: _now, monotonic: _monotonic, random: _random, ...request } = received;
-    return disk.queue.length < QUEUE
-      ? { queue: [...disk.queue, { from, request: request as DiskRequest }] }
-      : {};
-  }),
-};
-const dequeue = assign(({ queue }) => ({ queue: queue.slice(1) }));
+const enqueue = action((node, received: Received<DiskRequest>) => {
+  const { from, now: _now, monotonic: _monotonic, random: _random, ...request } = received;
+  const { queue } = node.context;
+  if (queue.length < MAX_QUEUE_LENGTH)
+    node.assign({ queue: [...queue, { from, request: request as DiskRequest }] });
+});
 
-/** What is noted of a write that is about to be served, and what it writes over. */
-function writing(disk: DiskContext) {
-  const queued = first(disk);
+const reject = action((node) => {
+  const { highest, queue } = node.context;
+  const { from, request } = queue[0]!;
+  node.send(from, { type: "Fenced", epoch: request.epoch, highest });
+  node.log("refused", { by: from, epoch: request.epoch, highest, what: request.type });
+  node.assign({ queue: queue.slice(1) });
+});
+
+const serve = action((node) => {
+  const { queue, rules } = node.context;
+  const queued = queue[0]!;
   const { from, request } = queued;
-  if (request.type !== "Write") return null;
-  const { epoch, block, client, op } = request;
-  return {
-    about: { by: from, epoch, block: block + 1, client, op },
-    lost: conflictingEntry(disk, queued),
-  };
-}
+  if (request.type === "Claim")
+    node.log("claimed", { by: from, epoch: request.epoch, fencing: rules[FENCING] !== false });
+  if (request.type === "Write") {
+    const { epoch, block, client, op } = request;
+    const write = { by: from, epoch, block: block + 1, client, op };
+    const lost = conflictingEntry(node.context, queued);
+    if (lost)
+      node.log("overwrote", { ...write, whose: lost.client, lost: lost.op, of: lost.writer });
+    else node.log("stored", write);
+  }
+  node.assign({ ...served(node.context, queued), queue: queue.slice(1) });
+  node.send(from, answerTo(node.context, queued));
+});
 
-/** The disk. `config` of its node is {@link DiskConfig}. */
+/** The disk. Its node's `config` is a {@link DiskConfig}. */
 export const disk = machine({
   id: "disk",
-  context: ({ input }) => {
-    const { highest = 0, blocks = [], overwritten = [] } = input.disk as Partial<DiskContext>;
-    return {
-      config: input.config as DiskConfig,
-      rules: input.settings.rules,
-      highest,
-      blocks,
-      overwritten,
-      queue: [],
-    };
-  },
   initial: "idle",
-  on: { Claim: enqueue, Write: enqueue, Read: enqueue },
+  on: { Claim: { actions: enqueue }, Write: { actions: enqueue }, Read: { actions: enqueue } },
   states: {
-    idle: { always: { guard: "something to do", target: "busy" } },
+    idle: { always: { guard: "has requests", target: "busy" } },
     busy: {
       after: {
         access: [
-          {
-            guard: "fencing: of an older epoch",
-            target: "idle",
-            actions: [
-              send((disk) => {
-                const { from, request } = first(disk);
-                const { highest } = disk;
-                const message: Fenced = { type: "Fenced", epoch: request.epoch, highest };
-                return { to: from, message };
-              }),
-              log("refused", (disk) => {
-                const { from, request } = first(disk);
-                const { highest } = disk;
-                return { by: from, epoch: request.epoch, highest, what: request.type };
-              }),
-              dequeue,
-            ],
-          },
-          {
-            target: "idle",
-            actions: [
-              log("claimed", (disk) => {
-                const { from, request } = first(disk);
-                const fencing = disk.rules[FENCING] !== false;
-                return request.type === "Claim"
-                  ? { by: from, epoch: request.epoch, fencing }
-                  : null;
-              }),
-              log("stored", (disk) => {
-                const write = writing(disk);
-                return write?.lost === null ? write.about : null;
-              }),
-              log("overwrote", (disk) => {
-                const write = writing(disk);
-                if (!write?.lost) return null;
-                const { client, op, writer } = write.lost;
-                return { ...write.about, whose: client, lost: op, of: writer };
-              }),
-              assign((disk) => served(disk, first(disk))),
-              persist(({ highest, blocks, overwritten }): Disk => ({
-                highest,
-                blocks,
-                overwritten,
-              })),
-              send((disk) => ({ to: first(disk).from, message: answerTo(disk, first(disk)) })),
-              dequeue,
-            ],
-          },
+          { guard: "is from an older epoch", target: "idle", actions: reject },
+          { target: "idle", actions: serve },
         ],
       },
     },

@@ -1,6 +1,6 @@
 /**
- * What fenced failover promises: of all servers that believe to be primary at most one changes anything, and no acknowledged write is
- * lost. What believes and what takes effect are two things: the disk alone tells the second.
+ * The guarantees of fenced failover. Several servers can act as the primary, but only one at a time changes the
+ * disk, and no acknowledged write is lost.
  */
 import {
   defineChecks,
@@ -19,7 +19,7 @@ const { defineInvariant } = defineChecks<typeof logEvents>();
 
 // ── One effective primary ─────────────────────────────────────────────────────────────────────────────────────
 
-/** Something that the disk took from a server. */
+/** A claim or write that the disk accepted. */
 interface Taken {
   readonly by: NodeId;
   readonly epoch: Epoch;
@@ -27,9 +27,9 @@ interface Taken {
 }
 
 interface Effects {
-  /** Whose writes took effect first in each epoch. */
+  /** The first server to write in each epoch. */
   readonly writers: ReadonlyMap<Epoch, Taken>;
-  /** The newest epoch that anybody has claimed. */
+  /** The claim with the highest epoch. */
   readonly newest: Taken | null;
 }
 
@@ -70,7 +70,7 @@ const oneEffectivePrimary = defineInvariant<Effects>({
 
 // ── No acknowledged write is lost ─────────────────────────────────────────────────────────────────────────────
 
-/** A write that its client was told is done. */
+/** A write whose client received an acknowledgment. */
 interface Acknowledged {
   readonly client: NodeId;
   readonly op: number;

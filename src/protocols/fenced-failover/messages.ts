@@ -1,17 +1,20 @@
-/** What servers say to each other and to the disk that they share. Every request to the disk bears the epoch of its sender: its fencing token. */
+/**
+ * The messages among the servers and their shared disk. Every disk request carries its sender's epoch as a fencing
+ * token.
+ */
 import type { ClientReply, ClientRequest, NodeId } from "#sdk";
 
-/** Counts the primaries. The first is 1. */
+/** Numbers the primaries, starting at 1. */
 export type Epoch = number;
 
-/** Whose operation something is about, and the epoch of the primary that took it. */
+/** Identifies a client's operation and the epoch of the primary that accepted it. */
 interface Ticket {
   readonly epoch: Epoch;
   readonly client: NodeId;
   readonly op: number;
 }
 
-/** A write, as it stands on the disk. */
+/** A write that's stored on the disk. */
 export interface Entry extends Ticket {
   /** The server that wrote it there. */
   readonly writer: NodeId;
@@ -19,16 +22,16 @@ export interface Entry extends Ticket {
   readonly value: unknown;
 }
 
-/** The disk's contents from the first block on; null where nothing has been written. */
+/** The disk's blocks, in order. An unwritten block is null. */
 export type Blocks = readonly (Entry | null)[];
 
-/** “I am primary, and I am here.” */
+/** Tells the standbys that the primary is running. */
 export interface Heartbeat {
   readonly type: "Heartbeat";
   readonly epoch: Epoch;
 }
 
-/** “I hear no primary. May I be that of this epoch?” */
+/** Asks for a vote to become the primary for this epoch. */
 export interface VoteRequest {
   readonly type: "VoteRequest";
   readonly epoch: Epoch;
@@ -39,17 +42,17 @@ export interface Vote {
   readonly epoch: Epoch;
 }
 
-/** “No”: I hear one, or I have voted in this epoch or a later one. */
+/** Refuses a vote, because the sender hears a primary or has already voted in this epoch or a later one. */
 export interface NoVote {
   readonly type: "NoVote";
   readonly epoch: Epoch;
-  /** The latest epoch in which the one who refuses has voted. */
+  /** The latest epoch in which the sender voted. */
   readonly voted: Epoch;
-  /** The primary that it hears; null when it hears none. */
+  /** The primary that the sender hears, if any. */
   readonly hears: NodeId | null;
 }
 
-/** To the disk: “From now on my epoch counts. What do you hold?” */
+/** Tells the disk about a new epoch and asks for its contents. */
 export interface Claim {
   readonly type: "Claim";
   readonly epoch: Epoch;
@@ -61,7 +64,7 @@ export interface Claimed {
   readonly blocks: Blocks;
 }
 
-/** “Write this into that block”, counted from 0. */
+/** Writes a value to a block. Blocks are numbered from 0. */
 export interface Write extends Ticket {
   readonly type: "Write";
   readonly block: number;
@@ -83,7 +86,7 @@ export interface Value extends Ticket {
   readonly value: unknown;
 }
 
-/** “Your epoch is over: I have seen a higher one.” */
+/** Rejects a request because the disk has seen a higher epoch. */
 export interface Fenced {
   readonly type: "Fenced";
   /** The epoch that was refused. */

@@ -1,4 +1,4 @@
-/** How many believe to be primary, how long there was none, what fencing has kept out, and what was lost. */
+/** Counts acting primaries, time without a primary, fenced requests, and overwritten blocks. */
 import {
   defineChecks,
   errorCount,
@@ -8,42 +8,47 @@ import {
   type NodeId,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { believers, SERVER } from "./selectors.ts";
+import { actingPrimaries, SERVER } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
 interface Primaries {
   readonly now: readonly NodeId[];
-  /** Since when nobody has believed it; null while somebody does, or did not yet. */
-  readonly nobody: Micros | null;
+  /** When the last primary stopped, or null if there is a primary or there hasn't been one yet. */
+  readonly vacantSince: Micros | null;
   readonly longest: Micros | null;
 }
 
-/** Servers that believe to be primary, and the time without any. */
+/** Tracks the acting primaries and the time without one. */
 export const primaries = defineMetric<Primaries>({
   id: "crowns",
-  start: () => ({ now: [], nobody: null, longest: null }),
+  start: () => ({ now: [], vacantSince: null, longest: null }),
   step(state, step, world) {
     let next = state;
     if (step.node?.spec.kind === SERVER) {
-      const now = believers(world).map(({ id }) => id);
+      const now = actingPrimaries(world).map(({ id }) => id);
       if (now.join() !== state.now.join()) next = { ...next, now };
     }
-    if (next.now.length === 0 && state.now.length > 0) next = { ...next, nobody: world.time };
-    else if (next.now.length > 0 && state.nobody !== null)
-      next = { ...next, nobody: null, longest: world.time - state.nobody };
+    if (next.now.length === 0 && state.now.length > 0) next = { ...next, vacantSince: world.time };
+    else if (next.now.length > 0 && state.vacantSince !== null)
+      next = { ...next, vacantSince: null, longest: world.time - state.vacantSince };
     // The page reads a metric again only when its state changes, and the time without a primary keeps growing.
-    return next.nobody === null ? next : { ...next };
+    return next.vacantSince === null ? next : { ...next };
   },
-  read: ({ now, nobody, longest }, { time }) => [
-    metricValue("believers", "believe to be primary", now.length, {
+  read: ({ now, vacantSince, longest }, { time }) => [
+    metricValue("believers", "acting primaries", now.length, {
       kind: "current",
       tone: now.length === 1 ? "good" : "bad",
       ...(now.length > 1 ? { nodes: now } : {}),
     }),
-    durationValue("vacancy", "without a primary", nobody === null ? longest : time - nobody, {
-      ...(nobody !== null && { kind: "current", tone: "bad" }),
-    }),
+    durationValue(
+      "vacancy",
+      "without a primary",
+      vacantSince === null ? longest : time - vacantSince,
+      {
+        ...(vacantSince !== null && { kind: "current", tone: "bad" }),
+      },
+    ),
   ],
 });
 
@@ -52,7 +57,7 @@ interface Rejections {
   readonly overwritten: number;
 }
 
-/** What the disk has refused, and what has been written over. */
+/** Counts rejected requests and overwritten blocks. */
 export const rejections = defineMetric<Rejections>({
   id: "refusals",
   start: () => ({ refused: 0, overwritten: 0 }),
@@ -63,7 +68,15 @@ export const rejections = defineMetric<Rejections>({
     },
   },
   read: ({ refused, overwritten }) => [
-    metricValue("refused", "refused by the disk", refused),
-    errorCount("overwritten", "written over", overwritten),
+    metricValue("refused", "fenced requests", refused),
+    errorCount("overwritten", "blocks overwritten", overwritten),
   ],
+});
+
+/** Counts the takeovers after the initial primary. */
+export const failovers = defineMetric<number>({
+  id: "failovers",
+  start: () => 0,
+  on: { log: { "took-over": (count, { epoch }) => (epoch > 1 ? count + 1 : count) } },
+  read: (count) => [metricValue("failovers", "failovers", count)],
 });

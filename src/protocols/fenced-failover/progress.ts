@@ -9,7 +9,7 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { believers, DISK, SERVER } from "./selectors.ts";
+import { actingPrimaries, DISK, SERVER } from "./selectors.ts";
 import { MAJORITY } from "./state.ts";
 
 /** With longer delays, a vote or a claim of the disk can time out before its answer arrives. */
@@ -47,7 +47,7 @@ export function progressFault(world: World, client: NodeId): string | null {
   const diskFault = nodeFault(world, disk);
   if (diskFault !== null) return diskFault;
   const servers = serversIn(world);
-  const primary = believers(world).find(({ id }) => world.node(id).status === "up")?.id;
+  const primary = actingPrimaries(world).find(({ id }) => world.node(id).status === "up")?.id;
   if (primary !== undefined) {
     const clientFault = nodeFault(world, primary) ?? linkFault(world, client, primary, LIMITS);
     const fault = clientFault ?? linkFault(world, primary, disk, LIMITS);

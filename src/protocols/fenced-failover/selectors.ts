@@ -1,4 +1,4 @@
-/** Servers and their disk as an onlooker sees them: for what is checked and measured, and for set-ups that begin at a present state. */
+/** Reads the state of the servers and the disk from the world, for invariants, metrics, and presets. */
 import { nodeSelectors, type NodeId, type World } from "#sdk";
 import type { DiskContext } from "./disk.ts";
 import type { Blocks, Epoch } from "./messages.ts";
@@ -7,21 +7,21 @@ import type { ServerContext } from "./state.ts";
 export const SERVER = "server";
 export const DISK = "disk";
 
-/** A running server's state; null for others and while it is down. */
+/** Returns a running server's context, or null for any other node. */
 export const serverIn = nodeSelectors<ServerContext>(SERVER).getContext;
 
-/** What the disk holds, also while it is down. */
+/** Returns the disk's blocks, even while it's down. */
 export function blocksOf(world: World): Blocks {
   return (nodeSelectors(DISK).one(world).disk as Partial<DiskContext>).blocks ?? [];
 }
 
-/** A node that believes to be primary, with the epoch of each; the newest first. */
-export interface Believer {
+/** A server that's acting as the primary, and its epoch. */
+export interface ActingPrimary {
   readonly id: NodeId;
   readonly epoch: Epoch;
 }
 
-export function believers(world: World): readonly Believer[] {
+export function actingPrimaries(world: World): readonly ActingPrimary[] {
   return world.nodes
     .flatMap((node) => {
       const server = serverIn(node);

@@ -1,20 +1,21 @@
 /**
- * Automatic failover over a shared disk, a server. One of three is primary: it alone uses the disk, serves the clients and beats the
- * drum. The others stand by. A server that hears no drum for a while asks the others for their votes; with more than half it claims the disk
- * and is primary of a new epoch. A server votes once in an epoch and not while it hears a primary, so an epoch belongs to
- * one (majority). That makes nobody stop who is primary already: a pause or a cut, and there are two that believe it. So each
- * request to the disk bears its epoch, and the disk refuses older ones (fencing; Burrows 2006, Kleppmann 2016).
+ * A server in automatic failover over a shared disk. The primary uses the disk, serves clients, and sends heartbeats. A
+ * standby that stops hearing them asks for votes, and with a majority it claims the disk for a new epoch. A server votes
+ * once per epoch and never while it hears a primary, so each epoch has one primary. That doesn't stop an old primary
+ * that was paused or cut off, so every disk request carries its epoch, and the disk rejects older ones (fencing; Burrows
+ * 2006, Kleppmann 2016).
  *
- * A primary numbers the disk's blocks by itself, from what it read when it claimed the disk, as a file system does that is mounted once.
- * Two that do so write over each other. This variant: a primary that the disk does not answer resigns; a tie within an epoch, which
- * the rules exclude, goes to the lower name.
+ * Like a single-host file system, a primary allocates blocks based on what it read when it claimed the disk, so two
+ * primaries overwrite each other. In this variant, a primary resigns if the disk doesn't respond. If the majority rule
+ * is off and two primaries share an epoch, the one with the lower ID wins.
  */
 import {
   between,
-  listProtocol,
+  protocol,
   type ClientReply,
   type ClientRequest,
   type NodeId,
+  type ProtocolNode,
   type Received,
 } from "#sdk";
 import type {
@@ -32,33 +33,38 @@ import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { heardBy, findWrite, MAJORITY, type ServerContext } from "./state.ts";
 
-const builder = listProtocol<ServerContext, typeof logEvents, FailoverMessage>()({
+const { machine, action, restartTimer } = protocol<
+  FailoverMessage,
+  typeof logEvents,
+  ServerContext
+>()({
+  initialContext: state.startServer,
+  durable: ["epoch", "voted"],
   guards: {
-    "begins here": ({ begins }) => begins,
-    "majority: may not decide alone": ({ rules }) => rules[MAJORITY] !== false,
-    "majority: more than half": state.hasMajority,
-    "is of a newer epoch, and no primary is heard": (server, request: Received<VoteRequest>) =>
+    "is the initial primary": ({ begins }) => begins,
+    "needs a majority": ({ rules }) => rules[MAJORITY] !== false,
+    "has a majority": state.hasMajority,
+    "can grant the vote": (server, request: Received<VoteRequest>) =>
       state.grants(server, request, request.monotonic, false),
-    "is a repeated candidacy that it grants": (server, request: Received<VoteRequest>) =>
+    "can vote for this candidate again": (server, request: Received<VoteRequest>) =>
       server.backed.includes(request.from) &&
       state.grants(server, request, request.monotonic, false),
-    "somebody hears a primary": ({ objection }) => objection,
+    "a peer hears a primary": ({ objection }) => objection,
     "is for this candidacy": ({ candidacy }, { epoch }: Vote | NoVote | Claimed | Fenced) =>
       epoch === candidacy,
-    "is of no older epoch": (server, { epoch }: Heartbeat) => epoch >= server.epoch,
-    "is of no older epoch than its own candidacy": ({ candidacy }, { epoch }: Heartbeat) =>
-      epoch >= candidacy,
-    "is of a newer epoch": (server, { epoch }: Heartbeat) => epoch > server.epoch,
-    "is of this epoch, by a lower name": (server, { epoch, from }: Received<Heartbeat>) =>
+    "isn't from an older epoch": (server, { epoch }: Heartbeat) => epoch >= server.epoch,
+    "isn't older than this candidacy": ({ candidacy }, { epoch }: Heartbeat) => epoch >= candidacy,
+    "is from a newer epoch": (server, { epoch }: Heartbeat) => epoch > server.epoch,
+    "is from this epoch and a lower ID": (server, { epoch, from }: Received<Heartbeat>) =>
       epoch === server.epoch && from < server.id,
-    "is of this epoch": (server, { epoch }: Written | Value | Fenced) => epoch === server.epoch,
+    "is from this epoch": (server, { epoch }: Written | Value | Fenced) => epoch === server.epoch,
     "is read or write": (_, { operation: { f } }: ClientRequest) => f === "read" || f === "write",
-    "is under way": (server, { from, op }: Received<ClientRequest>) =>
+    "is in progress": (server, { from, op }: Received<ClientRequest>) =>
       findWrite(server, from, op) === "pending",
-    "has been done": (server, { from, op }: Received<ClientRequest>) =>
+    "is already done": (server, { from, op }: Received<ClientRequest>) =>
       findWrite(server, from, op) === "done",
-    "waits for the disk": ({ pending }) => pending.length > 0,
-    "waits for nothing": ({ pending }) => pending.length === 0,
+    "has pending requests": ({ pending }) => pending.length > 0,
+    "has no pending requests": ({ pending }) => pending.length === 0,
   },
   delays: {
     silence: state.electionTimeout,
@@ -69,207 +75,186 @@ const builder = listProtocol<ServerContext, typeof logEvents, FailoverMessage>()
     patience: ({ config }) => config.timeout,
   },
 });
-const { broadcast, assign, log, reply, restart, send, sendEach } = builder;
 
-const persist = builder.persist(state.serverDisk);
-const sendHeartbeats = broadcast(({ peers, epoch }) => ({
-  to: peers,
-  message: { type: "Heartbeat", epoch },
-}));
+type Server = ProtocolNode<FailoverMessage, typeof logEvents, ServerContext>;
 
-const replyTo = (to: NodeId, op: number, reply: Partial<ClientReply>) => ({
-  to,
-  message: {
-    type: "ClientReply",
-    op,
-    ok: true,
-    value: null,
-    leader: null,
-    ...reply,
-  } satisfies ClientReply,
+function replyTo(node: Server, client: NodeId, op: number, reply: Partial<ClientReply>): void {
+  node.send(client, { type: "ClientReply", op, ok: true, value: null, leader: null, ...reply });
+}
+
+const redirect = action((node, { from, op }: Received<ClientRequest>) =>
+  replyTo(node, from, op, { ok: false, leader: node.context.leader }),
+);
+
+const vote = action((node, { from, epoch }: Received<VoteRequest>) => {
+  node.assign({ voted: epoch });
+  node.reply({ type: "Vote", epoch });
+  node.log("voted", { for: from, epoch });
 });
-const redirectToLeader = send(({ leader }, { from, op }: Received<ClientRequest>) =>
-  replyTo(from, op, { ok: false, leader }),
+
+/** Remembers the candidate and gives it time to use the vote. */
+const backCandidate = action((node, { from }: Received<VoteRequest>) => {
+  node.assign({ backed: [...node.context.backed, from] });
+  node.restartTimer("silence");
+});
+
+const refuseVote = (isPrimary: boolean) =>
+  action((node, { from, epoch }: Received<VoteRequest>) => {
+    const { voted } = node.context;
+    const hears = heardBy(node.context, node.monotonic, isPrimary);
+    node.reply({ type: "NoVote", epoch, voted, hears });
+    node.log("refused-vote", { for: from, epoch, voted, hears: hears ?? "" });
+  });
+
+const follow = action((node, heartbeat: Received<Heartbeat>) =>
+  node.assign(state.follow(heartbeat.from, heartbeat, node.monotonic)),
 );
 
-const vote = [
-  assign((_, { epoch }: VoteRequest) => ({ voted: epoch })),
-  persist,
-  reply((_, { epoch }: VoteRequest) => ({ type: "Vote", epoch })),
-  log("voted", (_, { from, epoch }: Received<VoteRequest>) => ({ for: from, epoch })),
-];
+const logTimeout = action((node) => {
+  const { leader, epoch } = node.context;
+  node.log("hears-nobody", { leader: leader ?? "", epoch });
+});
 
-const refuseVote = (isPrimary: boolean) => [
-  reply((server, { epoch, monotonic }: Received<VoteRequest>) => ({
-    type: "NoVote",
-    epoch,
-    voted: server.voted,
-    hears: heardBy(server, monotonic, isPrimary),
-  })),
-  log("refused-vote", (server, { from, epoch, monotonic }: Received<VoteRequest>) => ({
-    for: from,
-    epoch,
-    voted: server.voted,
-    hears: heardBy(server, monotonic, isPrimary) ?? "",
-  })),
-];
+const startCandidacy = action((node) => node.assign(state.startCandidacy(node.context)));
 
-const follow = assign((_, heartbeat: Received<Heartbeat>) =>
-  state.follow(heartbeat.from, heartbeat, heartbeat.monotonic),
+const logTakeover = action((node) =>
+  node.log("takes-over-alone", { epoch: node.context.candidacy }),
 );
-const stepDown = assign((server, { highest }: Fenced) => state.stepDown(server, highest));
 
-/** Comes before it stands: while it still knows whom it has missed. */
-const missPrimary = [
-  log("hears-nobody", ({ leader, epoch }) => ({ leader: leader ?? "", epoch })),
-  assign(state.startCandidacy),
-  persist,
-];
+const requestVotes = action((node) => {
+  const { candidacy: epoch, peers } = node.context;
+  node.log("asks-for-votes", { epoch, peers });
+  node.send(peers, { type: "VoteRequest", epoch });
+});
 
-const giveWay = {
-  target: "standby",
-  actions: [
-    log("gives-way", (server, { from, epoch }: Received<Heartbeat>) => ({
-      to: from,
-      epoch: server.epoch,
-      newer: epoch,
-    })),
-    follow,
-    persist,
-  ],
-};
+const countVote = action((node, { from }: Received<Vote>) => {
+  const { votes } = node.context;
+  if (!votes.includes(from)) node.assign({ votes: [...votes, from] });
+});
 
-/** The disk has answered a request: its client is told. */
-const settle = [
-  send(({ id, pending }, { client, op, ...answer }: Written | Value) =>
-    pending.some((entry) => entry.client === client && entry.op === op)
-      ? replyTo(client, op, {
-          leader: id,
-          ...(answer.type === "Value" ? { value: answer.value } : {}),
-        })
-      : null,
-  ),
-  assign((server, { client, op }: Written | Value) => state.settle(server, client, op)),
-  restart("patience"),
-];
+const recordRefusal = action((node, { voted, hears }: NoVote) =>
+  node.assign({
+    voted: Math.max(node.context.voted, voted),
+    objection: node.context.objection || hears !== null,
+  }),
+);
 
-/** A server. `config` of its node is {@link import("./state.ts").ServerConfig}. */
-export const server = builder.machine({
+const logMajority = action((node) =>
+  node.log("won-majority", { epoch: node.context.candidacy, votes: node.context.votes }),
+);
+
+const claimDisk = action((node) =>
+  node.send(node.context.disk, { type: "Claim", epoch: node.context.candidacy }),
+);
+
+const becomePrimary = action((node, { blocks }: Claimed) => {
+  node.assign(state.becomePrimary(node.context, blocks));
+  node.log("took-over", { epoch: node.context.epoch, blocks: blocks.length });
+});
+
+const sendHeartbeats = action((node) =>
+  node.send(node.context.peers, { type: "Heartbeat", epoch: node.context.epoch }),
+);
+
+const confirmAgain = action((node, { from, op }: Received<ClientRequest>) =>
+  replyTo(node, from, op, { leader: node.context.id }),
+);
+
+const forwardToDisk = action((node, request: Received<ClientRequest>) => {
+  node.assign(state.accept(node.context, request.from, request));
+  node.send(node.context.disk, node.context.pending.at(-1)!.request);
+});
+
+const resendToDisk = action((node) => {
+  for (const { request } of node.context.pending) node.send(node.context.disk, request);
+  node.restartTimer("resendInterval");
+});
+
+/** Passes the disk's reply on to the client. */
+const answerClient = action((node, answer: Written | Value) => {
+  const { client, op } = answer;
+  const { id, pending } = node.context;
+  if (pending.some((entry) => entry.client === client && entry.op === op))
+    replyTo(node, client, op, {
+      leader: id,
+      ...(answer.type === "Value" && { value: answer.value }),
+    });
+  node.assign(state.settle(node.context, client, op));
+  node.restartTimer("patience");
+});
+
+const logFenced = action((node, { highest }: Fenced) =>
+  node.log("fenced-off", { epoch: node.context.epoch, highest }),
+);
+
+const stepDown = action((node, { highest }: Fenced) =>
+  node.assign(state.stepDown(node.context, highest)),
+);
+
+const resign = action((node) => {
+  node.log("resigned", { epoch: node.context.epoch });
+  node.assign(state.stepDown(node.context, 0));
+});
+
+const logYield = action((node, { from, epoch }: Received<Heartbeat>) =>
+  node.log("gives-way", { to: from, epoch: node.context.epoch, newer: epoch }),
+);
+
+/** A server. Its node's `config` is a {@link import("./state.ts").ServerConfig}. */
+export const server = machine({
   id: "server",
-  context: ({ input }) => state.startServer(input),
   initial: "starting",
   on: {
-    ClientRequest: { actions: redirectToLeader },
+    ClientRequest: { actions: redirect },
     VoteRequest: [
-      // A candidate that can't receive asks again and again. If each vote restarted the timer, nobody else would ever run.
-      { guard: "is a repeated candidacy that it grants", actions: vote },
-      {
-        guard: "is of a newer epoch, and no primary is heard",
-        actions: [
-          ...vote,
-          assign(({ backed }, { from }) => ({ backed: [...backed, from] })),
-          // The candidate is given time to use the vote.
-          restart("silence"),
-        ],
-      },
+      // A candidate that can't receive keeps asking. If each vote restarted the timer, no other server would ever run.
+      { guard: "can vote for this candidate again", actions: vote },
+      { guard: "can grant the vote", actions: [vote, backCandidate] },
       { actions: refuseVote(false) },
     ],
   },
   states: {
     starting: {
-      entry: persist,
-      always: [{ guard: "begins here", target: "claiming" }, { target: "standby" }],
+      entry: action((node) => node.persist()),
+      always: [{ guard: "is the initial primary", target: "claiming" }, { target: "standby" }],
     },
     standby: {
       on: {
-        Heartbeat: [
-          { guard: "is of a newer epoch", actions: [follow, persist, restart("silence")] },
-          { guard: "is of no older epoch", actions: [follow, restart("silence")] },
-        ],
+        Heartbeat: {
+          guard: "isn't from an older epoch",
+          actions: [follow, restartTimer("silence")],
+        },
       },
       after: {
         silence: [
-          { guard: "majority: may not decide alone", target: "asking", actions: missPrimary },
-          {
-            target: "claiming",
-            actions: [
-              ...missPrimary,
-              log("takes-over-alone", ({ candidacy }) => ({ epoch: candidacy })),
-            ],
-          },
+          { guard: "needs a majority", target: "asking", actions: [logTimeout, startCandidacy] },
+          { target: "claiming", actions: [logTimeout, startCandidacy, logTakeover] },
         ],
       },
     },
     asking: {
-      entry: [
-        log("asks-for-votes", ({ candidacy, peers }) => ({ epoch: candidacy, peers })),
-        broadcast(({ peers, candidacy }) => ({
-          to: peers,
-          message: { type: "VoteRequest", epoch: candidacy },
-        })),
-      ],
-      always: {
-        guard: "majority: more than half",
-        target: "claiming",
-        actions: log("won-majority", ({ candidacy, votes }) => ({ epoch: candidacy, votes })),
-      },
+      entry: requestVotes,
+      always: { guard: "has a majority", target: "claiming", actions: logMajority },
       on: {
-        Heartbeat: {
-          guard: "is of no older epoch",
-          target: "standby",
-          actions: [follow, persist],
-        },
-        Vote: {
-          guard: "is for this candidacy",
-          actions: assign(({ votes }, { from }) =>
-            votes.includes(from) ? {} : { votes: [...votes, from] },
-          ),
-        },
-        NoVote: {
-          guard: "is for this candidacy",
-          actions: [
-            assign((server, { voted, hears }: NoVote) => ({
-              voted: Math.max(server.voted, voted),
-              objection: server.objection || hears !== null,
-            })),
-            persist,
-          ],
-        },
+        Heartbeat: { guard: "isn't from an older epoch", target: "standby", actions: follow },
+        Vote: { guard: "is for this candidacy", actions: countVote },
+        NoVote: { guard: "is for this candidacy", actions: recordRefusal },
       },
       after: {
         voteTimeout: [
-          { guard: "somebody hears a primary", target: "standby" },
-          // Nobody had enough votes: the next epoch, and not all at once.
-          { target: "asking", reenter: true, actions: [assign(state.startCandidacy), persist] },
+          { guard: "a peer hears a primary", target: "standby" },
+          // No candidate won, so try again in the next epoch. The random timeout keeps candidates from colliding.
+          { target: "asking", reenter: true, actions: startCandidacy },
         ],
       },
     },
     claiming: {
-      entry: send(({ disk, candidacy }) => ({
-        to: disk,
-        message: { type: "Claim", epoch: candidacy },
-      })),
+      entry: claimDisk,
       on: {
-        // An older primary is shut out by this very claim.
-        Heartbeat: {
-          guard: "is of no older epoch than its own candidacy",
-          target: "standby",
-          actions: [follow, persist],
-        },
-        Claimed: {
-          guard: "is for this candidacy",
-          target: "primary",
-          actions: [
-            assign((server, { blocks }: Claimed) => state.becomePrimary(server, blocks)),
-            persist,
-            log("took-over", ({ epoch, blocks }) => ({ epoch, blocks: blocks.length })),
-          ],
-        },
-        Fenced: {
-          guard: "is for this candidacy",
-          target: "standby",
-          actions: [stepDown, persist],
-        },
+        // Heartbeats from an older primary are ignored, because this claim will fence it.
+        Heartbeat: { guard: "isn't older than this candidacy", target: "standby", actions: follow },
+        Claimed: { guard: "is for this candidacy", target: "primary", actions: becomePrimary },
+        Fenced: { guard: "is for this candidacy", target: "standby", actions: stepDown },
       },
       after: { voteTimeout: "standby" },
     },
@@ -279,58 +264,33 @@ export const server = builder.machine({
       on: {
         VoteRequest: { actions: refuseVote(true) },
         Heartbeat: [
-          { guard: "is of a newer epoch", ...giveWay },
-          { guard: "is of this epoch, by a lower name", ...giveWay },
+          { guard: "is from a newer epoch", target: "standby", actions: [logYield, follow] },
+          {
+            guard: "is from this epoch and a lower ID",
+            target: "standby",
+            actions: [logYield, follow],
+          },
         ],
         ClientRequest: [
-          { guard: "is under way" },
-          {
-            guard: "has been done",
-            actions: send(({ id }, { from, op }) => replyTo(from, op, { leader: id })),
-          },
-          {
-            guard: "is read or write",
-            actions: [
-              assign((server, request) => state.accept(server, request.from, request)),
-              send(({ disk, pending }) => ({ to: disk, message: pending.at(-1)!.request })),
-            ],
-          },
-          { actions: redirectToLeader },
+          { guard: "is in progress" },
+          { guard: "is already done", actions: confirmAgain },
+          { guard: "is read or write", actions: forwardToDisk },
+          { actions: redirect },
         ],
-        Written: { guard: "is of this epoch", actions: settle },
-        Value: { guard: "is of this epoch", actions: settle },
-        Fenced: {
-          guard: "is of this epoch",
-          target: "standby",
-          actions: [
-            log("fenced-off", ({ epoch }, { highest }: Fenced) => ({ epoch, highest })),
-            stepDown,
-            persist,
-          ],
-        },
+        Written: { guard: "is from this epoch", actions: answerClient },
+        Value: { guard: "is from this epoch", actions: answerClient },
+        Fenced: { guard: "is from this epoch", target: "standby", actions: [logFenced, stepDown] },
       },
-      after: { heartbeatInterval: { actions: [sendHeartbeats, restart("heartbeatInterval")] } },
+      after: {
+        heartbeatInterval: { actions: [sendHeartbeats, restartTimer("heartbeatInterval")] },
+      },
       states: {
-        serving: { always: { guard: "waits for the disk", target: "waiting" } },
+        serving: { always: { guard: "has pending requests", target: "waiting" } },
         waiting: {
-          always: { guard: "waits for nothing", target: "serving" },
+          always: { guard: "has no pending requests", target: "serving" },
           after: {
-            resendInterval: {
-              actions: [
-                sendEach(({ disk, pending }) =>
-                  pending.map(({ request }) => ({ to: disk, message: request })),
-                ),
-                restart("resendInterval"),
-              ],
-            },
-            patience: {
-              target: "#server.standby",
-              actions: [
-                log("resigned", ({ epoch }) => ({ epoch })),
-                assign((server) => state.stepDown(server, 0)),
-                persist,
-              ],
-            },
+            resendInterval: { actions: resendToDisk },
+            patience: { target: "#server.standby", actions: resign },
           },
         },
       },

@@ -1,4 +1,4 @@
-/** The disk, votes and the primary’s own count of blocks: the pure parts, in examples and under random order. */
+/** Tests the pure functions for the disk, voting, and block allocation. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -73,7 +73,7 @@ describe("the disk", () => {
     );
   });
 
-  test("without it serves everybody, and counts what is written over", () => {
+  test("serves every epoch without fencing, and counts overwrites", () => {
     fc.assert(
       fc.property(fc.array(request, { maxLength: 30 }), (requests) => {
         let disk: DiskContext = { ...EMPTY, rules: { fencing: false } };
@@ -88,7 +88,7 @@ describe("the disk", () => {
     );
   });
 
-  test("takes the same write twice as once", () => {
+  test("applies a duplicate write once", () => {
     fc.assert(
       fc.property(fc.array(request, { maxLength: 12 }), request, (before, queued) => {
         let disk = EMPTY;
@@ -99,7 +99,7 @@ describe("the disk", () => {
     );
   });
 
-  test("leaves a gap where a write has not come", () => {
+  test("leaves a gap for a write that hasn’t arrived", () => {
     const queued: Queued = {
       from: "n1",
       request: { type: "Write", epoch: 1, block: 2, client: "c1", op: 1, key: "x", value: 7 },
@@ -171,7 +171,7 @@ describe("votes", () => {
     );
   });
 
-  test("none while a primary is heard, or by one", () => {
+  test("a server doesn’t vote while it is the primary or hears one", () => {
     const voteRequest = { type: "VoteRequest", epoch: 5 } as const;
     const hearing = serverOf("n3", follow("n1", { type: "Heartbeat", epoch: 1 }, 400_000));
     expect(grants(hearing, voteRequest, 1_300_000, false)).toBe(false);
@@ -183,7 +183,7 @@ describe("votes", () => {
     expect(grants(serverOf("n3", { voted: 5 }), voteRequest, 9_000_000, false)).toBe(false);
   });
 
-  test("silence lasts as long as the knob says, and by chance up to twice that", () => {
+  test("the timeout is between one and two times the setting", () => {
     fc.assert(
       fc.property(fc.nat(0xffff_ffff), (random) => {
         const length = electionTimeout(serverOf("n2"), random);
@@ -193,7 +193,7 @@ describe("votes", () => {
   });
 });
 
-test("a primary writes behind what it has read, and each request once", () => {
+test("a primary appends after the blocks that it read, once per request", () => {
   let primary = serverOf("n2", { candidacy: 2 });
   primary = { ...primary, ...becomePrimary(primary, [null]) };
   const write = { type: "ClientRequest", op: 1, operation: { f: "write", key: "x", value: 1 } };

@@ -1,11 +1,10 @@
-/** What a server knows, and the pure functions that move it. */
+/** A server's context and the pure functions that update it. */
 import {
   between,
   majority,
   parseDuration,
   type Boot,
   type ClientRequest,
-  type Disk,
   type Micros,
   type NodeId,
   type RandomValue,
@@ -13,19 +12,19 @@ import {
 } from "#sdk";
 import type { Blocks, DiskRequest, Entry, Epoch, Heartbeat, VoteRequest } from "./messages.ts";
 
-/** Off: a server that hears no primary takes over without asking anybody. */
+/** With this rule off, a server that hears no primary takes over without a vote. */
 export const MAJORITY = "majority";
 
 /** A server's parameters. Times are local µs. */
 export interface ServerConfig {
-  /** Who claims the disk at the very beginning. */
+  /** The initial primary. */
   readonly first: NodeId;
   readonly heartbeat: Micros;
-  /** How long votes and the disk’s contents are waited for. */
+  /** How long a candidate waits for votes, or for the disk to confirm its claim. */
   readonly voteTimeout: Micros;
-  /** How often the disk is asked again. */
+  /** How often a primary resends its pending requests. */
   readonly resend: Micros;
-  /** So long a primary goes on without an answer of the disk. */
+  /** How long a primary waits for the disk before it resigns. */
   readonly timeout: Micros;
 }
 
@@ -41,29 +40,29 @@ export interface ServerContext extends Settings {
   readonly peers: readonly NodeId[];
   readonly disk: NodeId;
   readonly config: ServerConfig;
-  /** The epoch of the last primary that it has heard of, itself included. On disk. */
+  /** The epoch of the latest primary that this server knows about, which may be itself. */
   readonly epoch: Epoch;
-  /** The latest epoch in which it has voted, for itself or for another. On disk. */
+  /** The latest epoch in which this server voted, possibly for itself. */
   readonly voted: Epoch;
-  /** Who is primary of `epoch`, as far as it knows. */
+  /** The primary of `epoch`, if it's known. */
   readonly leader: NodeId | null;
-  /** When it last heard that primary, by its monotonic clock. */
+  /** When the last heartbeat arrived, on the monotonic clock. */
   readonly heard: Micros | null;
-  /** The epoch that it asks for or claims. */
+  /** The epoch that this server is running for or claiming. */
   readonly candidacy: Epoch;
   readonly votes: readonly NodeId[];
   /** The candidates that it has voted for since it last heard a primary. */
   readonly backed: readonly NodeId[];
-  /** Somebody has refused its vote because it hears a primary. */
+  /** True if a peer refused its vote because it still hears a primary. */
   readonly objection: boolean;
-  /** What a primary believes the disk to hold: what it held when it was claimed, and its own writes since. */
+  /** A primary's view of the disk: the blocks that it read when it claimed the disk, plus its own writes. */
   readonly blocks: Blocks;
   readonly pending: readonly Pending[];
-  /** It claims the disk at its first start. */
+  /** True for the initial primary at its first boot. */
   readonly begins: boolean;
 }
 
-/** What a step changes of it. */
+/** An update to the context. */
 type Change = Partial<ServerContext>;
 
 export function startServer(boot: Boot): ServerContext {
@@ -77,7 +76,7 @@ export function startServer(boot: Boot): ServerContext {
     rules: boot.settings.rules,
     parameters: boot.settings.parameters,
     epoch: epoch ?? 1,
-    // Everybody is for the first one to begin with.
+    // Every server starts out having voted for the initial primary.
     voted: voted ?? 1,
     leader: epoch === undefined ? config.first : null,
     heard: null,
@@ -91,13 +90,11 @@ export function startServer(boot: Boot): ServerContext {
   };
 }
 
-export function serverDisk({ epoch, voted }: ServerContext): Disk {
-  return { epoch, voted };
-}
+// ── Timeouts ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-// ── Silence ───────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** How long the primary may be silent: the knob's time, and by chance up to twice that, so that not all ask at once. */
+/**
+ * Returns a random timeout between one and two times the setting, so that standbys don't all run at the same time.
+ */
 export function electionTimeout({ parameters }: ServerContext, random: RandomValue): Micros {
   const least = minElectionTimeout(parameters);
   return between(random, least, 2 * least);
@@ -107,33 +104,36 @@ export function minElectionTimeout(parameters: Readonly<Record<string, string>>)
   return parseDuration(parameters["silence"] ?? "") ?? 1_200_000;
 }
 
-/** Whether it has heard a primary so recently that it would not ask itself. */
+/** Whether the last heartbeat arrived within the minimum timeout. */
 function hearsPrimary({ leader, heard, parameters }: ServerContext, now: Micros): boolean {
   return leader !== null && heard !== null && now - heard < minElectionTimeout(parameters);
 }
 
-/** What ends with an office or a candidacy. */
+/** The fields that are reset when a server's role changes. */
 const CLEARED_ROLE = { votes: [], backed: [], blocks: [], pending: [], begins: false } as const;
 
-/** A primary is heard, of this epoch or a newer one. */
+/** Records a heartbeat from the current epoch or a newer one. */
 export function follow(from: NodeId, { epoch }: Heartbeat, now: Micros): Change {
   return { ...CLEARED_ROLE, epoch, leader: from, heard: now };
 }
 
-/** Steps down without knowing who comes next. @param highest an epoch that others have begun. */
+/** Steps down without knowing the next primary. `highest` is an epoch that another server has started. */
 export function stepDown({ voted }: ServerContext, highest: Epoch): Change {
   return { ...CLEARED_ROLE, leader: null, heard: null, voted: Math.max(voted, highest) };
 }
 
 // ── Votes ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Stands for the next epoch, with its own vote. */
+/** Runs for the next epoch and votes for itself. */
 export function startCandidacy({ id, voted, epoch }: ServerContext): Change {
   const candidacy = Math.max(voted, epoch) + 1;
   return { candidacy, voted: candidacy, votes: [id], objection: false, leader: null, heard: null };
 }
 
-/** Whether it may vote so: once in an epoch, for a newer one only, and not while it hears a primary. */
+/**
+ * Whether the server can grant a vote. It votes once per epoch, only for a newer one, and never while it hears a
+ * primary.
+ */
 export function grants(
   context: ServerContext,
   { epoch }: VoteRequest,
@@ -145,7 +145,7 @@ export function grants(
   );
 }
 
-/** Whom it hears: told to a candidate that is refused a vote. */
+/** Returns the primary that this server hears, which it names when it refuses a vote. */
 export function heardBy(context: ServerContext, now: Micros, isPrimary: boolean): NodeId | null {
   if (isPrimary) return context.id;
   return hearsPrimary(context, now) ? context.leader : null;
@@ -157,12 +157,12 @@ export function hasMajority({ votes, peers }: ServerContext): boolean {
 
 // ── The primary ───────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Takes office with what the disk holds. */
+/** Becomes the primary, starting from the disk's current blocks. */
 export function becomePrimary({ id, candidacy }: ServerContext, blocks: Blocks): Change {
   return { ...CLEARED_ROLE, epoch: candidacy, leader: id, heard: null, blocks };
 }
 
-/** A write that it has done, or begun; null when this request is new to it. */
+/** Returns the status of a request that this server has seen before, or null if it's new. */
 export function findWrite(
   { blocks, pending }: ServerContext,
   client: NodeId,
@@ -172,7 +172,7 @@ export function findWrite(
   return blocks.some((entry) => entry?.client === client && entry.op === op) ? "done" : null;
 }
 
-/** Takes a request in: what is written goes into the block behind the last one that it knows of. */
+/** Accepts a request. A write goes in the block after the last one that this server knows about. */
 export function accept(
   context: ServerContext,
   client: NodeId,
@@ -191,7 +191,7 @@ export function accept(
   return { blocks: [...blocks, entry], pending: [...pending, { client, op, request }] };
 }
 
-/** The disk has answered. */
+/** Removes a request that the disk has answered. */
 export function settle({ pending }: ServerContext, client: NodeId, op: number): Change {
   return {
     pending: pending.filter((entry) => entry.client !== client || entry.op !== op),

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts: what fenced failover says and does in a few set pieces, as text that is reviewed like code. A change of behaviour
- * shows as a diff of these files; `npx vitest run <path> --update` writes them anew.
+ * Golden transcripts of fenced failover. A change in behavior shows up as a diff, and `npx vitest run <path>
+ * --update` rewrites them.
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
@@ -17,12 +17,12 @@ test.each<[string, readonly string[], number]>([
     3.2,
   ],
   [
-    "the old primary lives on and is fenced off",
+    "the old primary keeps running and is fenced",
     ["at 500ms partition n1 c1 | n2 n3 c2", "at 2s client c1 write x 1"],
     3.4,
   ],
   [
-    "without fencing two write over each other",
+    "without fencing two primaries overwrite each other",
     [
       "rule fencing off",
       "at 500ms partition n1 c1 | n2 n3 c2",
@@ -31,15 +31,19 @@ test.each<[string, readonly string[], number]>([
     ],
     3.4,
   ],
-  ["one cut and no majority is needed", ["rule majority off", "at 500ms cut n1-n2"], 2.4],
   [
-    "two of the same epoch",
+    "one cut causes a takeover without the majority rule",
+    ["rule majority off", "at 500ms cut n1-n2"],
+    2.4,
+  ],
+  [
+    "two primaries share an epoch",
     ["rule majority off", "at 500ms partition n1 | n2 | n3", "at 2.2s client c1 write x 1"],
     3.2,
   ],
   ["a minority is refused", ["at 500ms cut n1-n2"], 2.6],
   [
-    "a primary whom the disk does not hear resigns",
+    "a primary that loses the disk resigns",
     ["at 500ms cut n1-disk", "at 600ms client c1 write x 1"],
     4.2,
   ],

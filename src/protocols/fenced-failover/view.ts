@@ -1,7 +1,6 @@
-/** How servers, their disk and their messages show. An epoch has a colour: a badge, a block, a line of a primary’s own notes. */
+/** Draws the servers, the disk, and their messages. The disk shows its last blocks. */
 import {
   clientRenderer,
-  formatSeconds,
   formatValue,
   inMemory,
   createLegend,
@@ -16,6 +15,7 @@ import {
   type NodeRenderer,
   type NodeView,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import { FENCING, type DiskContext } from "./disk.ts";
 import { diskHelp, help, logEvents } from "./text.ts";
@@ -35,8 +35,8 @@ const messages: MessageStyles<FailoverMessage> = {
   VoteRequest: {
     glyph: "triangle",
     tone: "candidate",
-    label: ({ epoch }) => `your vote for e${epoch}?`,
-    legend: "your vote?",
+    label: ({ epoch }) => `vote for e${epoch}?`,
+    legend: "vote request",
   },
   Vote: {
     glyph: "circle",
@@ -56,11 +56,12 @@ const messages: MessageStyles<FailoverMessage> = {
     label: ({ epoch }) => `Claim e${epoch}`,
     legend: "Claim",
   },
-  Claimed: { glyph: "star", tone: "plain", label: ({ epoch }) => `e${epoch} counts` },
+  Claimed: { glyph: "star", tone: "plain", label: ({ epoch }) => `e${epoch} accepted` },
   Write: {
     glyph: "square",
     tone: "leader",
     label: ({ epoch, block, value }) => `e${epoch}, block ${block + 1}: ${formatValue(value)}`,
+    varies: ({ value }) => ({ value: formatValue(value) }),
     legend: "write a block",
   },
   Written: { glyph: "circle", tone: "plain", label: "written" },
@@ -69,8 +70,8 @@ const messages: MessageStyles<FailoverMessage> = {
   Fenced: {
     glyph: "cross",
     tone: "traitor",
-    label: ({ highest }) => `refused: e${highest} has begun`,
-    legend: "refused by the disk",
+    label: ({ highest }) => `rejected: need e${highest}`,
+    legend: "rejected by the disk",
   },
 };
 
@@ -78,7 +79,7 @@ const viewMessage = createMessageRenderer(messages);
 
 // ── Epochs and blocks ─────────────────────────────────────────────────────────────────────────────────────────
 
-/** How many blocks are shown. */
+/** How many blocks the state table lists. */
 const SHOWN = 10;
 
 function epochBadge(epoch: Epoch): Badge {
@@ -107,7 +108,7 @@ function cellsOf(
       column,
       epoch,
       settled: !pending.includes(`${client} ${op}`),
-      title: conflict ? `${what}, over something else` : what,
+      title: conflict ? `${what} (overwrote another write)` : what,
       ...(conflict ? { conflict: true } : {}),
     };
   });
@@ -120,7 +121,7 @@ const primary = { role: "primary", tone: "leader", shape: "hexagon", isLeader: t
 const standby = { role: "standby", tone: "follower", shape: "circle", ring: "silence" } as const;
 
 const serverStyles = {
-  primary: { ...primary, legend: "believes to be primary" },
+  primary: { ...primary, legend: "acting primary" },
   "primary.serving": primary,
   "primary.waiting": primary,
   starting: standby,
@@ -130,14 +131,14 @@ const serverStyles = {
     tone: "candidate",
     shape: "dashed",
     ring: "voteTimeout",
-    legend: "asks for votes",
+    legend: "requesting votes",
   },
   claiming: {
     role: "claiming",
     tone: "candidate",
     shape: "diamond",
     ring: "voteTimeout",
-    legend: "claims the disk",
+    legend: "claiming the disk",
   },
 } satisfies Record<string, StateStyle>;
 
@@ -145,7 +146,7 @@ function durableFields({ epoch = 1, voted = 1 }: Partial<ServerContext>): Field[
   return onDisk({ epoch, voted: `epoch ${voted}` });
 }
 
-/** What is particular to a server in this mode. */
+/** Returns the parts of a server's view that depend on its state. */
 function stateDetails(server: ServerContext, stateName: string): Partial<NodeView> {
   const { leader, heard, candidacy, votes, peers, blocks, pending } = server;
   switch (stateName) {
@@ -155,21 +156,16 @@ function stateDetails(server: ServerContext, stateName: string): Partial<NodeVie
         caption: `${votes.length} of ${peers.length + 1} votes`,
       };
     case "claiming":
-      return { badge: epochBadge(candidacy), caption: "claims the disk" };
+      return { badge: epochBadge(candidacy), caption: "claiming the disk" };
     case "standby":
-      if (leader === null) return { caption: "hears nobody" };
+      if (leader === null) return { caption: "no heartbeat" };
+      return { caption: heard === null ? `waiting for ${leader}` : `standby for ${leader}` };
+    default: {
       return {
         caption:
-          heard === null
-            ? `waits for ${leader}`
-            : `last heard ${leader} at ${formatSeconds(heard)}`,
-      };
-    default: {
-      const pendingCount = pending.length;
-      return {
-        ...(pendingCount > 0
-          ? { caption: `${plural(pendingCount, "{n} request", "{n} requests")} at the disk` }
-          : {}),
+          pending.length > 0
+            ? `${plural(pending.length, "{n} request", "{n} requests")} pending`
+            : "primary",
         cells: cellsOf(blocks, SHOWN / 2, {
           pending: pending.map(({ client, op }) => `${client} ${op}`),
         }),
@@ -180,6 +176,7 @@ function stateDetails(server: ServerContext, stateName: string): Partial<NodeVie
 
 const serverRenderer = createRenderer<ServerContext, ServerContext>({
   body: "server",
+  room: {},
   stateStyles: serverStyles,
   logEvents,
   help,
@@ -190,7 +187,7 @@ const serverRenderer = createRenderer<ServerContext, ServerContext>({
     fields: [
       ...durableFields(server),
       ...inMemory({
-        leader: server.leader ?? "not known",
+        leader: server.leader ?? "unknown",
         blocks: server.blocks.length,
         pending: server.pending.map(({ client, op }) => `${client}:${op}`).join("  ") || "none",
       }),
@@ -204,6 +201,24 @@ const serverRenderer = createRenderer<ServerContext, ServerContext>({
 
 // ── The disk ──────────────────────────────────────────────────────────────────────────────────────────────────
 
+/** How many blocks fit in the disk's body. */
+const ROWS = 3;
+
+/** Returns the last blocks that were written, and marks the ones that overwrote another write. */
+function rowsOf(blocks: Blocks, overwritten: readonly number[]): StoredRow[] {
+  const first = Math.max(0, blocks.length - ROWS);
+  return blocks.slice(first).flatMap((entry, i) =>
+    entry === null
+      ? []
+      : {
+          key: entry.key,
+          value: formatValue(entry.value),
+          conflict: overwritten.includes(first + i),
+          title: `Block ${first + i + 1}, written by ${entry.writer} in epoch ${entry.epoch}`,
+        },
+  );
+}
+
 const storage = { role: "storage", tone: "plain", shape: "square", ring: "access" } as const;
 
 const diskStyles = {
@@ -211,32 +226,36 @@ const diskStyles = {
   busy: { ...storage, tone: "client" },
 } satisfies Record<string, StateStyle>;
 
-/** What it holds, up or down. */
+/** Returns the disk's contents, which survive a crash. */
 function holdingsOf({ highest = 0, blocks = [], overwritten = [] }: Partial<DiskContext>) {
   return {
+    rows: rowsOf(blocks, overwritten),
     cells: cellsOf(blocks, SHOWN, { overwritten }),
     fields: onDisk({
       "highest epoch": highest,
       blocks: blocks.length,
-      "written over": overwritten.map((block) => block + 1).join(" ") || "none",
+      overwritten: overwritten.map((block) => block + 1).join(" ") || "none",
     }),
   };
 }
 
 const diskRenderer = createRenderer<DiskContext, DiskContext>({
   body: "database",
+  room: { rows: ROWS },
   stateStyles: diskStyles,
   logEvents,
   help: diskHelp,
   message: viewMessage,
   view(disk) {
     const { highest, rules, queue } = disk;
-    const { cells, fields } = holdingsOf(disk);
+    const { cells, rows, fields } = holdingsOf(disk);
     return {
       tone: "plain",
       ...(highest > 0 ? { badge: epochBadge(highest) } : {}),
-      caption: rules[FENCING] === false ? "obeys everybody" : `from epoch ${highest} on`,
+      caption: rules[FENCING] === false ? "accepts any epoch" : `accepts e${highest} and up`,
       cells,
+      rows,
+      severity: rules[FENCING] === false ? "warning" : "plain",
       fields: [
         ...fields,
         ...inMemory({

@@ -1,4 +1,4 @@
-/** Three servers, their disk and two clients that ask by hand, for the tests of this protocol. */
+/** A test cluster of three servers, a disk, and two clients that send only scripted requests. */
 import {
   dataOperations,
   lesson,
@@ -35,7 +35,7 @@ const idleClientConfig: FailoverClientConfig = {
   retry: 0.2 * SECOND,
 };
 
-/** @param latency of every link; 10 ms where it is left out */
+/** Builds the cluster with the given latency on every link (10 ms by default). */
 export function failoverCluster(
   latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
 ): LessonScenario {
