@@ -1,4 +1,4 @@
-/** What clients are told of their transfers is true, and nobody's request is taken for another. */
+/** Tests that clients get true responses and that no new request is mistaken for a duplicate. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,7 +7,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { accountsOf } from "../../protocols/exactly-once/selectors.ts";
 import { scenario } from "./scenario.ts";
 
-/** How each transfer ended, and the accounts after that. */
+/** Plays a script and returns each transfer's outcome and the final balances. */
 function play(text: string) {
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(10 * SECOND);
@@ -19,7 +19,7 @@ function play(text: string) {
   return { outcomes, accounts: accountsOf(run.world) };
 }
 
-test("a refused copy without an id is no “no”: another may have been done", () => {
+test("without an ID, a refusal leaves the outcome unknown", () => {
   const { outcomes, accounts } = play(`scenario exactly-once
     seed 1
     set mode at-least-once
@@ -30,7 +30,7 @@ test("a refused copy without an id is no “no”: another may have been done", 
   expect(accounts).toEqual({ alice: 40, bob: 160, carol: 100 });
 });
 
-test("with an id “refused” holds for every copy", () => {
+test("with an ID, a refusal applies to every copy", () => {
   const { outcomes, accounts } = play(`scenario exactly-once
     seed 1
     set workload off
@@ -41,7 +41,7 @@ test("with an id “refused” holds for every copy", () => {
   expect(accounts).toEqual({ alice: 180, bob: 100, carol: 20 });
 });
 
-test("a client that has lost its disk uses no id again", () => {
+test("a client that loses its disk doesn't reuse an ID", () => {
   const { outcomes, accounts } = play(`scenario exactly-once
     seed 1
     set workload off

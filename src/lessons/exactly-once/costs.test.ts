@@ -1,4 +1,4 @@
-/** What the expert text says that a transfer costs, counted: messages, disk writes of the bank, and time. */
+/** Checks the reference's table of messages, disk writes, and latency. */
 import { expect, test } from "vitest";
 import { MILLISECOND, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -8,26 +8,26 @@ import { scenario } from "./scenario.ts";
 
 const PAYS = "at 1s client alice transfer bob 5";
 
-/** One-way delay, least and most; a disk write; when a client asks again. As in `scenario.ts`, in ms. */
-const [LOW, HIGH, WRITE, AGAIN] = [180, 240, 120, 900];
+/** The shortest and longest one-way delay, a disk write, and the retry timeout, in ms, as in `scenario.ts`. */
+const [LOW, HIGH, WRITE, RETRY] = [180, 240, 120, 900];
 
 test.each<[string, readonly string[], number, number, number]>([
-  ["nothing wrong", [PAYS], 2, 2 * LOW + WRITE, 2 * HIGH + WRITE],
+  ["no fault", [PAYS], 2, 2 * LOW + WRITE, 2 * HIGH + WRITE],
   [
     "request lost",
     ["at 1s cut alice>bank", PAYS, "at 1.5s heal"],
     3,
-    AGAIN + 2 * LOW + WRITE,
-    AGAIN + 2 * HIGH + WRITE,
+    RETRY + 2 * LOW + WRITE,
+    RETRY + 2 * HIGH + WRITE,
   ],
   [
-    "answer lost",
+    "response lost",
     [PAYS, "at 1s cut bank>alice", "at 1.8s heal"],
     4,
-    AGAIN + 2 * LOW,
-    AGAIN + 2 * HIGH,
+    RETRY + 2 * LOW,
+    RETRY + 2 * HIGH,
   ],
-])("%s", (_, lines, messages, least, most) => {
+])("%s", (_, lines, messages, min, max) => {
   for (let seed = 1; seed <= 20; seed++) {
     const text = [`scenario exactly-once`, `seed ${seed}`, "set workload off", ...lines];
     const run = new Run(scenario, parseScript(text.join("\n"), scriptSchemaOf(scenario)));
@@ -36,8 +36,8 @@ test.each<[string, readonly string[], number, number, number]>([
     const answer = events.find((event) => event.type === "return");
     if (answer?.type !== "return") throw new Error(`seed ${seed}: not answered`);
     const took = (answer.time - answer.data.began) / MILLISECOND;
-    expect(took, `seed ${seed}`).toBeGreaterThanOrEqual(least);
-    expect(took, `seed ${seed}`).toBeLessThanOrEqual(most);
+    expect(took, `seed ${seed}`).toBeGreaterThanOrEqual(min);
+    expect(took, `seed ${seed}`).toBeLessThanOrEqual(max);
     expect(run.world.counters.sent).toBe(messages);
     const writes = events.filter((event) => event.type === "persist" && event.node === "bank");
     expect(writes).toHaveLength(1);

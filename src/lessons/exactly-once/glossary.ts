@@ -5,22 +5,22 @@ const TOPIC = "Consistency";
 export const terms: readonly Term[] = [
   {
     id: "request-id",
-    term: "request id",
-    also: ["idempotency key", "request ids"],
+    term: "request ID",
+    also: ["idempotency key", "request IDs"],
     about: TOPIC,
-    eli5: "The number on a slip: the same on every copy, and never used for anything else.",
+    eli5: "The number on a note. Every copy of that note has the same number, and no other note does.",
     expert:
-      "Chosen by the client, kept before the first attempt, the same in each retransmission. A sequence number lets a server remember one row for each client; a random key must be remembered as long as a copy may come.",
+      "An identifier that the client picks before its first attempt and reuses in every retry. With sequence numbers, a server needs one row per client. It must keep a random key for as long as a duplicate can arrive.",
     related: ["dedupe-table", "exactly-once", "idempotent"],
   },
   {
     id: "dedupe-table",
-    term: "dedupe table",
-    also: ["duplicate request cache", "reply cache"],
+    term: "deduplication table",
+    also: ["dedupe table", "duplicate request cache", "reply cache"],
     about: TOPIC,
-    eli5: "The banker’s list: which number of each child she did last, and what she answered.",
+    eli5: "Owl’s list of the notes she has finished and what she answered.",
     expert:
-      "What a server has answered, by client and request id. A repeated request gets the recorded answer and takes no effect. It must be as durable as the effects that it guards.",
+      "A server’s record of responses, by client and request ID. A duplicate gets the saved response and has no effect. The table must be as durable as the effects that it protects.",
     related: ["request-id", "client-session", "persistent-state"],
   },
   {
@@ -28,18 +28,18 @@ export const terms: readonly Term[] = [
     term: "atomic write",
     also: ["one transaction"],
     about: TOPIC,
-    eli5: "One stroke of the pen: all of it stands in the book, or nothing does.",
+    eli5: "One stamp in the book. Either all of it is there, or none of it is.",
     expert:
-      "Several changes that a crash leaves all or none of (Gray 1981: atomicity), as by a write-ahead log with a commit record.",
+      "A group of changes that survive a crash together or not at all (Gray 1981), typically using a write-ahead log with a commit record.",
     related: ["crash-and-restart", "dedupe-table"],
   },
   {
     id: "end-to-end-argument",
     term: "end-to-end argument",
     about: TOPIC,
-    eli5: "Only those at the two ends can be sure of a thing; those who carry it cannot do it for them.",
+    eli5: "Only the sender and the receiver can be sure that a job got done. The mail carrier can’t check for them.",
     expert:
-      "A function that needs the knowledge of the endpoints cannot be completely provided by what is between them (Saltzer, Reed and Clark 1984). Their example among others: suppressing duplicates, since the application itself may repeat a request.",
+      "A function that needs the endpoints’ knowledge can’t be fully implemented by the layers between them (Saltzer, Reed, and Clark 1984). Duplicate suppression is one example, because the application itself may retry.",
     related: ["exactly-once"],
   },
 ];

@@ -2,14 +2,14 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Alice, Bob, and Carol are on an island. They send notes in bottles asking a neighbor to feed their cats. If no answer comes, should they send another?",
+    five: "Owl keeps coins for Alice, Bob, and Carol. To pay a friend, they mail Owl a note. If no answer comes, should they send another?",
     student:
       "Alice, Bob, and Carol pay each other through a bank. A client that gets no response can’t tell whether its payment went through. Retrying is only safe if the bank recognizes the [request ID](term:request-id).",
   },
   mainSetting: { parameter: "mode" },
   traffic: workloadTraffic,
   requests: { alice: ["transfer bob 5"], bob: ["transfer carol 5"], carol: ["transfer alice 5"] },
-  validRejections: ["the account did not hold as much"],
+  validRejections: ["insufficient funds"],
   window: 4 * SECOND,
   stuckAfter: 1.5 * SECOND,
   metrics: [
@@ -20,41 +20,63 @@ export const lab: LabGuide = {
     {
       settings: { mode: "at-most-once" },
       text: {
-        five: "Everyone sends just one bottle. If no answer comes, they never find out whether the cat got its fish.",
+        five: "Everyone sends just one note. If no answer comes, they never find out whether Owl moved the coins.",
         student:
           "Clients send each payment once and never retry. If the request or the response is lost, the client gives up without knowing whether it paid.",
+        expert:
+          "Clients never retransmit, so a timeout leaves the outcome unknown. A delayed request can still execute afterward. The ID only filters duplicates that the network creates.",
       },
     },
     {
       settings: { mode: "at-least-once" },
       text: {
-        five: "Everyone keeps sending bottles until an answer comes. The neighbor hands out a fish for every bottle, so a cat can get two.",
+        five: "Everyone keeps sending notes until an answer comes. Owl moves coins for every note, so someone can pay twice.",
         student:
           "Clients retry until the bank responds, but their requests have no IDs. The bank treats every copy as a new payment, so a client can pay twice.",
+        expert:
+          "Without deduplication, every delivered copy executes. A retry timeout shorter than the round trip causes duplicates even when nothing is lost.",
       },
     },
     {
       settings: { dedupe: "off" },
       text: {
-        five: "The notes have numbers, but the neighbor doesn’t look at them. Every bottle means another fish.",
+        five: "The notes have numbers, but Owl doesn’t look at them. She moves coins for every note.",
         student:
           "Clients retry with the same request ID, but the bank isn’t checking IDs. It treats every copy as a new payment.",
+      },
+    },
+    {
+      settings: { "durable-dedupe": "off" },
+      text: {
+        five: "Owl keeps the numbers in her head. After a nap, she can’t tell an old note from a new one.",
+        student:
+          "The bank keeps request IDs only in memory. After a restart, it treats a retry of a finished payment as a new one.",
+      },
+    },
+    {
+      settings: { "one-transaction": "off" },
+      text: {
+        five: "Owl moves the coins first and writes down the number afterward. A nap in the middle mixes her up.",
+        student:
+          "The debit, the credit, and the ID are separate writes. A crash between them can destroy money or make a retry look new.",
       },
     },
     {
       settings: { "durable-dedupe": "on" },
       down: "bank",
       text: {
-        five: "The neighbor is asleep, so everyone keeps sending bottles. His list of finished notes will still be there when he wakes up.",
+        five: "Owl is asleep, so everyone keeps sending notes. Her list of numbers will still be there when she wakes up.",
         student:
           "Clients keep retrying while the bank is down. Its [deduplication table](term:dedupe-table) is on disk, so it can still recognize recorded payments after a restart.",
       },
     },
     {
       text: {
-        five: "Every note has a number, and a second bottle has the same one. If that number is on the neighbor’s list, he just answers “Done!” again.",
+        five: "Every note has a number, and a second try has the same one. If that number is on Owl’s list, she just answers “Done!” again.",
         student:
           "Clients retry with the same request ID until the bank responds. If the bank has a record of that ID, it repeats its response instead of paying again.",
+        expert:
+          "At-least-once delivery plus deduplication gives an exactly-once effect. The bank keeps one row per client, replays the response for that ID, and drops lower IDs.",
       },
     },
   ],
@@ -62,7 +84,7 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Cut a line while an answer is floating back from the bank. What does the sender do?",
+        five: "Cut a line while an answer is coming back from Owl. What does the sender do?",
         student:
           "Cut a client’s link while the bank’s response is in flight. What does the client do?",
       },
@@ -70,14 +92,14 @@ export const lab: LabGuide = {
     {
       done: "heal",
       text: {
-        five: "Fix the line. Does the cat get a second fish?",
+        five: "Fix the line. Does Owl move the coins again?",
         student: "Heal the link. Does the retry move the money a second time?",
       },
     },
     {
       done: "set mode at-least-once",
       text: {
-        five: "Switch to “At least once” and lose another answer. Fix the line, and count the fish.",
+        five: "Switch to “At least once” and lose another answer. Fix the line, and look for a red receipt.",
         student:
           "Switch to “At least once,” cut off the next payment’s response, and heal the link. Watch for duplicate payments.",
       },
@@ -85,7 +107,7 @@ export const lab: LabGuide = {
     {
       done: "set mode at-most-once",
       text: {
-        five: "Switch to “At most once” and cut a line. Does anyone find out if the cat ate?",
+        five: "Switch to “At most once” and cut a line. Does anyone find out if the coins moved?",
         student:
           "Switch to “At most once” and cut a link. Does the client ever learn whether it paid?",
       },

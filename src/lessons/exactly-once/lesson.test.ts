@@ -15,7 +15,7 @@ testLesson(scenario, {
     mode: GUARANTEES[seed % GUARANTEES.length]!,
     resend: INTERVALS[seed % INTERVALS.length]!,
   }),
-  // Under some seeds the guarantee changes while requests are under way.
+  // Some seeds change the mode while requests are in flight.
   interventions: (seed) =>
     Array.from({ length: seed % 4 === 0 ? 12 : 0 }, (_, i): TimedIntervention => ({
       at: Math.round((FAULT_DURATION * (i + 1)) / 13),

@@ -1,4 +1,4 @@
-/** Exactly once: a bank, three clients who pay each other, and a choice of how often a payment may be done when messages get lost. */
+/** Three clients pay each other through a bank, over links that can lose messages. */
 import {
   latencies,
   lesson,
@@ -17,7 +17,7 @@ import * as invariants from "../../protocols/exactly-once/invariants.ts";
 import { transferTally } from "../../protocols/exactly-once/metrics.ts";
 import { progress } from "../../protocols/exactly-once/progress.ts";
 import type { BankConfig, BankDisk } from "../../protocols/exactly-once/state.ts";
-import { bankLegend, bankRenderer, payerRenderer } from "../../protocols/exactly-once/view.ts";
+import { bankRenderer, payerRenderer } from "../../protocols/exactly-once/view.ts";
 import { BANK } from "../../protocols/exactly-once/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
@@ -30,7 +30,7 @@ const config: BankConfig = { diskWrite: 120 * MILLISECOND };
 
 const disk: BankDisk = { accounts: { alice: 100, bob: 100, carol: 100 } };
 
-const payer: Omit<PayerConfig, "firstThought"> = {
+const payer: Omit<PayerConfig, "firstRequest"> = {
   bank: "bank",
   accounts: ACCOUNTS,
   thinkLow: 800 * MILLISECOND,
@@ -47,30 +47,38 @@ const nodes: NodeSpec[] = [
       id,
       kind: "client",
       behavior: payerNode,
-      config: { ...payer, firstThought: firstThinkTime },
+      config: { ...payer, firstRequest: firstThinkTime },
     };
   }),
 ];
 
 const layout: Readonly<Record<NodeId, Position>> = {
-  bank: { x: 0.5, y: 0.74 },
-  alice: { x: 0.13, y: 0.38 },
-  bob: { x: 0.5, y: 0.14 },
-  carol: { x: 0.87, y: 0.38 },
+  bank: { x: 0.52, y: 0.48 },
+  alice: { x: 0.12, y: 0.2 },
+  bob: { x: 0.12, y: 0.78 },
+  carol: { x: 0.9, y: 0.48 },
+};
+
+const portrait: Readonly<Record<NodeId, Position>> = {
+  bank: { x: 0.8, y: 0.5 },
+  alice: { x: 0.14, y: 0.12 },
+  bob: { x: 0.14, y: 0.5 },
+  carol: { x: 0.14, y: 0.88 },
 };
 
 const presets = definePresets(presetTexts, {
-  "lose-answer": faultPresets.answerLost,
+  "lose-answer": faultPresets.responseLost,
   "lose-request": faultPresets.requestLost,
   "crash-before-answer": faultPresets.crashBeforeAnswer,
   "crash-in-mid-write": (world) =>
-    faultPresets.crashInMidWrite(world, faultPresets.writesAtOnce(world)),
+    faultPresets.crashInMidWrite(world, faultPresets.usesOneTransaction(world)),
   "slow-bank": faultPresets.slowBank,
   "stalled-request": faultPresets.requestStalls,
 });
 
 export const scenario = lesson({
   id: "exactly-once",
+  version: 2,
   nodes,
   links: (from, to) =>
     from.kind === "client" && to.kind === "client" ? null : { latency: uniformMs(180, 240) },
@@ -99,7 +107,10 @@ export const scenario = lesson({
   keys: ACCOUNTS,
   renderers: { [BANK]: bankRenderer, client: payerRenderer },
   layout,
-  legend: bankLegend,
+  portrait,
+  names: { alice: "Alice", bob: "Bob", carol: "Carol", bank: "Bank" },
+  childNames: { bank: "Owl" },
+  legend: [],
   presets,
   pace: 0.4,
   recovery: 6 * SECOND,

@@ -1,172 +1,153 @@
 /**
- * The bank. It serves one request after another: a transfer is a debit, a credit and a record of what was answered, and is
- * answered when these are on disk. The record is the dedupe table: for each client the id of its last request and the answer, as
- * Birrell and Nelson's servers keep the last call of each caller (1984). A copy of that request is answered from the table and
- * moves nothing; a copy of an older one is thrown away.
+ * The bank handles one request at a time. A transfer consists of a debit, a credit, and a row in the deduplication
+ * table, which holds each client's last request ID and its response (Birrell and Nelson 1984). A duplicate of that
+ * request gets the saved response, and a duplicate of an older request is dropped.
  *
- * This variant writes debit, credit and record in one transaction, so that a crash leaves all of it or nothing, and keeps the table
- * on disk beside the accounts, so that a crash does not make copies new again. Requests without an id are done as often as they come.
+ * This variant writes all three in one transaction and keeps the table on disk, so a crash can't make a duplicate look
+ * new. A request without an ID is executed every time it arrives.
  */
-import { listProtocol, type BootEvent } from "#sdk";
-import type { Answer, BankMessage } from "./messages.ts";
+import { protocol, ruleOn, type BootEvent, type ProtocolNode, type Received } from "#sdk";
+import type { BankMessage, Transfer } from "./messages.ts";
 import type { bankLogEvents, Part } from "./text.ts";
 import * as state from "./state.ts";
 import type { BankConfig, BankContext, Request } from "./state.ts";
 
-/** Of the request that has waited for longest, if any waits. */
-const oldest =
-  (holds: (bank: BankContext, request: Request) => boolean) =>
-  (bank: BankContext): boolean =>
-    bank.queue.length > 0 && holds(bank, bank.queue[0]!);
+type Bank = ProtocolNode<BankMessage, typeof bankLogEvents, BankContext>;
 
-const builder = listProtocol<BankContext, typeof bankLogEvents, BankMessage>()({
+/** Creates a guard that tests the request at the front of the queue. It fails if the queue is empty. */
+const oldest =
+  (test: (bank: BankContext, request: Request) => boolean) =>
+  (bank: BankContext): boolean =>
+    bank.queue.length > 0 && test(bank, bank.queue[0]!);
+
+const { machine, action } = protocol<BankMessage, typeof bankLogEvents, BankContext>()({
+  initialContext: ({ disk, config, settings }) =>
+    state.initialContext(disk, config as BankConfig, settings.rules),
+  durable: ["accounts", "saved", "receipts"],
   guards: {
-    "dedupe: answered before": oldest(
-      (bank, request) => state.answerBefore(bank, request) !== null,
-    ),
-    "dedupe: older than answered": oldest(state.isOutdated),
+    "is a duplicate": oldest((bank, request) => state.answerBefore(bank, request) !== null),
+    "is outdated": oldest(state.isOutdated),
     "nothing to write": oldest(
       (bank, request) => !state.isCovered(bank, request) && !state.isRecorded(request),
     ),
-    "one transaction": oldest(({ rules }) => rules[state.ONE_TRANSACTION] !== false),
-    covered: oldest(state.isCovered),
+    "one transaction": oldest((bank) => ruleOn(bank, state.ONE_TRANSACTION)),
+    "has enough money": oldest(state.isCovered),
     "has a request": oldest(() => true),
-    "has an id": ({ job }) => state.isRecorded(job!.request),
+    "has an ID": ({ job }) => state.isRecorded(job!.request),
   },
   delays: { diskWrite: ({ config }) => config.diskWrite },
 });
-const { assign, log, send } = builder;
 
-const reply = ({ client, op }: Request, type: Answer["type"]) => ({
-  to: client,
-  message: { type, op } satisfies Answer,
+function takeRequest(node: Bank): Request {
+  const request = node.context.queue[0]!;
+  node.assign(state.dequeue(node.context));
+  return request;
+}
+
+/** Applies one step of the current job and writes the result to disk. */
+function write(node: Bank, step: (bank: BankContext) => Partial<BankContext>): void {
+  node.assign(step(node.context));
+  node.assign({ saved: state.durableRows(node.context) });
+}
+
+function logMoved(node: Bank, part: Part): void {
+  const { job, accounts } = node.context;
+  node.log("moved", { ...job!.request, part, left: accounts[job!.request.client]! });
+}
+
+function logRefused(node: Bank, request: Request): void {
+  node.log("refused", { ...request, holds: node.context.accounts[request.client] ?? 0 });
+}
+
+function finishJob(node: Bank): void {
+  const { request, answer } = node.context.job!;
+  node.send(request.client, { type: answer, op: request.op });
+  if (answer === "Refused") logRefused(node, request);
+  node.assign({ job: null });
+}
+
+// The table is on disk only if the bank has run before.
+const logRestart = action((node, { input }: BootEvent) => {
+  if ("saved" in input.disk) node.log("woke", { rows: Object.keys(node.context.saved).length });
 });
-const finish = assign(() => ({ job: null }));
-const answerJob = send(({ job }) => reply(job!.request, job!.answer));
 
-/** Rows of the dedupe table that are kept in memory only stay out of it. */
-const persist = builder.persist((bank) => ({
-  accounts: bank.accounts,
-  answered: state.durableRows(bank),
-}));
-
-const logMoved = (part: Part) =>
-  log("moved", ({ job, accounts }) => {
-    const { request, answer } = job!;
-    return answer === "Done" ? { ...request, part, left: accounts[request.client]! } : null;
-  });
-const rejectionData = (request: Request, { accounts }: BankContext) => ({
-  ...request,
-  holds: accounts[request.client] ?? 0,
-});
-const logRefused = log("refused", (bank) =>
-  bank.job!.answer === "Refused" ? rejectionData(bank.job!.request, bank) : null,
+const enqueue = action((node, { from, op, id, to, amount }: Received<Transfer>) =>
+  node.assign(state.enqueue(node.context, { client: from, op, id, to, amount })),
 );
 
-/** The bank. `config` of its node is {@link BankConfig}. */
-export const bankNode = builder.machine({
+const repeatResponse = action((node) => {
+  const request = takeRequest(node);
+  const { answer } = state.answerBefore(node.context, request)!;
+  node.send(request.client, { type: answer, op: request.op });
+  node.log("answered-again", { ...request, answer });
+});
+
+const dropOutdated = action((node) => {
+  const request = takeRequest(node);
+  node.log("ignored-old", { ...request, last: node.context.answered[request.client]!.id });
+});
+
+const refuse = action((node) => {
+  const request = takeRequest(node);
+  node.send(request.client, { type: "Refused", op: request.op });
+  logRefused(node, request);
+});
+
+const beginJob = action((node) => node.assign(state.begin(node.context)));
+const respond = action(finishJob);
+
+const commit = action((node) => {
+  write(node, state.complete);
+  if (node.context.job!.answer === "Done") logMoved(node, "all");
+  finishJob(node);
+});
+
+const debit = action((node) => {
+  write(node, state.debit);
+  logMoved(node, "debit");
+});
+
+const credit = action((node) => {
+  write(node, state.credit);
+  logMoved(node, "credit");
+});
+
+const recordId = action((node) => {
+  write(node, state.record);
+  finishJob(node);
+});
+
+/** The bank's behavior. Its node's `config` is a {@link BankConfig}. */
+export const bankNode = machine({
   id: "bank",
-  context: ({ input }) => ({
-    ...state.initialContext(input.disk, input.config as BankConfig, input.settings.rules),
-  }),
-  // What it has written before tells a restart from the first start.
-  entry: log("woke", ({ answered }, { input }: BootEvent) =>
-    "answered" in input.disk ? { rows: Object.keys(answered).length } : null,
-  ),
+  entry: logRestart,
   initial: "serving",
-  on: {
-    Transfer: {
-      actions: assign((bank, { from, op, id, to, amount }) =>
-        state.enqueue(bank, { client: from, op, id, to, amount }),
-      ),
-    },
-  },
+  on: { Transfer: { actions: enqueue } },
   states: {
     serving: {
       always: [
-        {
-          guard: "dedupe: answered before",
-          actions: [
-            send((bank) => reply(bank.queue[0]!, state.answerBefore(bank, bank.queue[0]!)!.answer)),
-            log("answered-again", (bank) => {
-              const request = bank.queue[0]!;
-              return { ...request, answer: state.answerBefore(bank, request)!.answer };
-            }),
-            assign(state.dequeue),
-          ],
-        },
-        {
-          guard: "dedupe: older than answered",
-          actions: [
-            log("ignored-old", ({ queue, answered }) => {
-              const request = queue[0]!;
-              return { ...request, last: answered[request.client]!.id };
-            }),
-            assign(state.dequeue),
-          ],
-        },
-        {
-          guard: "nothing to write",
-          actions: [
-            send(({ queue }) => reply(queue[0]!, "Refused")),
-            log("refused", (bank) => rejectionData(bank.queue[0]!, bank)),
-            assign(state.dequeue),
-          ],
-        },
-        { guard: "one transaction", target: "writing.transaction", actions: assign(state.begin) },
-        { guard: "covered", target: "writing.debit", actions: assign(state.begin) },
-        { guard: "has a request", target: "writing.record", actions: assign(state.begin) },
+        { guard: "is a duplicate", actions: repeatResponse },
+        { guard: "is outdated", actions: dropOutdated },
+        { guard: "nothing to write", actions: refuse },
+        { guard: "one transaction", target: "writing.transaction", actions: beginJob },
+        { guard: "has enough money", target: "writing.debit", actions: beginJob },
+        { guard: "has a request", target: "writing.record", actions: beginJob },
       ],
     },
     writing: {
       initial: "transaction",
       states: {
-        transaction: {
-          after: {
-            diskWrite: {
-              target: "#bank.serving",
-              actions: [
-                assign(state.complete),
-                persist,
-                answerJob,
-                logMoved("all"),
-                logRefused,
-                finish,
-              ],
-            },
-          },
-        },
-        debit: {
-          after: {
-            diskWrite: {
-              target: "credit",
-              actions: [assign(state.debit), persist, logMoved("debit")],
-            },
-          },
-        },
+        transaction: { after: { diskWrite: { target: "#bank.serving", actions: commit } } },
+        debit: { after: { diskWrite: { target: "credit", actions: debit } } },
         credit: {
           after: {
             diskWrite: [
-              {
-                guard: "has an id",
-                target: "record",
-                actions: [assign(state.credit), persist, logMoved("credit")],
-              },
-              {
-                target: "#bank.serving",
-                actions: [assign(state.credit), persist, logMoved("credit"), answerJob, finish],
-              },
+              { guard: "has an ID", target: "record", actions: credit },
+              { target: "#bank.serving", actions: [credit, respond] },
             ],
           },
         },
-        record: {
-          after: {
-            diskWrite: {
-              target: "#bank.serving",
-              actions: [assign(state.record), persist, answerJob, logRefused, finish],
-            },
-          },
-        },
+        record: { after: { diskWrite: { target: "#bank.serving", actions: recordId } } },
       },
     },
   },

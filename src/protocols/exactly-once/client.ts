@@ -1,41 +1,41 @@
 /**
- * A client of the bank: pays from the account of its own name, one transfer at a time. What it promises itself of a transfer is settled
- * when it begins, and how it goes about it follows from that:
+ * A client pays from its own account, one transfer at a time. The mode that is set when a transfer starts decides how
+ * the client sends it:
  *
- * - at most once: it asks once. When nobody answers it gives up, and does not know whether the money was moved.
- * - at least once: it asks until it is answered, and gives the request no id. “Refused” tells it of one copy only: another may have been done.
- * - effectively once: it asks until it is answered, with the same id each time.
+ * - At most once: it sends the request once. After a timeout, it gives up without knowing the outcome.
+ * - At least once: it retries without an ID until it gets a response. A refusal then applies to only one copy.
+ * - Effectively once: it retries with the same ID until it gets a response.
  */
 import {
   drawAgain,
   enqueue,
   formatValue,
   lastOpNumber,
-  listProtocol,
   pick,
+  protocol,
   thinkTime,
   numberOf,
   type ManualRequest,
   type Micros,
-  type NodeEvent,
   type NodeId,
   type Operation,
   type Outcome,
+  type ProtocolNode,
   type ThinkTime,
 } from "#sdk";
 import type { Answer, Guarantee, BankMessage } from "./messages.ts";
 import type { payerLogEvents } from "./text.ts";
 
-/** A client's parameters. Times are local µs. */
+/** A client's configuration. Times are in µs on its clock. */
 export interface PayerConfig extends ThinkTime {
   readonly bank: NodeId;
-  /** Everybody who has an account. */
+  /** The names of all accounts. */
   readonly accounts: readonly string[];
-  /** When it first thinks of a payment. */
-  readonly firstThought: Micros;
-  /** How many coins a payment of the workload moves. */
+  /** The delay before the first automatic payment. */
+  readonly firstRequest: Micros;
+  /** The amounts that automatic payments choose from. */
   readonly amounts: readonly number[];
-  /** How long it waits for an answer when it asks only once. */
+  /** How long the client waits for a response if it doesn't retry. */
   readonly timeout: Micros;
 }
 
@@ -48,176 +48,160 @@ export interface PayerContext {
   readonly id: NodeId;
   readonly config: PayerConfig;
   readonly parameters: Readonly<Record<string, string>>;
-  /** The transfer under way or last asked for; 0 before the first. On disk, so that no id is used twice. */
+  /** The number of the latest transfer, or 0 before the first. It's durable so that no ID is reused. */
   readonly op: number;
   readonly payment: Payment | null;
   readonly guarantee: Guarantee;
-  /** How often it has asked for it. */
+  /** The number of times that the current request has been sent. */
   readonly attempts: number;
-  /** Payments asked by hand that wait their turn. */
+  /** Payments that the user requested while the client was busy. */
   readonly queue: readonly Operation[];
-  /** What it knows of its last transfer. */
+  /** The outcome of the last transfer. */
   readonly last: Outcome | null;
 }
 
-/** The payment that an operation asks for; null where the words make none. */
+/** Returns the payment that an operation describes, or null if its recipient or amount is invalid. */
 function paymentIn({ key = "", value }: Operation, { id, config }: PayerContext): Payment | null {
   const amount = Number(value);
   const fits = Number.isSafeInteger(amount) && amount > 0;
   return fits && key !== id && config.accounts.includes(key) ? { to: key, amount } : null;
 }
 
-const builder = listProtocol<PayerContext, typeof payerLogEvents, BankMessage>()({
-  guards: {
-    "has something to pay": ({ queue }) => queue.length > 0,
-    "is a payment": (payer, { operation }: ManualRequest) => paymentIn(operation, payer) !== null,
-    working: ({ parameters }) => parameters["workload"] !== "off",
-    "answers this": (payer, { op }: Answer) => op === payer.op,
-    "answers every copy": ({ op, guarantee }, answer: Answer) =>
-      answer.op === op && guarantee !== "at-least-once",
-    "asks again": ({ guarantee }) => guarantee !== "at-most-once",
-    "asks once": ({ guarantee }) => guarantee === "at-most-once",
-  },
-  delays: {
-    firstThought: ({ config }) => config.firstThought,
-    thinkTime,
-    resendInterval: ({ parameters }) => numberOf(parameters["resend"]),
-    patience: ({ config }) => config.timeout,
-  },
-});
-const { assign, log } = builder;
+type Payer = ProtocolNode<BankMessage, typeof payerLogEvents, PayerContext>;
 
-/** Every copy of a request is this very message. */
-const sendRequest = builder.send(({ op, payment, guarantee, config }) => {
-  const id = guarantee === "at-least-once" ? null : op;
-  return { to: config.bank, message: { type: "Transfer", op, id, ...payment! } };
-});
-
-/** Begins a payment, with the guarantee that is in force now. */
-const begin = <E extends NodeEvent>(choose: (payer: PayerContext, event: E) => Payment) => [
-  assign((payer, event: E) => ({
-    op: payer.op + 1,
-    payment: choose(payer, event),
-    guarantee: payer.parameters["mode"] as Guarantee,
-    attempts: 1,
-  })),
-  // Before it is sent: an id that is forgotten might be used for something else.
-  builder.persist(({ op }) => ({ op })),
-  builder.call(({ op, payment }) => ({
-    op,
-    operation: { f: "transfer", key: payment!.to, value: String(payment!.amount) },
-  })),
-  sendRequest,
-];
-
-const think = [
-  {
-    guard: "working",
-    target: "asking",
-    actions: begin(({ id, config }, { random }: NodeEvent) => ({
-      to: pick(
-        drawAgain(random, 1),
-        config.accounts.filter((account) => account !== id),
-      ),
-      amount: pick(drawAgain(random, 2), config.amounts),
-    })),
-  },
-  { target: "idle", reenter: true },
-] as const;
-
-/** A hand asked for what is no payment: to oneself, or of no whole number of coins. */
-const logNoPayment = log("no-payment", (_, { operation }: ManualRequest) => ({
-  to: operation.key ?? "",
-  amount: formatValue(operation.value),
-}));
-
-const idle = {
-  always: {
-    guard: "has something to pay",
-    target: "asking",
-    actions: [
-      ...begin((payer) => paymentIn(payer.queue[0]!, payer)!),
-      assign(({ queue }) => ({ queue: queue.slice(1) })),
-    ],
-  },
-  on: {
-    command: [
-      {
-        guard: "is a payment",
-        target: "asking",
-        actions: begin((payer, { operation }: ManualRequest) => paymentIn(operation, payer)!),
-      },
-      { actions: logNoPayment },
-    ],
-  },
-} as const;
-
-/** The payment has come to this, as far as it knows. */
-const end = (last: Outcome, answered: boolean, reason?: string) => [
-  builder.return(({ op, guarantee }) => ({
-    op,
-    outcome: last,
-    data: { mode: guarantee, answered, ...(reason === undefined ? {} : { reason }) },
-  })),
-  assign(() => ({ last })),
-];
-
-const requestLogData = ({ op, payment, attempts }: PayerContext) => ({ op, ...payment!, attempts });
-
-/** A client of the bank. `config` of its node is {@link PayerConfig}. */
-export const payerNode = builder.machine({
-  id: "payer",
-  context: ({ input }) => ({
-    id: input.id,
-    config: input.config as PayerConfig,
-    parameters: input.settings.parameters,
-    op: lastOpNumber(input),
+const { machine, action } = protocol<BankMessage, typeof payerLogEvents, PayerContext>()({
+  initialContext: (boot) => ({
+    id: boot.id,
+    config: boot.config as PayerConfig,
+    parameters: boot.settings.parameters,
+    op: lastOpNumber(boot),
     payment: null,
-    guarantee: input.settings.parameters["mode"] as Guarantee,
+    guarantee: boot.settings.parameters["mode"] as Guarantee,
     attempts: 0,
     queue: [],
     last: null,
   }),
+  durable: ["op"],
+  guards: {
+    "has a queued payment": ({ queue }) => queue.length > 0,
+    "is a valid payment": (payer, { operation }: ManualRequest) =>
+      paymentIn(operation, payer) !== null,
+    "workload is on": ({ parameters }) => parameters["workload"] !== "off",
+    "is for this request": (payer, { op }: Answer) => op === payer.op,
+    "applies to every copy": ({ op, guarantee }, answer: Answer) =>
+      answer.op === op && guarantee !== "at-least-once",
+    retries: ({ guarantee }) => guarantee !== "at-most-once",
+    "sends only once": ({ guarantee }) => guarantee === "at-most-once",
+  },
+  delays: {
+    firstRequest: ({ config }) => config.firstRequest,
+    thinkTime,
+    resendInterval: ({ parameters }) => numberOf(parameters["resend"]),
+    timeout: ({ config }) => config.timeout,
+  },
+});
+
+function sendRequest(node: Payer): void {
+  const { op, payment, guarantee, config } = node.context;
+  const id = guarantee === "at-least-once" ? null : op;
+  node.send(config.bank, { type: "Transfer", op, id, ...payment! });
+}
+
+/** Starts a payment under the current mode. */
+function begin(node: Payer, payment: Payment): void {
+  const op = node.context.op + 1;
+  const guarantee = node.context.parameters["mode"] as Guarantee;
+  node.assign({ op, payment, guarantee, attempts: 1 });
+  node.call(op, { f: "transfer", key: payment.to, value: String(payment.amount) });
+  sendRequest(node);
+}
+
+function finish(node: Payer, outcome: Outcome, answered: boolean, reason?: string): void {
+  const { op, guarantee } = node.context;
+  node.return({ op, outcome, data: { mode: guarantee, answered, ...(reason && { reason }) } });
+  node.assign({ last: outcome });
+}
+
+const requestLogData = ({ op, payment, attempts }: PayerContext) => ({ op, ...payment!, attempts });
+
+const beginRandom = action((node) => {
+  const { id, config } = node.context;
+  const others = config.accounts.filter((account) => account !== id);
+  begin(node, {
+    to: pick(drawAgain(node.random, 1), others),
+    amount: pick(drawAgain(node.random, 2), config.amounts),
+  });
+});
+
+const beginQueued = action((node) => {
+  const [next, ...queue] = node.context.queue;
+  node.assign({ queue });
+  begin(node, paymentIn(next!, node.context)!);
+});
+
+const beginManual = action((node, { operation }: ManualRequest) =>
+  begin(node, paymentIn(operation, node.context)!),
+);
+
+const queuePayment = action((node, request: ManualRequest) =>
+  node.assign(enqueue(node.context, request)),
+);
+
+const logInvalid = action((node, { operation }: ManualRequest) =>
+  node.log("no-payment", { to: operation.key ?? "", amount: formatValue(operation.value) }),
+);
+
+const succeed = action((node) => finish(node, "ok", true));
+const fail = action((node) => finish(node, "fail", true, "insufficient funds"));
+const endInDoubt = action((node) =>
+  finish(node, "unknown", true, "this copy was refused, but another may have succeeded"),
+);
+
+const retry = action((node) => {
+  node.assign({ attempts: node.context.attempts + 1 });
+  sendRequest(node);
+  node.log("asks-again", requestLogData(node.context));
+});
+
+const giveUp = action((node) => {
+  finish(node, "unknown", false, "the request timed out");
+  node.log("gave-up", requestLogData(node.context));
+});
+
+const afterPause = [
+  { guard: "workload is on", target: "asking", actions: beginRandom },
+  { target: "idle", reenter: true },
+] as const;
+
+const idle = {
+  always: { guard: "has a queued payment", target: "asking", actions: beginQueued },
+  on: {
+    command: [
+      { guard: "is a valid payment", target: "asking", actions: beginManual },
+      { actions: logInvalid },
+    ],
+  },
+} as const;
+
+/** A client's behavior. Its node's `config` is a {@link PayerConfig}. */
+export const payerNode = machine({
+  id: "payer",
   initial: "starting",
   states: {
-    starting: { ...idle, after: { firstThought: think } },
-    idle: { ...idle, after: { thinkTime: think } },
+    starting: { ...idle, after: { firstRequest: afterPause } },
+    idle: { ...idle, after: { thinkTime: afterPause } },
     asking: {
       on: {
-        command: [{ guard: "is a payment", actions: assign(enqueue) }, { actions: logNoPayment }],
-        Done: { guard: "answers this", target: "idle", actions: end("ok", true) },
+        command: [{ guard: "is a valid payment", actions: queuePayment }, { actions: logInvalid }],
+        Done: { guard: "is for this request", target: "idle", actions: succeed },
         Refused: [
-          {
-            guard: "answers every copy",
-            target: "idle",
-            actions: end("fail", true, "the account did not hold as much"),
-          },
-          {
-            guard: "answers this",
-            target: "idle",
-            actions: end("unknown", true, "this copy was refused, another may have been done"),
-          },
+          { guard: "applies to every copy", target: "idle", actions: fail },
+          { guard: "is for this request", target: "idle", actions: endInDoubt },
         ],
       },
       after: {
-        resendInterval: {
-          guard: "asks again",
-          target: "asking",
-          reenter: true,
-          actions: [
-            assign(({ attempts }) => ({ attempts: attempts + 1 })),
-            sendRequest,
-            log("asks-again", requestLogData),
-          ],
-        },
-        patience: {
-          guard: "asks once",
-          target: "idle",
-          actions: [
-            ...end("unknown", false, "nobody answered in time"),
-            log("gave-up", requestLogData),
-          ],
-        },
+        resendInterval: { guard: "retries", target: "asking", reenter: true, actions: retry },
+        timeout: { guard: "sends only once", target: "idle", actions: giveUp },
       },
     },
   },

@@ -1,4 +1,4 @@
-/** What became of each transfer, as an onlooker knows it who sees the bank and its clients at once: nobody among them does. */
+/** Tracks what happens to each transfer by watching both the bank and its clients, which no node can do. */
 import {
   defineChecks,
   type EventId,
@@ -11,24 +11,24 @@ import type { Guarantee } from "./messages.ts";
 import type { bankLogEvents, payerLogEvents } from "./text.ts";
 import { bankOf } from "./selectors.ts";
 
-/** One transfer, whatever number of copies of its request there are. */
+/** One transfer, no matter how many copies of its request exist. */
 export interface TransferEffects {
   readonly client: NodeId;
   readonly op: number;
   readonly to: string;
   readonly amount: string;
-  /** What was promised when it was asked for. */
+  /** The mode that was set when the transfer started. */
   readonly guarantee: Guarantee;
   /** The `call` event. */
   readonly call: EventId;
-  /** The events by which the bank took the money from the payer, and gave it to the payee. */
+  /** The events in which the bank took the money from the payer. */
   readonly debits: readonly EventId[];
   readonly credits: readonly EventId[];
-  /** What its client was told; null while it waits. */
+  /** The outcome that the client saw, or null while it's waiting. */
   readonly outcome: Outcome | null;
-  /** The event by which it was told; 0 while it waits. */
+  /** The `return` event, or 0 while the client is waiting. */
   readonly notified: EventId;
-  /** Its client has given up. */
+  /** Whether the client gave up. */
   readonly abandoned: boolean;
 }
 
@@ -38,12 +38,12 @@ export type Effects = ReadonlyMap<NodeId, readonly TransferEffects[]>;
 /** How many transfers of each client are remembered. */
 const REMEMBERED = 24;
 
-/** How often it has taken effect, in whole or in part. */
+/** Returns the number of times that a transfer took effect, even partly. */
 export function timesDone({ debits, credits }: TransferEffects): number {
   return Math.max(debits.length, credits.length);
 }
 
-/** The effects after a step; the very same when it has changed none. */
+/** Returns the effects after a step, or the same object if nothing changed. */
 export const afterStep = defineChecks<
   typeof bankLogEvents & typeof payerLogEvents
 >().defineReducer<Effects>({
@@ -90,7 +90,7 @@ function withTransfer(effects: Effects, transfer: TransferEffects): Effects {
   return new Map(effects).set(transfer.client, [...before, transfer].slice(-REMEMBERED));
 }
 
-/** Changes the client's latest transfer of this number: one whose disk was wiped counts anew. */
+/** Updates the client's latest transfer with this number. A client whose disk was wiped can reuse a number. */
 function changed(
   effects: Effects,
   client: NodeId,
@@ -104,7 +104,7 @@ function changed(
   return new Map(effects).set(client, before.with(index, { ...transfer, ...change(transfer) }));
 }
 
-/** Whether nothing is left that could still do it: no copy of its request is on its way, and none is with the bank. */
+/** Whether the transfer can no longer happen, because no copy of its request is in flight or at the bank. */
 export function isOver({ client, op }: TransferEffects, world: World): boolean {
   const bank = bankOf(world);
   const is = (request: { readonly client: NodeId; readonly op: number }): boolean =>

@@ -1,6 +1,6 @@
 /**
- * What must hold of transfers. The first is what a bank's auditors look at, the others are what its clients care for, and the first says
- * nothing of them: money that is moved twice is still all there.
+ * The guarantees about transfers. An audit of the total can't replace the other two, because a duplicate payment
+ * leaves the total unchanged.
  */
 import {
   assuming,
@@ -30,22 +30,20 @@ import type { Guarantee } from "./messages.ts";
 import { totalOf } from "./state.ts";
 import { accountsOf, bankIn, bankOf, openingOf } from "./selectors.ts";
 
-// ── Money ─────────────────────────────────────────────────────────────────────────────────────────────────────
-
 interface Money {
   readonly opening: number;
   /** The last write that moved money. */
   readonly moved: EventId;
 }
 
-/** Coins in all accounts, and those of a transfer whose debit is written and whose credit is going to be. */
+/** Returns the sum of all balances, plus any amount that has been debited and is about to be credited. */
 function moneyIn(world: World): number {
   const job = bankOf(world)?.job;
   const between = job && job.debited && !job.credited ? job.request.amount : 0;
   return totalOf(accountsOf(world)) + between;
 }
 
-/** A transfer creates no money and destroys none, crash or not. */
+/** No transfer creates or destroys money, even if the bank crashes. */
 export const moneyConserved = defineChecks<typeof bankLogEvents>().defineInvariant<Money>({
   ...invariantInfo.moneyConserved,
   assumes: [disksSurvive],
@@ -63,15 +61,13 @@ export const moneyConserved = defineChecks<typeof bankLogEvents>().defineInvaria
   },
 });
 
-// ── How often ─────────────────────────────────────────────────────────────────────────────────────────────────
-
 interface Counted {
-  /** The guarantee in force. A transfer is held to the one under which it was asked for. */
+  /** The current mode. Each transfer is checked against the mode in which it started. */
   readonly guarantee: Guarantee;
   readonly effects: Effects;
   readonly result: CheckResult;
-  /** What is broken had been promised. It stays broken, whatever is promised later. */
-  readonly broken: boolean;
+  /** Whether a guaranteed property was violated. That verdict stays even if the mode changes. */
+  readonly isFinal: boolean;
 }
 
 /**
@@ -80,7 +76,7 @@ interface Counted {
  * @param wrong - Returns what is wrong with a transfer, or null.
  * @param missed - Describes what a step did that can't be checked because its transfer was discarded, or returns null.
  */
-function ofTransfers(
+function transferInvariant(
   info: InvariantInfo & Required<Pick<InvariantInfo, "guaranteed">>,
   wrong: (transfer: TransferEffects, world: World) => CheckResult | null,
   missed?: (effects: Effects, step: StepView) => string | null,
@@ -93,14 +89,14 @@ function ofTransfers(
       guarantee: guaranteeIn(world),
       effects: new Map(),
       result: HOLDS,
-      broken: false,
+      isFinal: false,
     }),
     step(state, step, world) {
       let next = state;
       const guarantee = guaranteeIn(world);
-      // What was done without a promise says nothing of the present one.
+      // A violation that the old mode allowed says nothing about the new mode.
       if (guarantee !== state.guarantee)
-        next = { ...state, guarantee, result: state.broken ? state.result : HOLDS };
+        next = { ...state, guarantee, result: state.isFinal ? state.result : HOLDS };
       const effects = afterStep(next.effects, step, world);
       if (effects !== next.effects) next = { ...next, effects };
       if (next.result.verdict === "violated" || step.events.length === 0) return next;
@@ -108,11 +104,11 @@ function ofTransfers(
         for (const transfer of transfers) {
           const result = wrong(transfer, world);
           if (!result) continue;
-          const broken = guaranteed({
+          const isFinal = guaranteed({
             ...world.settings,
             parameters: { mode: transfer.guarantee },
           });
-          if (broken) return { ...next, result: { ...result, guaranteed: true }, broken };
+          if (isFinal) return { ...next, result: { ...result, guaranteed: true }, isFinal };
           if (transfer.guarantee === guarantee) return { ...next, result };
         }
       const reason = missed?.(effects, step);
@@ -129,19 +125,19 @@ function eventsOf({ call, debits, credits, notified }: TransferEffects): readonl
     .toSorted((a, b) => a - b);
 }
 
-/** No transfer takes effect more than once, and one that was refused takes none. */
-export const atMostOnce = ofTransfers(
+/** No transfer takes effect more than once, and a refused transfer never takes effect. */
+export const atMostOnce = transferInvariant(
   {
     ...invariantInfo.atMostOnce,
     guaranteed: ({ parameters }) => parameters["mode"] !== "at-least-once",
   },
   (transfer) => {
-    const { client, op, to, amount, guarantee, outcome } = transfer;
+    const { client, op, to, amount, outcome } = transfer;
     const done = timesDone(transfer);
     if (done <= (outcome === "fail" ? 0 : 1)) return null;
     return {
       verdict: "violated",
-      ...verdicts.tooOften(done > 1, client, to, amount, op, guarantee),
+      ...verdicts.tooOften(done > 1, client, to, amount, op),
       nodes: [client],
       events: eventsOf(transfer),
     };
@@ -149,19 +145,19 @@ export const atMostOnce = ofTransfers(
   missedMove,
 );
 
-/** A transfer that its client believes done is done, and none is given up that will never be. */
-export const atLeastOnce = ofTransfers(
+/** Every acknowledged transfer took effect, and no client gives up on a transfer that never will. */
+export const atLeastOnce = transferInvariant(
   {
     ...invariantInfo.atLeastOnce,
     guaranteed: ({ parameters }) => parameters["mode"] !== "at-most-once",
   },
   (transfer, world) => {
-    const { client, op, to, amount, guarantee, outcome, abandoned, credits } = transfer;
+    const { client, op, to, amount, outcome, abandoned, credits } = transfer;
     if (credits.length > 0) return null;
     if (outcome !== "ok" && !(abandoned && isOver(transfer, world))) return null;
     return {
       verdict: "violated",
-      ...verdicts.neverDone(outcome === "ok", client, to, amount, op, guarantee),
+      ...verdicts.neverDone(outcome === "ok", client, to, amount, op),
       nodes: [client],
       events: eventsOf(transfer),
     };

@@ -1,29 +1,26 @@
-/** What clients and the bank say to each other. The payer is the sender: everybody pays from the account of their own name. */
+/** The messages between the clients and the bank. A client always pays from its own account. */
 
-/** What a client is promised of a transfer (Spector 1982). */
+/** How many times a transfer may take effect (Spector 1982). */
 export type Guarantee = "at-most-once" | "at-least-once" | "effectively-once";
 
-/** A client wants money moved. Every copy of a request is this very message. */
+/** A request to move money. A retry is an identical message. */
 export interface Transfer {
   readonly type: "Transfer";
-  /** The client's number of the operation; an answer bears it, too. */
+  /** The client's operation number, which the response repeats. */
   readonly op: number;
-  /**
-   * The request id, by which the bank tells a copy from another request: the client's own sequence, never used twice. Null: the
-   * client wants no copy recognised (`at-least-once`).
-   */
+  /** The request ID, which lets the bank detect duplicates. It's null in `at-least-once` mode. */
   readonly id: number | null;
   readonly to: string;
   readonly amount: number;
 }
 
-/** The money has been moved. */
+/** The bank moved the money. */
 export interface Done {
   readonly type: "Done";
   readonly op: number;
 }
 
-/** The account did not hold as much; nothing has been moved. */
+/** The payer had insufficient funds, so the bank moved nothing. */
 export interface Refused {
   readonly type: "Refused";
   readonly op: number;

@@ -1,4 +1,4 @@
-/** What the guarantees come to, in numbers. */
+/** Counts the transfers that succeeded, happened twice, or never happened. */
 import { defineChecks, errorCount, metricValue, type Annotation, type EventId } from "#sdk";
 import { annotations } from "./text.ts";
 import { afterStep, isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
@@ -7,14 +7,16 @@ import { accountsOf, openingOf } from "./selectors.ts";
 
 interface Tally {
   readonly effects: Effects;
-  /** `call` events of transfers: of all that were answered “done”, of those that took effect twice, of those given up and never done. */
+  /** The number of acknowledged transfers. `twice` and `never` hold the IDs of `call` events. */
   readonly done: number;
   readonly twice: ReadonlySet<EventId>;
   readonly never: ReadonlySet<EventId>;
-  /** Coins at the start, and now. */
+  /** The duplicates that have been pointed out at their client, which happens once it has its response. */
+  readonly annotated: ReadonlySet<EventId>;
+  /** The sum of all balances at the start. `total` is the current sum. */
   readonly opening: number;
   readonly total: number;
-  /** What was last noticed. */
+  /** The latest remark for the canvas. */
   readonly annotation: Annotation | null;
 }
 
@@ -32,20 +34,20 @@ function annotateMissing(transfer: TransferEffects): Annotation {
   return { node: client, ...annotations.notPaid(client, to, amount, op), cause: transfer.notified };
 }
 
-/** So many transfers of each client are drawn. */
+/** The number of transfers that the figure shows for each client. */
 const SHOWN = 2;
 
-function doneBy(transfer: TransferEffects): string {
+function describeEffect(transfer: TransferEffects): string {
   const times = timesDone(transfer);
   return ["not paid", "paid once", "paid twice"][times] ?? `paid ${times} times`;
 }
 
 function describeOutcome({ outcome }: TransferEffects): string {
-  if (outcome === null) return "no answer";
+  if (outcome === null) return "no response";
   return outcome === "ok" ? "“done”" : outcome === "fail" ? "“refused”" : "gave up";
 }
 
-/** Transfers done, done twice, never done; and the coins in all accounts. */
+/** Counts the outcomes of transfers and the total amount of money. */
 export const transferTally = defineChecks().defineMetric<Tally>({
   id: "transfers",
   start: (world) => ({
@@ -53,6 +55,7 @@ export const transferTally = defineChecks().defineMetric<Tally>({
     done: 0,
     twice: new Set(),
     never: new Set(),
+    annotated: new Set(),
     opening: totalOf(openingOf(world)),
     total: totalOf(accountsOf(world)),
     annotation: null,
@@ -71,9 +74,11 @@ export const transferTally = defineChecks().defineMetric<Tally>({
       for (const transfer of transfers) {
         const { call } = transfer;
         if (timesDone(transfer) > 1 && !next.twice.has(call))
+          next = { ...next, twice: new Set(next.twice).add(call) };
+        if (next.twice.has(call) && transfer.outcome !== null && !next.annotated.has(call))
           next = {
             ...next,
-            twice: new Set(next.twice).add(call),
+            annotated: new Set(next.annotated).add(call),
             annotation: annotateDuplicate(transfer),
           };
         if (
@@ -91,22 +96,22 @@ export const transferTally = defineChecks().defineMetric<Tally>({
     return next;
   },
   read: ({ done, twice, never, opening, total }) => [
-    metricValue("done", "told “done”", done),
-    errorCount("twice", "done twice", twice.size),
-    errorCount("never", "never done", never.size),
-    metricValue("total", "coins in all", total, {
+    metricValue("done", "acknowledged", done),
+    errorCount("twice", "paid twice", twice.size),
+    errorCount("never", "never paid", never.size),
+    metricValue("total", "total coins", total, {
       kind: "current",
       tone: total === opening ? "plain" : "bad",
     }),
   ],
   figure: ({ effects }) => ({
     type: "table",
-    title: "What the bank did, and what the client knows",
-    columns: ["bank", "client"],
+    title: "What happened, and what the client knows",
+    columns: ["what happened", "client sees"],
     rows: [...effects].flatMap(([client, transfers]) =>
       transfers.slice(-SHOWN).map((transfer) => ({
-        label: transfers.length === 1 ? client : `${client} ${transfer.op}`,
-        cells: [{ text: doneBy(transfer) }, { text: describeOutcome(transfer) }],
+        label: transfers.length === 1 ? client : `${client} #${transfer.op}`,
+        cells: [{ text: describeEffect(transfer) }, { text: describeOutcome(transfer) }],
       })),
     ),
   }),

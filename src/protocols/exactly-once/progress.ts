@@ -14,7 +14,7 @@ import {
 import { bankIn, bankOf } from "./selectors.ts";
 import { DEDUPE, QUEUE } from "./state.ts";
 
-/** With slower links, a client that asks only once gives up before the answer arrives. */
+/** With slower links, a client that doesn't retry gives up before the response arrives. */
 const LIMITS = { maxDelay: 450 * MILLISECOND };
 /** A round trip, plus the time that the bank takes to work through a full queue. */
 const SERVICE: Micros = 3 * SECOND;

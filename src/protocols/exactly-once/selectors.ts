@@ -1,4 +1,4 @@
-/** What onlookers (judges, meters, set-ups) may see of the bank. */
+/** Selectors that give invariants and metrics access to the bank. */
 import { nodeSelectors, type NodeId, type World } from "#sdk";
 import type { Accounts, BankContext, BankDisk } from "./state.ts";
 
@@ -7,22 +7,22 @@ export const BANK = "bank";
 
 const banks = nodeSelectors<BankContext, BankDisk>(BANK);
 
-/** What the bank has in memory; null while it is down. */
+/** Returns the bank's context, or null while it's down. */
 export function bankOf(world: World): BankContext | null {
   return banks.getContext(banks.one(world));
 }
 
-/** The accounts as on disk, also while the bank is down. */
+/** Returns the balances on disk, even while the bank is down. */
 export function accountsOf(world: World): Accounts {
   return (banks.one(world).disk as BankDisk).accounts ?? {};
 }
 
-/** The accounts as they were before anything happened. */
+/** Returns the opening balances. */
 export function openingOf(world: World): Accounts {
   return (banks.one(world).spec.disk as BankDisk | undefined)?.accounts ?? {};
 }
 
-/** The bank's name. */
+/** Returns the bank's node ID. */
 export function bankIn(world: World): NodeId {
   return banks.one(world).spec.id;
 }

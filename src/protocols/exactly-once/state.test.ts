@@ -1,4 +1,4 @@
-/** The bank's bookkeeping, whatever it is asked in whatever order and however often. */
+/** Tests the bank's state under any order of requests, duplicates, and crashes. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
@@ -25,7 +25,7 @@ const disk = { accounts: { alice: 100, bob: 100, carol: 100 } };
 const bank = (rules: BankContext["rules"] = ALL_ON): BankContext =>
   initialContext(disk, { diskWrite: 1 }, rules);
 
-/** Serves a request in one go, as a bank that writes in one transaction. */
+/** Handles a request in one transaction. */
 function serve(context: BankContext, request: Request): BankContext {
   if (answerBefore(context, request) || isOutdated(context, request)) return context;
   let next: BankContext = { ...context, ...enqueue(context, request) };
@@ -33,13 +33,13 @@ function serve(context: BankContext, request: Request): BankContext {
   return { ...next, ...complete(next), job: null };
 }
 
-/** What survives a crash. */
+/** Returns the bank's state after a crash and restart. */
 function crash(context: BankContext): BankContext {
   const { accounts, config, rules } = context;
-  return initialContext({ accounts, answered: durableRows(context) }, config, rules);
+  return initialContext({ accounts, saved: durableRows(context) }, config, rules);
 }
 
-/** Each client's requests, numbered as it asks them. */
+/** Generates requests, numbered in order for each client. */
 const requests = fc
   .array(
     fc.record({
@@ -57,7 +57,7 @@ const requests = fc
     });
   });
 
-test("copies and crashes change nothing: each request counts once, in the order of their first copies", () => {
+test("each request takes effect once and in order, despite duplicates and crashes", () => {
   fc.assert(
     fc.property(
       requests,
@@ -69,8 +69,8 @@ test("copies and crashes change nothing: each request counts once, in the order 
         let noisy = bank();
         all.forEach((request, i) => {
           noisy = serve(noisy, request);
-          const { back = 0, copies = 0, crash: falls = false } = noise[i] ?? {};
-          if (falls) noisy = crash(noisy);
+          const { back = 0, copies = 0, crash: crashes = false } = noise[i] ?? {};
+          if (crashes) noisy = crash(noisy);
           const late = all[Math.max(0, i - back)]!;
           for (let n = 0; n < copies; n++) noisy = serve(noisy, late);
         });
@@ -81,7 +81,7 @@ test("copies and crashes change nothing: each request counts once, in the order 
   );
 });
 
-test("money is conserved and no account goes below nothing, with or without ids", () => {
+test("money is conserved and no balance is negative, with or without IDs", () => {
   fc.assert(
     fc.property(requests, fc.boolean(), (all, withIds) => {
       const end = all
@@ -93,7 +93,7 @@ test("money is conserved and no account goes below nothing, with or without ids"
   );
 });
 
-test("three writes one after the other come to the same as one", () => {
+test("three separate writes have the same result as one transaction", () => {
   fc.assert(
     fc.property(requests, (all) => {
       const parts = all.reduce((context, request) => {
@@ -111,7 +111,7 @@ test("three writes one after the other come to the same as one", () => {
   );
 });
 
-test("rows that are kept in memory only do not survive", () => {
+test("a crash erases rows that are only in memory", () => {
   const request: Request = { client: "alice", op: 1, id: 1, to: "bob", amount: 10 };
   const served = serve(bank({ ...ALL_ON, "durable-dedupe": false }), request);
   expect(answerBefore(served, request)).toEqual({ id: 1, answer: "Done", durable: false });
@@ -119,7 +119,7 @@ test("rows that are kept in memory only do not survive", () => {
   expect(answerBefore(crash(serve(bank(), request)), request)).not.toBe(null);
 });
 
-test("requests beyond what the queue takes are left to clients that ask again", () => {
+test("a full queue drops new requests", () => {
   const request: Request = { client: "alice", op: 1, id: null, to: "bob", amount: 1 };
   const full = Array.from({ length: 40 }).reduce<BankContext>(
     (context) => ({ ...context, ...enqueue(context, request) }),

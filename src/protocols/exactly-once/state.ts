@@ -1,74 +1,82 @@
-/** What the bank knows, and the pure functions that move it. */
+/** The bank's state and the pure functions that update it. */
 import type { Disk, Micros, NodeId } from "#sdk";
 import type { Answer, Transfer } from "./messages.ts";
 
-/** The bank's parameters. What its accounts hold at the beginning is on its disk. */
+/** The bank's configuration. The opening balances come from its disk. */
 export interface BankConfig {
   /** How long one write to disk takes, in local µs. */
   readonly diskWrite: Micros;
 }
 
-/** Whole coins by account. */
+/** The balance of each account, in whole coins. */
 export type Accounts = Readonly<Record<string, number>>;
 
-/** A client's last request that was answered, and how. One is enough: a client asks one thing at a time. */
+/** A client's last request ID and its response. One is enough, because a client sends one request at a time. */
 export interface Answered {
   readonly id: number;
   readonly answer: Answer["type"];
-  /** On disk, or in memory only. */
+  /** Whether the row survives a crash. */
   readonly durable: boolean;
 }
 
-/** A request as it came. */
+/** A request and its sender. */
 export interface Request extends Omit<Transfer, "type"> {
   readonly client: NodeId;
 }
 
-/** A request that is being written down. */
+/** The request that the bank is writing to disk. */
 export interface Job {
   readonly request: Request;
   readonly answer: Answer["type"];
-  /** What of it is on disk. */
+  /** Whether the debit is on disk yet. */
   readonly debited: boolean;
   readonly credited: boolean;
 }
 
+/** A line of the account statement. It exists only to be drawn, and the bank never uses it to detect duplicates. */
+export type Receipt = Pick<Request, "client" | "op">;
+
 export interface BankContext {
   readonly config: BankConfig;
   readonly rules: Readonly<Record<string, boolean>>;
-  /** As on disk. */
   readonly accounts: Accounts;
-  /** The dedupe table: what was answered last, by client. */
+  /** The deduplication table, with one row for each client. */
   readonly answered: Readonly<Record<NodeId, Answered>>;
-  /** Requests that wait for their turn, the oldest first. In memory only. */
+  /** The rows of `answered` that are on disk. */
+  readonly saved: BankContext["answered"];
+  /** The most recent debits, oldest first. */
+  readonly receipts: readonly Receipt[];
+  /** The waiting requests, oldest first. A crash loses them. */
   readonly queue: readonly Request[];
   readonly job: Job | null;
 }
 
-/** More requests than this do not wait; a node that asks again will be heard later. */
+/** The queue's capacity. The bank drops requests that don't fit. */
 export const QUEUE = 16;
+const MAX_RECEIPTS = 12;
 
-/** Off: a copy is taken for another request. */
+/** When this rule is off, the bank treats a duplicate as a new request. */
 export const DEDUPE = "dedupe";
-/** Off: the dedupe table is in memory only. */
+/** When this rule is off, the deduplication table is only in memory. */
 export const DURABLE_DEDUPE = "durable-dedupe";
-/** Off: debit, credit and the record of the answer are three writes. */
+/** When this rule is off, the debit, the credit, and the table's row are separate writes. */
 export const ONE_TRANSACTION = "one-transaction";
 
 /** What the bank's disk holds. */
 export interface BankDisk {
   readonly accounts?: Accounts;
-  readonly answered?: BankContext["answered"];
+  readonly saved?: BankContext["answered"];
+  readonly receipts?: readonly Receipt[];
 }
 
-/** The bank as it wakes up with such a disk. */
+/** Returns the bank's state after it boots from this disk. */
 export function initialContext(
   disk: Disk,
   config: BankConfig,
   rules: BankContext["rules"],
 ): BankContext {
-  const { accounts = {}, answered = {} } = disk as BankDisk;
-  return { config, rules, accounts, answered, queue: [], job: null };
+  const { accounts = {}, saved = {}, receipts = [] } = disk as BankDisk;
+  return { config, rules, accounts, answered: saved, saved, receipts, queue: [], job: null };
 }
 
 export function enqueue(context: BankContext, request: Request): Partial<BankContext> {
@@ -80,34 +88,34 @@ export function dequeue(context: BankContext): Partial<BankContext> {
   return { queue: context.queue.slice(1) };
 }
 
-/** The last answer to the client of a request, if its copies are looked for at all. */
+/** Returns the client's row, or null if the bank doesn't check this request for duplicates. */
 function lastOf({ answered, rules }: BankContext, { client, id }: Request): Answered | null {
   return id === null || rules[DEDUPE] === false ? null : (answered[client] ?? null);
 }
 
-/** The answer that a request has had already; null when it is not a copy of the last one. */
+/** Returns the saved response if the request is a duplicate of the client's last one, and otherwise null. */
 export function answerBefore(context: BankContext, request: Request): Answered | null {
   const last = lastOf(context, request);
   return last?.id === request.id ? last : null;
 }
 
-/** A copy of something older than the last answer: its client has long heard and waits for nothing. */
+/** Whether the request is older than the client's last one, so that no one is waiting for its response. */
 export function isOutdated(context: BankContext, request: Request): boolean {
   const last = lastOf(context, request);
   return last !== null && request.id! < last.id;
 }
 
-/** Whether the payer's account holds as much. */
+/** Whether the payer has enough money. */
 export function isCovered({ accounts }: BankContext, { client, amount }: Request): boolean {
   return (accounts[client] ?? 0) >= amount;
 }
 
-/** Whether the answer to it is recorded: a request without id has nothing to be recorded under. */
+/** Whether the request gets a row in the table, which requires an ID. */
 export function isRecorded({ id }: Request): boolean {
   return id !== null;
 }
 
-/** Begins with the oldest request. What it will be answered is settled here: nothing else is served meanwhile. */
+/** Starts the oldest request. Its response is decided now, because no other request runs until it's finished. */
 export function begin(context: BankContext): Partial<BankContext> {
   const request = context.queue[0]!;
   return {
@@ -121,17 +129,18 @@ export function begin(context: BankContext): Partial<BankContext> {
   };
 }
 
-/** The payer's account without the amount. */
+/** Takes the amount from the payer's account. */
 export function debit(context: BankContext): Partial<BankContext> {
   const { job, accounts } = context;
-  const { client, amount } = job!.request;
+  const { client, op, amount } = job!.request;
   return {
+    receipts: [...context.receipts, { client, op }].slice(-MAX_RECEIPTS),
     accounts: { ...accounts, [client]: (accounts[client] ?? 0) - amount },
     job: { ...job!, debited: true },
   };
 }
 
-/** The payee's account with it. */
+/** Adds the amount to the recipient's account. */
 export function credit(context: BankContext): Partial<BankContext> {
   const { job, accounts } = context;
   const { to, amount } = job!.request;
@@ -141,7 +150,7 @@ export function credit(context: BankContext): Partial<BankContext> {
   };
 }
 
-/** The dedupe table with the answer to this job. */
+/** Saves the current job's ID and response in the deduplication table. */
 export function record(context: BankContext): Partial<BankContext> {
   const { request, answer } = context.job!;
   if (!isRecorded(request)) return {};
@@ -150,23 +159,23 @@ export function record(context: BankContext): Partial<BankContext> {
   return { answered: { ...context.answered, [request.client]: entry } };
 }
 
-/** Everything that the job asks for, at once. */
+/** Applies the debit, the credit, and the table's row together. */
 export function complete(context: BankContext): Partial<BankContext> {
   let done: BankContext = context;
   if (context.job!.answer === "Done") {
     done = { ...done, ...debit(done) };
     done = { ...done, ...credit(done) };
   }
-  const { accounts, answered, job } = { ...done, ...record(done) };
-  return { accounts, answered, job };
+  const { accounts, answered, receipts, job } = { ...done, ...record(done) };
+  return { accounts, answered, receipts, job };
 }
 
-/** The rows of the dedupe table that are kept on disk. */
+/** Returns the rows of the deduplication table that belong on disk. */
 export function durableRows(context: BankContext): BankContext["answered"] {
   return Object.fromEntries(Object.entries(context.answered).filter(([, row]) => row.durable));
 }
 
-/** Coins in all accounts. */
+/** Returns the sum of all balances. */
 export function totalOf(accounts: Accounts): number {
   return Object.values(accounts).reduce((sum, coins) => sum + coins, 0);
 }

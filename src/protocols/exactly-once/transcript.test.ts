@@ -1,6 +1,6 @@
 /**
- * Golden transcripts of the bank and its clients, reviewed as text: each guarantee with a lost request and a lost answer, and each rule off.
- * `npx vitest run src/protocols/exactly-once --update` writes them anew.
+ * Golden transcripts of each mode with a lost request and a lost response, and of each rule turned off. To update
+ * them, run `npx vitest run src/protocols/exactly-once --update`.
  */
 import { expect, test } from "vitest";
 import { lesson, MILLISECOND, workloadParameter, type NodeSpec } from "#sdk";
@@ -16,7 +16,7 @@ const accounts = ["alice", "bob"];
 const payer: PayerConfig = {
   bank: "bank",
   accounts,
-  firstThought: 60 * MILLISECOND,
+  firstRequest: 60 * MILLISECOND,
   thinkLow: 10_000 * MILLISECOND,
   thinkHigh: 10_000 * MILLISECOND,
   amounts: [10],
@@ -65,11 +65,11 @@ test.each<[string, readonly string[]]>([
   ["at most once, the request is lost", ["set mode at-most-once", ...REQUEST_LOST]],
   ["at most once, the answer is lost", ["set mode at-most-once", ...ANSWER_LOST]],
   [
-    "at most once, the network doubles the request",
+    "at most once, the network duplicates the request",
     ["set mode at-most-once", PAYS, "at 1.1s duplicate m1"],
   ],
   [
-    "at most once, a request that was given up is done after all",
+    "at most once, a request takes effect after its timeout",
     ["set mode at-most-once", PAYS, "at 1.1s delay m1 2s"],
   ],
   ["at least once, the request is lost", ["set mode at-least-once", ...REQUEST_LOST]],
@@ -136,7 +136,7 @@ test.each<[string, readonly string[]]>([
     ],
   ],
   [
-    "the guarantee is turned under way and counts from the next transfer on",
+    "a new mode applies from the next transfer",
     [
       "set mode at-least-once",
       "at 1s client alice transfer bob 20",
@@ -147,7 +147,7 @@ test.each<[string, readonly string[]]>([
   ],
   ["a wiped disk", [PAYS, "at 2s crash bank", "at 2.2s restart bank wiped"]],
   [
-    "what is no payment is not sent",
+    "an invalid payment is not sent",
     ["at 1s client alice transfer alice 5", "at 1s client alice transfer bob 0.5"],
   ],
 ])("%s", async (name, lines) => {

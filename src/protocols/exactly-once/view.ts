@@ -1,4 +1,4 @@
-/** How the bank, its clients and what goes between them show. */
+/** Draws the bank with its balances, saved request IDs, and a receipt for each payment. */
 import {
   inMemory,
   messageFields,
@@ -9,61 +9,48 @@ import {
   type Badge,
   type Cell,
   type Field,
-  type Glyph,
-  type LegendEntry,
   type MessageStyles,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import type { PayerContext } from "./client.ts";
 import { bankLogEvents, help, payerLogEvents, rowHelp } from "./text.ts";
 import type { BankMessage, Guarantee } from "./messages.ts";
-import { named } from "./names.ts";
-import type { Accounts, BankContext, BankDisk, Job, Request } from "./state.ts";
+import type { Accounts, BankContext, BankDisk, Job, Receipt, Request } from "./state.ts";
 
-export const bankLegend: readonly LegendEntry[] = [
-  { label: "bank (server)", tone: "leader", shape: "hexagon" },
-  { label: "bank, writing to disk", tone: "candidate", shape: "hexagon" },
-  { label: "client", tone: "client", shape: "rounded" },
-  { label: "down", tone: "crashed", shape: "circle" },
-  { label: "Transfer: copies share a mark", tone: "client", glyph: "triangle" },
-  { label: "the next Transfer", tone: "client", glyph: "star" },
-  { label: "Done", tone: "leader", glyph: "circle" },
-  { label: "Refused", tone: "candidate", glyph: "cross" },
-];
-
-/** The marks of requests, one after the other: copies of one request look alike, two requests in a row do not. */
-const MARKS: readonly Glyph[] = ["triangle", "star", "square", "diamond"];
+const idPrefix = (id: number | null): string => (id === null ? "" : `#${id} `);
 
 const styles: MessageStyles<BankMessage> = {
   Transfer: {
     glyph: "triangle",
     tone: "client",
-    label: ({ id, to, amount }) => `${id === null ? "" : `${id}: `}${amount} → ${to}`,
+    label: ({ id, amount }) => `${idPrefix(id)}pay ${amount}`,
     varies(transfer) {
       const shown = { ...transfer, id: transfer.id ?? "none" };
-      return { glyph: MARKS[transfer.op % MARKS.length]!, fields: messageFields(shown) };
+      return { fields: messageFields(shown) };
     },
   },
-  Done: { glyph: "circle", tone: "leader", label: ({ op }) => `Done ${op}` },
-  Refused: { glyph: "cross", tone: "candidate", label: ({ op }) => `Refused ${op}` },
+  Done: { glyph: "circle", tone: "leader", label: "Done" },
+  Refused: { glyph: "cross", tone: "candidate", label: "Refused" },
 };
 const message = createMessageRenderer(styles);
 
-// ── The bank ──────────────────────────────────────────────────────────────────────────────────────────────────
-
 export const bankRenderer = createRenderer<BankContext, BankDisk>({
   body: "database",
+  room: { rows: 4, tickets: true },
   stateStyles: {
-    serving: { role: "server", tone: "leader", shape: "hexagon" },
+    serving: { role: "server", tone: "follower", shape: "hexagon" },
     writing: { role: "server", tone: "candidate", shape: "hexagon", ring: "diskWrite" },
   },
   logEvents: bankLogEvents,
   help,
   message,
   view: (bank) => {
-    const { accounts, answered, queue, job } = bank;
+    const { accounts, answered, receipts, queue, job } = bank;
     return {
-      caption: captionOf(bank),
+      ...statusOf(bank),
+      rows: rowsOf(accounts, answered),
+      tickets: ticketsOf(receipts),
       cells: cellsOf(accounts, job),
       fields: [
         ...diskFields(accounts, answered),
@@ -72,56 +59,88 @@ export const bankRenderer = createRenderer<BankContext, BankDisk>({
       ],
     };
   },
-  down: ({ accounts = {}, answered = {} }) => ({
+  down: ({ accounts = {}, saved = {}, receipts = [] }) => ({
+    rows: rowsOf(accounts, saved),
+    tickets: ticketsOf(receipts),
     cells: cellsOf(accounts, null),
-    fields: diskFields(accounts, answered),
+    fields: diskFields(accounts, saved),
   }),
 });
 
-/** By name. */
+/** Returns the entries in alphabetical order. */
 function sorted<T>(rows: Readonly<Record<string, T>>): [string, T][] {
   return Object.entries(rows).toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
-function captionOf({ answered, queue, job }: BankContext): string {
-  if (job?.answer === "Refused") return `writes that ${named(job.request.client)} was refused`;
-  if (job) {
-    const what = `${job.request.client} → ${job.request.to} ${job.request.amount}`;
-    return queue.length === 0
-      ? `writes ${what}`
-      : `writes ${what}, ${plural(queue.length, "{n} waits", "{n} wait")}`;
+/** Returns the receipts for the most recent payment. There is more than one if the bank executed a duplicate. */
+function latestPayment(receipts: readonly Receipt[]): Receipt[] {
+  const last = receipts.at(-1);
+  return receipts.filter(({ client, op }) => client === last?.client && op === last.op);
+}
+
+/** Draws the last two receipts, or every receipt for a payment that was just repeated. */
+function ticketsOf(receipts: readonly Receipt[]): NonNullable<NodeView["tickets"]> {
+  const copies = latestPayment(receipts);
+  return (copies.length > 1 ? copies : receipts.slice(-2)).map((receipt) => {
+    const { client, op } = receipt;
+    const first = receipts.find((other) => other.client === client && other.op === op);
+    return {
+      text: client,
+      severity: first === receipt ? "plain" : "bad",
+    };
+  });
+}
+
+function statusOf({ answered, receipts, queue, job }: BankContext): Partial<NodeView> {
+  const copies = latestPayment(receipts);
+  if (copies.length > 1) {
+    const times = copies.length === 2 ? "twice" : `${copies.length} times`;
+    return { caption: `${copies[0]!.client} paid ${times}`, severity: "bad" };
   }
-  const rows = sorted(answered).map(([client, { id }]) => `${initial(client)} ${id}`);
-  return rows.length === 0 ? "knows no ids" : `knows ${rows.join(" · ")}`;
+  if (job) return { caption: queue.length === 0 ? "writing" : `writing, ${queue.length} queued` };
+  const isVolatile = Object.values(answered).some(({ durable }) => !durable);
+  return isVolatile ? { caption: "IDs not on disk", severity: "warning" } : {};
 }
 
-/** There is little room under a node. */
-function initial(name: string): string {
-  return named(name).charAt(0);
+/** Draws a row for each balance and one for the deduplication table, which is dashed if a crash would erase it. */
+function rowsOf(
+  accounts: Accounts,
+  answered: BankContext["answered"],
+): NonNullable<NodeView["rows"]> {
+  const balances = sorted(accounts).map(([account, coins]) => ({
+    value: account,
+    text: `${account} ${coins}`,
+  }));
+  const seen = sorted(answered);
+  if (seen.length === 0) return balances;
+  const ids = seen.map(([client, { id }]) => `${client} #${id}`).join(", ");
+  const table = {
+    value: "seen",
+    text: seen.length === 1 ? `✓ ${ids}` : `✓ ${seen.length} IDs`,
+    pending: seen.some(([, { durable }]) => !durable),
+    title: `Saved request IDs: ${ids}`,
+  };
+  return [...balances, table];
 }
 
-/** One cell an account, by its initial. While a transfer is half on disk, its two are at risk. */
+/** Returns one cell for each account. Two accounts are unsettled while a transfer between them is half written. */
 function cellsOf(accounts: Accounts, job: Job | null): Cell[] {
   const half = job !== null && job.debited && !job.credited;
   return sorted(accounts).map(([account, coins], i) => ({
-    text: `${initial(account)} ${coins}`,
+    text: `${account.charAt(0).toUpperCase()} ${coins}`,
     column: account,
     epoch: i,
     settled: !half || (account !== job.request.client && account !== job.request.to),
-    title: `${named(account)} holds ${plural(coins, "{n} coin", "{n} coins")}`,
+    title: `${account} has ${plural(coins, "{n} coin", "{n} coins")}`,
   }));
 }
 
-/** The accounts, and the dedupe table with a row for each client. */
+/** Returns the inspector's rows for the balances and the deduplication table. */
 function diskFields(accounts: Accounts, answered: BankContext["answered"]): Field[] {
   return [
     ...sorted(accounts).flatMap(([account, coins]) => onDisk([account, coins, rowHelp.account])),
     ...sorted(answered).flatMap(([client, { id, answer, durable }]) =>
-      (durable ? onDisk : inMemory)([
-        `answered ${client}`,
-        `${id}: ${answer}`,
-        `The dedupe table: the id of this client's last request, and its answer. ${durable ? "On disk." : "In memory only: a crash forgets it."}`,
-      ]),
+      (durable ? onDisk : inMemory)([`answered ${client}`, `${id}: ${answer}`, rowHelp.answered]),
     ),
   ];
 }
@@ -130,17 +149,15 @@ function describeRequest({ client, id, to, amount }: Request): string {
   return id === null ? `${client} → ${to} ${amount}` : `${client} ${id}: → ${to} ${amount}`;
 }
 
-// ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
-
 const BADGES: Readonly<Record<Guarantee, Badge>> = {
-  "at-most-once": { text: "≤ 1", title: "at most once: it asks only once, with an id" },
+  "at-most-once": { text: "≤ 1", title: "at most once: sends each request once, with an ID" },
   "at-least-once": {
     text: "≥ 1",
-    title: "at least once: it asks until it is answered, without an id",
+    title: "at least once: retries without an ID",
   },
   "effectively-once": {
     text: "= 1",
-    title: "effectively once: it asks until it is answered, with an id",
+    title: "effectively once: retries with the same ID",
   },
 };
 
@@ -148,6 +165,11 @@ const client = { role: "client", tone: "plain", shape: "rounded" } satisfies Sta
 
 export const payerRenderer = createRenderer<PayerContext, { op: number }>({
   body: "user",
+  room: {},
+  answer: ({ outcome, operation }) =>
+    outcome === "ok"
+      ? { text: `Paid ${operation.key} ${String(operation.value)}`, note: undefined }
+      : { text: outcome === "fail" ? "Refused" : "Did I pay?", note: undefined },
   stateStyles: { starting: client, idle: client, asking: { ...client, tone: "client" } },
   logEvents: payerLogEvents,
   help,
@@ -160,7 +182,7 @@ export const payerRenderer = createRenderer<PayerContext, { op: number }>({
       tone: "client",
       badge: BADGES[guarantee],
       ...(op === 0 ? {} : { caption: isWaiting ? pendingCaption(payer) : outcomeCaption(payer) }),
-      ...(isWaiting ? { ring: guarantee === "at-most-once" ? "patience" : "resendInterval" } : {}),
+      ...(isWaiting ? { ring: guarantee === "at-most-once" ? "timeout" : "resendInterval" } : {}),
       fields: [
         ...opField(op),
         ...inMemory({
@@ -179,11 +201,11 @@ function opField(op: number): Field[] {
   return onDisk({ "last id": op });
 }
 
-function pendingCaption({ op, payment, attempts }: PayerContext): string {
-  return attempts > 1 ? `${op}: asked ${attempts}×` : `${op}: ${payment!.amount} to ${payment!.to}`;
+function pendingCaption({ payment, attempts }: PayerContext): string {
+  return attempts > 1 ? `Trying again (${attempts})` : `Pay ${payment!.to} ${payment!.amount}`;
 }
 
-function outcomeCaption({ op, last }: PayerContext): string {
-  if (last === "ok") return `${op} is done`;
-  return last === "fail" ? `${op} was refused` : `${op}: gave up`;
+function outcomeCaption({ last }: PayerContext): string {
+  if (last === "ok") return "done";
+  return last === "fail" ? "refused" : "outcome unknown";
 }
