@@ -34,7 +34,7 @@ test("a general attacks alone if the other one is down at dawn", () => {
   });
 });
 
-test("40 confirmations need a longer night", () => {
+test("40 acknowledgments need a longer night", () => {
   expect(() => play(scenario, "set confirmations 40", 1)).toThrow(/longer night/);
   const run = play(scenario, "set night 5s; set confirmations 40", 6.1);
   expect(run.world.nodes.map(({ stateName }) => stateName)).toEqual(["attacking", "attacking"]);

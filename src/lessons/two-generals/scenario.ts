@@ -1,4 +1,4 @@
-/** Two generals, a valley full of enemies between them, and messengers of whom some do not arrive. */
+/** Two generals try to agree on an attack over a link that can lose messages. */
 import { lesson, MILLISECOND, DEFAULT_FAULTS, formatSpan, numberOf } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/two-generals/text.ts";
@@ -10,13 +10,14 @@ import {
 } from "../../protocols/two-generals/invariants.ts";
 import { general, GENERAL } from "../../protocols/two-generals/machine.ts";
 import { nightLength } from "../../protocols/two-generals/schedule.ts";
-import { legend, renderer } from "../../protocols/two-generals/view.ts";
+import { renderer } from "../../protocols/two-generals/view.ts";
 import { lab } from "./lab.ts";
 
 const SLOWEST = 120 * MILLISECOND;
 
 export const scenario = lesson({
   id: "two-generals",
+  version: 2,
   nodes: ["g1", "g2"].map((id) => ({ id, kind: GENERAL, behavior: general })),
   links: () => ({
     latency: { type: "uniform", low: 80 * MILLISECOND, high: SLOWEST },
@@ -29,31 +30,36 @@ export const scenario = lesson({
     const needed = (confirmations + 1) * SLOWEST;
     return needed < nightLength(settings)
       ? null
-      : `${confirmations} confirmations can take ${formatSpan(needed)}; choose a longer night first`;
+      : `${confirmations} acknowledgments can take ${formatSpan(needed)}; choose a longer night first`;
   },
   rules,
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
-  metrics: [lastNights, tally],
+  // The proof needs four nights, but only three fit in the lab on a phone.
+  metrics: [lastNights("nights", 4), tally, lastNights("recent", 3)],
   faults: { ...DEFAULT_FAULTS, drift: 0 },
   presets: [
     {
       id: "valley",
       label: "10% message loss",
       key: "V",
-      help: "From now on one messenger in ten is caught.",
+      help: "From now on, the link loses one message in ten.",
       script: () => ["loss all 10%"],
     },
     {
       id: "ten",
-      label: "Ten confirmations",
+      label: "Ten acknowledgments",
       key: "T",
-      help: "A new run: the plan is confirmed ten times, and one messenger in ten is caught.",
+      help: "Starts a new run with ten acknowledgments and 10% message loss.",
       opens: ["set confirmations 10", "loss all 10%"],
     },
   ],
   renderers: { [GENERAL]: renderer },
   layout: { g1: { x: 0.2, y: 0.45 }, g2: { x: 0.8, y: 0.45 } },
-  legend,
+  portrait: { g1: { x: 0.2, y: 0.45 }, g2: { x: 0.8, y: 0.45 } },
+  names: { g1: "Alice", g2: "Bob" },
+  childNames: { attack: "go", Attack: "Seesaw", ack: "note" },
+  board: { figure: "recent", side: "below" },
+  legend: [],
   lab,
   counterexamples,
 });

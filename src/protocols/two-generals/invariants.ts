@@ -1,7 +1,4 @@
-/**
- * What a chain of confirmations can promise, and what no protocol can: that never exactly one general attacks. Each night is judged at
- * dawn, by what both do.
- */
+/** The properties that are checked at each dawn. No protocol can guarantee the first one. */
 import {
   defineChecks,
   disksSurvive,
@@ -16,19 +13,22 @@ import { atDawn, BEFORE_DAWN, dawnFault, type Dawn, type Outcome } from "./outco
 
 const GRAY = "Gray 1978";
 
-/** `accuse`: what is wrong with a night, in a sentence for each reader; null: nothing. */
+/**
+ * Defines an invariant about each night. `problem` returns the child's and the expert's description of a violation,
+ * or null.
+ */
 function invariant({
-  accuse,
+  problem,
   ...info
 }: InvariantInfo & {
-  readonly accuse: (outcome: Outcome) => readonly [string, string] | null;
+  readonly problem: (outcome: Outcome) => readonly [string, string] | null;
 }): Monitor {
   const monitor = defineChecks<typeof logEvents>().defineInvariant<Dawn>({
     ...info,
     start: () => BEFORE_DAWN,
     on: {
       log: atDawn<Dawn, Violation>((state, outcome) => {
-        const text = accuse(outcome);
+        const text = problem(outcome);
         if (!text) return state;
         const [eli5, expert] = text;
         return violated({ eli5, expert, nodes: outcome.nodes, events: outcome.events });
@@ -39,48 +39,48 @@ function invariant({
 }
 
 const alone = ({ attackers: [one], nodes }: Outcome): string =>
-  `${one} stands at the seesaw, and ${nodes.find((node) => node !== one)} does not come.`;
+  `${one} is at the seesaw, but ${nodes.find((node) => node !== one)} stayed home.`;
 
-/** Nobody can promise it while messages may be lost; the page says so, and counts. */
+/** No protocol can guarantee this property if messages can be lost. */
 export const coordinatedAttack = invariant({
   id: "coordinated-attack",
-  title: "Coordinated attack: both attack, or neither",
-  eli5: "Both friends come to the seesaw, or both stay at home.",
+  title: "Coordinated attack",
+  eli5: "Both friends come to the seesaw, or both stay home.",
   source: GRAY,
   guaranteed: () => false,
-  accuse: (outcome) =>
+  problem: (outcome) =>
     outcome.attackers.length === 1
-      ? [alone(outcome), `After night ${outcome.night} ${outcome.attackers[0]} attacks alone.`]
+      ? [alone(outcome), `After night ${outcome.night}, ${outcome.attackers[0]} attacks alone.`]
       : null,
 });
 
 export const onlyTheLast = invariant({
   id: "only-the-last",
-  title: "One attacks alone only if the last message was lost",
-  eli5: "If an earlier paper plane is lost, both friends stay at home.",
+  title: "A general attacks alone only if the last message was lost",
+  eli5: "If an earlier paper airplane is lost, both friends stay home.",
   source: GRAY,
   assumes: [disksSurvive],
-  accuse: (outcome) =>
+  problem: (outcome) =>
     outcome.bothDecided && outcome.attackers.length === 1 && outcome.received !== outcome.last - 1
       ? [
           alone(outcome),
-          `After night ${outcome.night} ${outcome.attackers[0]} attacks alone, although the missing message was not the last one.`,
+          `After night ${outcome.night}, ${outcome.attackers[0]} attacks alone, even though the lost message wasn’t the last one.`,
         ]
       : null,
 });
 
-/** Without it, staying in camp for ever would keep every other promise. */
+/** Without this property, a protocol that never attacks would be correct. */
 export const allArrive = invariant({
   id: "all-arrive",
   title: "If all messages arrive, both attack",
-  eli5: "If every paper plane lands, both friends come.",
+  eli5: "If every paper airplane lands, both friends come.",
   source: GRAY,
   assumes: [disksSurvive],
-  accuse: ({ night, attackers, received, last, bothDecided }) =>
+  problem: ({ night, attackers, received, last, bothDecided }) =>
     bothDecided && attackers.length < 2 && last >= 0 && received === last
       ? [
-          "All the paper planes have landed, and still not both come.",
-          `In night ${night} all messages have arrived in time, but not both generals attack.`,
+          "Every paper airplane landed, but someone still stayed home.",
+          `On night ${night}, every message arrived in time, but a general didn’t attack.`,
         ]
       : null,
 });

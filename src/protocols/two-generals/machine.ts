@@ -1,47 +1,51 @@
 /**
- * Two generals and a chain of confirmations (Gray 1978). The first general sends its plan, the second confirms it, the first confirms
- * the confirmation, and so on, as often as the plan asks for. At dawn a general attacks if it has received every message that it
- * expects. The general that sends the last message expects none after it, and never learns whether it has arrived.
+ * Two generals exchange a chain of acknowledgments (Gray 1978). The first sends a plan, the second acknowledges it, the
+ * first acknowledges that, and so on, as many times as the plan specifies. At dawn, a general attacks if it has
+ * received every message that it expects. The sender of the last message never learns whether it arrived.
  */
 import {
-  listProtocol,
   numberOf,
+  protocol,
+  ruleOn,
   type Boot,
   type NodeEvent,
   type NodeId,
+  type ProtocolNode,
   type Settings,
 } from "#sdk";
 import { logEvents, type Known } from "./text.ts";
 import { dawnOf, duskOf, nightAt } from "./schedule.ts";
 import { TONIGHT_ONLY, WAIT_FOR_CONFIRMATION } from "./rules.ts";
 
-/** “Attack at dawn.” It has the number 0. */
+/** The plan to attack at dawn, which is message number 0. */
 export interface Plan {
   readonly type: "Plan";
   readonly number: 0;
   readonly night: number;
-  /** The number of the last confirmation. */
+  /** The number of the last acknowledgment. */
   readonly last: number;
 }
-/** “I have received number - 1.” */
+/** Acknowledges the message with the previous number. */
 export interface Confirmation extends Omit<Plan, "type" | "number"> {
   readonly type: "Confirmation";
   readonly number: number;
 }
 export type Letter = Plan | Confirmation;
 
-/** What a general remembers. What it knows of tonight is on disk. */
+/** A general's context. */
 export interface General extends Settings, Known {
   readonly other: NodeId;
-  /** The first general makes the plan. */
+  /** Whether this is the first general, who makes the plan. */
   readonly plans: boolean;
+  /** What the general last wrote to disk. It may be about an earlier night. */
+  readonly saved: Known | null;
 }
 
 export const GENERAL = "general";
 
-function begin({ peers, members, id, settings, disk, monotonic }: Boot): General {
-  const written = disk as Partial<Known>;
-  const night = Math.max(nightAt(monotonic, settings), written.night ?? 0);
+function initialContext({ peers, members, id, settings, disk, monotonic }: Boot): General {
+  const written = (disk["saved"] as Known | undefined) ?? null;
+  const night = Math.max(nightAt(monotonic, settings), written?.night ?? 0);
   return {
     ...settings,
     other: peers[0]!,
@@ -49,38 +53,40 @@ function begin({ peers, members, id, settings, disk, monotonic }: Boot): General
     night,
     last: null,
     received: -1,
-    ...(written.night === night && written),
+    saved: written,
+    ...(written?.night === night && written),
   };
 }
 
-/** The number of the last message that a general waits for; -1: of none. */
+/** Returns the number of the last message that a general expects, or -1 if it expects none. */
 export function awaited({ plans, last }: Pick<General, "plans" | "last">): number {
   const receivesOdd = plans ? 1 : 0;
   return last! % 2 === receivesOdd ? last! : last! - 1;
 }
 
-function isSure(general: General): boolean {
-  const { last, received, rules } = general;
-  if (last === null) return false;
-  return rules[WAIT_FOR_CONFIRMATION] === false || received >= awaited(general);
+function hasAllMessages(general: General): boolean {
+  if (general.last === null) return false;
+  return !ruleOn(general, WAIT_FOR_CONFIRMATION) || general.received >= awaited(general);
 }
 
-const { machine, assign, persist, sendEach, log } = listProtocol<
-  General,
-  typeof logEvents,
-  Letter
->()({
+type GeneralNode = ProtocolNode<Letter, typeof logEvents, General>;
+
+// `night` isn't restored as it was saved, because the night may have ended while the general was down. `saved` holds
+// the copy on disk, and `initialContext` decides whether it still applies.
+const { machine, action } = protocol<Letter, typeof logEvents, General>()({
+  initialContext,
+  durable: ["saved"],
   guards: {
     // A plan on disk shows that the night has begun, whatever the clock says. A second plan could contradict the first.
     "it is night": ({ night, last, parameters }, { monotonic }: NodeEvent) =>
       last !== null ||
       (monotonic >= duskOf(night, { parameters }) && monotonic < dawnOf(night, { parameters })),
     "makes the plan": ({ plans }) => plans,
-    "has all it waits for": isSure,
-    "lacks a message": (general) => !isSure(general),
-    "is of another night": ({ night, rules }, letter: Letter) =>
-      rules[TONIGHT_ONLY] !== false && letter.night !== night,
-    "has come before": ({ received }, { number }: Letter) => number <= received,
+    "has every message": hasAllMessages,
+    "is missing a message": (general) => !hasAllMessages(general),
+    "is from another night": (general, letter: Letter) =>
+      ruleOn(general, TONIGHT_ONLY) && letter.night !== general.night,
+    "is a duplicate": ({ received }, { number }: Letter) => number <= received,
     "is the last": (_, { number, last }: Letter) => number >= last,
   },
   delays: {
@@ -89,67 +95,63 @@ const { machine, assign, persist, sendEach, log } = listProtocol<
   },
 });
 
-const write = persist(({ night, last, received }) => ({ night, last, received }));
-const logData = (_: General, { night, number }: Letter) => ({ night, number });
 const known = ({ night, last, received }: General): Known => ({ night, last, received });
 
-/** Sends the same message as often as the knob says: each copy takes its own way. */
-const inCopies = (letter: (general: General) => Letter) =>
-  sendEach((general) =>
-    Array.from({ length: numberOf(general.parameters["copies"]) }, () => ({
-      to: general.other,
-      message: letter(general),
-    })),
-  );
+/** Updates what the general knows about tonight, and saves it to disk. */
+function remember(node: GeneralNode, changes: Partial<Known>): void {
+  node.assign(changes);
+  node.assign({ saved: known(node.context) });
+}
 
-const receive = [
-  assign((_, { number, last }: Letter) => ({ received: number, last })),
-  write,
-  log("received", logData),
-];
+/** Sends as many copies as the `copies` setting specifies. The network treats each one separately. */
+function sendCopies(node: GeneralNode, letter: Letter): void {
+  const { other, parameters } = node.context;
+  for (let i = 0; i < numberOf(parameters["copies"]); i++) node.send(other, letter);
+}
+
+const sendPlan = action((node) => {
+  const { night, parameters } = node.context;
+  const last = numberOf(parameters["confirmations"]);
+  remember(node, { last });
+  node.log("planned", { night, last });
+  sendCopies(node, { type: "Plan", number: 0, night, last });
+});
+
+const receive = action((node, { night, number, last }: Letter) => {
+  remember(node, { received: number, last });
+  node.log("received", { night, number });
+});
+
+const acknowledge = action((node) => {
+  const { night, last, received } = node.context;
+  node.log("confirmed", { night, number: received + 1 });
+  sendCopies(node, { type: "Confirmation", number: received + 1, night, last: last! });
+});
+
+const ignore = (reason: "outdated" | "late") =>
+  action((node, { night, number }: Letter) => node.log(reason, { night, number }));
+
+/** Logs the decision at dawn and forgets the night's messages. */
+const decide = (decision: "attacked" | "stayed") =>
+  action((node) => {
+    const { context } = node;
+    node.log(decision, known(context));
+    const night = Math.max(context.night + 1, nightAt(node.monotonic, context));
+    remember(node, { night, last: null, received: -1 });
+  });
 
 const atNight = [
-  { guard: "is of another night", actions: log("outdated", logData) },
-  { guard: "has come before" },
+  { guard: "is from another night", actions: ignore("outdated") },
+  { guard: "is a duplicate" },
   { guard: "is the last", actions: receive },
-  {
-    actions: [
-      ...receive,
-      log("confirmed", ({ night, received }) => ({ night, number: received + 1 })),
-      inCopies(({ night, last, received }) => ({
-        type: "Confirmation",
-        number: received + 1,
-        night,
-        last: last!,
-      })),
-    ],
-  },
+  { actions: [receive, acknowledge] },
 ] as const;
 
-/** At dawn the night is over, and nothing that was said in it counts any more. */
-const forget = [
-  assign((general, { monotonic }: NodeEvent) => ({
-    night: Math.max(general.night + 1, nightAt(monotonic, general)),
-    last: null,
-    received: -1,
-  })),
-  write,
-];
-
-const tooLate = { actions: log("late", logData) };
+const tooLate = { actions: ignore("late") };
 const byDay = {
   after: {
     dusk: [
-      {
-        guard: "makes the plan",
-        target: "waiting",
-        actions: [
-          assign(({ parameters }) => ({ last: numberOf(parameters["confirmations"]) })),
-          write,
-          log("planned", ({ night, last }) => ({ night, last: last! })),
-          inCopies(({ night, last }) => ({ type: "Plan", number: 0, night, last: last! })),
-        ],
-      },
+      { guard: "makes the plan", target: "waiting", actions: sendPlan },
       { target: "waiting" },
     ],
   },
@@ -158,20 +160,19 @@ const byDay = {
 
 export const general = machine({
   id: "general",
-  context: ({ input }) => ({ ...begin(input) }),
   initial: "starting",
   states: {
     starting: { always: [{ guard: "it is night", target: "waiting" }, { target: "camp" }] },
     camp: byDay,
     attacking: byDay,
     waiting: {
-      always: { guard: "has all it waits for", target: "ready" },
-      after: { dawn: { target: "camp", actions: [log("stayed", known), ...forget] } },
+      always: { guard: "has every message", target: "ready" },
+      after: { dawn: { target: "camp", actions: decide("stayed") } },
       on: { Plan: atNight, Confirmation: atNight },
     },
     ready: {
-      always: { guard: "lacks a message", target: "waiting" },
-      after: { dawn: { target: "attacking", actions: [log("attacked", known), ...forget] } },
+      always: { guard: "is missing a message", target: "waiting" },
+      after: { dawn: { target: "attacking", actions: decide("attacked") } },
       on: { Plan: atNight, Confirmation: atNight },
     },
   },

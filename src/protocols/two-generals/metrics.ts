@@ -1,4 +1,4 @@
-/** What the nights have come to: the last ones message by message, and all of them counted beside the formula. */
+/** Shows the messages of the last few nights, and compares the outcomes of all nights with the formula. */
 import {
   axis,
   defineChecks,
@@ -23,11 +23,9 @@ import { DAY, LONGEST_NIGHT, nightLength } from "./schedule.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
-const ENDS = { both: "both", alone: "one alone", nobody: "nobody" } as const;
+const ENDS = { both: "both", alone: "one alone", nobody: "neither" } as const;
 const endOf = ({ attackers }: Outcome): keyof Probabilities =>
   attackers.length === 2 ? "both" : attackers.length === 1 ? "alone" : "nobody";
-
-// ── The last nights ─────────────────────────────────────────────────────────────────────────────────────────────
 
 interface Night {
   readonly night: number;
@@ -39,17 +37,18 @@ interface Nights extends Dawn {
   readonly nights: readonly Night[];
 }
 
-const SHOWN = 4;
+/** With more acknowledgments than this, the table counts the messages instead of listing them. */
+const MAX_LISTED = 3;
 
-/** Changes what is remembered of one night. */
-const amend = (state: Nights, night: number, change: Partial<Night>): Nights => ({
+/** Updates the record of one night. */
+const updateNight = (state: Nights, night: number, change: Partial<Night>): Nights => ({
   ...state,
   nights: state.nights.map((entry) => (entry.night === night ? { ...entry, ...change } : entry)),
 });
 
-/** In each row who has received which message; struck through: it was lost. */
+/** Returns a row that shows who received each message. A lost message is crossed out. */
 function rowOf({ night, last, received, end }: Night, { packets, nodes }: World): TableRow {
-  const isUnderWay = (number: number): boolean =>
+  const isInFlight = (number: number): boolean =>
     [...packets.values()].some(({ message }) => {
       const letter = message as Letter;
       return letter.night === night && letter.number === number;
@@ -58,48 +57,58 @@ function rowOf({ night, last, received, end }: Night, { packets, nodes }: World)
     if (number > received + 1) return null;
     const receiver = number % 2 === 0 ? 1 : 0;
     const text = nodes[receiver]!.spec.id;
-    // Each general has a colour, so that one can compare what it knew in each night.
+    // Each general has a color, which makes it easy to compare what it knew on different nights.
     if (number <= received) return { text, epoch: receiver + 1 };
-    return { text, state: isUnderWay(number) ? ("open" as const) : ("gone" as const) };
+    return { text, state: isInFlight(number) ? ("open" as const) : ("gone" as const) };
   });
   return { label: `night ${night}`, cells, note: end };
 }
 
-export const lastNights = defineMetric<Nights>({
-  id: "nights",
-  start: () => ({ ...BEFORE_DAWN, nights: [] }),
-  on: {
-    log: {
-      planned: (state, { night, last }) => ({
-        ...state,
-        nights: [...state.nights.slice(1 - SHOWN), { night, last, received: -1, end: "" }],
-      }),
-      received: (state, { night, number }) => amend(state, night, { received: number }),
-      ...atDawn<Nights, never>((state, outcome) => {
-        const end = endOf(outcome);
-        const description = {
-          both: "both attack",
-          alone: `only ${outcome.attackers[0]} attacks`,
-          nobody: "nobody attacks",
-        }[end];
-        return amend(state, outcome.night, { end: description });
-      }),
+/** Creates a figure of the messages of the last `shown` nights. */
+export const lastNights = (id: string, shown: number) =>
+  defineMetric<Nights>({
+    id,
+    start: () => ({ ...BEFORE_DAWN, nights: [] }),
+    on: {
+      log: {
+        planned: (state, { night, last }) => ({
+          ...state,
+          nights: [...state.nights.slice(1 - shown), { night, last, received: -1, end: "" }],
+        }),
+        received: (state, { night, number }) => updateNight(state, night, { received: number }),
+        ...atDawn<Nights, never>((state, outcome) => {
+          const end = endOf(outcome);
+          const description = {
+            both: "both attack",
+            alone: `${outcome.attackers[0]} alone!`,
+            nobody: "both stay",
+          }[end];
+          return updateNight(state, outcome.night, { end: description });
+        }),
+      },
     },
-  },
-  read: () => [],
-  figure({ nights }, world) {
-    if (nights.length === 0) return null;
-    const most = Math.max(...nights.map(({ last }) => last));
-    return {
-      type: "table",
-      title: "Who has received what",
-      columns: Array.from({ length: most + 1 }, (_, i) => (i === 0 ? "plan" : String(i))),
-      rows: nights.map((night) => rowOf(night, world)),
-    };
-  },
-});
-
-// ── All nights, counted ─────────────────────────────────────────────────────────────────────────────────────────
+    read: () => [],
+    figure({ nights }, world) {
+      if (nights.length === 0) return null;
+      const most = Math.max(...nights.map(({ last }) => last));
+      if (most > MAX_LISTED)
+        return {
+          type: "table",
+          title: "Messages that arrived",
+          rows: nights.map(({ night, last, received, end }) => ({
+            label: `night ${night}`,
+            cells: [{ text: `${received + 1} of ${last + 1}` }],
+            note: end,
+          })),
+        };
+      return {
+        type: "table",
+        title: "Who received each message",
+        columns: Array.from({ length: most + 1 }, (_, i) => (i === 0 ? "plan" : `ack ${i}`)),
+        rows: nights.map((night) => rowOf(night, world)),
+      };
+    },
+  });
 
 /** The nights under one setting. Nights that the formula doesn't cover are counted separately. */
 export interface Tried extends Probabilities {
@@ -110,7 +119,7 @@ export interface Tried extends Probabilities {
   readonly fault: string | null;
 }
 interface Tally extends Dawn {
-  /** The latest setting last. */
+  /** The counts for each setting, with the latest setting last. */
   readonly tried: readonly Tried[];
   /** The setting when the current night's plan was sent, with the first fault since then. Null without a plan. */
   readonly tonight: Setting | null;
@@ -149,14 +158,14 @@ const isSame = (a: Setting, b: Setting): boolean =>
   a.copies === b.copies &&
   a.fault === b.fault;
 const nightsOf = ({ both, alone, nobody }: Probabilities): number => both + alone + nobody;
-/** In per cent, with one digit behind the point. */
-const percent = (share: number): number => Math.round(1_000 * share) / 10;
+/** Converts a fraction to a percentage with one decimal place. */
+const percent = (fraction: number): number => Math.round(1_000 * fraction) / 10;
 /** Rounding must not turn “unlikely” into “impossible”. */
-function formatProbability(share: number): string {
-  if (share > 0 && percent(share) === 0) return "< 0.1 %";
-  return share < 1 && percent(share) === 100 ? "> 99.9 %" : `${percent(share)} %`;
+function formatProbability(fraction: number): string {
+  if (fraction > 0 && percent(fraction) === 0) return "< 0.1%";
+  return fraction < 1 && percent(fraction) === 100 ? "> 99.9%" : `${percent(fraction)}%`;
 }
-const shareOf = (tried: Tried, end: keyof Probabilities): number =>
+const percentOf = (tried: Tried, end: keyof Probabilities): number =>
   percent(tried[end] / nightsOf(tried));
 const expected = ({ loss, confirmations, copies }: Setting): Probabilities =>
   outcomeProbabilities(loss, confirmations, copies);
@@ -191,17 +200,17 @@ export const tally = defineMetric<Tally>({
     if (!now) return [];
     return [
       metricValue("nights", "nights", nightsOf(now)),
-      metricValue("alone", "one attacks alone", shareOf(now, "alone"), { unit: "%" }),
+      metricValue("alone", "one attacks alone", percentOf(now, "alone"), { unit: "%" }),
       computedValue("formula", "computed", percent(expected(now).alone), now.fault, { unit: "%" }),
     ];
   },
   plots({ tried }) {
     const now = tried.at(-1);
     if (!now) return [];
-    const alike = tried
+    const comparable = tried
       .filter((entry) => isSame({ ...now, confirmations: entry.confirmations }, entry))
       .toSorted((a, b) => a.confirmations - b.confirmations);
-    const most = Math.max(10, alike.at(-1)!.confirmations);
+    const most = Math.max(10, comparable.at(-1)!.confirmations);
     const formula = Array.from({ length: most + 1 }, (_, k): [number, number] => [
       k,
       percent(expected({ ...now, confirmations: k }).alone),
@@ -209,15 +218,15 @@ export const tally = defineMetric<Tally>({
     return [
       {
         id: "alone",
-        title: "Nights on which one attacks alone",
-        x: axis("confirmations", { from: 0, to: most }),
-        y: axis("of all nights", { unit: "%", from: 0 }),
+        title: "How often one general attacks alone",
+        x: axis("acknowledgments", { from: 0, to: most }),
+        y: axis("nights", { unit: "%", from: 0 }),
         series: [
           measuredSeries(
             "run",
             "counted",
             "points",
-            alike.map((entry) => [entry.confirmations, shareOf(entry, "alone")]),
+            comparable.map((entry) => [entry.confirmations, percentOf(entry, "alone")]),
           ),
           ...(now.fault === null ? [publishedSeries("formula", "computed", "line", formula)] : []),
         ],
@@ -241,7 +250,7 @@ export const tally = defineMetric<Tally>({
       rows: [
         {
           label: "counted",
-          cells: ends.map((end) => ({ text: `${shareOf(now, end)} %`, tone: "leader" })),
+          cells: ends.map((end) => ({ text: `${percentOf(now, end)}%`, tone: "leader" })),
         },
         ...(now.fault === null ? [computed] : []),
       ],

@@ -1,4 +1,4 @@
-/** What becomes of a night: known at dawn, when both generals have decided. */
+/** Determines a night's outcome once both generals have decided. */
 import {
   nodeFault,
   TRUE_RATE,
@@ -19,16 +19,16 @@ export interface Outcome {
   readonly night: number;
   readonly attackers: readonly NodeId[];
   readonly nodes: readonly NodeId[];
-  /** How many confirmations the plan asked for; -1: there was no plan. */
+  /** The number of acknowledgments that the plan asked for, or -1 if there was no plan. */
   readonly last: number;
-  /** The number of the latest message that has arrived in time; -1: not even the plan. */
+  /** The number of the last message that arrived in time, or -1 if none did. */
   readonly received: number;
   readonly events: readonly EventId[];
   /** Whether both generals were running at dawn. One that is down doesn't attack. */
   readonly bothDecided: boolean;
 }
 
-/** The first general's decision, until the second one's is there. */
+/** Holds the earlier of the two decisions until the other one is made. */
 export interface Dawn {
   readonly first: Decision | null;
 }
@@ -36,8 +36,8 @@ export interface Dawn {
 export const BEFORE_DAWN: Dawn = { first: null };
 
 /**
- * The notes by which generals tell what they do. A night counts when both have decided, or when one has and the other is down.
- * `done`: what becomes of a memory once they have.
+ * Returns handlers for the generals' decisions. They call `done` when both have decided, or when one has and the
+ * other is down.
  */
 export function atDawn<M extends Dawn, R>(
   done: (state: M, outcome: Outcome, world: World) => M | R,
@@ -65,7 +65,7 @@ export function atDawn<M extends Dawn, R>(
   return { attacked: decides(true), stayed: decides(false) };
 }
 
-/** Describes why the generals may not decide at the same dawn. Even a slight drift adds up to a whole night. */
+/** Describes why the generals might not decide at the same dawn. Even a slight drift adds up to a whole night. */
 export function dawnFault(world: World): string | null {
   for (const { spec, clock } of world.nodes) {
     const fault =

@@ -1,4 +1,4 @@
-/** How likely each end of a night is when every message is lost with the same chance, each by itself. */
+/** The probability of each outcome when messages are lost independently at the same rate. */
 
 export interface Probabilities {
   readonly both: number;
@@ -7,11 +7,8 @@ export interface Probabilities {
 }
 
 /**
- * A general attacks alone when all messages but the last have arrived: p(1 − p)ᵏ.
- *
- * @param loss of one message, 0 to 1.
- * @param confirmations k: how many follow the plan.
- * @param copies of each message; it is lost when all of them are.
+ * Returns the probability of each outcome. With loss rate p (0 to 1) and k acknowledgments, one general attacks
+ * alone with probability p(1 − p)ᵏ. A message is lost only if all of its copies are.
  */
 export function outcomeProbabilities(
   loss: number,

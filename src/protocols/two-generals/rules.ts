@@ -1,6 +1,6 @@
 /** The IDs of the rules that a learner can turn off. */
 
-/** Off: a message of an earlier night counts tonight, too. */
+/** When this rule is off, a message from an earlier night counts tonight. */
 export const TONIGHT_ONLY = "tonight-only";
-/** Off: a general that knows the plan attacks, however many confirmations are missing. */
+/** When this rule is off, a general attacks as soon as it knows the plan. */
 export const WAIT_FOR_CONFIRMATION = "wait-for-confirmation";

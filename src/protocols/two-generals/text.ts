@@ -1,16 +1,14 @@
-/** The text that this protocol shows to learners. */
-import { integerRange, SECOND, type LogEvents, type Parameter, type Rule } from "#sdk";
+/** The text that this protocol shows to learners. In the child's version, two friends plan to meet at a seesaw. */
+import { integerRange, plural, SECOND, type LogEvents, type Parameter, type Rule } from "#sdk";
 import { TONIGHT_ONLY, WAIT_FOR_CONFIRMATION } from "./rules.ts";
 import { LONGEST_NIGHT } from "./schedule.ts";
 
-// What the two generals tell of themselves. For a child, they are friends on both sides of a street who want to meet at the seesaw.
-
-/** What a general knows of a night. */
+/** What a general knows about a night. */
 export interface Known {
   readonly night: number;
-  /** How many confirmations the plan asks for; null: it has heard of no plan. */
+  /** The number of acknowledgments that the plan asks for, or null if the general has no plan. */
   readonly last: number | null;
-  /** The number of the latest message that it has received: 0 is the plan, -1 none. */
+  /** The number of the last message received, where 0 is the plan and -1 means none. */
   readonly received: number;
 }
 
@@ -20,74 +18,79 @@ interface Numbered {
 }
 
 const GRAY = "Gray 1978";
-const messageOf = (number: number) => (number === 0 ? "the plan" : `confirmation ${number}`);
+
+/** Returns the name of the message with this number. */
+export const messageName = (number: number) => (number === 0 ? "the plan" : `ack ${number}`);
 
 export const logEvents = {
   planned: (node, { night, last }: { readonly night: number; readonly last: number }) => ({
-    eli5: `${node} throws a paper plane across the street: “Seesaw tomorrow at eight?”`,
-    expert: `${node} proposes to attack after night ${night} and asks for ${last} confirmation${last === 1 ? "" : "s"}.`,
+    eli5: `${node} throws a paper airplane across the street: “Seesaw in the morning?”`,
+    expert: `${node} proposes an attack after night ${night} and asks for ${plural(last, "{n} acknowledgment", "{n} acknowledgments")}.`,
     source: GRAY,
   }),
   received: (node, { night, number }: Numbered) => ({
-    eli5: `A paper plane lands at ${node}.`,
-    expert: `${node} has received ${messageOf(number)} of night ${night}.`,
+    eli5: `${node} catches a paper airplane.`,
+    expert: `${node} receives ${messageName(number)} for night ${night}.`,
     weight: "detail",
   }),
   confirmed: (node, { number }: Numbered) => ({
-    eli5: `${node} throws one back: “Yours has come!”`,
-    expert: `${node} sends confirmation ${number}.`,
+    eli5: `${node} throws one back: “Got it!”`,
+    expert: `${node} sends ${messageName(number)}.`,
     source: GRAY,
   }),
   attacked: (node, { night }: Known) => ({
-    eli5: `It is eight, and ${node} walks to the seesaw.`,
-    expert: `Dawn after night ${night}: ${node} has everything that it expects, and attacks.`,
+    eli5: `It’s morning, and ${node} goes to the seesaw.`,
+    expert: `Night ${night} ends, and ${node} attacks.`,
     source: GRAY,
     weight: "turn",
   }),
   stayed: (node, { night, last, received }: Known) => ({
-    eli5: `It is eight, and ${node} stays at home.`,
-    expert: `Dawn after night ${night}: ${node} ${last === null ? "has no plan" : `lacks ${messageOf(received + 2)}`}, and stays in camp.`,
+    eli5: `It’s morning, and ${node} stays home.`,
+    expert: `Night ${night} ends. ${node} never got ${messageName(last === null ? 0 : received + 2)} and stays in camp.`,
     source: GRAY,
     weight: "turn",
   }),
   outdated: (node, { night, number }: Numbered) => ({
-    eli5: `A paper plane from yesterday lands at ${node}. It goes into the bin.`,
-    expert: `${node} ignores ${messageOf(number)}: it is of night ${night}.`,
+    eli5: `${node} finds an old paper airplane and throws it away.`,
+    expert: `${node} ignores ${messageName(number)} because it’s from night ${night}.`,
     source: "RFC 9293 §3.5",
   }),
   late: (node, { number }: Numbered) => ({
-    eli5: `A paper plane lands at ${node} by day, and nobody looks at it.`,
-    expert: `${node} gets ${messageOf(number)} by day, when it does not count.`,
+    eli5: `A paper airplane reaches ${node} too late to matter.`,
+    expert: `${node} ignores ${messageName(number)} because it arrived during the day.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-// What each rule is for, and what history knows it by.
+/** The help text for the inspector's rows, by name. */
+export const help = {
+  night: "The current night. Messages from other nights don’t count.",
+  "has received": "The last message that arrived tonight.",
+  "waits for": "The message that this general needs in order to attack at dawn.",
+};
 
 export const rules: readonly Rule[] = [
   {
     id: WAIT_FOR_CONFIRMATION,
-    label: "wait for confirmation",
-    eli5: "You go to the seesaw only if all the paper planes have come that you wait for. Without it you go as soon as you have had the idea.",
+    label: "Wait for acknowledgments",
+    eli5: "You only go to the seesaw if every airplane you’re waiting for has landed. Without this, you go as soon as you know the plan.",
     expert:
-      "A general attacks only if it has received every message that it expects. Off: it attacks as soon as it knows the plan, and a plan that was lost leaves the first general alone.",
-    source: "Gray 1978",
+      "A general attacks only if it has received every message that it expects. With this off, it attacks as soon as it knows the plan, so a lost plan leaves the first general alone.",
+    source: GRAY,
     realWorld:
-      "TCP waits: a server hands data on only after the third message of the handshake. TCP Fast Open gives that up to save a round trip, so a server may act on a repeated request (RFC 7413, 2014).",
+      "A TCP server passes data to the application only after the handshake’s third message. TCP Fast Open skips that wait to save a round trip, so a server can act on a duplicate request (RFC 7413, 2014).",
   },
   {
     id: TONIGHT_ONLY,
-    label: "tonight only",
-    eli5: "A paper plane from yesterday does not count today.",
+    label: "Ignore old messages",
+    eli5: "Yesterday’s paper airplane doesn’t count today.",
     expert:
-      "Messages carry the number of their night, and others are ignored. Off: a late confirmation of last night is taken for tonight’s.",
+      "Each message carries its night’s number, and a general ignores other nights. With this off, a late acknowledgment from last night counts as tonight’s.",
     source: "RFC 9293 §3.5",
     realWorld:
-      "TCP keeps it: the main reason for its three-way handshake is that old connection requests, which come late, must not be taken for new ones (RFC 9293, section 3.5).",
+      "The main purpose of TCP’s three-way handshake is to keep a delayed connection request from being mistaken for a new one (RFC 9293, section 3.5).",
   },
 ];
-
-// What a learner may set, and what that does.
 
 const counts = (...values: readonly number[]) =>
   values.map((value) => ({ value: String(value), label: String(value) }));
@@ -95,26 +98,26 @@ const counts = (...values: readonly number[]) =>
 export const parameters: readonly Parameter[] = [
   {
     id: "confirmations",
-    label: "Confirmations (k)",
-    help: "How many follow the plan: the first confirms the plan, the second confirms the first, and so on. It counts from the next night on.",
+    label: "Acknowledgments (k)",
+    help: "How many acknowledgments follow the plan, each confirming the previous message. A change applies from the next night.",
     values: counts(1, 0, 2, 3, 5, 10),
     range: integerRange(0, 40),
   },
   {
     id: "copies",
     label: "Copies per message",
-    help: "How often each message is sent. One copy that arrives is enough.",
+    help: "How many times each message is sent. Only one copy has to arrive.",
     values: counts(1, 2, 3, 10),
     range: integerRange(1, 20),
   },
   {
     id: "night",
     label: "Length of the night",
-    help: "How much time the plan and all its confirmations have to arrive.",
+    help: "How long the plan and all of its acknowledgments have to arrive.",
     atStart: true,
     values: [
-      { value: "1.5s", label: "1.5 s", help: "Enough for 11 confirmations." },
-      { value: "5s", label: "5 s", help: "Enough for 40 confirmations." },
+      { value: "1.5s", label: "1.5 s", help: "Enough for 11 acknowledgments." },
+      { value: "5s", label: "5 s", help: "Enough for 40 acknowledgments." },
     ],
     range: { min: "1.5s", max: `${LONGEST_NIGHT / SECOND}s` },
     excludeFromSearch: true,
